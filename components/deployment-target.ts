@@ -21,7 +21,7 @@ export interface DeploymentTargetArgs {
    * Returns the stack's network ID as an output that resolves only after every network's configuration has been
    * validated against its genesis record. No server is changed before then.
    */
-  readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
+  readonly afterGenesisCheck: (id: pulumi.Output<string>) => pulumi.Output<string>;
   /** Records the update's revision after the preflight has passed. `checked` is the preflight's output. */
   readonly revision: (id: pulumi.Output<string>, checked: pulumi.OutputInstance<unknown>) => pulumi.Resource;
 }
@@ -137,8 +137,8 @@ export interface DeploymentTarget {
     quorum: PlannedQuorum,
     options: QuorumOptions,
   ): {
-    readonly formed: ActionResource;
-    readonly refilled: RebuildDates;
+    readonly healthGate: ActionResource;
+    readonly rebuiltAt: RebuildDates;
     readonly isNew: Promise<boolean>;
   };
 }

@@ -52,7 +52,7 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
   /** The output of the bootstrap step. */
   readonly result: pulumi.OutputInstance<unknown>;
   /** The values recorded at bootstrap. */
-  readonly firstDay: pulumi.Output<Values>;
+  readonly initialValues: pulumi.Output<Values>;
   /** The kinds of the applied transitions. Usually empty. */
   readonly taken: pulumi.Output<readonly string[]>;
   readonly #accepted: pulumi.Output<boolean>;
@@ -70,16 +70,16 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
     const frozen = { parent: this, protect: plan.data === "keep", ...runsOnce };
     const created = new ActionResource(
       first.name,
-      { action: first.action, spec: { ...first.spec, founding: desired } },
+      { action: first.action, spec: { ...first.spec, genesisSettings: desired } },
       frozen,
     );
     this.result = requiredResult(created);
-    this.firstDay = bootstrapValues<Values>(created);
-    const history = this.firstDay.apply((firstDay) => {
+    this.initialValues = bootstrapValues<Values>(created);
+    const history = this.initialValues.apply((initialValues) => {
       const foreseen: Transition<Values>[] = [];
       const taken: ActionResource[] = [];
       for (const one of transitions) {
-        const next = one.foreseen(currentGenesisSettings({ firstDay, transitions: foreseen }), planned);
+        const next = one.foreseen(currentGenesisSettings({ initialValues, transitions: foreseen }), planned);
         if (!next) continue;
         foreseen.push(next);
         const proof = one.proof(next);
@@ -87,11 +87,11 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
         const hooks = { beforeCreate: [verifyInPreview(named, proof)] };
         taken.push(new ActionResource(named, proof, { ...frozen, hooks }));
       }
-      return { firstDay, foreseen, taken };
+      return { initialValues, foreseen, taken };
     });
     this.taken = history.apply(({ foreseen }) => foreseen.map(({ kind }) => kind));
     this.#accepted = history
-      .apply(({ firstDay, foreseen, taken }) => recordedGenesis<Values>(firstDay, foreseen, taken))
+      .apply(({ initialValues, foreseen, taken }) => recordedGenesis<Values>(initialValues, foreseen, taken))
       .apply((recorded) => {
         // Compare the planned values first, because `desired` is unknown during preview if a node was added.
         rejectGenesisConflicts(plan.stack, kind.compare(recorded, planned));
@@ -125,20 +125,20 @@ function bootstrapValues<Values>(created: ActionResource): pulumi.Output<Values>
   return created.applied.apply((spec) => {
     if (spec === undefined)
       throw new Error("the network's bootstrap step in the state has no genesis record");
-    return (JSON.parse(spec) as { readonly founding: Values }).founding;
+    return (JSON.parse(spec) as { readonly genesisSettings: Values }).genesisSettings;
   });
 }
 
 /** Returns the genesis record and the transitions that the steps printed. A preview uses the expected transitions. */
 function recordedGenesis<Values>(
-  firstDay: Values,
+  initialValues: Values,
   foreseen: readonly Transition<Values>[],
   taken: readonly ActionResource[],
 ): pulumi.Output<GenesisHistory<Values>> {
   const results = pulumi.runtime.isDryRun() ? undefined : taken.map(requiredResult);
   return pulumi
     .all(results ?? [])
-    .apply((known) => ({ firstDay, transitions: results ? (known as Transition<Values>[]) : foreseen }));
+    .apply((known) => ({ initialValues, transitions: results ? (known as Transition<Values>[]) : foreseen }));
 }
 
 /** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */

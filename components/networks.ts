@@ -63,7 +63,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   const args: DeploymentTargetArgs = {
     stack: { ...stack, plan },
     secretEnv: secretEnvMaterial(stack.secretEnv ?? new Map(), parent ? { parent } : {}),
-    founded: (id) =>
+    afterGenesisCheck: (id) =>
       networks.reduce(
         (known, { network }) => network.afterGenesisCheck?.(known) ?? known,
         format.urn.apply(() => id),

@@ -168,10 +168,10 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
       imageIds: sources.ids,
       ...networkHistory(previous),
     });
-    const { good, findings, packages } = checked;
+    const { valid, findings, packages } = checked;
     throwOnErrors(stack, findings);
-    if (!good) throw new Error("validation returned neither a plan nor an error finding");
-    const { plan, secrets, settings } = good;
+    if (!valid) throw new Error("validation returned neither a plan nor an error finding");
+    const { plan, secrets, settings } = valid;
     const written = loaded.settings ?? settings;
     throwOnErrors(stack, [
       ...sources.findings,

@@ -64,28 +64,31 @@ inPki("ca -config ca.cnf -cert root.pem -keyfile root.key -gencrl -crlexts id -o
 const withCrl = (crlFile: string) => [{ certificateFile, crlFile }];
 
 test.each([
-  { entries: withCrl("pki/ann.crl"), says: undefined },
-  { entries: withCrl(own.revoke("dan", "-crlexts full")), says: undefined },
-  { entries: [{ certificateFile: "pki/users.pem" }], says: "the issuer of CN=users is not in the file" },
-  { entries: [{ certificateFile: "pki/ann.pem" }], says: "CN=ann, OU=client is not a CA" },
+  { entries: withCrl("pki/ann.crl"), message: undefined },
+  { entries: withCrl(own.revoke("dan", "-crlexts full")), message: undefined },
+  { entries: [{ certificateFile: "pki/users.pem" }], message: "the issuer of CN=users is not in the file" },
+  { entries: [{ certificateFile: "pki/ann.pem" }], message: "CN=ann, OU=client is not a CA" },
   {
     entries: [{ certificateFile: "pki/root.key" }],
-    says: "the file holds a private key, which must stay with the CA",
+    message: "the file holds a private key, which must stay with the CA",
   },
   {
     entries: [{ certificateFile: "ed.pem" }],
-    says: "CN=ed has a key of type ed25519; Fabric needs RSA, P-256, P-384 or P-521",
+    message: "CN=ed has a key of type ed25519; Fabric needs RSA, P-256, P-384 or P-521",
   },
   {
     entries: [{ certificateFile: "eku.pem" }],
-    says: "CN=eku has an extended key usage without serverAuth, which Fabric rejects",
+    message: "CN=eku has an extended key usage without serverAuth, which Fabric rejects",
   },
-  { entries: [{ certificateFile }, { certificateFile }], says: "CN=users is listed twice in the stack" },
-  { entries: withCrl(own.revoke("eve", "-md sha256")), says: "a CRL has no Authority Key Identifier" },
-  { entries: withCrl("pki/ber.crl"), says: "a CRL's Authority Key Identifier is repeated, or is not in DER" },
-  { entries: withCrl("pki/root.crl"), says: "a CRL revokes users, which is still in certificateFile" },
-  { entries: withCrl(other.revoke("ann")), says: "a CRL is not signed by a CA in certificateFile" },
-])("the error for a client CA is: $says", async ({ entries, says }) => {
+  { entries: [{ certificateFile }, { certificateFile }], message: "CN=users is listed twice in the stack" },
+  { entries: withCrl(own.revoke("eve", "-md sha256")), message: "a CRL has no Authority Key Identifier" },
+  {
+    entries: withCrl("pki/ber.crl"),
+    message: "a CRL's Authority Key Identifier is repeated, or is not in DER",
+  },
+  { entries: withCrl("pki/root.crl"), message: "a CRL revokes users, which is still in certificateFile" },
+  { entries: withCrl(other.revoke("ann")), message: "a CRL is not signed by a CA in certificateFile" },
+])("the error for a client CA is: $message", async ({ entries, message: says }) => {
   const { findings } = await check(entries);
   expect(findings.filter(({ severity }) => severity === "error").map(({ message }) => message)).toEqual(
     says ? [says] : [],
@@ -94,7 +97,7 @@ test.each([
 
 /** Returns what an update with these entries publishes, reports and records. */
 async function update(entries: readonly object[], before: Partial<CaDatabase>) {
-  const written = (await check(entries)).good?.plan;
+  const written = (await check(entries)).valid?.plan;
   assert(written && hasFabric(written));
   const issued = issuedIn([stored("fabric-ca-database", { input: before })]);
   const { plan, findings } = reconcileRevocations(written, issued);

@@ -12,8 +12,8 @@ const services = Array.from({ length: 50 }, (_, index): ServiceStatus[] => {
   const [server, peer] = [`s${index + 1}`, `peer${index % 5}.org${Math.floor(index / 5)}.example.com`];
   const health =
     index === 17
-      ? ({ level: "bad", says: "its server does not respond" } as const)
-      : ({ level: "good", says: "serving" } as const);
+      ? ({ level: "bad", message: "its server does not respond" } as const)
+      : ({ level: "good", message: "serving" } as const);
   const names = index < 5 ? [`orderer${index}.example.com`] : [peer, `couchdb-${peer}`];
   return names.map((service) => ({
     service,
@@ -34,7 +34,14 @@ const source: DashboardSource = {
     ledgers: ["fabric/trade"],
   }),
   status: async () => ({
-    ...{ stack: "prod", good: false, checkedAt: "2026-01-01T00:00:00Z", services, heights: {}, notShown: [] },
+    ...{
+      stack: "prod",
+      healthy: false,
+      checkedAt: "2026-01-01T00:00:00Z",
+      services,
+      heights: {},
+      skippedChecks: [],
+    },
     ...{
       certificates: [],
       disks: [],
@@ -44,7 +51,7 @@ const source: DashboardSource = {
     quorums: [
       { name: "orderers", members: services.slice(0, 5).map(({ service }) => service), tolerates: 2 },
     ],
-    findings: [{ level: "bad", subject: "s18", says: hostilePayload, alarm: "unreachable" }],
+    findings: [{ level: "bad", subject: "s18", message: hostilePayload, alarm: "unreachable" }],
   }),
   blocks: () => Promise.reject(new Error("no peer responds")),
   block: async () => undefined,

@@ -64,14 +64,14 @@ test("a copy has the attributes and the user's key, keeps the subject and validi
 });
 
 test.each([
-  { files: ["none.csr"], says: "the file cannot be read" },
-  { files: ["own.key"], says: "the file holds a private key, which must stay with the user" },
-  { files: ["rsa.csr"], says: "the key is not a P-256 key" },
-  { files: ["forged.csr"], says: "the request's signature is invalid" },
-  { files: ["own.csr", "compressed.csr"], says: "another user's CSR has the same key" },
-])("the requests $files are refused: $says", async ({ files, says }) => {
+  { files: ["none.csr"], message: "the file cannot be read" },
+  { files: ["own.key"], message: "the file holds a private key, which must stay with the user" },
+  { files: ["rsa.csr"], message: "the key is not a P-256 key" },
+  { files: ["forged.csr"], message: "the request's signature is invalid" },
+  { files: ["own.csr", "compressed.csr"], message: "another user's CSR has the same key" },
+])("the requests $files are refused: $message", async ({ files, message }) => {
   const { findings } = await check(files.map((csr, index) => ({ name: `user${index}`, csr })));
-  expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ message: says }]);
+  expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ message }]);
 });
 
 const eve = { name: "Eve", csr: "own.csr", attributes: { role: "auditor" } };
@@ -112,7 +112,7 @@ test.each([
     rules: ["csr-reused", "earlier-key-valid"],
   },
 ])("the change $change reports the rules $rules", async ({ users, revoked = [], rules }) => {
-  const plan = (await check(users)).good?.plan;
+  const plan = (await check(users)).valid?.plan;
   if (!plan || !hasFabric(plan)) throw new Error("the stack is invalid");
   const state = [
     ...original.state,

@@ -39,7 +39,7 @@ function check(certificateFiles: readonly string[], more: object = {}, key = sec
 }
 
 async function planOf(certificateFiles: readonly string[], more: object = {}) {
-  const plan = (await check(certificateFiles, more)).good?.plan;
+  const plan = (await check(certificateFiles, more)).valid?.plan;
   assert(plan && hasFabric(plan));
   return plan;
 }

@@ -141,7 +141,7 @@ test.each([
       {
         level: "bad",
         subject: "receiver on call/webhook[0]",
-        says: `the last notification failed: ${failure}`,
+        message: `the last notification failed: ${failure}`,
         alarm: "notification-failed",
       },
     ]);

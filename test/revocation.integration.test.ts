@@ -168,13 +168,13 @@ describe("certs revoke", () => {
   });
 
   test.each([
-    { name: "Eve", key: "", says: 'did you mean "Eve@org1.example.com"?' },
-    { name: "Eva@org1.example.com", key: "", says: 'did you mean "Eve@org1.example.com"?' },
-    { name: "kafka1", key: "", says: "no such user" },
-    { name: identity, key: "sha256:", says: "must match one of its keys" },
-  ])("fails for identity $name with key $key", ({ name, key, says }) => {
+    { name: "Eve", key: "", message: 'did you mean "Eve@org1.example.com"?' },
+    { name: "Eva@org1.example.com", key: "", message: 'did you mean "Eve@org1.example.com"?' },
+    { name: "kafka1", key: "", message: "no such user" },
+    { name: identity, key: "sha256:", message: "must match one of its keys" },
+  ])("fails for identity $name with key $key", ({ name, key, message }) => {
     expect(planRevocation(inventory, name, key, new Date())).toMatchObject({
-      refused: expect.stringContaining(says),
+      refused: expect.stringContaining(message),
       revoked: [],
     });
   });

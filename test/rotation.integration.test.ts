@@ -43,7 +43,7 @@ function stateWith(started?: CaRotation, applied?: CaRotation, tls = oldTls, dep
     storedAction("fabric:Revocations", { serials: [], caRotations: entries(applied) }),
     storedAction("fabric:ChannelConfig", {
       orderers: deployed.map((name) => ({ name })),
-      wanted: { ordering: { consensus: { type: "etcdraft", consenters: [] } } },
+      desired: { ordering: { consensus: { type: "etcdraft", consenters: [] } } },
     }),
   ];
 }
@@ -74,46 +74,46 @@ test.each([
 describe("a CA rotation", () => {
   const [trust, reissue, complete] = [at("trust"), at("reissue"), at("complete")];
   test.each([
-    { case: "starts", file: trust, state: stateWith(), says: "" },
-    { case: "repeats a failed phase", file: trust, state: stateWith(trust), says: "" },
+    { case: "starts", file: trust, state: stateWith(), message: "" },
+    { case: "repeats a failed phase", file: trust, state: stateWith(trust), message: "" },
     {
       case: "continues after forget",
       file: reissue,
       state: stateWith(reissue, undefined, oldTls, []),
-      says: "",
+      message: "",
     },
     {
       case: "starts after a restore",
       file: trust,
       state: stateWith(undefined, undefined, oldTls, []),
-      says: "",
+      message: "",
     },
-    { case: "advances", file: reissue, state: stateWith(trust, trust), says: "" },
-    { case: "completes", file: complete, state: stateWith(reissue, reissue, newTls), says: "" },
-    { case: "names any phase in a new stack", file: complete, state: [], says: "" },
-    { case: "skips a phase", file: complete, state: stateWith(trust, trust), says: "its own update" },
-    { case: "advances after a failure", file: reissue, state: stateWith(trust), says: "has not reached" },
+    { case: "advances", file: reissue, state: stateWith(trust, trust), message: "" },
+    { case: "completes", file: complete, state: stateWith(reissue, reissue, newTls), message: "" },
+    { case: "names any phase in a new stack", file: complete, state: [], message: "" },
+    { case: "skips a phase", file: complete, state: stateWith(trust, trust), message: "its own update" },
+    { case: "advances after a failure", file: reissue, state: stateWith(trust), message: "has not reached" },
     {
       case: "completes with an old TLS key",
       file: complete,
       state: stateWith(reissue, reissue),
-      says: "has not reached",
+      message: "has not reached",
     },
-    { case: "goes back", file: trust, state: stateWith(reissue, trust), says: "cannot be reverted" },
+    { case: "goes back", file: trust, state: stateWith(reissue, trust), message: "cannot be reverted" },
     {
       case: "loses its entry",
       file: undefined,
       state: stateWith(complete, complete),
-      says: "cannot be reverted",
+      message: "cannot be reverted",
     },
     {
       case: "has two deployed orderers",
       file: trust,
       state: stateWith(undefined, undefined, oldTls, orderers.slice(1)),
-      says: "fewer than 3",
+      message: "fewer than 3",
     },
-  ])("that $case: $says", ({ file, state, says }) => {
-    expect(messages(planWith(file), state)).toEqual(says ? [expect.stringContaining(says)] : []);
+  ])("that $case: $message", ({ file, state, message }) => {
+    expect(messages(planWith(file), state)).toEqual(message ? [expect.stringContaining(message)] : []);
   });
 
   test("of BFT orderers is refused", () => {

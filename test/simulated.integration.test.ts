@@ -149,8 +149,8 @@ describe("a large spec", () => {
 
   test("is read by the CLI without the secrets", async () => {
     for (const [name, value] of Object.entries(stack.env)) vi.stubEnv(name, value);
-    const place = { stack: "sim", label: "sim", file: "", folder: stack.folder };
-    const state = await exportState(place).finally(vi.unstubAllEnvs);
+    const stackRef = { stack: "sim", label: "sim", file: "", folder: stack.folder };
+    const state = await exportState(stackRef).finally(vi.unstubAllEnvs);
     expect(appliedSpecs(resourcesOf(state), "fabric:ChannelConfig")).toHaveLength(2);
     expect(JSON.stringify(state)).not.toContain("PRIVATE KEY");
   });
@@ -164,10 +164,10 @@ describe("a large spec", () => {
 });
 
 test.each([
-  { to: "provider", signal: "SIGKILL", says: /error/ },
-  { to: "engine", signal: "SIGINT", says: /cancelled. Run pulumi up again/ },
-  { to: "engine", signal: "SIGKILL", says: /ch0-smoke/ },
-] as const)("$signal to the $to during an action ends both processes", async ({ to, signal, says }) => {
+  { to: "provider", signal: "SIGKILL", message: /error/ },
+  { to: "engine", signal: "SIGINT", message: /cancelled. Run pulumi up again/ },
+  { to: "engine", signal: "SIGKILL", message: /ch0-smoke/ },
+] as const)("$signal to the $to during an action ends both processes", async ({ to, signal, message }) => {
   const log = join(stack.folder, "steps.jsonl");
   await writeFile(log, "");
   const args = [
@@ -190,7 +190,7 @@ test.each([
   const provider = await vi.waitUntil(hanging, { timeout: 120_000, interval: 200 });
   process.kill(to === "provider" ? provider : Number(engine.pid), signal);
   expect((await ended)[0]).not.toBe(0);
-  await expect.poll(() => text).toMatch(says);
+  await expect.poll(() => text).toMatch(message);
   // An exited process has no command line, even before it is reaped.
   await expect
     .poll(() => readFile(`/proc/${provider}/cmdline`, "utf8").catch(() => ""), { timeout: 20_000 })

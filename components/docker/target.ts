@@ -63,7 +63,10 @@ export class DockerTarget implements DeploymentTarget {
   readonly #restored: readonly pulumi.Resource[];
   readonly #gates = new Map<PlannedService, ActionResource>();
 
-  constructor({ stack, secretEnv, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
+  constructor(
+    { stack, secretEnv, afterGenesisCheck, revision }: DeploymentTargetArgs,
+    stateParent: StateParent,
+  ) {
     this.#secretEnv = secretEnv;
     this.#previous = stack.previous;
     this.#partnerCheck = partnerCheckSpec(stack.plan);
@@ -82,7 +85,7 @@ export class DockerTarget implements DeploymentTarget {
     const { network } = this;
 
     // The preflight records which servers passed, so after a change to one server, only that server is checked again.
-    const spec = founded(network.id).apply((known) => ({
+    const spec = afterGenesisCheck(network.id).apply((known) => ({
       servers: plan.servers.map((server) =>
         preflightSpec(plan, server, known, stack.images, mirrorCa?.address),
       ),

@@ -83,9 +83,9 @@ export function commitChaincode(
         peers,
         packageId: chaincode.packageId,
         packageBase64: chaincode.packageBase64,
-        refilled: member.running.refilled,
+        rebuiltAt: member.running.rebuiltAt,
       },
-      [member.running.formed],
+      [member.running.healthGate],
     );
     const approval = `${id}-approve-${member.organization.name}`;
     const approved = lastRun(previous, "fabric:ChaincodeApproval", approval)?.spec.packageId;

@@ -24,7 +24,7 @@ export interface OrderingService {
   /** The organisations that run the orderers. */
   readonly organizations: readonly Organization[];
   /** The orderers' readiness gate. */
-  readonly formed: pulumi.Resource;
+  readonly healthGate: pulumi.Resource;
   /** Whether all orderers are created in this run. */
   readonly isNew: Promise<boolean>;
   /** Whether the network was migrated from Kafka. */
@@ -86,7 +86,7 @@ export function channelConfiguration(
   const hooks = channelPreview({
     channel,
     kind,
-    wanted: desired,
+    desired,
     history,
     signers: signers.map(({ pki }) => pki.mspId),
     isNew: ordering.isNew,
@@ -96,11 +96,11 @@ export function channelConfiguration(
     `${channel}-managed`,
     {
       action: "fabric:ManagedSettings",
-      spec: { kind, wanted: desired, anchors: args.anchors },
+      spec: { kind, desired, anchors: args.anchors },
     },
     { parent },
   );
-  const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.formed, ...done]);
+  const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.healthGate, ...done]);
   const configured = new ActionResource(
     `${channel}-config`,
     {
@@ -109,7 +109,7 @@ export function channelConfiguration(
         channel,
         genesisHash,
         kind,
-        wanted: desired,
+        desired,
         managed: requiredResult(managed),
         orderers,
         ...(siblings.length > 0 && { siblings }),
@@ -155,7 +155,7 @@ function firstBlockOf(
                   secrets: { sender: administrators(plan, owner, signers).sender },
                 },
                 // Not protected, or `destroy --exclude-protected` would retain the orderers. The block can be fetched again.
-                { parent, dependsOn: [ordering.formed], ...runsOnce },
+                { parent, dependsOn: [ordering.healthGate], ...runsOnce },
               )
             : new ActionResource(
                 `${channel}-genesis`,
@@ -179,7 +179,7 @@ function firstBlockOf(
       },
       secrets: { sender: adminOf(owner.pki) },
     },
-    { parent, dependsOn: [ordering.formed], ...runsOnce },
+    { parent, dependsOn: [ordering.healthGate], ...runsOnce },
   );
   return { first, genesisHash: requiredResult(pinned).apply(({ hash }) => hash) };
 }
@@ -207,7 +207,7 @@ function earlierUpdates({ channel, ordering: { previous } }: ChannelConfiguratio
   const config = lastRun(previous, "fabric:ChannelConfig", `${channel}-config`);
   const managed = lastRun(previous, "fabric:ManagedSettings", `${channel}-managed`);
   const revisions = managed?.result.revisions ?? {};
-  return config && { wanted: config.spec.wanted, applied: config.result, revisions };
+  return config && { desired: config.spec.desired, applied: config.result, revisions };
 }
 
 /** Returns the orderers and the peers of the channel's organisations. */

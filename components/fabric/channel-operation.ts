@@ -20,7 +20,7 @@ export interface ChannelMember {
 export interface ChannelOrganization extends ChannelMember {
   readonly organization: PlannedOrganization;
   readonly pki: OrganizationPki;
-  readonly place: AdminLocationInput;
+  readonly adminContext: AdminLocationInput;
   /** The readiness gate of the organisation's peers, and the peers that were rebuilt after data loss. */
   readonly running: ReturnType<DeploymentTarget["quorum"]>;
   /** Present if the organisation's admission may be waiting for other owners. Its steps then do nothing. */
@@ -32,7 +32,7 @@ export type ChannelOperation = <Type extends ResourceType>(
   name: string,
   action: Type,
   by: ChannelOrganization,
-  spec: Inputs<Omit<SpecOf<Type>, "place" | "channel">>,
+  spec: Inputs<Omit<SpecOf<Type>, "adminContext" | "channel">>,
   dependsOn: readonly pulumi.Resource[],
   hooks?: pulumi.ResourceHookBinding,
 ) => ActionResource<Type>;
@@ -42,12 +42,14 @@ export type ChannelOperation = <Type extends ResourceType>(
  * organisation.
  */
 export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
-  return (name, action, { pki, place, isAbsent }, spec, dependsOn, hooks) =>
+  return (name, action, { pki, adminContext, isAbsent }, spec, dependsOn, hooks) =>
     new ActionResource(
       name,
-      { action, spec: { place, channel, ...spec, isAbsent }, secrets: adminOf(pki) } as unknown as ActionArgs<
-        typeof action
-      >,
+      {
+        action,
+        spec: { adminContext, channel, ...spec, isAbsent },
+        secrets: adminOf(pki),
+      } as unknown as ActionArgs<typeof action>,
       { parent, dependsOn: [...dependsOn], ...(hooks ? { hooks } : {}) },
     );
 }

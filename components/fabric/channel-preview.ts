@@ -6,7 +6,7 @@ import { reportTransactions } from "../summary.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {
   /** A `Genesis` whose certificates and CRLs are Pulumi inputs. */
-  readonly wanted: object;
+  readonly desired: object;
   /** Undefined when the state has no successful update of the channel. */
   readonly history: ChannelHistory | undefined;
   /** MSP ids of the organisations whose keys the stack holds. */
@@ -23,14 +23,14 @@ export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel"
  */
 export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBinding {
   const { channel, kind, history, signers } = args;
-  const known = knownPart(args.wanted, "");
+  const known = knownPart(args.desired, "");
   const subject = `channel ${channel}`;
   const changes = async () => {
     if (!history) return;
     const desired = known() as Genesis;
     const update = previewUpdate(history, desired, kind, signers);
     reportTransactions(subject, update.lines, update.signers);
-    if (history.wanted.version !== desired.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
+    if (history.desired.version !== desired.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
   };
   const reset = async () => {
     await changes();

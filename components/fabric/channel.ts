@@ -51,7 +51,8 @@ export class Channel extends pulumi.ComponentResource {
     const { invitation } = channel;
     // With other owners, an organisation that is added later may have to wait for its admission.
     const admitted =
-      isShared(channel) && lastRun(previous, "gate:SmokeTest", `${name}-smoke`)?.spec.place.organization.name;
+      isShared(channel) &&
+      lastRun(previous, "gate:SmokeTest", `${name}-smoke`)?.spec.adminContext.organization.name;
     const firstOrganization =
       organizations.find(({ organization }) => organization.name === admitted) ?? organizations[0];
     if (!firstOrganization) throw new Error(`channel ${channel.name} has no organisation`);
@@ -66,7 +67,7 @@ export class Channel extends pulumi.ComponentResource {
               "fabric:ChannelCreation",
               firstOrganization,
               { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
-              [args.ordering.formed],
+              [args.ordering.healthGate],
             ),
           ]
         : [];
@@ -76,8 +77,8 @@ export class Channel extends pulumi.ComponentResource {
         `${name}-join-${member.organization.name}`,
         "fabric:ChannelMembership",
         member,
-        { ...spec, peers: member.peers.map(fabricNode), refilled: member.running.refilled },
-        [...after, member.running.formed],
+        { ...spec, peers: member.peers.map(fabricNode), rebuiltAt: member.running.rebuiltAt },
+        [...after, member.running.healthGate],
       ),
     });
     // The stack reaches another owner's channel through its own peers, so they join first.
@@ -100,7 +101,7 @@ export class Channel extends pulumi.ComponentResource {
         after: args.ordering.isNew.then((isNew) => [
           ...created,
           ...(invited ?? []).map(({ joined }) => joined),
-          ...(isNew ? [] : organizations.map(({ running }) => running.formed)),
+          ...(isNew ? [] : organizations.map(({ running }) => running.healthGate)),
         ]),
       },
       this,
@@ -134,7 +135,7 @@ export class Channel extends pulumi.ComponentResource {
         {
           action: "fabric:AnchorPeers",
           spec: {
-            place: member.place,
+            adminContext: member.adminContext,
             channel: channel.name,
             genesisHash,
             anchors,
@@ -184,8 +185,8 @@ export class Channel extends pulumi.ComponentResource {
           }),
           ...(check ? { check } : {}),
         })),
-        refilled: pulumi.all(organizations.map(({ running }) => running.refilled)).apply((refilled) => {
-          const known = refilled.filter((one) => one !== undefined);
+        rebuiltAt: pulumi.all(organizations.map(({ running }) => running.rebuiltAt)).apply((rebuiltAt) => {
+          const known = rebuiltAt.filter((one) => one !== undefined);
           return known.length === 0 ? undefined : Object.assign({}, ...known);
         }),
       },

@@ -64,7 +64,7 @@ export function pinnedConsenterKeys(
   // After an interrupted renewal, the orderers may still run with the certificates of the last channel update.
   const applied = appliedResources<ConfigureChannelSpec>(previous, "fabric:ChannelConfig").flatMap(
     ({ spec }) => {
-      const { consensus } = spec.wanted.ordering;
+      const { consensus } = spec.desired.ordering;
       return usesBrokers(consensus) ? [] : consensus.consenters.map(({ certificate }) => certificate);
     },
   );

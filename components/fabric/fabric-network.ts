@@ -94,7 +94,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     });
     this.#messaging = messagingPki(plan, keep, this);
     this.#genesis = new GenesisState(
-      "consortium:fabric:Founding",
+      "consortium:fabric:Genesis",
       name,
       {
         plan,
@@ -156,7 +156,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     for (const { type, name, client, startCheck, newKeys } of clusters) {
       const quorum = plan.quorums.find((one) => one.name === name);
       if (!quorum) continue;
-      const { formed, isNew } = target.quorum(type, quorum, {
+      const { healthGate, isNew } = target.quorum(type, quorum, {
         material: files,
         parent: this,
         after: gates.before(...quorum.members),
@@ -167,16 +167,16 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       });
       const limited =
         name === kafkaQuorum && client
-          ? kafkaAclStep(quorum, target, client, { parent: this, dependsOn: [formed] })
-          : formed;
+          ? kafkaAclStep(quorum, target, client, { parent: this, dependsOn: [healthGate] })
+          : healthGate;
       gates.set(name, limited);
       if (name === ordererQuorum) newOrderers = isNew;
     }
     // A stack without orderers only joins the channels of other owners.
-    const formed = gates.has(ordererQuorum) ? gates.of(ordererQuorum) : target.end;
-    kafkaPartitions(plan, this.#genesis.firstDay, messaging?.clients.kafka, {
+    const healthGate = gates.has(ordererQuorum) ? gates.of(ordererQuorum) : target.end;
+    kafkaPartitions(plan, this.#genesis.initialValues, messaging?.clients.kafka, {
       parent: this,
-      dependsOn: [formed],
+      dependsOn: [healthGate],
     });
 
     const orderedBy = this.#of(ordering.organizations);
@@ -189,14 +189,14 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         return {
           organization: planned,
           pki,
-          place: adminLocation(plan, planned, pki, ordererTlsCa),
+          adminContext: adminLocation(plan, planned, pki, ordererTlsCa),
           peers: peerServices(plan, planned),
           running: organization.run(target, gates, files, rollout, records),
         };
       });
     const ordered = {
       organizations: orderedBy,
-      formed,
+      healthGate,
       isNew: newOrderers,
       previous: this.#previous,
       migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
@@ -221,8 +221,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         )
       : undefined;
     if (system && systemChannel) records.channel(systemChannel, "system", system.configured);
-    const before = system?.configured ?? ordered.formed;
-    const verified = members.map(({ running }) => running.formed);
+    const before = system?.configured ?? ordered.healthGate;
+    const verified = members.map(({ running }) => running.healthGate);
     for (const channel of channels) {
       const { genesisHash, smoke } = new Channel(
         channel.name,
@@ -234,9 +234,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
             if (!member) throw new Error(`organisation ${name} has no peers`);
             const peers = member.peers.filter((peer) => channel.peers.includes(peer.name));
             const relays = channel.invitation && { relays: { [channel.name]: peers.map(fabricNode) } };
-            return { ...member, peers, place: { ...member.place, ...relays } };
+            return { ...member, peers, adminContext: { ...member.adminContext, ...relays } };
           }),
-          ordering: { ...ordered, formed: before },
+          ordering: { ...ordered, healthGate: before },
           rollout,
           records,
           signers,

@@ -51,5 +51,5 @@ export function kafkaAclStep(
     gateMember(service, target.server(service.server).forSteps),
   );
   const spec = { members };
-  return new ActionResource("kafka-rights", { action: "fabric:KafkaAcls", spec, secrets: { client } }, opts);
+  return new ActionResource("kafka-acls", { action: "fabric:KafkaAcls", spec, secrets: { client } }, opts);
 }

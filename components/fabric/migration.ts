@@ -21,12 +21,12 @@ import type { Organization } from "./organization.js";
 export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenesisSettings>[] {
   const { stack, servers } = plan;
   const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } satisfies Record<ForwardDirection, unknown>;
-  return Object.entries(ways).map(([way, changed]) => ({
+  return Object.entries(ways).map(([direction, changed]) => ({
     // The migration time is left empty, because the step fills it in.
     foreseen: (now, desired) => changed(now, desired, ""),
     proof: (transition) => ({
       action: "gate:Migration",
-      spec: { stack, servers: servers.map(stepServer), way: way as ForwardDirection, transition },
+      spec: { stack, servers: servers.map(stepServer), direction: direction as ForwardDirection, transition },
     }),
   }));
 }
@@ -37,7 +37,7 @@ export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenes
  */
 export function removeSystemChannel(
   plan: PlanWithFabric,
-  { organizations, formed, migrated }: OrderingService,
+  { organizations, healthGate, migrated }: OrderingService,
   signers: readonly Organization[],
   target: DeploymentTarget,
   parent: pulumi.Resource,
@@ -58,7 +58,7 @@ export function removeSystemChannel(
         },
         secrets: { ...administrators(plan, owner, signers), clients: ordererAdmins(organizations) },
       },
-      { parent, dependsOn: [formed] },
+      { parent, dependsOn: [healthGate] },
     );
   });
 }

@@ -105,11 +105,11 @@ export function fabricOutputs(
           identities: userIdentities(pki),
           client: pki.ordererAdmin,
         })),
-      organizations: members.map(({ organization, pki, place }) => ({
+      organizations: members.map(({ organization, pki, adminContext }) => ({
         name: organization.name,
         ...bundleSpec(pki),
         tlsCaCertificate: pki.tlsCaBundle,
-        server: place.server,
+        server: adminContext.server,
         peers: peerServices(plan, organization).map(fabricNode),
         identities: userIdentities(pki),
         requested: pki.requested,

@@ -52,7 +52,7 @@ export class FabricRecords {
     const { organizations, ordering } = this.#fabric;
     return this.#channels.write(name, [configured], async ({ applied } = {}) => {
       const spec = await specOf(configured);
-      const facts = spec ? channelFacts(spec.wanted) : plannedFacts(this.#fabric, name);
+      const facts = spec ? channelFacts(spec.desired) : plannedFacts(this.#fabric, name);
       const domains = [
         ...Object.entries(applied?.members ?? {}),
         ...[...organizations, ...ordering.organizations].map(({ mspId, domain }) => [mspId, domain] as const),

@@ -84,7 +84,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     this.#keys = keys;
     this.#previous = previous;
     this.#genesis = new GenesisState(
-      "consortium:fisco:Founding",
+      "consortium:fisco:Genesis",
       name,
       {
         plan,
@@ -96,7 +96,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
               withNodeIds({ ...desired, ...(admin === undefined ? {} : { admin }) }, ids),
             ),
         first: {
-          name: `${name}-founding`,
+          name: `${name}-genesis`,
           action: "fisco:GenesisRecord",
           spec: {},
         },
@@ -106,7 +106,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     );
     this.#timestampMs = this.#genesis.result.apply((result) => (result as FiscoGenesisResult).timestampMs);
     const genesis = pulumi
-      .all([this.#genesis.firstDay, this.#timestampMs])
+      .all([this.#genesis.initialValues, this.#timestampMs])
       .apply(([record, at]) => invitationOf(plan.networks.fisco)?.genesis ?? genesisFile(record, at));
     this.#material = new Map([
       ...keys.material(this.#timestampMs),
@@ -134,7 +134,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       parent: this,
       after,
     });
-    const { formed, membership } = chainNodes(
+    const { healthGate, membership } = chainNodes(
       {
         plan,
         fisco: plan.networks.fisco,
@@ -146,7 +146,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       this,
     );
     const gates = new Gates();
-    gates.set(sealerQuorum, formed);
+    gates.set(sealerQuorum, healthGate);
     const consoles = plan.services
       .filter(({ role }) => role === "fisco-console")
       .map((service) =>
@@ -161,7 +161,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     this.registerOutputs({ certificates: this.#certificates(), ...this.#exchanged() });
     return {
       version: plan.networks.fisco.version,
-      offers: { ready: [formed, membership, ...consoles], material: this.#material },
+      offers: { ready: [healthGate, membership, ...consoles], material: this.#material },
       endpoints: Object.fromEntries(
         plan.networks.fisco.nodes.map(({ name, address, channelPort }) => [
           name,

@@ -47,7 +47,7 @@ export interface ChainNodesArgs {
 export function chainNodes(
   { plan, fisco, keys, material, target, previous }: ChainNodesArgs,
   parent: pulumi.Resource,
-): { readonly formed: pulumi.Resource; readonly membership: pulumi.Resource } {
+): { readonly healthGate: pulumi.Resource; readonly membership: pulumi.Resource } {
   const quorum = plan.quorums.find(({ name }) => name === sealerQuorum);
   if (!quorum) throw new Error("the plan has a chain without nodes");
   const { version, chainId, groupId, genesis, sdkCertificate, nodes } = fisco;
@@ -98,7 +98,7 @@ export function chainNodes(
     })),
   });
   const bootstrapped =
-    completed !== undefined || previous.some(({ name }) => name === `${quorum.name}-formed`);
+    completed !== undefined || previous.some(({ name }) => name === `${quorum.name}-healthy`);
   const hasOtherOwners =
     isShared(fisco) || partners.some(([, node]) => node.changed > (completed?.revision ?? 0));
   // The key of a new node is unknown during preview, so its name serves as its ID.
@@ -129,7 +129,7 @@ export function chainNodes(
     const files = service.files.map((file) => [file.path, contentOf(file, material)]);
     return [service.name, { image: target.imageOf(service), files: Object.fromEntries(files) }];
   });
-  const { formed } = target.quorum("consortium:fisco:Sealers", quorum, {
+  const { healthGate } = target.quorum("consortium:fisco:Sealers", quorum, {
     material,
     parent,
     after: [recorded],
@@ -191,14 +191,14 @@ export function chainNodes(
       parent,
       protect,
       // Without a recorded dependency, the step and its result stay in the state when a server or all workloads are removed.
-      dependsOn: onlyAfter(formed.result),
+      dependsOn: onlyAfter(healthGate.result),
       hooks: {
         beforeCreate: completed ? [new pulumi.ResourceHook("fisco-reset", reset, { onDryRun: true })] : check,
         beforeUpdate: check,
       },
     },
   );
-  return { formed, membership };
+  return { healthGate, membership };
 }
 
 /** Lists the membership changes. @throws Error if one would break the quorum */

@@ -51,7 +51,7 @@ export class KubernetesTarget implements DeploymentTarget {
   readonly end: pulumi.Resource;
   readonly #context: PodContext;
   /** The health gate of each member's quorum, indexed by member name. */
-  readonly #formed = new Gates();
+  readonly #healthGate = new Gates();
   readonly outside: DeploymentTarget["outside"];
   readonly #partnerCheck: PartnerCheckSpec | undefined;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
@@ -61,7 +61,7 @@ export class KubernetesTarget implements DeploymentTarget {
 
   constructor(
     plan: ClusterPlan,
-    { stack, secretEnv, founded, revision }: DeploymentTargetArgs,
+    { stack, secretEnv, afterGenesisCheck, revision }: DeploymentTargetArgs,
     { name, parent }: StateParent,
   ) {
     this.#previous = stack.previous;
@@ -73,7 +73,7 @@ export class KubernetesTarget implements DeploymentTarget {
       { ...options, protect: plan.data === "keep" },
     ).hex;
     const images = resolvedImages(stack.images, stack.login);
-    const input = founded(id).apply((network) => clusterCheckSpec(plan, images, network));
+    const input = afterGenesisCheck(id).apply((network) => clusterCheckSpec(plan, images, network));
     const checked = new ActionResource(
       "preflight",
       {
@@ -136,7 +136,7 @@ export class KubernetesTarget implements DeploymentTarget {
     const pod = podOf(plan, service.server);
     const { hash, createDependencies } = describePod(this.#context, pod, material, { parent });
     // A dependent pod, such as a chaincode, has affinity to its member's pod, so it waits for that member's quorum.
-    const served = service.belongsTo === undefined ? [] : [this.#formed.of(service.belongsTo)];
+    const served = service.belongsTo === undefined ? [] : [this.#healthGate.of(service.belongsTo)];
     const resource = new k8s.apps.v1.Deployment(
       pod.name,
       { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
@@ -194,7 +194,7 @@ export class KubernetesTarget implements DeploymentTarget {
       { ...args, partnerCheck: this.#partnerCheck },
       { parent: options.parent },
     );
-    for (const { name } of quorum.members) this.#formed.set(name, created.formed);
+    for (const { name } of quorum.members) this.#healthGate.set(name, created.healthGate);
     // A PodDisruptionBudget for a single pod would block every node drain.
     if (quorum.members.length > 1)
       new k8s.policy.v1.PodDisruptionBudget(

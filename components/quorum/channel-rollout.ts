@@ -33,7 +33,7 @@ interface Participant {
   readonly specs: ReadonlyMap<string, pulumi.Output<string>>;
   /** The gates that precede its update. */
   readonly after: readonly pulumi.Resource[];
-  readonly formed: () => ActionResource;
+  readonly healthGate: () => ActionResource;
 }
 
 /**
@@ -64,7 +64,7 @@ export class ChannelRollout {
       0,
       batches.findIndex((batch) => batch.includes(quorum)),
     );
-    return failedAmong(earlier.flat().flatMap((name) => this.#quorums.get(name)?.formed() ?? []));
+    return failedAmong(earlier.flat().flatMap((name) => this.#quorums.get(name)?.healthGate() ?? []));
   }
 
   /**
@@ -84,7 +84,7 @@ export class ChannelRollout {
     if ((await this.#observe()).faulty?.includes(service.name)) return [];
     const failed = await failedAmong([
       ...earlier,
-      ...[...this.#quorums.values()].map(({ formed }) => formed()),
+      ...[...this.#quorums.values()].map(({ healthGate }) => healthGate()),
     ]);
     if (failed.length === 0) await this.#check(service).catch(failRun);
     return failed;
@@ -101,7 +101,7 @@ export class ChannelRollout {
     if (!isLive()) return;
     const container = (await withoutDependency(inSync.result))?.container;
     if (container === undefined) return;
-    // Only the formed gate follows this wait, so a resumed update waits again.
+    // Only the health gate follows this wait, so a resumed update waits again.
     const isReplaced = appliedResources<BootstrapGateSpec>(this.#args.previous, "gate:Healthy").some(
       ({ spec }) =>
         spec.quorum.members.some((one) => one.name === name) && !spec.containers.includes(container),

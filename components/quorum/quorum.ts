@@ -32,7 +32,7 @@ export interface QuorumArgs
  * start in parallel. Later, they are replaced one at a time ({@link RolloutOrder}), and each must be in sync before the next
  * one is stopped:
  *
- * volumes → ready gate → member 1 → in-sync gate 1 → member 2 → … → formed gate
+ * volumes → ready gate → member 1 → in-sync gate 1 → member 2 → … → health gate
  *
  * The ready gate runs when a specification changes. The same check runs before a lost container or volume is recreated,
  * so a member that has lost its data is reported instead of starting with an empty volume. If the update only restarts
@@ -47,9 +47,9 @@ export interface QuorumArgs
  */
 export class Quorum extends pulumi.ComponentResource {
   /** The gate that verifies that the whole quorum is healthy. Later resources depend on it. */
-  readonly formed: ActionResource<"gate:Healthy">;
+  readonly healthGate: ActionResource<"gate:Healthy">;
   /** The date on which each member was rebuilt after data loss, or undefined if no member was rebuilt. */
-  readonly refilled: RebuildDates;
+  readonly rebuiltAt: RebuildDates;
   /** Whether the quorum is created in this run. */
   readonly isNew: Promise<boolean>;
 
@@ -98,7 +98,7 @@ export class Quorum extends pulumi.ComponentResource {
     const turn = channels?.turnOf(quorum.name, {
       specs: new Map(members.map(({ service, spec }) => [service.name, spec])),
       after: args.after,
-      formed: () => this.formed,
+      healthGate: () => this.healthGate,
     });
     const prerequisites = [...args.after, ...members.flatMap((member) => member.volumes)];
     const inTurn = turn?.then((failed) => [...prerequisites, ...failed]);
@@ -187,12 +187,12 @@ export class Quorum extends pulumi.ComponentResource {
       ...containers,
       ...(record ? [record] : []),
     ]);
-    this.formed = new ActionResource(
-      `${name}-formed`,
+    this.healthGate = new ActionResource(
+      `${name}-healthy`,
       { action: "gate:Healthy", spec: { quorum: specified, containers: ids }, ...secrets },
       { parent: this, dependsOn: all },
     );
-    this.refilled = this.formed.result.apply((result) => result?.refilled);
+    this.rebuiltAt = this.healthGate.result.apply((result) => result?.rebuiltAt);
     this.registerOutputs({});
   }
 }

@@ -149,18 +149,18 @@ describe("a key file", () => {
   });
 
   test.each([
-    { what: "is missing", keyFile: () => join(folder, "none"), says: /cannot be read .*ENOENT/ },
-    { what: "others can read", keyFile: () => file("key", key.private, 0o644), says: /Run: chmod 600 / },
-    { what: "holds a public key", keyFile: () => file("key", key.public), says: /without \.pub/ },
-    { what: "is not authorised", keyFile: () => file("key", newKey().private), says: /tried keyFile / },
+    { what: "is missing", keyFile: () => join(folder, "none"), message: /cannot be read .*ENOENT/ },
+    { what: "others can read", keyFile: () => file("key", key.private, 0o644), message: /Run: chmod 600 / },
+    { what: "holds a public key", keyFile: () => file("key", key.public), message: /without \.pub/ },
+    { what: "is not authorised", keyFile: () => file("key", newKey().private), message: /tried keyFile / },
     {
       what: "is an unset variable",
       keyFile: () => "${UNSET_KEY_FILE}",
-      says: /UNSET_KEY_FILE, which is not set/,
+      message: /UNSET_KEY_FILE, which is not set/,
     },
-  ])("that $what fails in both clients, and the cause is named", async ({ keyFile, says }) => {
+  ])("that $what fails in both clients, and the cause is named", async ({ keyFile, message }) => {
     const target = { ...server.target, keyFile: keyFile() };
-    await expect(asStep(target)).rejects.toThrow(says);
+    await expect(asStep(target)).rejects.toThrow(message);
     expect((await asDocker(target)).code).toBe(255);
   });
 
@@ -191,12 +191,12 @@ describe("a proxy command", () => {
     {
       proxyCommand: "no-such-program %h",
       failure: "target",
-      says: /status 127 .*no-such-program: not found/,
+      message: /status 127 .*no-such-program: not found/,
     },
-    { proxyCommand: "sh -c 'echo 403 >&2; exit 1'", failure: "unreachable", says: /status 1 \(403\)/ },
-  ])("that fails is reported with its output ($proxyCommand)", async ({ proxyCommand, failure, says }) => {
+    { proxyCommand: "sh -c 'echo 403 >&2; exit 1'", failure: "unreachable", message: /status 1 \(403\)/ },
+  ])("that fails is reported with its output ($proxyCommand)", async ({ proxyCommand, failure, message }) => {
     const target = { ...server.target, proxyCommand };
-    await expect(asStep(target)).rejects.toMatchObject({ failure, message: expect.stringMatching(says) });
+    await expect(asStep(target)).rejects.toMatchObject({ failure, message: expect.stringMatching(message) });
     expect((await asDocker(target)).code).toBe(255);
   });
 });

@@ -47,7 +47,7 @@ async function dial(words: readonly string[]) {
   child.stdin.end();
   const output = await text(child.stderr);
   const [code] = (await closed) as [number];
-  return { read, said: output, code };
+  return { read, reported: output, code };
 }
 
 test("arbitrary bytes are relayed in both directions", async () => {
@@ -71,7 +71,7 @@ test("arbitrary bytes are relayed in both directions", async () => {
 test("the connection is retried when the server closes it before the banner", async () => {
   const last = (socket: Socket) => socket.end("SSH-2.0-x\r\nbye");
   const port = await listen(closeImmediately, refuse, closeImmediately, last);
-  expect(await dial(["tcp", "127.0.0.1", port])).toEqual({ read: "SSH-2.0-x\r\nbye", said: "", code: 0 });
+  expect(await dial(["tcp", "127.0.0.1", port])).toEqual({ read: "SSH-2.0-x\r\nbye", reported: "", code: 0 });
 });
 
 test("a disconnect by the server is passed on to ssh even while standard input is still open", async () => {
@@ -105,15 +105,15 @@ test("a refused connection is reported immediately and not retried", async () =>
   server?.close();
   expect(await dial(["tcp", "127.0.0.1", port])).toEqual({
     read: "",
-    said: `no connection to 127.0.0.1 port ${port}: Connection refused\n`,
+    reported: `no connection to 127.0.0.1 port ${port}: Connection refused\n`,
     code: 255,
   });
 });
 
 test("a name resolution failure is reported", async () => {
   // An invalid name fails without a DNS query. The resolver's message differs between machines.
-  const { said, code } = await dial(["tcp", "no..name", "22"]);
-  expect(said).toMatch(/^no connection to no\.\.name port 22: .*[Nn]ame.*\n$/);
+  const { reported, code } = await dial(["tcp", "no..name", "22"]);
+  expect(reported).toMatch(/^no connection to no\.\.name port 22: .*[Nn]ame.*\n$/);
   expect(code).toBe(255);
 });
 
@@ -121,14 +121,14 @@ test("a proxy command is retried while it exits with 0, as ssh -W does when the 
   const last = (socket: Socket) => socket.end("SSH-2.0-x\r\nbye");
   const port = await listen(closeImmediately, closeImmediately, last);
   const command = ["bash", "-c", 'exec 5<>"/dev/tcp/127.0.0.1/$0"; cat <&5', port];
-  expect(await dial(["through", ...command])).toEqual({ read: "SSH-2.0-x\r\nbye", said: "", code: 0 });
+  expect(await dial(["through", ...command])).toEqual({ read: "SSH-2.0-x\r\nbye", reported: "", code: 0 });
 });
 
 test("a rejected login at the jump host is reported once and not retried", async () => {
   const command = ["sh", "-c", "echo 'ops@jump: Permission denied (publickey).' >&2; exit 255"];
   expect(await dial(["through", ...command])).toEqual({
     read: "",
-    said: "ops@jump: Permission denied (publickey).\n",
+    reported: "ops@jump: Permission denied (publickey).\n",
     code: 255,
   });
 });

@@ -60,15 +60,19 @@ describe("an existing engine", () => {
   });
 
   test.each([
-    { what: "without its client", simulate: () => stub("dockerd", ""), says: "root has no docker command" },
+    {
+      what: "without its client",
+      simulate: () => stub("dockerd", ""),
+      message: "root has no docker command",
+    },
     {
       what: "that is Podman",
       simulate: () => stub("docker", "echo podman version 5.2.2"),
-      says: "runs Podman",
+      message: "runs Podman",
     },
-  ])("$what is named, and nothing is installed", ({ simulate, says }) => {
+  ])("$what is named, and nothing is installed", ({ simulate, message }) => {
     simulate();
-    expect(prepare()).toMatchObject({ code: 1, error: expect.stringContaining(says) });
+    expect(prepare()).toMatchObject({ code: 1, error: expect.stringContaining(message) });
     expect(existsSync(join(root, "var"))).toBe(false);
   });
 
@@ -104,7 +108,7 @@ describe("with apt", () => {
         "systemctl enable docker",
         "systemctl start docker",
       ]);
-      expect(read("var/lib/consortium/prod/stamps/engine").split("\n")[1]).toBe(`held ${held}`);
+      expect(read("var/lib/consortium/prod/markers/engine").split("\n")[1]).toBe(`held ${held}`);
     },
   );
 
@@ -113,7 +117,7 @@ describe("with apt", () => {
     prepare({ dataRoot: "/data/docker" });
     expect(read("etc/docker/daemon.json")).toBe('{"data-root":"/data/docker"}\n');
     // printf '{"data-root":"/data/docker"}\n' | sha256sum
-    expect(read("var/lib/consortium/prod/stamps/engine-configuration").split("\n")[1]).toBe(
+    expect(read("var/lib/consortium/prod/markers/engine-configuration").split("\n")[1]).toBe(
       `file e47208949ea47d326945e695890ce4745aa5e70c5be53bbdbdde7dce2a51d528 ${root}/etc/docker/daemon.json`,
     );
   });
@@ -189,12 +193,15 @@ describe("from an archive", () => {
   });
 
   test.each([
-    { programs: { dockerd: dockerd("19.03.15"), runc: "" }, says: "has Docker 19.03.15. Use 20.10 or later" },
-    { programs: { dockerd: "exit 126", runc: "" }, says: "does not run on this server" },
-    { programs: { dockerd: dockerd("26.1.5") }, says: "has no docker/runc" },
-  ])("nothing is installed if the archive $says", ({ programs, says }) => {
+    {
+      programs: { dockerd: dockerd("19.03.15"), runc: "" },
+      message: "has Docker 19.03.15. Use 20.10 or later",
+    },
+    { programs: { dockerd: "exit 126", runc: "" }, message: "does not run on this server" },
+    { programs: { dockerd: dockerd("26.1.5") }, message: "has no docker/runc" },
+  ])("nothing is installed if the archive $message", ({ programs, message }) => {
     upload({ docker: client(), containerd: "", ...programs });
-    expect(prepare({ docker })).toMatchObject({ code: 1, error: expect.stringContaining(says) });
+    expect(prepare({ docker })).toMatchObject({ code: 1, error: expect.stringContaining(message) });
     expect(["opt", "usr", "etc"].filter((name) => existsSync(join(root, name)))).toEqual([]);
   });
 });

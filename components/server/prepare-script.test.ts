@@ -35,7 +35,7 @@ describe("the server preparation script", () => {
     expect(run(prepareScript(args, root))).toEqual({ code: 0, out: "ready: Docker 20.10.24\n", error: "" });
     expect(readFileSync(join(root, "var/lib/consortium/prod/owner"), "utf8")).toBe("3f9a\n");
     expect(statSync(join(root, "var/lib/consortium/prod")).mode & 0o777).toBe(0o700);
-    expect(statSync(join(root, "var/lib/consortium/prod/formed")).mode & 0o777).toBe(0o700);
+    expect(statSync(join(root, "var/lib/consortium/prod/bootstrapped")).mode & 0o777).toBe(0o700);
   });
 
   test("changes nothing when it runs a second time", () => {
@@ -53,7 +53,7 @@ describe("the server preparation script", () => {
     const registry = "10.0.1.11:5000";
     const script = prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root);
     run(script);
-    const stamps = join(root, "var/lib/consortium/prod/stamps");
+    const stamps = join(root, "var/lib/consortium/prod/markers");
     const [first, second, ...rest] = readFileSync(join(stamps, "prepare"), "utf8").split("\n");
     expect(first).toBe(`script ${markerHashOf(script, "prepare")}`);
     expect(first).toMatch(/^script [0-9a-f]{64}$/);
@@ -161,7 +161,7 @@ describe("the server cleanup script", () => {
       const script = prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root);
       run(script);
       const directory = join(root, "var/lib/consortium/prod");
-      writeFileSync(join(directory, "formed/kafka.json"), "{}");
+      writeFileSync(join(directory, "bootstrapped/kafka.json"), "{}");
       run(script);
       stub("docker", docker);
       expect(run(removeScript({ stack: "prod", registry }, root))).toEqual({
@@ -169,7 +169,7 @@ describe("the server cleanup script", () => {
         out: "Containers or volumes of stack prod are on this server, so what they need stays, too.\n",
         error: "",
       });
-      for (const kept of ["owner", "stamps/prepare", "formed/kafka.json"])
+      for (const kept of ["owner", "markers/prepare", "bootstrapped/kafka.json"])
         expect([kept, existsSync(join(directory, kept))]).toEqual([kept, true]);
       expect(existsSync(join(root, `etc/docker/certs.d/${registry}/ca.crt`))).toBe(true);
     },

@@ -61,8 +61,8 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
 function claim(directory: string, { stack, networkId }: PrepareArgs): string {
   const owner = quote(`${directory}/owner`);
   return [
-    `mkdir -p ${quote(`${directory}/formed`)} ${quote(`${directory}/stamps`)}`,
-    `chmod 0700 ${quote(directory)} ${quote(`${directory}/formed`)} ${quote(`${directory}/stamps`)}`,
+    `mkdir -p ${quote(`${directory}/bootstrapped`)} ${quote(`${directory}/markers`)}`,
+    `chmod 0700 ${quote(directory)} ${quote(`${directory}/bootstrapped`)} ${quote(`${directory}/markers`)}`,
     `claim=${quote(`${directory}/.owner`)}.$$`,
     `printf '%s\\n' ${quote(networkId)} >"$claim"`,
     `ln "$claim" ${owner} 2>/dev/null || true`,

@@ -38,12 +38,12 @@ test.each([
 );
 
 test("the stacks for 4 and 13 servers run the same services", () => {
-  const names = (servers: Size) => evaluate(servers, small).good?.plan.services.map(({ name }) => name);
+  const names = (servers: Size) => evaluate(servers, small).valid?.plan.services.map(({ name }) => name);
   expect(names(4)).toEqual(names(13));
 });
 
 test("each of a server's images is listed once", () => {
-  const plan = evaluate(1, { cpus: 5, memory: "6GiB" }).good?.plan;
+  const plan = evaluate(1, { cpus: 5, memory: "6GiB" }).valid?.plan;
   expect(plan && Object.fromEntries(imagesByServer(plan))).toEqual({
     s1: ["fabric-zookeeper", "fabric-kafka", "fabric-orderer", "fabric-peer", "mycc"],
   });

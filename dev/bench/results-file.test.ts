@@ -41,9 +41,9 @@ test("a file with the columns of another benchmark version is rejected with a re
 });
 
 test.each([
-  { broken: "ansible,7,second run,2,1,1,1,1,1,1,1,1\n", says: /line 2: servers:/ },
-  { broken: "ansible,13,second run,2,fast,1,1,1,1,1,1,1\n", says: /line 2: seconds:/ },
-  { broken: "ansible,13,second run,2,1,1,1,1,1,1,1,1,9\n", says: /line 2: found 13 columns, expected 12/ },
-])("the invalid line $broken is rejected with its line number", ({ broken, says }) => {
-  expect(() => parseResults(header + broken)).toThrow(says);
+  { broken: "ansible,7,second run,2,1,1,1,1,1,1,1,1\n", message: /line 2: servers:/ },
+  { broken: "ansible,13,second run,2,fast,1,1,1,1,1,1,1\n", message: /line 2: seconds:/ },
+  { broken: "ansible,13,second run,2,1,1,1,1,1,1,1,1,9\n", message: /line 2: found 13 columns, expected 12/ },
+])("the invalid line $broken is rejected with its line number", ({ broken, message }) => {
+  expect(() => parseResults(header + broken)).toThrow(message);
 });

@@ -16,9 +16,9 @@ test.each([
 );
 
 test.each([
-  { home: "/elsewhere", hosts: "some", says: "belongs to the checkout /elsewhere" },
-  { home: undefined, hosts: "none", says: "exists and does not belong to a lab" },
-  { home: undefined, hosts: "some", says: "exists and does not belong to a lab" },
-] as const)("determineOwner rejects a lab with home=$home and hosts=$hosts", ({ home, hosts, says }) => {
-  expect(() => determineOwner(lab, { home, hosts })).toThrow(says);
+  { home: "/elsewhere", hosts: "some", message: "belongs to the checkout /elsewhere" },
+  { home: undefined, hosts: "none", message: "exists and does not belong to a lab" },
+  { home: undefined, hosts: "some", message: "exists and does not belong to a lab" },
+] as const)("determineOwner rejects a lab with home=$home and hosts=$hosts", ({ home, hosts, message }) => {
+  expect(() => determineOwner(lab, { home, hosts })).toThrow(message);
 });

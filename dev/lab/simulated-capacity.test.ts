@@ -53,19 +53,21 @@ function host(real: string) {
   });
   const output = (program: string, ...args: string[]) =>
     execFileSync(join(folder, "bin", program), args, { encoding: "utf8" });
-  return { said: output, meminfo: readFileSync(join(folder, "meminfo"), "utf8") };
+  return { reported: output, meminfo: readFileSync(join(folder, "meminfo"), "utf8") };
 }
 
 const header = "Filesystem 1024-blocks Used Available Capacity Mounted on\n";
 
 test("nproc, meminfo and df report the simulated capacity", () => {
-  const { said, meminfo } = host(`${header}/dev/vda 100000 40000 60000 40% /\n`);
-  expect(said("nproc")).toBe("8\n");
+  const { reported, meminfo } = host(`${header}/dev/vda 100000 40000 60000 40% /\n`);
+  expect(reported("nproc")).toBe("8\n");
   expect(meminfo).toMatch(/^MemTotal: +33554432 kB$/m);
-  expect(said("df", "-Pk", "/var/lib/docker")).toBe(`${header}/dev/vda 314572800 3145728 311427072 1% /\n`);
+  expect(reported("df", "-Pk", "/var/lib/docker")).toBe(
+    `${header}/dev/vda 314572800 3145728 311427072 1% /\n`,
+  );
 });
 
 test("a nearly full disk reports its real usage", () => {
-  const { said } = host(`${header}/dev/vda 100000 97000 3000 97% /\n`);
-  expect(said("df", "-Pk", "/var/lib/docker")).toBe(`${header}/dev/vda 100000 97000 3000 97% /\n`);
+  const { reported } = host(`${header}/dev/vda 100000 97000 3000 97% /\n`);
+  expect(reported("df", "-Pk", "/var/lib/docker")).toBe(`${header}/dev/vda 100000 97000 3000 97% /\n`);
 });

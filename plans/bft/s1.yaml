@@ -150,7 +150,7 @@ services:
       phase: peer
       quorum: peers-Org1
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: peer0.org1.example.com-in-sync
   mycc-24942-mychannel-peer0.org1.example.com:
     container: bft-mycc-24942-mychannel-peer0.org1.example.com

@@ -151,7 +151,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: foo27.org5.example.com-in-sync
   mycc-24942-mychannel-foo27.org5.example.com:
     container: bft-mycc-24942-mychannel-foo27.org5.example.com

@@ -184,7 +184,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: bar.org5.example.com-in-sync
   mycc-24942-mychannel-bar.org5.example.com:
     container: bft-mycc-24942-mychannel-bar.org5.example.com

@@ -88,7 +88,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: bar.org5.example.com-in-sync
   mycc-24942-mychannel-bar.org5.example.com:
     container: dev-mycc-24942-mychannel-bar.org5.example.com

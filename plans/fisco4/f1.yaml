@@ -123,5 +123,5 @@ services:
     gate:
       phase: fisco-console
       after:
-        - fisco-formed
+        - fisco-healthy
       proof: fisco-console-ready

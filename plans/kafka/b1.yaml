@@ -171,7 +171,7 @@ services:
       phase: kafka
       quorum: kafka
       after:
-        - zookeeper-formed
+        - zookeeper-healthy
       proof: kafka1-in-sync
   orderer0.example.com:
     container: kafka-orderer0.example.com
@@ -238,5 +238,5 @@ services:
       phase: orderer
       quorum: orderers
       after:
-        - kafka-formed
+        - kafka-healthy
       proof: orderer0.example.com-in-sync

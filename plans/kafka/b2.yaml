@@ -140,7 +140,7 @@ services:
       phase: kafka
       quorum: kafka
       after:
-        - zookeeper-formed
+        - zookeeper-healthy
       proof: kafka2-in-sync
   orderer1.example.com:
     container: kafka-orderer1.example.com
@@ -207,7 +207,7 @@ services:
       phase: orderer
       quorum: orderers
       after:
-        - kafka-formed
+        - kafka-healthy
       proof: orderer1.example.com-in-sync
   peer0.org1.example.com:
     container: kafka-peer0.org1.example.com
@@ -278,7 +278,7 @@ services:
       phase: peer
       quorum: peers-Org1
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: peer0.org1.example.com-in-sync
   mycc-24942-mychannel-peer0.org1.example.com:
     container: kafka-mycc-24942-mychannel-peer0.org1.example.com

@@ -140,7 +140,7 @@ services:
       phase: kafka
       quorum: kafka
       after:
-        - zookeeper-formed
+        - zookeeper-healthy
       proof: kafka3-in-sync
   orderer2.example.com:
     container: kafka-orderer2.example.com
@@ -207,7 +207,7 @@ services:
       phase: orderer
       quorum: orderers
       after:
-        - kafka-formed
+        - kafka-healthy
       proof: orderer2.example.com-in-sync
   foo27.org5.example.com:
     container: kafka-foo27.org5.example.com
@@ -278,7 +278,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: foo27.org5.example.com-in-sync
   mycc-24942-mychannel-foo27.org5.example.com:
     container: kafka-mycc-24942-mychannel-foo27.org5.example.com

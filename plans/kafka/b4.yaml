@@ -82,7 +82,7 @@ services:
       phase: kafka
       quorum: kafka
       after:
-        - zookeeper-formed
+        - zookeeper-healthy
       proof: kafka4-in-sync
   bar.org5.example.com:
     container: kafka-bar.org5.example.com
@@ -153,7 +153,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: bar.org5.example.com-in-sync
   mycc-24942-mychannel-bar.org5.example.com:
     container: kafka-mycc-24942-mychannel-bar.org5.example.com

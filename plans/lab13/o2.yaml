@@ -86,5 +86,5 @@ services:
       phase: orderer
       quorum: orderers
       after:
-        - kafka-formed
+        - kafka-healthy
       proof: orderer1.example.com-in-sync

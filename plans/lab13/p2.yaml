@@ -85,7 +85,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: foo27.org5.example.com-in-sync
   mycc-24942-mychannel-foo27.org5.example.com:
     container: lab13-mycc-24942-mychannel-foo27.org5.example.com

@@ -99,5 +99,5 @@ services:
       phase: kafka
       quorum: kafka
       after:
-        - zookeeper-formed
+        - zookeeper-healthy
       proof: kafka3-in-sync

@@ -85,7 +85,7 @@ services:
       phase: peer
       quorum: peers-Org1
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: peer0.org1.example.com-in-sync
   mycc-22294-mychannel-peer0.org1.example.com:
     container: prod-mycc-22294-mychannel-peer0.org1.example.com

@@ -145,7 +145,7 @@ services:
       phase: peer
       quorum: peers-Org1
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: peer0.org1.example.com-in-sync
   mycc-24942-mychannel-peer0.org1.example.com:
     container: raft-orgs-mycc-24942-mychannel-peer0.org1.example.com

@@ -145,7 +145,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: foo27.org5.example.com-in-sync
   mycc-24942-mychannel-foo27.org5.example.com:
     container: raft-orgs-mycc-24942-mychannel-foo27.org5.example.com

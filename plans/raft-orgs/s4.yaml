@@ -115,7 +115,7 @@ services:
       phase: peer
       quorum: peers-Org5
       after:
-        - orderers-formed
+        - orderers-healthy
       proof: bar.org5.example.com-in-sync
   mycc-24942-mychannel-bar.org5.example.com:
     container: raft-orgs-mycc-24942-mychannel-bar.org5.example.com

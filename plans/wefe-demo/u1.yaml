@@ -187,7 +187,7 @@ services:
     gate:
       phase: fisco-console
       after:
-        - fisco-formed
+        - fisco-healthy
       proof: fisco-console-ready
   union-mongo:
     container: wefe-demo-union-mongo

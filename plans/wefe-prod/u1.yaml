@@ -141,7 +141,7 @@ services:
     gate:
       phase: fisco-console
       after:
-        - fisco-formed
+        - fisco-healthy
       proof: fisco-console-ready
   union-mongo:
     container: wefe-prod-union-mongo

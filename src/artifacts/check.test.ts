@@ -60,9 +60,9 @@ async function validateFederation(amd64: readonly string[], arm64: readonly stri
       .map(([name, server]) => [name, name === "m1" ? { ...server, arch: memberArch } : server]),
   );
   const loaded = loadStack({ ...stack, servers }, { stack: "prod", directory });
-  const { good, findings } = await checkWithPackages(loaded, directory, "package and images");
+  const { valid, findings } = await checkWithPackages(loaded, directory, "package and images");
   const errors = findings.filter(({ severity }) => severity === "error");
-  return { planned: good !== undefined, errors };
+  return { planned: valid !== undefined, errors };
 }
 
 test.each([

@@ -127,28 +127,40 @@ test.each([
 );
 
 test.each([
-  { stack: "air", line: "verify --channel a", says: "--channel applies only to Fabric, not to FISCO BCOS" },
-  { stack: "both", line: "sdk bank --user Shop", says: "--user applies only to Fabric, not to FISCO BCOS" },
-  { stack: "fabric", line: "sdk Org1 --admin", says: "--admin applies only to FISCO BCOS, not to Fabric" },
-  { stack: "fabric", line: "sdk Org1 --network fisco", says: "stack dev has no FISCO BCOS network" },
-  { stack: "fabric", line: "verify --write --channel other", says: "needs a chaincode with a `check`" },
-  { stack: "fabric", line: "chaincode query myc f", says: "no chaincode myc; choose from: mycc, twice" },
-  { stack: "fabric", line: "chaincode query twice f", says: "with --channel: mychannel, other" },
-  { stack: "fabric", line: "chaincode query mycc f --user App", says: "choose from: Admin, Shop" },
-  { stack: "fabric", line: "chaincode query mycc f --org Org1 --peer b", says: "no peer b; choose from: a" },
-  { stack: "fabric", line: "chaincode invoke mycc f --endorsers Org2", says: "choose from: Org1, Org5" },
+  {
+    stack: "air",
+    line: "verify --channel a",
+    message: "--channel applies only to Fabric, not to FISCO BCOS",
+  },
+  {
+    stack: "both",
+    line: "sdk bank --user Shop",
+    message: "--user applies only to Fabric, not to FISCO BCOS",
+  },
+  { stack: "fabric", line: "sdk Org1 --admin", message: "--admin applies only to FISCO BCOS, not to Fabric" },
+  { stack: "fabric", line: "sdk Org1 --network fisco", message: "stack dev has no FISCO BCOS network" },
+  { stack: "fabric", line: "verify --write --channel other", message: "needs a chaincode with a `check`" },
+  { stack: "fabric", line: "chaincode query myc f", message: "no chaincode myc; choose from: mycc, twice" },
+  { stack: "fabric", line: "chaincode query twice f", message: "with --channel: mychannel, other" },
+  { stack: "fabric", line: "chaincode query mycc f --user App", message: "choose from: Admin, Shop" },
+  {
+    stack: "fabric",
+    line: "chaincode query mycc f --org Org1 --peer b",
+    message: "no peer b; choose from: a",
+  },
+  { stack: "fabric", line: "chaincode invoke mycc f --endorsers Org2", message: "choose from: Org1, Org5" },
   {
     stack: "fabric",
     line: 'chaincode invoke mycc f --transient {"a":1}',
-    says: "--transient: the file cannot be read",
+    message: "--transient: the file cannot be read",
   },
-  { stack: "air", line: "block --org Org1", says: "--org applies only to Fabric" },
-  { stack: "both", line: "block", says: "select a network with --network: fabric, fisco" },
-  { stack: "old", line: "sdk bank --admin", says: "2.9.1 chain has no admin account" },
-  { stack: "air", line: "sdk shop", says: "shop is not a deployed agency; the stack has bank, Org1" },
-  { stack: "air", line: "sdk idle", says: "idle has no sealer or observer" },
-] as const)("$line on the stack $stack fails with: $says", async ({ stack, line, says }) => {
-  await expect(run(stack, line)).rejects.toThrow(says);
+  { stack: "air", line: "block --org Org1", message: "--org applies only to Fabric" },
+  { stack: "both", line: "block", message: "select a network with --network: fabric, fisco" },
+  { stack: "old", line: "sdk bank --admin", message: "2.9.1 chain has no admin account" },
+  { stack: "air", line: "sdk shop", message: "shop is not a deployed agency; the stack has bank, Org1" },
+  { stack: "air", line: "sdk idle", message: "idle has no sealer or observer" },
+] as const)("$line on the stack $stack fails with: $message", async ({ stack, line, message }) => {
+  await expect(run(stack, line)).rejects.toThrow(message);
 });
 
 test.each([

@@ -79,20 +79,24 @@ export interface PreparedVerification {
 /** A network type's part of `verify`. */
 export interface Verifier<Options = never> extends CommandExtension {
   /** Must not change anything. @throws UsageError */
-  prepare(place: StackRef, options: CommonVerifyOptions & Options): Promise<PreparedVerification>;
+  prepare(stackRef: StackRef, options: CommonVerifyOptions & Options): Promise<PreparedVerification>;
 }
 
 /** A network type's part of `block`, `tx` and `dashboard`. A method returns undefined if the ledger has no such block. */
 export interface LedgerReader<Options = never> extends CommandExtension {
   /** @param number undefined for the latest block @throws UsageError */
-  block(place: StackRef, number: number | undefined, options: Options): Promise<DescribedBlock | undefined>;
+  block(
+    stackRef: StackRef,
+    number: number | undefined,
+    options: Options,
+  ): Promise<DescribedBlock | undefined>;
   /** Returns the stack's ledgers, each with the options that select it. */
   ledgersOf(plan: Plan): { readonly name: string; readonly options: object }[];
   /** Lists blocks over one connection, newest first. @throws UsageError */
-  summaries(place: StackRef, range: BlockRange, options: Options): Promise<BlockSummary[]>;
+  summaries(stackRef: StackRef, range: BlockRange, options: Options): Promise<BlockSummary[]>;
   /** Like {@link block}, for a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
   blockIn(
-    place: StackRef,
+    stackRef: StackRef,
     ledger: string,
     number: number | undefined,
   ): Promise<DescribedBlock | "unmanaged" | undefined>;
@@ -100,7 +104,7 @@ export interface LedgerReader<Options = never> extends CommandExtension {
    * Returns the block of a transaction. Other transactions may be omitted.
    * @param id 64 hex digits in lower case @throws UsageError
    */
-  blockOf(place: StackRef, id: string, options: Options): Promise<DescribedBlock | undefined>;
+  blockOf(stackRef: StackRef, id: string, options: Options): Promise<DescribedBlock | undefined>;
 }
 
 /** The files that an application needs to connect to a network. */
@@ -122,7 +126,7 @@ export interface BundleExporter<Options = never> extends CommandExtension {
   /** The key under which the type's settings list its organisations by name. */
   readonly organizationsKey: string;
   /** @throws UsageError */
-  bundle(place: StackRef, organization: string, options: Options): Promise<ClientBundle>;
+  bundle(stackRef: StackRef, organization: string, options: Options): Promise<ClientBundle>;
 }
 
 /** The CAs that one rotation replaces. */
@@ -146,11 +150,11 @@ export type ListedCertificate = CertificateSummary & { readonly status: string }
 export interface CertificateExtension extends CommandExtension {
   readonly rotateHelp: Pick<CommandExtension, "help" | "examples">;
   /** @param from files and directories with certificates that the state no longer has @throws UsageError */
-  list(place: StackRef, from: readonly string[]): Promise<ListedCertificate[]>;
+  list(stackRef: StackRef, from: readonly string[]): Promise<ListedCertificate[]>;
   /** Plans new keys. Returns undefined if the type has no identity of this name. @throws UsageError */
-  rotate(place: StackRef, identity: string): Promise<Outcome | undefined>;
+  rotate(stackRef: StackRef, identity: string): Promise<Outcome | undefined>;
   /** @throws UsageError if the organisation is unknown, missing or not deployed */
-  read(place: StackRef, organization: string | undefined): Promise<RotatedCas>;
+  read(stackRef: StackRef, organization: string | undefined): Promise<RotatedCas>;
 }
 
 /** A network type's part of `org`. Each method validates first, and returns what it writes as a change. */
@@ -159,13 +163,13 @@ export interface PartnerExtension<ExportOptions = never, ImportOptions = never>
     Readonly<Record<"export" | "import", Omit<CommandExtension, "key" | "title">>> {
   /** @throws UsageError */
   exportFile(
-    place: StackRef,
+    stackRef: StackRef,
     organization: string,
     options: ExportOptions & { readonly out: string },
   ): Promise<Outcome>;
   /** @param show prints the file's content before the prompt @throws UsageError */
   importFile(
-    place: StackRef,
+    stackRef: StackRef,
     path: string,
     options: ImportOptions & { readonly fingerprint?: string },
     show: (text: string) => void,
@@ -204,16 +208,16 @@ type Configured<Extension> = Extension & { readonly settings: unknown };
  * @throws ConfigurationError or UsageError if there is none
  */
 export async function extensionsFor<Extension extends CommandExtension>(
-  place: StackRef,
+  stackRef: StackRef,
   all: readonly Extension[],
 ): Promise<[Configured<Extension>, ...Configured<Extension>[]]> {
-  const { raw } = readSettings(place.file);
+  const { raw } = readSettings(stackRef.file);
   const [first, ...rest] = all.flatMap((one) => (raw[one.key] ? [{ ...one, settings: raw[one.key] }] : []));
   if (first) return [first, ...rest];
   // If the file is unreadable, this reports the reason.
-  await loadPlan(place);
+  await loadPlan(stackRef);
   const supported = all.map(({ title }) => title).join(" or ");
-  throw new UsageError(`stack ${place.stack} has no ${supported} network, which this command requires`);
+  throw new UsageError(`stack ${stackRef.stack} has no ${supported} network, which this command requires`);
 }
 
 /** @throws UsageError if an option of a type other than the `selected` ones is set */

@@ -22,9 +22,9 @@ export interface FailedQuery {
 /** Drift in the network's own resources, such as channels. */
 export interface NetworkDrift {
   readonly drift: readonly Drift[];
-  readonly notAsked: readonly FailedQuery[];
+  readonly failedQueries: readonly FailedQuery[];
   /** Skipped comparisons, each with its reason. */
-  readonly notShown: readonly string[];
+  readonly skippedChecks: readonly string[];
 }
 
 /** Drift of the servers or the cluster. */
@@ -40,7 +40,7 @@ export interface CallResults {
   /** Errors by service. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** Skipped calls, each with its reason. */
-  readonly notShown: readonly string[];
+  readonly skippedChecks: readonly string[];
 }
 
 /** A quorum member that is about to be rebuilt. */
@@ -51,7 +51,7 @@ export interface LeavingMember {
   readonly ledgers: readonly string[];
   readonly plan: Plan;
   readonly runtime: Runtime;
-  readonly place: StackRef;
+  readonly stackRef: StackRef;
 }
 
 /** The operation that deletes a stopped service's derived data, such as a state database built from blocks. */
@@ -104,14 +104,14 @@ export interface CommandHooks {
   /** Removes a member from the network before it is rebuilt with new keys. */
   removeMember?(leaving: LeavingMember): Promise<void>;
   /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */
-  clients?(plan: Plan, place: StackRef): Promise<QuorumClients | undefined>;
+  clients?(plan: Plan, stackRef: StackRef): Promise<QuorumClients | undefined>;
   /**
    * Calls services, such as chaincodes, as a client of the network. Returns undefined if the plan has none.
    * @param running services whose containers are running
    */
   call?(
     plan: Plan,
-    place: StackRef,
+    stackRef: StackRef,
     running: Promise<readonly PlannedService[]>,
   ): Promise<CallResults> | undefined;
   /** Inspects services for problems that their gates do not detect. */

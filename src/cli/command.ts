@@ -13,10 +13,10 @@ import type { Paint } from "./output/table.js";
 export type CliCommand<Options = object> = Declaration &
   (
     | Handler<"nothing", Invocation<Options>>
-    | Handler<"stack", Invocation<Options> & { readonly place: StackRef }>
+    | Handler<"stack", Invocation<Options> & { readonly stackRef: StackRef }>
     | Handler<
         "connections",
-        Invocation<Options> & { readonly place: StackRef; readonly context: CommandContext }
+        Invocation<Options> & { readonly stackRef: StackRef; readonly context: CommandContext }
       >
   );
 

@@ -65,7 +65,7 @@ test.each<{ fault: Fault }>([{ fault: "no-channel" }, { fault: "flood" }])(
     const file = writeStackFile(folder, { up1: up.target, down1: down.target });
     for (const command of ["ps", "stats", "images", "logs"]) {
       const { status, stdout, stderr } = await call([command, "--file", file, "kafka1", "bar*"]);
-      expect({ verb: command, status }).toEqual({ verb: command, status: 2 });
+      expect({ command, status }).toEqual({ command, status: 2 });
       expect(stderr).toMatch(/^down1/m);
       expect(stderr).not.toMatch(/^up1 did not respond/m);
       // This machine has no Docker log to read.

@@ -113,7 +113,7 @@ beforeAll(async () => {
     up1: server.target,
     down1: other.target,
   });
-  const event = { time: hostile, user: hostile, host: hostile, stack, verb: hostile, arguments: {} };
+  const event = { time: hostile, user: hostile, host: hostile, stack, command: hostile, arguments: {} };
   mkdirSync(join(folder, ".consortium"));
   writeFileSync(
     join(folder, ".consortium/events.jsonl"),
@@ -144,10 +144,16 @@ async function printedBy(command: string): Promise<string> {
     const program = createProgram(() => {});
     const known =
       program.commands.find((one) => one.name() === command)?.options.map(({ long }) => long) ?? [];
-    const place = ["--stack", stack, "--file", file].filter((_, nth, all) =>
+    const stackRef = ["--stack", stack, "--file", file].filter((_, nth, all) =>
       known.includes(all[nth - (nth % 2)] ?? ""),
     );
-    await program.parseAsync(["node", "consortium", command, ...place, ...(calls[command]?.(folder) ?? [])]);
+    await program.parseAsync([
+      "node",
+      "consortium",
+      command,
+      ...stackRef,
+      ...(calls[command]?.(folder) ?? []),
+    ]);
   } catch (error) {
     process.stderr.write(`consortium: ${quotedText(messageOf(error))}\n`);
   } finally {

@@ -166,7 +166,7 @@ describe("a mutating command runs to completion", () => {
     const [event, ...more] = readFileSync(join(folder, ".consortium/events.jsonl"), "utf8")
       .trim()
       .split("\n");
-    expect([JSON.parse(event ?? ""), more]).toMatchObject([{ verb: "stop", result: "done" }, []]);
+    expect([JSON.parse(event ?? ""), more]).toMatchObject([{ command: "stop", result: "done" }, []]);
   });
 
   test.each(["stdout", "stderr"] as const)(

@@ -77,7 +77,7 @@ export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuo
  * Reads from the stack outputs the client certificates that are needed to probe quorum members.
  * @throws UsageError when they are required and cannot be read
  */
-export async function readQuorumClients(plan: Plan, place: StackRef): Promise<QuorumClients> {
-  const found = await Promise.all(commandHooks.map((hooks) => hooks.clients?.(plan, place)));
+export async function readQuorumClients(plan: Plan, stackRef: StackRef): Promise<QuorumClients> {
+  const found = await Promise.all(commandHooks.map((hooks) => hooks.clients?.(plan, stackRef)));
   return Object.assign({}, ...found);
 }

@@ -64,32 +64,32 @@ test("events does not validate the stack file", () => {
 });
 
 test.each([
-  { args: ["validat"], says: "Did you mean validate?" },
-  { args: ["validate"], says: "missing required argument 'file'" },
-  { args: ["validate", "--xml", "a"], says: "unknown option '--xml'" },
-  { args: ["certs", "list", "--xml"], says: "(consortium certs list --help shows the usage)" },
-])("invalid usage exits with status 2 and an explanation: %j", ({ args, says }) => {
+  { args: ["validat"], message: "Did you mean validate?" },
+  { args: ["validate"], message: "missing required argument 'file'" },
+  { args: ["validate", "--xml", "a"], message: "unknown option '--xml'" },
+  { args: ["certs", "list", "--xml"], message: "(consortium certs list --help shows the usage)" },
+])("invalid usage exits with status 2 and an explanation: %j", ({ args, message }) => {
   const { status, stderr } = run(...args);
   expect(status).toBe(2);
-  expect(stderr).toContain(says);
+  expect(stderr).toContain(message);
 });
 
 const production = join(project, "Pulumi.prod.yaml");
 
 test.each([
-  { line: `./consortium plan ${production} --out consortium`, says: "a part of the path is a file" },
+  { line: `./consortium plan ${production} --out consortium`, message: "a part of the path is a file" },
   {
     line: `./consortium firewall --file ${production} --format ufw --out consortium`,
-    says: "consortium: a file with this name exists",
+    message: "consortium: a file with this name exists",
   },
-  { line: "./consortium firewall --file .", says: "is a directory; specify the stack file" },
+  { line: "./consortium firewall --file .", message: "is a directory; specify the stack file" },
   {
     line: "mkdir gone && cd gone && rmdir ../gone && ../consortium validate Pulumi.prod.yaml",
-    says: "the working directory no longer exists",
+    message: "the working directory no longer exists",
   },
-])("a system error exits with status 2 and no stack trace: $says", ({ line, says }) => {
+])("a system error exits with status 2 and no stack trace: $message", ({ line, message }) => {
   const { status, stderr } = spawnSync("sh", ["-c", line], { cwd: directory, encoding: "utf8" });
-  expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(says) });
+  expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(message) });
   expect(stderr).not.toMatch(/^\s+at /m);
 });
 

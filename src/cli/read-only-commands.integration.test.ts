@@ -96,7 +96,7 @@ test("exec forwards stdin, stdout, stderr and the exit status, and the audit log
   expect({ code, stdout, stderr }).toEqual({ code: 7, stdout: "from outside", stderr: "canary-secret\n" });
   const recorded = readFileSync(join(folder, ".consortium/events.jsonl"), "utf8");
   expect(JSON.parse(recorded)).toMatchObject({
-    verb: "exec",
+    command: "exec",
     arguments: { service: "kafka1", program: "sh" },
     result: "exit status 7",
   });

@@ -263,7 +263,7 @@ function interruptMigration(phase: string): void {
     network: "3f9a",
     since: "2026-01-02T00:00:00.000Z",
     by: "anna@desk",
-    way: "to raft",
+    strategy: "to raft",
     phase,
   };
   const reading = readRecordScript("migration", "dev");
@@ -634,15 +634,15 @@ test("init --dry-run does not require --out", async () => {
 });
 
 test.each([
-  { line: `stop ${chaincode} --yes`, status: 0, event: { verb: "stop", result: "done" } },
+  { line: `stop ${chaincode} --yes`, status: 0, event: { command: "stop", result: "done" } },
   {
     line: "purge --yes",
     status: 0,
-    event: { verb: "purge", arguments: { removed: ["k1/dev-kafka1-data"] } },
+    event: { command: "purge", arguments: { removed: ["k1/dev-kafka1-data"] } },
   },
   // These two commands need no confirmation. Both exit with 1, because the fake Docker cannot start the Kafka broker.
-  { line: "start kafka1", status: 1, event: { verb: "start", result: "exit status 1" } },
-  { line: "wake", status: 1, event: { verb: "wake", result: "exit status 1" } },
+  { line: "start kafka1", status: 1, event: { command: "start", result: "exit status 1" } },
+  { line: "wake", status: 1, event: { command: "wake", result: "exit status 1" } },
 ])(
   "$line applies its change, prints one JSON document and writes to the audit log",
   async ({ line, status, event }) => {

@@ -99,12 +99,12 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
   };
   if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
   const stack = options.stack ?? (options.file && declared.stackOfFile?.(options.file));
-  const place = await resolveStack(stack ? { ...options, stack } : options);
-  if (!place.component) requireReadable(place.file);
+  const stackRef = await resolveStack(stack ? { ...options, stack } : options);
+  if (!stackRef.component) requireReadable(stackRef.file);
   if (declared.needs === "stack")
-    return complete(await declared.run({ ...invocation, place }, ...args), { place });
-  return withCommandContext(place, async (context) =>
-    complete(await declared.run({ ...invocation, place, context }, ...args), { place, context }),
+    return complete(await declared.run({ ...invocation, stackRef }, ...args), { stackRef });
+  return withCommandContext(stackRef, async (context) =>
+    complete(await declared.run({ ...invocation, stackRef, context }, ...args), { stackRef, context }),
   );
 }
 
@@ -116,12 +116,16 @@ function requireReadable(file: string): void {
 }
 
 interface Target {
-  readonly place?: StackRef;
+  readonly stackRef?: StackRef;
   readonly context?: CommandContext;
 }
 
 /** Applies a confirmed change and records it in the audit log. */
-async function applyChange(change: Change, auditName: string, { place, context }: Target): Promise<Outcome> {
+async function applyChange(
+  change: Change,
+  auditName: string,
+  { stackRef, context }: Target,
+): Promise<Outcome> {
   const withLease: WithLease = (waves, work) => {
     if (!context) throw new Error(`${auditName} must declare needs: "connections" to take a lease`);
     return withQuorumLock(auditName, waves, context, work);
@@ -135,8 +139,8 @@ async function applyChange(change: Change, auditName: string, { place, context }
     if (outcome.status) await context?.silences?.end([]);
     return outcome.status ?? 0;
   };
-  await (place && change.audit
-    ? recordEvent(place, { verb: auditName, arguments: change.audit }, apply)
+  await (stackRef && change.audit
+    ? recordEvent(stackRef, { command: auditName, arguments: change.audit }, apply)
     : apply());
   return outcome;
 }
@@ -168,16 +172,16 @@ async function confirm({
  * @throws ConfigurationError for an invalid stack file, UsageError when required outputs cannot be read.
  */
 export async function withCommandContext<T>(
-  place: StackRef,
+  stackRef: StackRef,
   work: (context: CommandContext) => Promise<T>,
 ): Promise<T> {
-  const plan = await loadPlan(place);
+  const plan = await loadPlan(stackRef);
   await operationsOf(plan).requireOwnership();
-  const clients = await readQuorumClients(plan, place);
+  const clients = await readQuorumClients(plan, stackRef);
   return ConnectionPool.during((connections) => {
     const runtime = createRuntime(connections);
     const watchDiscovery: CommandContext["watchDiscovery"] = (member) =>
-      Promise.all(commandHooks.map((hooks) => hooks.watchDiscovery?.(member, plan, place, runtime)));
+      Promise.all(commandHooks.map((hooks) => hooks.watchDiscovery?.(member, plan, stackRef, runtime)));
     return withSilences({ plan, connections, runtime, clients, watchDiscovery }, work);
   });
 }

@@ -16,26 +16,29 @@ function explained(fail: () => unknown): unknown {
 }
 
 test.each([
-  { fail: () => mkdirSync(file, { recursive: true }), says: `${file}: a file with this name exists. Move` },
-  { fail: () => mkdirSync(join(file, "a")), says: `${file}/a: a part of the path is a file` },
-  { fail: () => writeFileSync(folder, ""), says: `${folder}: this is a directory` },
+  {
+    fail: () => mkdirSync(file, { recursive: true }),
+    message: `${file}: a file with this name exists. Move`,
+  },
+  { fail: () => mkdirSync(join(file, "a")), message: `${file}/a: a part of the path is a file` },
+  { fail: () => writeFileSync(folder, ""), message: `${folder}: this is a directory` },
   {
     fail: () => readFileSync(join(folder, "none")),
-    says: `${folder}/none: no such file or directory. Check`,
+    message: `${folder}/none: no such file or directory. Check`,
   },
   {
     fail: () => explainSystemError({ code: "ERR_SYSTEM_ERROR", syscall: "uv_os_homedir" }),
-    says: "Set HOME",
+    message: "Set HOME",
   },
-  { fail: () => readFileSync("a".repeat(300)), says: "name too long" },
+  { fail: () => readFileSync("a".repeat(300)), message: "name too long" },
   {
     fail: () => explainSystemError(new SshError("lost", "k1: connection lost")),
-    says: "k1: connection lost",
+    message: "k1: connection lost",
   },
-])("a system error is reported without a stack trace: $says", ({ fail, says }) => {
+])("a system error is reported without a stack trace: $message", ({ fail, message }) => {
   const error = explained(fail);
   expect(error).toBeInstanceOf(UsageError);
-  expect(String(error)).toContain(says);
+  expect(String(error)).toContain(message);
 });
 
 test("a defect is returned unchanged, so that it keeps its stack trace", () => {

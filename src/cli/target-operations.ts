@@ -36,7 +36,7 @@ export interface TargetOperations {
     connections: ConnectionPool,
     services: Services,
     subjects: readonly InspectionSubject[],
-  ): Promise<Pick<Observation, "servers" | "away" | "slow" | "notAsked">>;
+  ): Promise<Pick<Observation, "servers" | "unreachable" | "slow" | "failedQueries">>;
   /** Measures the current resource usage. */
   measure(services: Services): Promise<StatsReport>;
   /** Lists the images that the containers run. */
@@ -44,9 +44,9 @@ export interface TargetOperations {
   /** Compares the deployed objects with the desired state. @throws UsageError if it needs a state that is missing */
   detectDrift(source: DecryptedState): Promise<TargetDrift>;
   /** Finds the data that remains after a stack was destroyed. */
-  findRetained(place: StackRef, state: StateExport): Promise<RetainedData>;
+  findRetained(stackRef: StackRef, state: StateExport): Promise<RetainedData>;
   /** Lists the stack's volumes, including those of removed services. */
-  findVolumes(place: StackRef, state: StateExport): Promise<VolumeInventory>;
+  findVolumes(stackRef: StackRef, state: StateExport): Promise<VolumeInventory>;
   /** Returns the sidecars in `chosen` that must be stopped and started separately from this service. */
   separateSidecars(service: PlannedService, chosen: Services): Services;
   /** Deletes a stopped service's state database. @throws Error with the last output lines */
@@ -123,13 +123,13 @@ export interface StatsReport {
   readonly services: readonly (ServiceStats & { readonly service: string })[];
   readonly servers: readonly ServerStats[];
   /** Errors of the servers that could not be queried. */
-  readonly away: Readonly<Record<string, string>>;
+  readonly unreachable: Readonly<Record<string, string>>;
 }
 
 /** The images by server or pod, and the errors of the servers or pods that could not be queried. */
 export interface ImageInventory {
   readonly held: ReadonlyMap<string, ServerImages>;
-  readonly away: Readonly<Record<string, string>>;
+  readonly unreachable: Readonly<Record<string, string>>;
 }
 
 /** A stack's Pulumi state with decrypted secrets. `missing` is set if it is unreadable or has no network. */
@@ -155,10 +155,10 @@ export interface VolumeInventory {
 }
 
 /** A member that is rebuilt after a data loss. */
-export interface MemberReset extends Pick<Replacement, "way"> {
+export interface MemberReset extends Pick<Replacement, "strategy"> {
   readonly service: PlannedService;
   /** Name of the member's quorum. */
   readonly quorum: string;
-  /** The Docker volumes to delete if `way` is `delete and begin`. */
+  /** The Docker volumes to delete if `strategy` is `delete and begin`. */
   readonly volumes: readonly string[];
 }

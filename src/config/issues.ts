@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Finding, formatPath, type Path, showValue } from "./findings.js";
-import { describeValue, mayShowKey, mayShowValue, notShown, secretPlaceholder } from "./redact.js";
+import { describeValue, mayShowKey, mayShowValue, secretPlaceholder, skippedChecks } from "./redact.js";
 import {
   accepts,
   convertQuantity,
@@ -133,7 +133,7 @@ function unknownKey(schema: Schema, raw: unknown, path: Path): Mistake {
     intendedWord(key, absent) ??
     (shown && !home && required.length === 1 ? required.find((name) => fits([...map, name])) : undefined);
   const finding = {
-    path: formatPath(shown || home ? path : [...map, notShown]),
+    path: formatPath(shown || home ? path : [...map, skippedChecks]),
     rule: "unknown-key",
     severity: "error",
     message: "unknown key",

@@ -306,23 +306,23 @@ test("no error is thrown if all findings are warnings", () => {
 });
 
 test.each([
-  { type: undefined, says: ["fabric.ordering.type missing"], allowed: ['"kafka", "etcdraft", "BFT"'] },
-  { type: "raft", says: ["fabric.ordering.type not-allowed"], allowed: ['"kafka", "etcdraft", "BFT"'] },
-  { type: "Kafka", says: ["fabric.ordering.type not-allowed"], allowed: ['"kafka", "etcdraft", "BFT"'] },
+  { type: undefined, message: ["fabric.ordering.type missing"], allowed: ['"kafka", "etcdraft", "BFT"'] },
+  { type: "raft", message: ["fabric.ordering.type not-allowed"], allowed: ['"kafka", "etcdraft", "BFT"'] },
+  { type: "Kafka", message: ["fabric.ordering.type not-allowed"], allowed: ['"kafka", "etcdraft", "BFT"'] },
   {
     type: "etcdraft",
-    says: ["fabric.ordering.kafka unknown-key"],
+    message: ["fabric.ordering.kafka unknown-key"],
     allowed: ["type, organization, orderers, endpoints, batch, options"],
   },
 ])(
-  "an ordering service with Kafka brokers and type $type produces the finding $says",
-  ({ type, says, allowed }) => {
+  "an ordering service with Kafka brokers and type $type produces the finding $message",
+  ({ type, message, allowed }) => {
     const ordering = { type, organization: { domain: "example.com" }, kafka: {}, orderers: {} };
     const { findings } = load({
       servers: { s1: server },
       fabric: { version: "2.5", ordering, organizations: {} },
     });
-    expect(findings.map(({ path, rule }) => `${path} ${rule}`)).toEqual(says);
+    expect(findings.map(({ path, rule }) => `${path} ${rule}`)).toEqual(message);
     expect(findings.map((finding) => finding.allowed)).toEqual(allowed);
   },
 );

@@ -9,7 +9,7 @@ import { holdsSecret, metaOf, type Schema, schemaAt, unwrap } from "./schema-wal
  */
 
 /** Placeholder for a redacted value or key. */
-export const notShown = "(not shown)";
+export const skippedChecks = "(not shown)";
 
 /** The placeholder for a `secure:` value, which only Pulumi's engine can decrypt. */
 export const secretPlaceholder = "[secret]";
@@ -49,7 +49,7 @@ export function describeValue(value: unknown, visibility: "shown" | "redacted"):
   if (value === null) return "no value";
   if (visibility === "shown") return showValue(value);
   if (typeof value === "object") return Array.isArray(value) ? "a list" : "a map";
-  return `a ${typeof value} ${notShown}`;
+  return `a ${typeof value} ${skippedChecks}`;
 }
 
 /** Checks whether an unknown key may be shown. A password that YAML reads as a key has no value. */

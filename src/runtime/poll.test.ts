@@ -13,7 +13,7 @@ test.each([
   vi.useFakeTimers({ now: 0 });
   const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   const done = pollUntil(new Deadline(600), "peer0", async () =>
-    Date.now() < seconds * 1000 ? { instead: "refused" } : { done: true },
+    Date.now() < seconds * 1000 ? { observed: "refused" } : { done: true },
   );
   await vi.runAllTimersAsync();
   await done;

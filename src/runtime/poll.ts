@@ -56,11 +56,11 @@ export async function poll<T>(
 }
 
 /** The result of one attempt: the value, or the state observed instead. */
-export type Attempt<T> = { readonly done: T } | { readonly instead: string };
+export type Attempt<T> = { readonly done: T } | { readonly observed: string };
 
 /** Converts the error of a request to a failed attempt. */
-export function failedAttempt(error: unknown): { readonly instead: string } {
-  return { instead: shortReason(error) };
+export function failedAttempt(error: unknown): { readonly observed: string } {
+  return { observed: shortReason(error) };
 }
 
 /** The interval between the progress lines of a wait. */
@@ -78,12 +78,12 @@ export async function pollUntil<T>(
     if ("done" in one || deadline.left < pauseMs) return true;
     if (elapsedMs - reported >= reportIntervalMs) {
       reported = elapsedMs;
-      logProgress(`waiting for ${what}, after ${Math.round(elapsedMs / 1000)} s: ${one.instead}`);
+      logProgress(`waiting for ${what}, after ${Math.round(elapsedMs / 1000)} s: ${one.observed}`);
     }
     return false;
   });
   if ("done" in last) return last.done;
   throw new TimeoutError(
-    `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${last.instead}`,
+    `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${last.observed}`,
   );
 }

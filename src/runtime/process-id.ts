@@ -5,8 +5,8 @@ import { readFileSync, readlinkSync } from "node:fs";
  * Returns undefined if the boot id or PID namespace is unavailable, because a PID alone could match on another machine.
  */
 export function currentProcessId(): string | undefined {
-  const place = bootAndPidNamespace();
-  return place === undefined ? undefined : `${place} ${process.pid}`;
+  const location = bootAndPidNamespace();
+  return location === undefined ? undefined : `${location} ${process.pid}`;
 }
 
 /** Checks whether a local process has exited. Returns false for a process on another machine. */

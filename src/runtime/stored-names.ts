@@ -15,7 +15,7 @@ export const labelKey = {
   /** Docker: the checksum of a container's uploaded files. */
   files: "consortium.files",
   /** Docker: the ID of this container's sidecar. */
-  sidecar: "consortium.companion",
+  sidecar: "consortium.sidecar",
   /** Kubernetes: name of the workload that a pod belongs to. */
   pod: "consortium.pod",
   /** Kubernetes: name of the only workload that a pod serves. */
@@ -41,11 +41,11 @@ export function storedPaths(stack: string, root = "") {
     events: `${directory}/events.jsonl`,
     /** The file that containers mount as /etc/hosts. */
     hosts: `${directory}/hosts`,
-    bootstrapMarkers: `${directory}/formed`,
+    bootstrapMarkers: `${directory}/bootstrapped`,
     /** The directory with one marker for each volume that has held data. */
-    volumeMarkers: `${directory}/filled`,
+    volumeMarkers: `${directory}/volumes`,
     /** The markers that `drift` compares. */
-    driftMarkers: `${directory}/stamps`,
+    driftMarkers: `${directory}/markers`,
     /** The signals for monitoring. It is the only part that the exporter mounts, which also creates it. */
     signals: `${directory}/signals`,
     /** Returns the path of a network-wide JSON record. */

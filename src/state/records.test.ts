@@ -8,7 +8,7 @@ const kind = { name: "ledger", schema: z.strictObject({ height: z.int() }) };
 
 test.each([
   { what: "an empty state", state: [] },
-  { what: "a first update that was killed before its preflight", state: [step("founding")] },
+  { what: "a first update that was killed before its preflight", state: [step("genesis")] },
   { what: "a user's own command", state: [{ outputs: { create: "make preflight" } }] },
   { what: "the current format", state: [step("revision"), stash("::status-format", { format: 1 })] },
 ])("$what is accepted", ({ state }) => {

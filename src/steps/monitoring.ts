@@ -38,9 +38,9 @@ export const checkAlertmanager: Action<
       });
       if (code === 0) return;
       // amtool quotes invalid values, which may be secrets.
-      const said = `${stdout}${stderr}`.replace(/"[^"\n]*"|`[^`\n]*`/g, "[value]").trim();
+      const reported = `${stdout}${stderr}`.replace(/"[^"\n]*"|`[^`\n]*`/g, "[value]").trim();
       throw new Error(
-        `monitoring.alertmanagerConfig: amtool rejects it, so Alertmanager was not changed\n${said}`,
+        `monitoring.alertmanagerConfig: amtool rejects it, so Alertmanager was not changed\n${reported}`,
       );
     }),
 };

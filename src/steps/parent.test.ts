@@ -18,7 +18,7 @@ async function outputAfterShellKill(word: string, ...args: readonly string[]) {
     if (output.includes(word)) shell.kill("SIGKILL");
   }
   await closed;
-  return { said: output, shell: shell.pid };
+  return { reported: output, shell: shell.pid };
 }
 
 test("a step exits when its shell is killed, has time to clean up, and closes its pipe", async () => {
@@ -30,7 +30,7 @@ test("a step exits when its shell is killed, has time to clean up, and closes it
     exitWithParent(process.ppid);
     setTimeout(() => {}, 3_600_000);
     process.stdout.write("waiting\\n");`;
-  const { said } = await outputAfterShellKill(
+  const { reported } = await outputAfterShellKill(
     "waiting",
     "--import",
     "tsx",
@@ -38,7 +38,7 @@ test("a step exits when its shell is killed, has time to clean up, and closes it
     "-e",
     waits,
   );
-  expect(said).toBe("waiting\ntidied up\n");
+  expect(reported).toBe("waiting\ntidied up\n");
 });
 
 test("a step records its parent shell even if the shell is killed while the step is loading", async () => {
@@ -53,9 +53,9 @@ test("a step records its parent shell even if the shell is killed while the step
     await new Promise((resolve) => setTimeout(resolve, 500));
     export const runCommand = (name, parent) => process.stdout.write(name + " of " + parent + "\\n");`,
   );
-  const { said, shell } = await outputAfterShellKill("loading", join(folder, "bin/action.mjs"), "ready");
+  const { reported, shell } = await outputAfterShellKill("loading", join(folder, "bin/action.mjs"), "ready");
   await rm(folder, { recursive: true });
-  expect(said).toBe(`loading\nready of ${shell}\n`);
+  expect(reported).toBe(`loading\nready of ${shell}\n`);
 });
 
 test("a step exits when its parent exited before the first check", async () => {
@@ -64,6 +64,13 @@ test("a step exits when its parent exited before the first check", async () => {
     process.once("SIGTERM", () => process.stdout.write("ended\\n", () => process.exit(1)));
     exitWithParent(0);
     setTimeout(() => {}, 3_600_000);`;
-  const { said } = await outputAfterShellKill("ended", "--import", "tsx", "--input-type=module", "-e", late);
-  expect(said).toBe("ended\n");
+  const { reported } = await outputAfterShellKill(
+    "ended",
+    "--import",
+    "tsx",
+    "--input-type=module",
+    "-e",
+    late,
+  );
+  expect(reported).toBe("ended\n");
 });

@@ -95,7 +95,7 @@ export interface InSyncSpec {
 
 /**
  * Checks that the whole quorum is healthy, and writes the bootstrap marker on every member's server. If any member has
- * recovered from data loss, the step's result includes `refilled`, which maps each such member to its recovery time.
+ * recovered from data loss, the step's result includes `rebuiltAt`, which maps each such member to its recovery time.
  */
 export interface BootstrapGateSpec {
   readonly quorum: GateQuorum;

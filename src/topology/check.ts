@@ -20,7 +20,7 @@ export interface CheckedStack {
   /** Set if rules were skipped, because they depend on invalid values. */
   readonly partial?: true;
   /** Settings and plan, when no finding is an error. */
-  readonly good:
+  readonly valid:
     | {
         /** `images.references` lists every image that is pulled, including the published ones. */
         readonly settings: LoadedSettings;
@@ -41,7 +41,7 @@ export function checkStack(
   { stack, settings, findings, assumed }: LoadedStack,
   packages: Packages = {},
 ): CheckedStack {
-  if (!settings) return { findings: sortFindings(findings), good: undefined, partial: true };
+  if (!settings) return { findings: sortFindings(findings), valid: undefined, partial: true };
   const known = assumed.length > 0 ? hideAssumed(settings, assumed) : settings;
   const reported = (found: readonly Finding[]) =>
     found
@@ -74,7 +74,7 @@ export function checkStack(
     planned && !hasErrors(all)
       ? { settings: resolved, plan: planned.plan, secrets: planned.secrets }
       : undefined;
-  return { findings: all, good: valid, ...(assumed.length > 0 ? { partial: true } : {}) };
+  return { findings: all, valid: valid, ...(assumed.length > 0 ? { partial: true } : {}) };
 }
 
 /** Plans only the services whose servers are defined, so that ports and sizes are validated despite other errors. */

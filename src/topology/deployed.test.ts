@@ -17,9 +17,9 @@ const packages = { wefe: await fixturePackage() };
 function edited(stack: object, from: string, to: string) {
   expect(JSON.stringify(stack)).toContain(from);
   const raw = JSON.parse(JSON.stringify(stack).replaceAll(from, to));
-  const { good, findings } = checkStack(loadStack(raw, { stack: "test", directory: "/" }), packages);
-  if (!good) throw new Error(JSON.stringify(findings));
-  return good;
+  const { valid, findings } = checkStack(loadStack(raw, { stack: "test", directory: "/" }), packages);
+  if (!valid) throw new Error(JSON.stringify(findings));
+  return valid;
 }
 
 function identitiesOf(stack: object, from = "", to = "") {

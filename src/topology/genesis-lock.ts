@@ -37,10 +37,10 @@ export function compareWithLock(lock: GenesisLock, stack: PlannedStack): Finding
   if (changed.length > 0)
     return changed.map((one) => ({ ...one, path: locate(one.path, stack.settings.inventory) }));
   return networkTypes.flatMap(({ key, genesis }) => {
-    const [firstDay, desired] = [lock.networks[key], genesis?.of(stack.plan)];
-    if (!genesis || firstDay === undefined || desired === undefined) return [];
-    const { transitions = [], findings = [] } = genesis.assumeTransitions?.(firstDay, desired) ?? {};
-    return [...findings, ...genesis.compare({ firstDay, transitions }, desired)];
+    const [initialValues, desired] = [lock.networks[key], genesis?.of(stack.plan)];
+    if (!genesis || initialValues === undefined || desired === undefined) return [];
+    const { transitions = [], findings = [] } = genesis.assumeTransitions?.(initialValues, desired) ?? {};
+    return [...findings, ...genesis.compare({ initialValues, transitions }, desired)];
   });
 }
 

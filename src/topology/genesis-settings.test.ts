@@ -12,7 +12,7 @@ interface Values {
   readonly consenters?: Readonly<Record<string, string>>;
 }
 
-const firstDay: Values = { ordering: "kafka", brokers: { kafka1: "on k1" } };
+const initialValues: Values = { ordering: "kafka", brokers: { kafka1: "on k1" } };
 
 const toRaft: Transition<Values> = {
   version: 1,
@@ -32,7 +32,7 @@ const toBft: Transition<Values> = {
 
 describe("the current genesis settings", () => {
   test.each<{ after: string; transitions: Transition<Values>[]; hold: Values }>([
-    { after: "bootstrap", transitions: [], hold: firstDay },
+    { after: "bootstrap", transitions: [], hold: initialValues },
     {
       after: "one transition",
       transitions: [toRaft],
@@ -44,14 +44,14 @@ describe("the current genesis settings", () => {
       hold: { ordering: "bft", brokers: {}, consenters: { orderer0: "on o1" } },
     },
   ])("have the expected values after $after", ({ transitions, hold }) => {
-    expect(currentGenesisSettings({ firstDay, transitions })).toEqual(hold);
+    expect(currentGenesisSettings({ initialValues, transitions })).toEqual(hold);
   });
 
   test.each<{ what: string; transitions: Transition<Values>[] }>([
     { what: "a transition without its predecessor", transitions: [toBft] },
     { what: "the same transition twice", transitions: [toRaft, toRaft] },
   ])("cannot be computed from $what", ({ transitions }) => {
-    expect(() => currentGenesisSettings({ firstDay, transitions })).toThrow(
+    expect(() => currentGenesisSettings({ initialValues, transitions })).toThrow(
       /^transition \S+ of \S+ does not match the preceding state: it starts from a different ordering$/,
     );
   });
@@ -60,17 +60,17 @@ describe("the current genesis settings", () => {
 describe("genesis settings", () => {
   const servers = { ...thirteenServers(), ...serversLike("u1", "u2", "b1", "b2") };
   const both = planNetwork(settingsOf({ ...referenceStack(), servers, fisco: fourNodes }), { stack: "prod" });
-  const founded = networkTypes.flatMap(({ key, genesis }) => (genesis ? [{ key, genesis }] : []));
+  const atGenesis = networkTypes.flatMap(({ key, genesis }) => (genesis ? [{ key, genesis }] : []));
 
   test("exist for Fabric and FISCO BCOS", () => {
-    expect(founded.map(({ key }) => key)).toEqual(["fabric", "fisco"]);
+    expect(atGenesis.map(({ key }) => key)).toEqual(["fabric", "fisco"]);
   });
 
-  test.each(founded)("of $key are undefined if the stack has no such network", ({ genesis }) => {
+  test.each(atGenesis)("of $key are undefined if the stack has no such network", ({ genesis }) => {
     expect(genesis.of(planWithoutFabric())).toBeUndefined();
   });
 
-  test.each(founded)("of $key survive a round trip through the state", ({ genesis }) => {
+  test.each(atGenesis)("of $key survive a round trip through the state", ({ genesis }) => {
     const values = genesis.of(both);
     expect(values).toBeDefined();
     expect(JSON.parse(JSON.stringify(values))).toEqual(values);

@@ -18,7 +18,7 @@ export interface Transition<Values> {
 
 /** The genesis settings of a network, and later changes to them. */
 export interface GenesisHistory<Values> {
-  readonly firstDay: Values;
+  readonly initialValues: Values;
   /** In chronological order. */
   readonly transitions: readonly Transition<Values>[];
 }
@@ -43,8 +43,11 @@ export interface GenesisRules<Values extends Wanted, Wanted = Values> {
  * Returns the current genesis settings: the initial values with all transitions applied.
  * @throws Error if a transition does not start from the preceding value
  */
-export function currentGenesisSettings<Values>({ firstDay, transitions }: GenesisHistory<Values>): Values {
-  let values = firstDay;
+export function currentGenesisSettings<Values>({
+  initialValues,
+  transitions,
+}: GenesisHistory<Values>): Values {
+  let values = initialValues;
   for (const { kind, at, from, to } of transitions) {
     for (const field of Object.keys(from) as (keyof Values)[])
       if (!isDeepStrictEqual(values[field], from[field]))

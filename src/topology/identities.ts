@@ -20,7 +20,7 @@ export interface PlannedIdentity extends Identity {
   /** The reason it is immutable. */
   readonly reason: string;
   /** The supported alternative. */
-  readonly instead: string;
+  readonly alternative: string;
   /** The supported alternative to changing its server's address. Default: `instead`. */
   readonly insteadOfAddress?: string;
   /** Set if others know it by name, so that its address may change when all nodes start again in a restore. */
@@ -54,7 +54,7 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
       traits: [],
       within: [],
       reason: "a running network cannot be moved",
-      instead: "deploy the new network in a separate stack",
+      alternative: "deploy the new network in a separate stack",
     },
     ...plan.servers.map(({ name, address }) => ({
       id: `server ${name}`,
@@ -63,7 +63,7 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
       traits: [`address ${address}`],
       within: [],
       reason: "its containers and volumes are stored in the state under its name",
-      instead: "keep the current name (it does not have to match the machine's host name)",
+      alternative: "keep the current name (it does not have to match the machine's host name)",
     })),
   ];
 }
@@ -133,8 +133,8 @@ export function identityChanges(
     fixed,
     traits,
     reason,
-    instead,
-    insteadOfAddress = instead,
+    alternative,
+    insteadOfAddress = alternative,
     movable,
     derived,
   } of planned) {
@@ -146,7 +146,7 @@ export function identityChanges(
         message: `${change}: ${reason}`,
         found,
         allowed,
-        remedy: `${remedy ?? `restore ${allowed}`}; ${at.endsWith(".address") ? insteadOfAddress : instead}`,
+        remedy: `${remedy ?? `restore ${allowed}`}; ${at.endsWith(".address") ? insteadOfAddress : alternative}`,
       });
     const before = deployed.find((one) => one.id === id);
     if (before) {

@@ -64,7 +64,8 @@ export function enginesOf(plan: Plan): EngineRange {
 
 /** Returns the explanation for a log that matches a known exit cause. */
 export function explainExitLog(log: string): string | undefined {
-  return networkTypes.flatMap(({ reasons = [] }) => reasons).find(({ said }) => said.test(log))?.means;
+  return networkTypes.flatMap(({ reasons = [] }) => reasons).find(({ reported }) => reported.test(log))
+    ?.means;
 }
 
 /** Returns the validity of the leaf certificates that `pulumi up` renews. */

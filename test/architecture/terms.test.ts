@@ -16,6 +16,7 @@ const terms: Readonly<Record<string, string>> = {
   "judg(?:e[sd]?|ing|e?ments?)": "validate, evaluate",
   "mend(?:s|ed)?": "repair, recover",
   "of ours": "the stack's, managed",
+  refilled: "rebuilt",
   patience: "timeout",
   processors: "CPUs",
   "somebody|whoever": "a user, an operator",
@@ -29,29 +30,18 @@ const terms: Readonly<Record<string, string>> = {
 
 /** Text that keeps its spelling, because it is stored, is a resource input or is read by other programs. */
 const exceptions: readonly { readonly text: RegExp; readonly files?: RegExp }[] = [
-  // Pulumi state: URN types, step and resource names, a step's input key and a gate's output.
-  { text: /[:.]Founding\b|-founding\b|["`.]founding\b|\bfounding:|being born/g },
-  // Container label.
-  { text: /consortium\.companion/g },
-  // Key in audit logs and leases, and Kubernetes RBAC's own term.
-  {
-    text: /(?<=[."])verbs?\b|\bverbs?(?=[:,)}]| }| ===)/g,
-    files: /\.ts$|^docs\/(guides\/operations|reference\/commands)/,
-  },
-  // Name of a preflight check, and key of `stats --json`.
-  { text: /processors/g, files: /preflight\/|stats|checks\.md$/ },
+  // Kubernetes RBAC's own term.
+  { text: /(?<=[."])verbs?\b|\bverbs?(?=[:,)}]| }| ===)/g, files: /kubernetes/ },
   // Names and versions of the lab's stub images.
   { text: /-stand-in\b/g },
   // Earlier value in `.cache/plugins/kind.json`.
   { text: /stand-in/g, files: /setup\/plugins(\.test)?\.ts$|^CHANGELOG/ },
-  // Scenario name, the key of its recorded result.
-  { text: /restarted-by-verb/g },
   // The only page that refers to the source documents.
   { text: /the manual/gi, files: /source-documents\.md$/ },
 ];
 
 /** This file, lock files, and the fixture package, whose checksum is a resource input. */
-const skipped = /^steps$|terms\.test\.ts$|package-lock\.json$|go\.sum$|^dev\/lab\/wefe-package\/files\//;
+const skipped = /terms\.test\.ts$|package-lock\.json$|go\.sum$|^dev\/lab\/wefe-package\/files\//;
 
 const replacements = Object.values(terms);
 const pattern = new RegExp(`\\b(?:(${Object.keys(terms).join(")|(")}))\\b`, "gi");
@@ -73,7 +63,7 @@ test.each([
   { text: "class PeerAsker {}", found: ['a.ts:1: "Asker", use: probe'] },
   { text: "process.env.STAND_IN_PORT", found: ['a.ts:1: "STAND IN", use: stub, fallback provider'] },
   { text: "// Runs the verb.", found: ['a.ts:1: "verb", use: command'] },
-  { text: 'verbose(event.verb, "consortium:fabric:Founding")', found: [] },
+  { text: "verbose(event)", found: [] },
 ])("the word list reports $found for $text", ({ text, found }) => {
   expect(findTerms("a.ts", text)).toEqual(found);
 });

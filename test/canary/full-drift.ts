@@ -12,7 +12,7 @@ export function fullDriftReport(stack: string, registered: readonly Registration
     desired,
     Object.fromEntries(desired.containers.map(({ server }) => [server, driftedServer(desired, server)])),
   );
-  const report = { stack, network: null, drift, notAsked: [], notShown: [] };
+  const report = { stack, network: null, drift, failedQueries: [], skippedChecks: [] };
   return `${driftText(report)}${JSON.stringify(report)}`;
 }
 
@@ -55,7 +55,16 @@ function driftedServer({ containers }: Desired, server: string): ActualServer {
         { id, status: "running", exitCode: 0, name, image: "sha256:other", restarts: 0, settings },
       ]),
     ),
-    ...{ files: {}, images: {}, volumes: {}, bridges: {}, scripts: {}, stamped: [], holds: {}, formed: {} },
+    ...{
+      files: {},
+      images: {},
+      volumes: {},
+      bridges: {},
+      scripts: {},
+      stamped: [],
+      holds: {},
+      bootstrapped: {},
+    },
     power: "awake",
   };
 }

@@ -50,9 +50,9 @@ describe.each([
   });
 
   test("in the plan or in a plan-based drift report", () => {
-    const { good, findings } = check(raw);
-    if (!good) throw new Error(new ConfigurationError(file, findings).message);
-    const { plan, settings } = good;
+    const { valid, findings } = check(raw);
+    if (!valid) throw new Error(new ConfigurationError(file, findings).message);
+    const { plan, settings } = valid;
     expect(
       found(JSON.stringify([plan, planFiles({ plan, images: settings.images, files: [file] })])),
     ).toEqual([]);
@@ -65,12 +65,14 @@ describe.each([
       scripts: {},
       stamped: [],
     };
-    const observed = { ...nothing, holds: {}, formed: {}, power: "awake" } as const;
+    const observed = { ...nothing, holds: {}, bootstrapped: {}, power: "awake" } as const;
     const drift = serverDrift(
       desiredByPlan(plan),
       Object.fromEntries(plan.servers.map(({ name }) => [name, observed])),
     );
     expect(drift).not.toEqual([]);
-    expect(found(driftText({ stack: "test", network: null, drift, notAsked: [], notShown: [] }))).toEqual([]);
+    expect(
+      found(driftText({ stack: "test", network: null, drift, failedQueries: [], skippedChecks: [] })),
+    ).toEqual([]);
   });
 });

@@ -50,7 +50,7 @@ describe("a secret is found", () => {
     put(file, content);
     expect(search(searchStep("state", "here", [join(root, "logs")]))).toEqual([
       {
-        place: "state",
+        location: "state",
         machine: "here",
         files: 1,
         bytes: Buffer.byteLength(content),
@@ -70,8 +70,8 @@ test("a location without secrets reports its file and byte counts, and a missing
       searchStep("audit file", "here", [join(root, "nowhere")]),
     ),
   ).toEqual([
-    { place: "logs", machine: "k1", files: 2, bytes: 8, found: [], marked: true },
-    { place: "audit file", machine: "here", files: 0, bytes: 0, found: [], marked: true },
+    { location: "logs", machine: "k1", files: 2, bytes: 8, found: [], marked: true },
+    { location: "audit file", machine: "here", files: 0, bytes: 0, found: [], marked: true },
   ]);
 });
 
@@ -96,7 +96,7 @@ esac
     const inspected = search(...hostSteps("k1", join(root, "host")));
     expect(inspected.every(({ marked }) => marked)).toBe(true);
     return Object.fromEntries(
-      inspected.map(({ place, found }) => [place, found.map((one) => one.canary.name)]),
+      inspected.map(({ location, found }) => [location, found.map((one) => one.canary.name)]),
     );
   }
   const nothing = {
@@ -111,15 +111,15 @@ esac
   test("nothing if no secret was planted", () => expect(onHost()).toEqual(nothing));
 
   test.each([
-    { place: "files in /tmp and home directories", file: "host/tmp/left" },
-    { place: "files in /tmp and home directories", file: "host/root/.bash_history" },
-    { place: "files in /var/lib/consortium", file: "host/var/lib/consortium/dev/stamp" },
-    { place: "logs of Docker and sshd", file: "host/var/log/dockerd.log" },
-    { place: "container files", file: "host/var/lib/docker/overlay2/ab/diff/etc/kafka/tls/broker.pem" },
-    { place: "container files", file: "host/var/lib/docker/volumes/dev-kafka1-data/_data/x" },
-  ])("a secret in $file", ({ place, file }) => {
+    { location: "files in /tmp and home directories", file: "host/tmp/left" },
+    { location: "files in /tmp and home directories", file: "host/root/.bash_history" },
+    { location: "files in /var/lib/consortium", file: "host/var/lib/consortium/dev/stamp" },
+    { location: "logs of Docker and sshd", file: "host/var/log/dockerd.log" },
+    { location: "container files", file: "host/var/lib/docker/overlay2/ab/diff/etc/kafka/tls/broker.pem" },
+    { location: "container files", file: "host/var/lib/docker/volumes/dev-kafka1-data/_data/x" },
+  ])("a secret in $file", ({ location, file }) => {
     put(file, value);
-    expect(onHost()).toEqual({ ...nothing, [place]: ["registry"] });
+    expect(onHost()).toEqual({ ...nothing, [location]: ["registry"] });
   });
 
   test("a secret in a container's logs and configuration", () => {

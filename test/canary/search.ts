@@ -3,7 +3,7 @@ import type { Canary } from "./canary.js";
 
 /** The search result for one location on one machine. */
 export interface SearchResult {
-  readonly place: string;
+  readonly location: string;
   readonly machine: string;
   /** Number of files read, and their total size. */
   readonly files: number;
@@ -47,8 +47,8 @@ export function searchScript(canaries: readonly Canary[], steps: readonly string
 }
 
 /** Returns a `search` line with quoted paths. */
-export function searchStep(place: string, machine: string, paths: readonly string[]): string {
-  return ["search", place, machine, ...paths].map(quote).join(" ");
+export function searchStep(location: string, machine: string, paths: readonly string[]): string {
+  return ["search", location, machine, ...paths].map(quote).join(" ");
 }
 
 /** Parses the output of {@link searchScript}, in order. @throws Error on an unexpected line */
@@ -56,12 +56,12 @@ export function parseSearch(canaries: readonly Canary[], printed: string): Searc
   const owner = new Map(canaries.flatMap((canary) => canary.words.map((word) => [word, canary] as const)));
   const all: { -readonly [Key in keyof SearchResult]: SearchResult[Key] }[] = [];
   for (const line of printed.split("\n").filter((one) => one !== "")) {
-    const [word, place = "", machine = "", ...rest] = line.split("\t");
+    const [word, location = "", machine = "", ...rest] = line.split("\t");
     const last = all.at(-1);
     if (word === "looked") {
       const [files, bytes] = rest.map(Number);
-      all.push({ place, machine, files: files ?? 0, bytes: bytes ?? 0, found: [], marked: false });
-    } else if (word === "found" && last?.place === place && last.machine === machine) {
+      all.push({ location, machine, files: files ?? 0, bytes: bytes ?? 0, found: [], marked: false });
+    } else if (word === "found" && last?.location === location && last.machine === machine) {
       const text = rest.join("\t");
       const colon = text.lastIndexOf(":");
       const [file, secret] = [text.slice(0, colon), text.slice(colon + 1)];

@@ -8,8 +8,8 @@ const broker = key("messaging-kafka-kafka1-key");
 const caKey = key("Org1-ca-key");
 const expected = { services: { k1: ["kafka1"], o1: ["orderer0.example.com"] } };
 
-const searchResult = (place: string, machine: string, rest: Partial<SearchResult> = {}): SearchResult => ({
-  ...{ place, machine, files: 2, bytes: 1536, found: [], marked: true },
+const searchResult = (location: string, machine: string, rest: Partial<SearchResult> = {}): SearchResult => ({
+  ...{ location, machine, files: 2, bytes: 1536, found: [], marked: true },
   ...rest,
 });
 const at = (canary: Canary, file = "/f") => ({ canary, file });
@@ -41,12 +41,12 @@ test.each([
   {
     title: "a secret in a public location",
     one: searchResult("container logs", "k1", { found: [at(broker, "/logs/dev-kafka1")] }),
-    says: ["messaging-kafka-kafka1-key is in container logs on k1: /logs/dev-kafka1"],
+    message: ["messaging-kafka-kafka1-key is in container logs on k1: /logs/dev-kafka1"],
   },
   {
     title: "a service's key on another server",
     one: searchResult("container files", "o1", { found: [at(broker)] }),
-    says: [
+    message: [
       "messaging-kafka-kafka1-key is in container files on o1: /f",
       "container files on o1: found no key of its own services, so the search paths are wrong",
     ],
@@ -54,23 +54,23 @@ test.each([
   {
     title: "a CA key on a server",
     one: searchResult("container files", "k1", { found: [at(broker), at(caKey)] }),
-    says: ["Org1-ca-key is in container files on k1: /f"],
+    message: ["Org1-ca-key is in container files on k1: /f"],
   },
   {
     title: "a location without files",
     one: searchResult("audit file", "here", { files: 0, bytes: 0 }),
-    says: ["audit file on here: nothing was searched"],
+    message: ["audit file on here: nothing was searched"],
   },
   {
     title: "a location with only empty files",
     one: searchResult("container logs", "k1", { bytes: 0 }),
-    says: ["container logs on k1: nothing was searched"],
+    message: ["container logs on k1: nothing was searched"],
   },
   {
     title: "a search that misses its control marker",
     one: searchResult("state", "here", { marked: false }),
-    says: ["state on here: the search did not find its own marker"],
+    message: ["state on here: the search did not find its own marker"],
   },
-])("$title is reported as a problem", ({ one, says }) =>
-  expect(searchProblems([one], expected)).toEqual(says),
+])("$title is reported as a problem", ({ one, message }) =>
+  expect(searchProblems([one], expected)).toEqual(message),
 );

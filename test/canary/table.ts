@@ -13,12 +13,12 @@ type SecretMatch = SearchResult["found"][number];
 
 /** Checks whether a match is expected: a service's own key in the container files of its server. */
 function isExpectedMatch(
-  { place, machine }: SearchResult,
+  { location, machine }: SearchResult,
   { canary }: SecretMatch,
   { services }: Expected,
 ): boolean {
   return (
-    place === containerFilesLocation &&
+    location === containerFilesLocation &&
     canary.input === "private-key" &&
     (services[machine] ?? []).includes(serviceOfKey(canary.name))
   );
@@ -34,13 +34,13 @@ function leaks(inspected: SearchResult, expected: Expected): SecretMatch[] {
  */
 export function searchProblems(all: readonly SearchResult[], expected: Expected): string[] {
   return all.flatMap((inspected) => {
-    const { place, machine, files, bytes, found, marked } = inspected;
-    const at = `${place} on ${machine}`;
+    const { location, machine, files, bytes, found, marked } = inspected;
+    const at = `${location} on ${machine}`;
     return [
       ...leaks(inspected, expected).map(({ canary, file }) => `${canary.name} is in ${at}: ${file}`),
       ...(files === 0 || bytes === 0 ? [`${at}: nothing was searched`] : []),
       ...(marked ? [] : [`${at}: the search did not find its own marker`]),
-      ...(place === containerFilesLocation &&
+      ...(location === containerFilesLocation &&
       found.every((find) => !isExpectedMatch(inspected, find, expected))
         ? [`${at}: found no key of its own services, so the search paths are wrong`]
         : []),
@@ -50,14 +50,14 @@ export function searchProblems(all: readonly SearchResult[], expected: Expected)
 
 /** Renders the table `location | searched | found`, one row per location. */
 export function tableText(all: readonly SearchResult[], expected: Expected): string {
-  const places = [...new Set(all.map(({ place }) => place))];
+  const places = [...new Set(all.map(({ location }) => location))];
   const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
-  const rows = places.map((place) => {
-    const here = all.filter((one) => one.place === place);
+  const rows = places.map((location) => {
+    const here = all.filter((one) => one.location === location);
     const machines = here.length;
     const expectedKeys = sum(here.map((one) => one.found.length - leaks(one, expected).length));
     return [
-      place,
+      location,
       `${machines} ${machines === 1 ? "machine" : "machines"}, ${sum(here.map(({ files }) => files))} files, ${sizeText(sum(here.map(({ bytes }) => bytes)))}`,
       `${sum(here.map((one) => leaks(one, expected).length))}${expectedKeys > 0 ? ` (expected service keys: ${expectedKeys})` : ""}`,
     ];

@@ -32,10 +32,10 @@ describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
   });
   afterAll(() => chain?.stop());
 
-  const query = (version: string, place: string) => {
+  const query = (version: string, location: string) => {
     const sdk = sdks.get(version);
     if (!sdk) throw new Error(`no SDK ${version}`);
-    return sdk.query(place, kind, contract.name);
+    return sdk.query(location, kind, contract.name);
   };
 
   test.concurrent.each(versions)(

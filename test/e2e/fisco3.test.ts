@@ -67,7 +67,7 @@ async function removeObserver(account: "admin" | "another account"): Promise<num
 }
 
 const roles = async () =>
-  (await status()).services.filter(({ role }) => role !== "registry").map(({ says }) => says);
+  (await status()).services.filter(({ role }) => role !== "registry").map(({ message }) => message);
 
 beforeAll(async () => {
   const logProgress = (line: string) => console.log(line);

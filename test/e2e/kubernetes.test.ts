@@ -279,9 +279,11 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       `create configmap consortium-records --from-literal=stack=${stack.name} --from-literal=network=${network}`,
     );
     await k(`label configmap consortium-records consortium.network=${network}`);
-    await stack.up("--replace", "**-formed");
+    await stack.up("--replace", "**-healthy");
     expect(
-      (await k("get configmap/consortium-records --output=jsonpath={.data}")).match(/"(formed|filled)\./g),
+      (await k("get configmap/consortium-records --output=jsonpath={.data}")).match(
+        /"(bootstrapped|volume)\./g,
+      ),
     ).toHaveLength(9);
   });
 

@@ -235,10 +235,10 @@ describe("lost data", () => {
   test("is reinitialised once after the user accepts the loss", async () => {
     await onHost("m1", `docker rm -f ${mysql()} > /dev/null; docker volume rm ${volume()} > /dev/null`);
     await refused();
-    await onHost("m1", `touch "/var/lib/consortium/${stack.name}/filled/${volume()}.accept-empty"`);
+    await onHost("m1", `touch "/var/lib/consortium/${stack.name}/volumes/${volume()}.accept-empty"`);
     await stack.up("--refresh");
     expect(await sql("SHOW TABLES FROM wefe_board")).not.toContain("kept");
-    expect(await onHost("m1", `ls /var/lib/consortium/${stack.name}/filled | grep -c accept || true`)).toBe(
+    expect(await onHost("m1", `ls /var/lib/consortium/${stack.name}/volumes | grep -c accept || true`)).toBe(
       "0\n",
     );
     await stack.up("--expect-no-changes");

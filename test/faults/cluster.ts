@@ -73,7 +73,7 @@ export async function waitUntilClusterEmpty(): Promise<void> {
       /^namespace\/(default|kube-.*)\n/gm,
       "",
     );
-    return left === "" ? { done: undefined } : { instead: left };
+    return left === "" ? { done: undefined } : { observed: left };
   });
 }
 

@@ -113,23 +113,23 @@ export class TestEnvironment {
     await this.#spec.prepare?.(logProgress);
   }
 
-  #place(): Promise<StackRef> {
+  #stackRef(): Promise<StackRef> {
     return resolveStack({ file: this.stack.file });
   }
 
   /** Returns the plan of the current stack file. */
   async plan(): Promise<Plan> {
-    return await loadPlan(await this.#place());
+    return await loadPlan(await this.#stackRef());
   }
 
   /** Runs `work` with connections to the servers. */
   async withContext<T>(work: (context: CommandContext) => Promise<T>): Promise<T> {
-    return withCommandContext(await this.#place(), work);
+    return withCommandContext(await this.#stackRef(), work);
   }
 
   /** Exports the state, with secrets encrypted. */
   async state(): Promise<StateExport> {
-    return exportState(await this.#place());
+    return exportState(await this.#stackRef());
   }
 
   /** Counts the server resources that the next update would change. @throws Error if the preview fails */

@@ -86,15 +86,15 @@ test.each<Bound>(bounds)("in %s, %s accepts %j and rejects %j", (stack, path, la
 
 /** Each number of the schema, at each of its bounds. */
 const limits = places
-  .filter((place) => places.find(({ pattern }) => pattern === place.pattern) === place)
-  .flatMap((place) => {
-    const number = unwrap(place.field);
+  .filter((location) => places.find(({ pattern }) => pattern === location.pattern) === location)
+  .flatMap((location) => {
+    const number = unwrap(location.field);
     if (!(number instanceof z.ZodNumber)) return [];
     const ends = [
       { last: number.minValue ?? Number.NaN, step: -1 },
       { last: number.maxValue ?? Number.NaN, step: 1 },
     ];
-    return ends.filter(({ last }) => Number.isFinite(last)).map((end) => ({ ...place, ...end }));
+    return ends.filter(({ last }) => Number.isFinite(last)).map((end) => ({ ...location, ...end }));
   });
 
 test(`a number is rejected beyond its bound, and at it gives a plan or an error at one key (${limits.length} bounds)`, () => {
@@ -103,12 +103,12 @@ test(`a number is rejected beyond its bound, and at it gives a plan or an error 
     const beyond = errorsOf(withValue(raw, path, last + step)).filter(
       (one) => one.path === formatPath(path) || !known.includes(one.path),
     );
-    const { good, findings } = validate(withValue(raw, path, last));
+    const { valid, findings } = validate(withValue(raw, path, last));
     // A large reservation rightly exceeds each server that it applies to.
     const errors = findings.filter(
       (one) => one.severity === "error" && one.rule !== "server-fits" && !known.includes(one.path),
     );
-    const ports = good?.plan.services.flatMap((service) => service.ports.map(({ port }) => port)) ?? [];
+    const ports = valid?.plan.services.flatMap((service) => service.ports.map(({ port }) => port)) ?? [];
     const ok =
       beyond.length === 1 &&
       beyond[0]?.path === formatPath(path) &&

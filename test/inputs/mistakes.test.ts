@@ -39,7 +39,7 @@ const ofString = (change: (text: string) => unknown) =>
 const isNamedByUser = ({ pattern }: Place) => pattern.endsWith("*");
 
 /** Mistakes that the schema rejects. Each returns undefined where it does not apply. */
-const mistakes: Readonly<Record<string, (place: Place) => Broken | undefined>> = {
+const mistakes: Readonly<Record<string, (location: Place) => Broken | undefined>> = {
   "no value": invalid(() => null),
   "a nested list": invalid(() => [["a"]]),
   "a map for a number": invalid((value) => (typeof value === "number" ? { a: value } : undefined)),
@@ -53,22 +53,26 @@ const mistakes: Readonly<Record<string, (place: Place) => Broken | undefined>> =
     typeof value === "number" || typeof value === "boolean" ? String(value) : undefined,
   ),
   "one entry without its list": invalid((value) => (Array.isArray(value) ? value[0] : undefined)),
-  "a missing key": (place) =>
-    isOptional(place.field) || isNamedByUser(place)
+  "a missing key": (location) =>
+    isOptional(location.field) || isNamedByUser(location)
       ? undefined
-      : { raw: withValue(place.raw, place.path, undefined), path: place.path },
-  "a misspelt key"(place) {
-    const { raw, path } = place;
-    if (isNamedByUser(place) || valueAt(raw, path) === undefined || /\(\w+\)\.type$/.test(place.pattern))
+      : { raw: withValue(location.raw, location.path, undefined), path: location.path },
+  "a misspelt key"(location) {
+    const { raw, path } = location;
+    if (
+      isNamedByUser(location) ||
+      valueAt(raw, path) === undefined ||
+      /\(\w+\)\.type$/.test(location.pattern)
+    )
       return undefined;
     const key = String(path.at(-1));
     const misspelt = [...path.slice(0, -1), key[0] + key];
     return { raw: moved(raw, path, misspelt), path: misspelt };
   },
-  "an invalid name"(place) {
-    const { raw, path } = place;
+  "an invalid name"(location) {
+    const { raw, path } = location;
     const renamed = [...path.slice(0, -1), `${path.at(-1)} !`];
-    if (!isNamedByUser(place) || typeof path.at(-1) === "number") return undefined;
+    if (!isNamedByUser(location) || typeof path.at(-1) === "number") return undefined;
     const broken = moved(raw, path, renamed);
     return accepts(stackSchema, broken) ? undefined : { raw: broken, path: renamed };
   },
@@ -85,14 +89,19 @@ function newFindings({ raw }: Place, changed: Raw): Finding[] {
 }
 
 /** The first place of each key of the schema gets every mistake. Its other places take turns. */
-const cases = places.flatMap((place, nth) => {
+const cases = places.flatMap((location, nth) => {
   const all = Object.entries(mistakes);
-  const first = places.find(({ pattern }) => pattern === place.pattern) === place;
+  const first = places.find(({ pattern }) => pattern === location.pattern) === location;
   const found = [];
   for (const [mistake, make] of [...all.slice(nth % all.length), ...all.slice(0, nth % all.length)]) {
-    const broken = make(place);
+    const broken = make(location);
     if (broken)
-      found.push({ place, broken, first, title: `${place.stack}: ${mistake} at ${formatPath(place.path)}` });
+      found.push({
+        location,
+        broken,
+        first,
+        title: `${location.stack}: ${mistake} at ${formatPath(location.path)}`,
+      });
     if (broken && !first) break;
   }
   return found;
@@ -100,13 +109,13 @@ const cases = places.flatMap((place, nth) => {
 
 let results: readonly ((typeof cases)[number] & { readonly findings: readonly Finding[] })[] | undefined;
 const run = () => {
-  results ??= cases.map((one) => ({ ...one, findings: newFindings(one.place, one.broken.raw) }));
+  results ??= cases.map((one) => ({ ...one, findings: newFindings(one.location, one.broken.raw) }));
   return results;
 };
 
 test("the examples are valid, and the cases cover every key of the schema", () => {
   expect(examples.flatMap(({ raw }) => errorsOf(raw))).toEqual([]);
-  const covered = new Set(cases.map(({ place }) => place.pattern));
+  const covered = new Set(cases.map(({ location }) => location.pattern));
   expect(patternsOf(stackSchema).filter((pattern) => !covered.has(pattern))).toEqual([]);
 });
 
@@ -130,16 +139,16 @@ test("a remedy removes its error, and one that corrects the user's own value lea
     .filter((id) => !id.startsWith("servers-") && id !== "file");
   const tried = new Set<string>();
   let applied = 0;
-  const wrong = run().flatMap(({ place, broken, title, findings: [finding] }) => {
+  const wrong = run().flatMap(({ location, broken, title, findings: [finding] }) => {
     const fixed = finding && applyRemedy(broken.raw, finding);
     if (!finding || !fixed) return [];
     applied++;
-    const id = `${place.pattern} ${finding.remedy}`;
-    if (isDeepStrictEqual(fixed, place.raw) || tried.has(id)) return [];
+    const id = `${location.pattern} ${finding.remedy}`;
+    if (isDeepStrictEqual(fixed, location.raw) || tried.has(id)) return [];
     tried.add(id);
     // An example cannot know the rest of the stack, so it may conflict with it.
-    const exact = place.written && (/^(rename|move)/.test(finding.remedy) || title.includes("quotes"));
-    const left = newFindings(place, fixed).filter(
+    const exact = location.written && (/^(rename|move)/.test(finding.remedy) || title.includes("quotes"));
+    const left = newFindings(location, fixed).filter(
       ({ rule, severity }) => severity === "error" && (exact || ofSchema.includes(rule)),
     );
     return left.map((one) => `${title}: ${finding.remedy}: ${idOf(one)}`);
@@ -151,29 +160,32 @@ test("a remedy removes its error, and one that corrects the user's own value lea
 
 /** Well-formed values that are wrong: a misspelt string, and the value of the same key in the neighbouring entry. */
 const wrongValues = places
-  .filter((place) => place.written && typeof valueAt(place.raw, place.path) !== "object")
-  .filter((place, _, all) => all.findLast(({ pattern }) => pattern === place.pattern) === place)
-  .flatMap((place) => {
-    const own = valueAt(place.raw, place.path);
+  .filter((location) => location.written && typeof valueAt(location.raw, location.path) !== "object")
+  .filter((location, _, all) => all.findLast(({ pattern }) => pattern === location.pattern) === location)
+  .flatMap((location) => {
+    const own = valueAt(location.raw, location.path);
     const neighbour = places.find(
       ({ raw, pattern, path }) =>
-        raw === place.raw && pattern === place.pattern && valueAt(raw, path) !== own,
+        raw === location.raw && pattern === location.pattern && valueAt(raw, path) !== own,
     );
-    return [typeof own === "string" ? `${own}x` : undefined, neighbour && valueAt(place.raw, neighbour.path)]
-      .filter((value) => value !== undefined && accepts(place.field, value))
-      .map((value) => ({ place, value }));
+    return [
+      typeof own === "string" ? `${own}x` : undefined,
+      neighbour && valueAt(location.raw, neighbour.path),
+    ]
+      .filter((value) => value !== undefined && accepts(location.field, value))
+      .map((value) => ({ location, value }));
   });
 
 test(`a well-formed but wrong value gives at most one error, which its remedy removes (${wrongValues.length} cases)`, {
   timeout: 600_000,
 }, () => {
-  const wrong = wrongValues.flatMap(({ place, value }) => {
-    const raw = withValue(place.raw, place.path, value);
+  const wrong = wrongValues.flatMap(({ location, value }) => {
+    const raw = withValue(location.raw, location.path, value);
     const errors = errorsOf(raw);
     const fixed = errors[0] && applyRemedy(raw, errors[0]);
     const left = errors.length > 1 ? errors : fixed ? errorsOf(fixed) : [];
     return left.length > 0
-      ? `${place.stack}: ${formatPath(place.path)}: ${value}: ${left.map(idOf).join(", ")}`
+      ? `${location.stack}: ${formatPath(location.path)}: ${value}: ${left.map(idOf).join(", ")}`
       : [];
   });
   expect(wrong).toEqual([]);

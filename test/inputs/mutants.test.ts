@@ -28,10 +28,10 @@ const mutation: fc.Arbitrary<(raw: Raw) => Raw> = fc
   })
   .map(({ at, from, kind, value, name }) => (raw) => {
     const places = pathsIn(raw).slice(1);
-    const place = places[at % places.length] ?? [];
+    const location = places[at % places.length] ?? [];
     const other = places[from % places.length] ?? [];
-    if (kind === "rename") return moved(raw, place, [...place.slice(0, -1), name]);
-    return withValue(raw, place, { value, remove: undefined, copy: valueAt(raw, other) }[kind]);
+    if (kind === "rename") return moved(raw, location, [...location.slice(0, -1), name]);
+    return withValue(raw, location, { value, remove: undefined, copy: valueAt(raw, other) }[kind]);
   });
 
 const mutants = fc
@@ -46,13 +46,13 @@ test("a mutated example is either fully planned or rejected with a path and a re
 }, () => {
   fc.assert(
     fc.property(mutants, (mutant) => {
-      const { findings, good } = validate(mutant);
-      expect(good === undefined).toBe(hasErrors(findings));
+      const { findings, valid } = validate(mutant);
+      expect(valid === undefined).toBe(hasErrors(findings));
       for (const { remedy, message } of findings) expect([remedy, message]).not.toContain("");
       expect(findings.filter(({ remedy }) => /^report this as a bug/.test(remedy))).toEqual([]);
-      if (!good) return;
-      planFiles({ plan: good.plan, images: good.settings.images, files: ["stack.yaml"] });
-      firewallsOf(good.plan, { operator: [], clients: [] });
+      if (!valid) return;
+      planFiles({ plan: valid.plan, images: valid.settings.images, files: ["stack.yaml"] });
+      firewallsOf(valid.plan, { operator: [], clients: [] });
     }),
     { seed, numRuns: 600 },
   );

@@ -21,18 +21,18 @@ const cases = unsupportedFeatures.flatMap(({ feature, paths, value: form }) =>
         .map((part) => `\\.(${part.replace("*", "\\*")})`)
         .join("")}$`,
     );
-    const place = places.find(({ pattern, raw, path }) => {
+    const location = places.find(({ pattern, raw, path }) => {
       const own = pattern.replace(/\(\w+\)/g, "");
       return parent.test(own.slice(0, own.lastIndexOf("."))) && valueAt(raw, path.slice(0, -1)) !== undefined;
     });
     const value = values.find((one) => form?.test(JSON.stringify(one)) ?? true);
     return (parts.at(-1) ?? "").split("|").map((key) => {
-      const path = [...(place?.path.slice(0, -1) ?? []), key === "*" ? 0 : key];
+      const path = [...(location?.path.slice(0, -1) ?? []), key === "*" ? 0 : key];
       return {
         feature,
         path: formatPath(path),
-        before: place?.raw ?? {},
-        raw: withValue(place?.raw ?? {}, path, value),
+        before: location?.raw ?? {},
+        raw: withValue(location?.raw ?? {}, path, value),
       };
     });
   }),

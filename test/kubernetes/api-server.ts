@@ -79,7 +79,7 @@ export async function startApiServer() {
   const admin = [...kubectl, `--kubeconfig=${file("kubeconfig")}`, "--context=bare"] as const;
   await pollUntil(new Deadline(240), "the API server", async () => {
     const { code, stderr } = await tryRun([...admin, "get", "--raw=/readyz"]);
-    return code === 0 ? { done: undefined } : { instead: stderr };
+    return code === 0 ? { done: undefined } : { observed: stderr };
   }).catch((error: unknown) => {
     stop();
     throw error;

@@ -116,7 +116,7 @@ describe.each<[string, GroupEdit, string]>([
     const first = firstBlock("joined");
     await stack.expectSuccess(invitation("forged.block", first));
     await stack.expectRefusal(invitation("real.block", block), name);
-    stack.storeStep("fabric:ChannelMembership", { channel: "joined", place: { organization: org1.msp } });
+    stack.storeStep("fabric:ChannelMembership", { channel: "joined", stackRef: { organization: org1.msp } });
     expect(await stack.expectSuccess(invitation("real.block", block))).toContain(`warning: ${name}`);
   });
 
@@ -126,10 +126,10 @@ describe.each<[string, GroupEdit, string]>([
       organizations: [],
       consensus: { type: "kafka", brokers: [] },
     } as const;
-    const wanted = { ...raftChannel, ordering, organizations: [org1.msp], invited: true } as const;
+    const desired = { ...raftChannel, ordering, organizations: [org1.msp], invited: true } as const;
     const managed = { organizations: [], consenters: [] };
     const drift = configDrift(
-      { channel: "joined", kind: "application", wanted, managed },
+      { channel: "joined", kind: "application", desired, managed },
       configOf(block).root,
     );
     expect(drift).toMatchObject([{ name: expect.stringContaining(name) }]);
@@ -267,7 +267,7 @@ test("an import warns that the admission is final until the channel's Admins pol
   );
   const command = `org import ${sent("first.json", signedBundle(partner, partner))} --channel sole --dry-run`;
   expect(await stack.expectSuccess(command)).toContain("cannot be withdrawn");
-  stack.storeStep("fabric:ChannelConfig", { channel: "sole", wanted: { agreement } });
+  stack.storeStep("fabric:ChannelConfig", { channel: "sole", desired: { agreement } });
   expect(await stack.expectSuccess(command)).not.toContain("cannot be withdrawn");
 });
 

@@ -103,7 +103,7 @@ describe("a restore onto new servers", () => {
     [
       "a node is unhealthy",
       "peer0: is down",
-      ({ findings }) => findings.push({ level: "bad", subject: "peer0", says: "is down" }),
+      ({ findings }) => findings.push({ level: "bad", subject: "peer0", message: "is down" }),
     ],
   ])("fails if %s afterwards", async (_, reason, arrange) => {
     const stack = await lostNetwork();

@@ -90,8 +90,8 @@ test("a group's owner sees every change, its partners are blocked by none, and s
   const [partner, admin] = [asPartner(org1), network.identity("Org1", "Admin")];
   const decoy = network.identity("Org1", "User1").certificate;
   const [org2, org3] = [network.organization("Org2"), network.organization("Org3")];
-  const wanted = { ...network.genesis(channel, 1), organizations: [org2, org3], partners: [partner] };
-  const first = channelRoot(wanted);
+  const desired = { ...network.genesis(channel, 1), organizations: [org2, org3], partners: [partner] };
+  const first = channelRoot(desired);
   const genesis = encode(common.ConfigEnvelope, { config: create(common.Config, { channelGroup: first }) });
   const admins = network.secrets.admins.filter(({ mspId }) => mspId !== "Org1MSP");
   const rotating = { ...org2, crls: [network.crl("User1", "Org2")], otherCas: org3 };
@@ -138,7 +138,7 @@ test("a group's owner sees every change, its partners are blocked by none, and s
         admins.map(({ mspId }) => mspId),
         [],
       ).length;
-      expect(configDrift({ channel, kind: "application", wanted, managed }, root)).toEqual([]);
+      expect(configDrift({ channel, kind: "application", desired, managed }, root)).toEqual([]);
       expect(() => [
         readChannelConfig(block),
         settingsOf(root),

@@ -10,8 +10,8 @@ test("a broker added after bootstrap is assigned partitions only after the order
   const { kafka4: _later, ...kafka } = today.kafka;
 
   const all = await runProgram("test", stack, {
-    "fabric-genesis": { applied: JSON.stringify({ founding: { ...today, kafka } }) },
+    "fabric-genesis": { applied: JSON.stringify({ genesisSettings: { ...today, kafka } }) },
   });
 
-  expect(all.find(({ name }) => name === "kafka-partitions")?.dependsOn).toEqual(["orderers-formed"]);
+  expect(all.find(({ name }) => name === "kafka-partitions")?.dependsOn).toEqual(["orderers-healthy"]);
 }, 120_000);

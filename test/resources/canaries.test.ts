@@ -167,9 +167,9 @@ describe("no secret appears", () => {
   });
 
   test("in the plan files", () => {
-    const { good } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
-    if (!good) throw new Error("the stack must be valid");
-    const files = planFiles({ plan: good.plan, images: good.settings.images, files: ["Pulumi.test.yaml"] });
+    const { valid } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
+    if (!valid) throw new Error("the stack must be valid");
+    const files = planFiles({ plan: valid.plan, images: valid.settings.images, files: ["Pulumi.test.yaml"] });
     expect(Object.keys(files)).toHaveLength(14);
     expect(found(files)).toEqual([]);
   });

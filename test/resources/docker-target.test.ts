@@ -33,7 +33,7 @@ beforeAll(async () => {
           record: { digest: "", identities: [], imageIds: {} },
         },
         secretEnv: new Map(),
-        founded: (id) => id,
+        afterGenesisCheck: (id) => id,
         revision: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
       },
       { name: "network" },

@@ -98,9 +98,9 @@ describe("a container", () => {
   });
 
   test.each([
-    { phase: "kafka-ready", after: "zookeeper-formed" },
-    { phase: "orderers-ready", after: "kafka-formed" },
-    { phase: "peers-Org5-ready", after: "orderers-formed" },
+    { phase: "kafka-ready", after: "zookeeper-healthy" },
+    { phase: "orderers-ready", after: "kafka-healthy" },
+    { phase: "peers-Org5-ready", after: "orderers-healthy" },
   ])("$phase waits for $after", ({ phase, after }) => {
     expect(named(phase).dependsOn).toContain(after);
   });

@@ -36,7 +36,7 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
   };
   // The genesis step ignores changes of its inputs.
   const genesis = previous
-    .filter(({ name }) => name === "fisco-founding")
+    .filter(({ name }) => name === "fisco-genesis")
     .map((one) => [one.name, one.outputs]);
   const old = Object.fromEntries([...cas, ...genesis]);
   let outputs: unknown;

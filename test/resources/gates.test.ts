@@ -28,7 +28,7 @@ test.each(plan.services.map((service) => [service.name, service] as const))(
     const waitsFor = [container, ...(quorum === undefined ? [] : [findResource(`${quorum}-ready`)])];
     const gates = waitsFor
       .flatMap(({ dependsOn }) => dependsOn)
-      .filter((name) => /(-formed|^couchdb-.*-ready)$/.test(name));
+      .filter((name) => /(-healthy|^couchdb-.*-ready)$/.test(name));
     expect(gates.sort()).toEqual([...after].sort());
     expect(findResource(proof).dependsOn).toContain(service.container);
     expect(findResource(proof).type).toMatch(/^consortium:gate:/);

@@ -11,11 +11,11 @@ const rejections = collectRejections();
 
 test("a system channel that differs from the genesis settings is rejected before any server is changed", async () => {
   const stack = referencedStack();
-  const { good } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
-  if (!good || !hasFabric(good.plan)) throw new Error("the stack must be valid");
-  const founded = genesisSettingsOf(good.plan);
-  const other = { ...founded, systemChannel: "other-channel" };
-  const old = { "fabric-genesis": { applied: JSON.stringify({ founding: other }) } };
+  const { valid } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
+  if (!valid || !hasFabric(valid.plan)) throw new Error("the stack must be valid");
+  const atGenesis = genesisSettingsOf(valid.plan);
+  const other = { ...atGenesis, systemChannel: "other-channel" };
+  const old = { "fabric-genesis": { applied: JSON.stringify({ genesisSettings: other }) } };
 
   // Under mocks, a program that fails never exits, because dependents of the rejected promise wait forever.
   const registered: Registration[] = [];

@@ -18,7 +18,7 @@ function planWith(systemChannel: string) {
   return fabricPlanOf({ ...stack, fabric: { ...fabric, ordering } }, "prod");
 }
 
-const founded = genesisSettingsOf(planWith("first"));
+const atGenesis = genesisSettingsOf(planWith("first"));
 const transition: Transition<FabricGenesisSettings> = {
   version: 1,
   kind: "renamed",
@@ -29,7 +29,7 @@ const transition: Transition<FabricGenesisSettings> = {
 
 /** Registers genesis settings whose state records a system channel rename. `systemChannel` is the configured name. */
 function network(name: string, systemChannel: string) {
-  return new GenesisState("consortium:fabric:Founding", name, {
+  return new GenesisState("consortium:fabric:Genesis", name, {
     plan: planWith(systemChannel),
     kind: fabricGenesisSettings,
     record: (desired) => pulumi.output(desired),
@@ -41,7 +41,7 @@ function network(name: string, systemChannel: string) {
 }
 
 const stateOf = (name: string) => ({
-  [`${name}-genesis`]: { applied: JSON.stringify({ founding: founded }) },
+  [`${name}-genesis`]: { applied: JSON.stringify({ genesisSettings: atGenesis }) },
   [`${name}-transition-1`]: { result: transition },
 });
 
@@ -63,7 +63,7 @@ test("a configuration is compared with the genesis settings that result from all
   expect(rejections()[0]).toBe(
     `the configuration of prod has 1 error, 0 warnings
 
-error fabric.ordering.systemChannel: this value is fixed by the genesis block [founded]
+error fabric.ordering.systemChannel: this value is fixed by the genesis block [genesis-setting]
   found:   first
   allowed: second
   remedy:  restore second

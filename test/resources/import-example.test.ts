@@ -69,7 +69,7 @@ test("the registry password is marked as secret when it is passed to the servers
 test("a DNS record is created once the whole network is ready", () => {
   const { inputs, dependsOn, parent } = named("node0-name");
   expect(inputs.create).toContain("update add node0.chain.example.com. 300 A 198.51.100.31");
-  expect(dependsOn).toEqual(expect.arrayContaining(["fisco-formed", "fisco-console-ready"]));
+  expect(dependsOn).toEqual(expect.arrayContaining(["fisco-healthy", "fisco-console-ready"]));
   expect(parent).not.toContain("consortium:");
 });
 

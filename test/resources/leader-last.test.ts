@@ -19,7 +19,7 @@ test("Raft orderers are updated in the order that the ready gate stored in the s
     all
       .filter(({ name }) => name === resource)
       .flatMap(({ dependsOn }) => dependsOn.filter((name) => name.endsWith("-in-sync")));
-  expect([...order.map((name) => `test-${name}`), "orderers-formed"].map(gatesBefore)).toEqual([
+  expect([...order.map((name) => `test-${name}`), "orderers-healthy"].map(gatesBefore)).toEqual([
     [],
     ["orderer1.example.com-in-sync"],
     ["orderer2.example.com-in-sync"],

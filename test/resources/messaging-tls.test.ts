@@ -67,8 +67,8 @@ describe("a gate", () => {
   test.each([
     { gate: "zookeeper-ready", keys: ["KEY of messaging-zookeeper-operator-key"] },
     { gate: "zookeeper2-in-sync", keys: ["KEY of messaging-zookeeper-operator-key"] },
-    { gate: "kafka-formed", keys: ["KEY of messaging-kafka-operator-key"] },
-    { gate: "orderers-formed", keys: [] },
+    { gate: "kafka-healthy", keys: ["KEY of messaging-kafka-operator-key"] },
+    { gate: "orderers-healthy", keys: [] },
     { gate: "peers-Org1-ready", keys: [] },
   ])("named $gate receives the keys $keys only on stdin, marked as secret", ({ gate, keys }) => {
     const { stdin, ...rest } = named(gate).inputs;
@@ -78,7 +78,7 @@ describe("a gate", () => {
   });
 
   test("has a non-secret spec that marks the port as requiring client certificates", () => {
-    const { quorum } = named("kafka-formed").inputs.spec as {
+    const { quorum } = named("kafka-healthy").inputs.spec as {
       quorum: { members: { authority?: string }[] };
     };
     expect(quorum.members.map(({ authority }) => authority)).toEqual(["kafka", "kafka", "kafka", "kafka"]);

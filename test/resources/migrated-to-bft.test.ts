@@ -18,11 +18,11 @@ test("a network migrated from Raft accepts a BFT stack file, without a system ch
     accept: [],
     fabric: { ...fabric, version: "3.1" as const, ordering: { type, organization, orderers } },
   });
-  const founded = genesisSettingsOf(fabricPlanOf(on("etcdraft"), "test"));
-  const transition = raftToBft(founded, { consensus: "BFT" }, "2027-03-01T09:00:00.000Z");
+  const atGenesis = genesisSettingsOf(fabricPlanOf(on("etcdraft"), "test"));
+  const transition = raftToBft(atGenesis, { consensus: "BFT" }, "2027-03-01T09:00:00.000Z");
 
   const registered = await runProgram("test", on("BFT"), {
-    "fabric-genesis": { applied: JSON.stringify({ founding: founded }) },
+    "fabric-genesis": { applied: JSON.stringify({ genesisSettings: atGenesis }) },
     "fabric-transition-1": { result: transition },
   });
 

@@ -14,15 +14,15 @@ test("a network migrated from Kafka accepts a Raft stack file and retains the tr
   const { organization, orderers } = kafka.fabric.ordering;
   const ordering = { type: "etcdraft", organization, orderers } as const;
   const raft = { ...kafka, data: "keep" as const, accept: [], fabric: { ...kafka.fabric, ordering } };
-  const founded = genesisSettingsOf(fabricPlanOf(kafka, "test"));
+  const atGenesis = genesisSettingsOf(fabricPlanOf(kafka, "test"));
   const transition = kafkaToRaft(
-    founded,
+    atGenesis,
     genesisSettingsOf(fabricPlanOf(raft, "test")),
     "2027-03-01T09:00:00.000Z",
   );
 
   const registered = await runProgram("test", raft, {
-    "fabric-genesis": { applied: JSON.stringify({ founding: founded }) },
+    "fabric-genesis": { applied: JSON.stringify({ genesisSettings: atGenesis }) },
     "fabric-transition-1": { result: transition },
   });
 
@@ -36,7 +36,7 @@ test("a network migrated from Kafka accepts a Raft stack file and retains the tr
   // A protected resource would prevent all of its dependencies from being destroyed.
   expect(firstBlock).toMatchObject({
     protect: false,
-    dependsOn: expect.arrayContaining(["orderers-formed"]),
+    dependsOn: expect.arrayContaining(["orderers-healthy"]),
   });
   expect(names.filter((name) => /^(zookeeper|kafka)\d/.test(name))).toEqual([]);
 }, 120_000);

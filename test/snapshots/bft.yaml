@@ -32,13 +32,13 @@ command:local:Command:
   orderer2.example.com-quorum-check: a51d46d56bea83cb
   orderer3.example.com-in-sync: e6f5640d365aceb1
   orderer3.example.com-quorum-check: 3258939630e2a668
-  orderers-formed: 1e9beb7eb69e3bab
+  orderers-healthy: 1e9beb7eb69e3bab
   orderers-ready: ce62de644ec37018
   peer0.org1.example.com-in-sync: 256412866a1d0a2f
   peer0.org1.example.com-quorum-check: 24df649e8afaaba4
-  peers-Org1-formed: bf0a3580a614bf22
+  peers-Org1-healthy: bf0a3580a614bf22
   peers-Org1-ready: 806c44733df2f40c
-  peers-Org5-formed: b4537e89162b2117
+  peers-Org5-healthy: b4537e89162b2117
   peers-Org5-ready: 0834fed5c6ffba61
   preflight: 55164f5fdf663d7f
   revision: e298ec1b3cc1c058

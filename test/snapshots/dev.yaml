@@ -30,13 +30,13 @@ command:local:Command:
   orderer1.example.com-quorum-check: f2fdb396f808d5a6
   orderer2.example.com-in-sync: eb1b6e459a59459f
   orderer2.example.com-quorum-check: e003015a602a66dd
-  orderers-formed: c1f6d657a83800bd
+  orderers-healthy: c1f6d657a83800bd
   orderers-ready: 6e85d2b7f76e7cd4
   peer0.org1.example.com-in-sync: 5c64d5874d75e0aa
   peer0.org1.example.com-quorum-check: c2e6cf6a3d3decfb
-  peers-Org1-formed: 6566d29c205a686f
+  peers-Org1-healthy: 6566d29c205a686f
   peers-Org1-ready: 77b033c5a4d0cf79
-  peers-Org5-formed: c69169c90854756d
+  peers-Org5-healthy: c69169c90854756d
   peers-Org5-ready: 48e4ab86adc221ee
   preflight: 6c64a8a83f1add81
   revision: e67ac829bd4c1ad4

@@ -19,8 +19,8 @@ command:local:Command:
   exchange0-quorum-check: 6d79970f121e2d6f
   exchange1-in-sync: e07bcdb442679abe
   exchange1-quorum-check: a875d6172f70c81c
-  fisco-formed: d13c78ba5232ae7c
-  fisco-founding: a6bf2ed4ce62b96e
+  fisco-healthy: d13c78ba5232ae7c
+  fisco-genesis: a6bf2ed4ce62b96e
   fisco-membership: ef92781cdc4aa5dd
   fisco-ready: 8618f703074f5a06
   fisco-record: b2dc449249c1690c

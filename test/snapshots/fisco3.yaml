@@ -4,8 +4,8 @@ command:local:Command:
   a2-prepare: 823f8a8a28eff593
   a3-prepare: aa193babb1ffb23f
   a4-prepare: c50725b056237a62
-  fisco-formed: acc5e486bbe5bff0
-  fisco-founding: 87bbfbdc91247811
+  fisco-healthy: acc5e486bbe5bff0
+  fisco-genesis: 87bbfbdc91247811
   fisco-membership: 1e7a62aca11aaba0
   fisco-ready: 66df92994d862367
   fisco-record: b6e91dd45edb872e

@@ -5,8 +5,8 @@ command:local:Command:
   f3-prepare: f68b7fab5d8ba2aa
   f4-prepare: dc65d4ca6f28f1b3
   fisco-console-ready: e69c99cf49d898e3
-  fisco-formed: 87069a8a687064d0
-  fisco-founding: 04c3883155da384e
+  fisco-healthy: 87069a8a687064d0
+  fisco-genesis: 04c3883155da384e
   fisco-membership: c4e853f3455e9762
   fisco-ready: 8c71216f4a507e4e
   fisco-record: b203131c16b8db40

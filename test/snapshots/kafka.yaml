@@ -12,7 +12,7 @@ command:local:Command:
   foo27.org5.example.com-quorum-check: 75a52a8e39ac0cad
   images-push: 114c40fd227951d5
   images-registry-ready: dd0d371665da301f
-  kafka-formed: d12a4a34d8d89253
+  kafka-healthy: d12a4a34d8d89253
   kafka-ready: 801d57bf995c8393
   kafka1-in-sync: 7b45976274cd277e
   kafka1-quorum-check: 0547c57963489860
@@ -45,13 +45,13 @@ command:local:Command:
   orderer1.example.com-quorum-check: 201dea21b8ab715f
   orderer2.example.com-in-sync: a4f361dbef0a4852
   orderer2.example.com-quorum-check: 83b4cc1497636cbd
-  orderers-formed: ad5338ef950f1063
+  orderers-healthy: ad5338ef950f1063
   orderers-ready: b9462236caa2ad6c
   peer0.org1.example.com-in-sync: fa6595590bca60d6
   peer0.org1.example.com-quorum-check: 594efe7d3fbcbccd
-  peers-Org1-formed: 0b4e75756f93b23b
+  peers-Org1-healthy: 0b4e75756f93b23b
   peers-Org1-ready: c84b656ec995bf8e
-  peers-Org5-formed: d96d7a2affac9c4b
+  peers-Org5-healthy: d96d7a2affac9c4b
   peers-Org5-ready: fd64684913799c6a
   preflight: 5c7aaa33b97aaa5a
   revision: a5f242e6f15a1150
@@ -59,7 +59,7 @@ command:local:Command:
   system-channel-config: 80877bd672eaef35
   system-channel-genesis-hash: 65be4b8600f7764d
   system-channel-managed: 685e3502b0fce6f1
-  zookeeper-formed: 1a2bf7888e519321
+  zookeeper-healthy: 1a2bf7888e519321
   zookeeper-ready: ee559d7455748d6c
   zookeeper1-in-sync: d39f93ddf4def74c
   zookeeper1-quorum-check: cca40d229a99d2c8

@@ -33,14 +33,14 @@ command:local:Command:
   orderer2.example.com-in-sync: 664e212dcfd606e5
   orderer2.example.com-pod: 234e31dc239d349b
   orderer2.example.com-quorum-check: f27103754b0bf962
-  orderers-formed: 4d45cf4b29dba56b
+  orderers-healthy: 4d45cf4b29dba56b
   orderers-ready: 2830534729fad8e0
   peer0.org1.example.com-in-sync: 5f0dc0f99e6197a4
   peer0.org1.example.com-pod: 296aefd525592899
   peer0.org1.example.com-quorum-check: cf1e36178ff36ad3
-  peers-Org1-formed: 5edd2eeb89043a27
+  peers-Org1-healthy: 5edd2eeb89043a27
   peers-Org1-ready: 227a1850d97698e1
-  peers-Org5-formed: 4662a3ed55a55fd6
+  peers-Org5-healthy: 4662a3ed55a55fd6
   peers-Org5-ready: 544ac9f97c2c59da
   preflight: 71d782627af9658b
   revision: 62f440b5c7162112

@@ -11,9 +11,9 @@ command:local:Command:
   k2-prepare: 1fe83204b270137f
   k3-prepare: 6a821f7f5db2afcf
   k4-prepare: 08f4c8f41a3a9609
-  kafka-formed: 4b46fab785f55dd3
+  kafka-healthy: 4b46fab785f55dd3
   kafka-ready: 3e8af8551804a5c1
-  kafka-rights: 8e398c8b8adbc5ae
+  kafka-acls: 8e398c8b8adbc5ae
   kafka1-in-sync: b40be9cb506a96bc
   kafka1-quorum-check: 60b7b8e186d63917
   kafka2-in-sync: 2915eba9c635a15f
@@ -49,16 +49,16 @@ command:local:Command:
   orderer1.example.com-quorum-check: 54a813eccfac7aa5
   orderer2.example.com-in-sync: 299552ea51994050
   orderer2.example.com-quorum-check: 9da923d2c762a2d2
-  orderers-formed: 5afae54ec1132d18
+  orderers-healthy: 5afae54ec1132d18
   orderers-ready: bb1faab7789bbe54
   p1-prepare: 0edbd6db50f644f2
   p2-prepare: 86bbda19414b460e
   p3-prepare: 8324bfdbb85a4927
   peer0.org1.example.com-in-sync: cfd95618e13af9f5
   peer0.org1.example.com-quorum-check: 30dadbfd83e48f20
-  peers-Org1-formed: 1292cf16d1fd4ed7
+  peers-Org1-healthy: 1292cf16d1fd4ed7
   peers-Org1-ready: e6ea15268118f722
-  peers-Org5-formed: 63763523771682b4
+  peers-Org5-healthy: 63763523771682b4
   peers-Org5-ready: d33c8612f94d8110
   preflight: 5ef1306d3f117842
   revision: 27cd1c4578125f1c
@@ -69,7 +69,7 @@ command:local:Command:
   zk1-prepare: 8db4a987a0afb254
   zk2-prepare: 860b57339d0207b7
   zk3-prepare: 7f91ae1a8886efaf
-  zookeeper-formed: db36cfa975e7df96
+  zookeeper-healthy: db36cfa975e7df96
   zookeeper-ready: 711eb9bff9be2de4
   zookeeper1-in-sync: 3bd0df8b0ab13ced
   zookeeper1-quorum-check: a735c79127e7c47b

@@ -9,9 +9,9 @@ command:local:Command:
   k2-prepare: be5d62a69a6f92cf
   k3-prepare: f6649c676b46413b
   k4-prepare: 01c07f4839fccc24
-  kafka-formed: 8adb7d52319265c9
+  kafka-healthy: 8adb7d52319265c9
   kafka-ready: c88f4eefc773d780
-  kafka-rights: 8f983ebe4c80f12b
+  kafka-acls: 8f983ebe4c80f12b
   kafka1-in-sync: 2767249027c205d7
   kafka1-quorum-check: 06e04c2593941d1b
   kafka2-in-sync: af0492875a1f937d
@@ -46,7 +46,7 @@ command:local:Command:
   orderer1.example.com-quorum-check: b47df90dd8f2e688
   orderer2.example.com-in-sync: 78d8a55d15266477
   orderer2.example.com-quorum-check: 72192272a5d4e6d7
-  orderers-formed: 66309b33ab0949af
+  orderers-healthy: 66309b33ab0949af
   orderers-ready: ee62aa195ee5ca58
   p1-load-images: b1d0dc9047f5ddf9
   p1-prepare: 0e13cf553b2be2cd
@@ -56,9 +56,9 @@ command:local:Command:
   p3-prepare: f9e1a2a61423b792
   peer0.org1.example.com-in-sync: a754d7d496a95417
   peer0.org1.example.com-quorum-check: 72d620f07c2c413b
-  peers-Org1-formed: 74f2afa3fe58c666
+  peers-Org1-healthy: 74f2afa3fe58c666
   peers-Org1-ready: fd7e31efdebc1cdf
-  peers-Org5-formed: e35c9fc7722e165a
+  peers-Org5-healthy: e35c9fc7722e165a
   peers-Org5-ready: a4228a3f545443e6
   preflight: 489c66fdd6307030
   revision: 3b21c954c2862ba0
@@ -69,7 +69,7 @@ command:local:Command:
   zk1-prepare: 759b05acb2042b02
   zk2-prepare: 4a095fd85ca2b980
   zk3-prepare: 349e45fdfe891a07
-  zookeeper-formed: c2a27332a7afac6e
+  zookeeper-healthy: c2a27332a7afac6e
   zookeeper-ready: d76587f5803e5264
   zookeeper1-in-sync: 4135507b904cd2ec
   zookeeper1-quorum-check: a873fc1276cfd1b6

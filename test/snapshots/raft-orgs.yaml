@@ -30,13 +30,13 @@ command:local:Command:
   orderer0.org1.example.com-quorum-check: 7ffe7878f102347b
   orderer1.example.com-in-sync: d58ff0a666fd4901
   orderer1.example.com-quorum-check: ea442487a2789a72
-  orderers-formed: dfc150f5499c0980
+  orderers-healthy: dfc150f5499c0980
   orderers-ready: 3e60f09d4010030a
   peer0.org1.example.com-in-sync: 2ebb01dee7b30a9b
   peer0.org1.example.com-quorum-check: 35f0f6729171981a
-  peers-Org1-formed: 1a54bdb0648c8013
+  peers-Org1-healthy: 1a54bdb0648c8013
   peers-Org1-ready: 19fefee4a5f16cab
-  peers-Org5-formed: 7bdbbb9db6bb748d
+  peers-Org5-healthy: 7bdbbb9db6bb748d
   peers-Org5-ready: b184d6a153841b45
   preflight: 8d2fd7767df1b27c
   revision: 0a9fdf977b635c18

@@ -14,8 +14,8 @@ command:local:Command:
   alpha-welab-gateway-ready: d2758fd5e898dc34
   alpha-welab-iam-ready: 6dcf671e7ed5d723
   fisco-console-ready: aef7c088394f7277
-  fisco-formed: d3435f4aeeb824fd
-  fisco-founding: 4dc4345358230c40
+  fisco-healthy: d3435f4aeeb824fd
+  fisco-genesis: 4dc4345358230c40
   fisco-membership: 9caf170e13624279
   fisco-ready: 193c1362d16d4ada
   fisco-record: 301e45988d7f2d12

@@ -31,8 +31,8 @@ command:local:Command:
   f2-prepare: 61beee43c14d761e
   f3-prepare: d08b05909daef00a
   fisco-console-ready: 987b1d7ff5e13834
-  fisco-formed: ef0ea23b368853e1
-  fisco-founding: e6766770c19df055
+  fisco-healthy: ef0ea23b368853e1
+  fisco-genesis: e6766770c19df055
   fisco-membership: c0742cee0ac1161e
   fisco-ready: eb4f8f2b2cbb5d2e
   fisco-record: def0fa56fd09c0aa

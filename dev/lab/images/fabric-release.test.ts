@@ -22,8 +22,8 @@ async function write(path: string, text: string): Promise<string> {
 }
 
 /** Writes a script that prints this text for any arguments. */
-const program = async (path: string, says: string) =>
-  chmod(await write(path, `#!/bin/sh\ncat <<'END'\n${says}\nEND\n`), 0o755);
+const program = async (path: string, message: string) =>
+  chmod(await write(path, `#!/bin/sh\ncat <<'END'\n${message}\nEND\n`), 0o755);
 
 test("the release version is read from the binaries", async () => {
   expect(await readRelease(folder)).toMatchObject({ version: "3.1.5", programs: join(folder, "bin") });
@@ -33,17 +33,17 @@ test.each([
   {
     title: "missing binaries",
     harm: () => rm(join(folder, "bin"), { recursive: true }),
-    says: "has no bin/orderer, bin/peer. Specify the directory of an unpacked Fabric release archive",
+    message: "has no bin/orderer, bin/peer. Specify the directory of an unpacked Fabric release archive",
   },
   {
     title: "mixed releases",
     harm: () => program("bin/peer", "peer:\n Version: v2.5.12"),
-    says: "orderer is 3.1.5, but peer is 2.5.12. Use both from the same release",
+    message: "orderer is 3.1.5, but peer is 2.5.12. Use both from the same release",
   },
   {
     title: "a binary for another platform",
     harm: () => program("bin/orderer", "not for this machine"),
-    says: 'bin/orderer version" did not print a version (not for this machine)',
+    message: 'bin/orderer version" did not print a version (not for this machine)',
   },
   {
     title: "a release without chaincode as a service",
@@ -51,9 +51,9 @@ test.each([
       await program("bin/orderer", " Version: 2.2.15");
       await program("bin/peer", " Version: 2.2.15");
     },
-    says: "Fabric 2.2.15 does not support chaincode as a service. Use 2.4.1 or later",
+    message: "Fabric 2.2.15 does not support chaincode as a service. Use 2.4.1 or later",
   },
-])("the error for $title explains the problem", async ({ harm, says }) => {
+])("the error for $title explains the problem", async ({ harm, message }) => {
   await harm();
-  await expect(readRelease(folder)).rejects.toThrow(says);
+  await expect(readRelease(folder)).rejects.toThrow(message);
 });

@@ -26,12 +26,12 @@ export async function importImages(node: string): Promise<void> {
 export async function importArchive(node: string, archive: string): Promise<void> {
   await pollUntil(new Deadline(120), `${archive} on ${node}`, async () => {
     const [process] = await findMachineProcesses(node);
-    if (process === undefined) return { instead: "the node is off" };
+    if (process === undefined) return { observed: "the node is off" };
     // The containerd socket is in the node's mount namespace.
     const socket = `--address=/proc/${process}/root/run/containerd/containerd.sock`;
     // Unpack on first use, because most nodes run only a few of the images.
     const line = ["ctr", socket, "--namespace=k8s.io", "images", "import", "--no-unpack", archive] as const;
     const { code, stderr } = await tryRun(line, { timeoutSeconds: 120 });
-    return code === 0 ? { done: undefined } : { instead: stderr.trim() };
+    return code === 0 ? { done: undefined } : { observed: stderr.trim() };
   });
 }

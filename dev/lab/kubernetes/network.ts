@@ -50,7 +50,7 @@ export async function startSwitch(): Promise<Switch> {
   await start("switch.sh", switchName, [subnet.replace(/\.0\/24$/, ""), cluster.name], {});
   return pollUntil(new Deadline(30), "the cluster's switch", async () => {
     const found = await findSwitch();
-    return found ? { done: found } : { instead: `not started yet, see ${diskOf(switchName)}.log` };
+    return found ? { done: found } : { observed: `not started yet, see ${diskOf(switchName)}.log` };
   });
 }
 

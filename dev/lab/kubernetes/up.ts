@@ -68,6 +68,6 @@ export async function powerOn(
 async function waitForEndpoint(what: string, machine: string, args: readonly string[]): Promise<void> {
   await pollUntil(new Deadline(180), `${what} (logs: ${diskOf(machine)}/log)`, async () => {
     const { code, stderr } = await tryKubectl([...args, "--request-timeout=5s"], { timeoutSeconds: 20 });
-    return code === 0 ? { done: undefined } : { instead: stderr.trim() };
+    return code === 0 ? { done: undefined } : { observed: stderr.trim() };
   });
 }

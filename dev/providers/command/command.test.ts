@@ -197,11 +197,11 @@ describe("remote.Command", () => {
   });
 
   test.each([
-    { without: "a host key", given: { host: "h" }, says: /^connection\.hostKey is missing/ },
+    { without: "a host key", given: { host: "h" }, message: /^connection\.hostKey is missing/ },
     {
       without: "a complete host key",
       given: { host: "h", hostKey: "ssh-ed25519" },
-      says: /^connection\.hostKey is not a public key/,
+      message: /^connection\.hostKey is not a public key/,
     },
     {
       without: "the proxy's host key",
@@ -210,10 +210,10 @@ describe("remote.Command", () => {
         hostKey: "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl",
         proxy: { host: "j" },
       },
-      says: /^connection\.proxy\.hostKey is missing/,
+      message: /^connection\.proxy\.hostKey is missing/,
     },
-  ])("a connection without $without is rejected", async ({ given, says }) => {
-    expect((await engine.check(remote, { connection: given, create: "true" })).failures[0]).toMatch(says);
+  ])("a connection without $without is rejected", async ({ given, message }) => {
+    expect((await engine.check(remote, { connection: given, create: "true" })).failures[0]).toMatch(message);
   });
 
   test("an unreachable server fails after `dialErrorLimit` attempts", async () => {

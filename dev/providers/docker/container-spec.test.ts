@@ -109,32 +109,32 @@ describe("mapping docker.Container inputs to the Docker API", () => {
 });
 
 describe("uploads", () => {
-  test.each<{ upload: Props; says: string | undefined }>([
-    { upload: { file: "/a", content: "x" }, says: undefined },
-    { upload: { file: "/a", content: "x", permissions: "0600", owner: "1000" }, says: undefined },
+  test.each<{ upload: Props; message: string | undefined }>([
+    { upload: { file: "/a", content: "x" }, message: undefined },
+    { upload: { file: "/a", content: "x", permissions: "0600", owner: "1000" }, message: undefined },
     {
       upload: { file: "/a", content: "" },
-      says: "/a: the content is empty, and the Docker provider cannot upload an empty file",
+      message: "/a: the content is empty, and the Docker provider cannot upload an empty file",
     },
     {
       upload: { file: "/a" },
-      says: "/a: exactly one of content, contentBase64, source must be set, but 0 are set",
+      message: "/a: exactly one of content, contentBase64, source must be set, but 0 are set",
     },
     {
       upload: { file: "/a", content: "x", source: "y" },
-      says: "/a: exactly one of content, contentBase64, source must be set, but 2 are set",
+      message: "/a: exactly one of content, contentBase64, source must be set, but 2 are set",
     },
     {
       upload: { file: "/a", content: "x", permissions: "rw" },
-      says: '/a: permissions "rw" are not octal digits such as 0600',
+      message: '/a: permissions "rw" are not octal digits such as 0600',
     },
     {
       upload: { file: "/a", content: "x", owner: "root" },
-      says: '/a: owner "root" is a name; use the numeric id inside the container',
+      message: '/a: owner "root" is a name; use the numeric id inside the container',
     },
-  ])("validating the upload $upload gives the expected result", ({ upload, says }) => {
+  ])("validating the upload $upload gives the expected result", ({ upload, message }) => {
     expect(checkUploads([new Fields(upload)]).map(({ reason }) => reason)).toEqual(
-      says === undefined ? [] : [says],
+      message === undefined ? [] : [message],
     );
   });
 

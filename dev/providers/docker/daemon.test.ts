@@ -214,18 +214,18 @@ describe("Container", () => {
     return (await kind(container).read?.(operation, { id: "c1", inputs: desired, outputs: {} }))?.inputs;
   };
 
-  test.each<{ type: string; wanted: Props; replaces: string[] }>([
-    { type: container, wanted: inputs, replaces: [] },
-    { type: container, wanted: { ...inputs, logOpts: { "max-file": "5" } }, replaces: ["logOpts"] },
+  test.each<{ type: string; desired: Props; replaces: string[] }>([
+    { type: container, desired: inputs, replaces: [] },
+    { type: container, desired: { ...inputs, logOpts: { "max-file": "5" } }, replaces: ["logOpts"] },
     {
       type: container,
-      wanted: { ...inputs, ulimits: [{ name: "nofile", soft: 9, hard: 9 }] },
+      desired: { ...inputs, ulimits: [{ name: "nofile", soft: 9, hard: 9 }] },
       replaces: ["ulimits"],
     },
-    { type: "docker:index/network:Network", wanted: { options: { icc: "false" } }, replaces: ["options"] },
+    { type: "docker:index/network:Network", desired: { options: { icc: "false" } }, replaces: ["options"] },
   ])(
     "daemon defaults that Docker merges into an explicit input force a replacement for the keys $replaces",
-    async ({ type, wanted, replaces }) => {
+    async ({ type, desired: wanted, replaces }) => {
       responses["GET /containers/c1/json"] = json(200, living);
       responses["GET /networks/c1"] = json(200, {
         Driver: "bridge",
@@ -350,14 +350,14 @@ test("an unreachable daemon is reported with a remedy", async () => {
 });
 
 test.each([
-  { config: { host: "ssh://root@h" }, says: /no host key is pinned/ },
-  { config: { host: "npipe:////./pipe/docker" }, says: /use ssh:\/\/user@host:port, unix:/ },
+  { config: { host: "ssh://root@h" }, message: /no host key is pinned/ },
+  { config: { host: "npipe:////./pipe/docker" }, message: /use ssh:\/\/user@host:port, unix:/ },
   {
     config: { host: "unix:///x", certPath: "/c" },
-    says: /certPath is not supported by the fallback provider/,
+    message: /certPath is not supported by the fallback provider/,
   },
-])("the invalid provider inputs $config are rejected before any operation", ({ config, says }) => {
-  expect(provider.checkConfig?.(new Fields(config)).map(({ reason }) => reason)[0]).toMatch(says);
+])("the invalid provider inputs $config are rejected before any operation", ({ config, message }) => {
+  expect(provider.checkConfig?.(new Fields(config)).map(({ reason }) => reason)[0]).toMatch(message);
 });
 
 test.each([

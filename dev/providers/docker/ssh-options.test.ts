@@ -113,29 +113,29 @@ describe("host and options of a docker.Provider", () => {
   );
 
   test.each([
-    { without: "a pin", words: [], says: "docker host ssh://root@h: no host key is pinned" },
+    { without: "a pin", words: [], message: "docker host ssh://root@h: no host key is pinned" },
     {
       without: "a pin on the jump host",
       words: [...pin, "-o", "ProxyCommand=ssh -W %h:%p hop@j"],
-      says: "jump host hop@j: no host key is pinned",
+      message: "jump host hop@j: no host key is pinned",
     },
     {
       without: "a complete key",
       words: ["-o", "KnownHostsCommand=/bin/echo %H ssh-ed25519 AAAA"],
-      says: "the key in KnownHostsCommand",
+      message: "the key in KnownHostsCommand",
     },
     {
       without: "a way to pin the jump host (-J)",
       words: [...pin, "-J", "hop@j"],
-      says: "-J and ProxyJump cannot pin the jump host",
+      message: "-J and ProxyJump cannot pin the jump host",
     },
     {
       without: "ssh as proxy command",
       words: [...pin, "-o", "ProxyCommand=nc %h %p"],
-      says: "is not of the form ssh -W",
+      message: "is not of the form ssh -W",
     },
-  ])("options without $without are rejected", ({ words, says }) => {
-    expect(() => parseSshHost("ssh://root@h", words)).toThrow(says);
+  ])("options without $without are rejected", ({ words, message }) => {
+    expect(() => parseSshHost("ssh://root@h", words)).toThrow(message);
   });
 });
 

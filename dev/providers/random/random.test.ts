@@ -97,12 +97,12 @@ test("the result is unknown in a preview", async () => {
 });
 
 test.each([
-  { inputs: { length: 0 }, says: "length must be at least 1" },
-  { inputs: { length: 3, minUpper: 4 }, says: "length 3 is less than the 4 required characters" },
-  { inputs: {}, says: "length is missing" },
-  { inputs: { length: 3, size: 4 }, says: "random:index/randomString:RandomString has no input size" },
-])("the inputs $inputs are rejected", async ({ inputs, says }) => {
-  expect((await engine.check(string, inputs)).failures).toEqual([says]);
+  { inputs: { length: 0 }, message: "length must be at least 1" },
+  { inputs: { length: 3, minUpper: 4 }, message: "length 3 is less than the 4 required characters" },
+  { inputs: {}, message: "length is missing" },
+  { inputs: { length: 3, size: 4 }, message: "random:index/randomString:RandomString has no input size" },
+])("the inputs $inputs are rejected", async ({ inputs, message }) => {
+  expect((await engine.check(string, inputs)).failures).toEqual([message]);
 });
 
 test("an unsupported resource type is rejected with an error that names it", async () => {

@@ -67,14 +67,14 @@ describe("names", () => {
 });
 
 test.each([
-  { news: {}, says: "image is missing" },
-  { news: { image: "i", colour: "red" }, says: "p:index:Thing has no input colour" },
+  { news: {}, message: "image is missing" },
+  { news: { image: "i", colour: "red" }, message: "p:index:Thing has no input colour" },
   {
     news: { image: "i", cluster: {} },
-    says: "cluster is not supported by the fallback provider: it needs a swarm",
+    message: "cluster is not supported by the fallback provider: it needs a swarm",
   },
-])("the inputs $news are rejected", ({ news, says }) => {
-  expect(check(news).refusals.map(({ reason }) => reason)).toEqual([says]);
+])("the inputs $news are rejected", ({ news, message }) => {
+  expect(check(news).refusals.map(({ reason }) => reason)).toEqual([message]);
 });
 
 test("an unknown value does not count as missing", () => {

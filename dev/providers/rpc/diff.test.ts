@@ -83,27 +83,27 @@ describe("input diff", () => {
 
   // The official provider compares with values read back from Docker, but this provider stores the original inputs.
   test.each([
-    { recorded: { cpus: "1" }, wanted: { cpus: "1.0" }, replaced: false },
-    { recorded: { cpus: "1.0" }, wanted: { cpus: "1.0" }, replaced: false },
-    { recorded: { cpus: "1.0" }, wanted: { cpus: "1" }, replaced: true },
-    { recorded: { cpus: "10" }, wanted: { cpus: "10." }, replaced: false },
-    { recorded: { cpus: "0.25" }, wanted: { cpus: "0.25" }, replaced: false },
-    { recorded: { cpus: "0.05" }, wanted: { cpus: "0.051" }, replaced: true },
-    { recorded: { cpus: "0.051" }, wanted: { cpus: "0.051" }, replaced: false },
+    { recorded: { cpus: "1" }, desired: { cpus: "1.0" }, replaced: false },
+    { recorded: { cpus: "1.0" }, desired: { cpus: "1.0" }, replaced: false },
+    { recorded: { cpus: "1.0" }, desired: { cpus: "1" }, replaced: true },
+    { recorded: { cpus: "10" }, desired: { cpus: "10." }, replaced: false },
+    { recorded: { cpus: "0.25" }, desired: { cpus: "0.25" }, replaced: false },
+    { recorded: { cpus: "0.05" }, desired: { cpus: "0.051" }, replaced: true },
+    { recorded: { cpus: "0.051" }, desired: { cpus: "0.051" }, replaced: false },
     {
       recorded: { capabilities: { adds: ["SYS_NICE"], drops: ["ALL"] } },
-      wanted: { capabilities: { adds: ["CAP_SYS_NICE"], drops: ["ALL"] } },
+      desired: { capabilities: { adds: ["CAP_SYS_NICE"], drops: ["ALL"] } },
       replaced: false,
     },
     {
       recorded: { capabilities: { adds: ["CAP_SYS_NICE"] } },
-      wanted: { capabilities: { adds: ["SYS_NICE"] } },
+      desired: { capabilities: { adds: ["SYS_NICE"] } },
       replaced: true,
     },
   ])(
-    "changing a container from $recorded to $wanted gives replace=$replaced",
-    ({ recorded, wanted, replaced }) => {
-      expect(diffInputs(recorded, wanted, containerFields).some(({ replace }) => replace)).toBe(replaced);
+    "changing a container from $recorded to $desired gives replace=$replaced",
+    ({ recorded, desired, replaced }) => {
+      expect(diffInputs(recorded, desired, containerFields).some(({ replace }) => replace)).toBe(replaced);
     },
   );
 

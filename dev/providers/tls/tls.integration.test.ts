@@ -320,19 +320,19 @@ describe("certificates", () => {
     {
       type: privateKey,
       inputs: { algorithm: "ECDSA" },
-      says: "ecdsaCurve P224 is not supported by the fallback provider; use P256, P384, P521",
+      message: "ecdsaCurve P224 is not supported by the fallback provider; use P256, P384, P521",
     },
     {
       type: privateKey,
       inputs: { algorithm: "DSA" },
-      says: "algorithm DSA is not one of RSA, ECDSA, ED25519",
+      message: "algorithm DSA is not one of RSA, ECDSA, ED25519",
     },
     {
       type: selfSigned,
       inputs: { allowedUses: ["flying"], privateKeyPem: "x", validityPeriodHours: 1 },
-      says: "allowedUses: unknown usage flying",
+      message: "allowedUses: unknown usage flying",
     },
-  ])("invalid inputs are rejected with the message $says", async ({ type, inputs, says }) => {
-    expect((await engine.check(type, inputs)).failures).toEqual([says]);
+  ])("invalid inputs are rejected with the message $message", async ({ type, inputs, message }) => {
+    expect((await engine.check(type, inputs)).failures).toEqual([message]);
   });
 });

@@ -101,9 +101,9 @@ test.each([
   { file: "pom.xml", memoryMiB: 512 },
   { file: "build.gradle.kts", memoryMiB: 512 },
 ])("a path with $file is enough, and gets $memoryMiB MiB", async ({ file, memoryMiB }) => {
-  const { good } = await project({ [`cc/${file}`]: "" }).check();
-  expect(good?.plan.services.find(({ role }) => role === "chaincode")?.limits).toMatchObject({ memoryMiB });
-  expect(good?.plan.networks.fabric?.channels[0]?.chaincodes).toMatchObject([
+  const { valid } = await project({ [`cc/${file}`]: "" }).check();
+  expect(valid?.plan.services.find(({ role }) => role === "chaincode")?.limits).toMatchObject({ memoryMiB });
+  expect(valid?.plan.networks.fabric?.channels[0]?.chaincodes).toMatchObject([
     { version: "1.0", policy: "/Channel/Application/Endorsement" },
   ]);
 });
@@ -114,60 +114,60 @@ test("index files and a collections file are used as they are", async () => {
     [`${indexes}/size.json`]: index,
     "private.json": JSON.stringify([prices], null, "\t"),
   };
-  const { good } = await project(files, { collectionsFile: "private.json" }).check();
-  const [chaincode] = good?.plan.networks.fabric?.channels[0]?.chaincodes ?? [];
+  const { valid } = await project(files, { collectionsFile: "private.json" }).check();
+  const [chaincode] = valid?.plan.networks.fabric?.channels[0]?.chaincodes ?? [];
   expect(chaincode?.collections).toEqual([prices]);
   expect(gunzipSync(Buffer.from(chaincode?.packageBase64 ?? "", "base64")).toString()).toContain(index);
 });
 
-test.each<{ at: string; says: string; files?: Files; chaincode?: object }>([
-  { at: "mycc.path", says: "no such directory", chaincode: { path: "other" } },
-  { at: "mycc.path", says: "no such directory", chaincode: { path: "cc/index.js" } },
-  { at: "mycc.path", says: "has no go.mod or", files: { "lib/a": "" }, chaincode: { path: "lib" } },
-  { at: "mycc.path", says: "this is the project directory", chaincode: { path: "." } },
-  { at: "mycc.path", says: "has no pom.xml", chaincode: { build: { type: "maven" } } },
-  { at: "mycc.path", says: "neither a source directory nor an image", chaincode: { path: undefined } },
+test.each<{ at: string; message: string; files?: Files; chaincode?: object }>([
+  { at: "mycc.path", message: "no such directory", chaincode: { path: "other" } },
+  { at: "mycc.path", message: "no such directory", chaincode: { path: "cc/index.js" } },
+  { at: "mycc.path", message: "has no go.mod or", files: { "lib/a": "" }, chaincode: { path: "lib" } },
+  { at: "mycc.path", message: "this is the project directory", chaincode: { path: "." } },
+  { at: "mycc.path", message: "has no pom.xml", chaincode: { build: { type: "maven" } } },
+  { at: "mycc.path", message: "neither a source directory nor an image", chaincode: { path: undefined } },
   {
     at: "mycc.path",
-    says: "prebuilt image is also set",
+    message: "prebuilt image is also set",
     chaincode: { image: "registry.bank.internal/cc:1" },
   },
-  { at: "mycc.path", says: "not a CouchDB index", files: { [`${indexes}/a.json`]: "{" } },
-  { at: "mycc.path", says: "not a CouchDB index", files: { "cc/META-INF/statedb/couchdb/a.json": index } },
-  { at: "build.dockerfile", says: "no such file", chaincode: { build: { dockerfile: "Dockerfile" } } },
-  { at: "build.server", says: "unknown server", chaincode: { build: { server: "p9" } } },
+  { at: "mycc.path", message: "not a CouchDB index", files: { [`${indexes}/a.json`]: "{" } },
+  { at: "mycc.path", message: "not a CouchDB index", files: { "cc/META-INF/statedb/couchdb/a.json": index } },
+  { at: "build.dockerfile", message: "no such file", chaincode: { build: { dockerfile: "Dockerfile" } } },
+  { at: "build.server", message: "unknown server", chaincode: { build: { server: "p9" } } },
   {
     at: "args.TOKEN",
-    says: "cannot hold a secret",
+    message: "cannot hold a secret",
     chaincode: { build: { args: { TOKEN: secretPlaceholder } } },
   },
   {
     at: "args.GOPROXY",
-    says: "cannot hold a secret",
+    message: "cannot hold a secret",
     chaincode: { build: { args: { GOPROXY: "https://a:b@nexus" } } },
   },
-  { at: "collectionsFile", says: "cannot be read", chaincode: { collectionsFile: "c.json" } },
+  { at: "collectionsFile", message: "cannot be read", chaincode: { collectionsFile: "c.json" } },
   {
     at: "collectionsFile",
-    says: "not valid JSON",
+    message: "not valid JSON",
     files: { "c.json": "[" },
     chaincode: { collectionsFile: "c.json" },
   },
   {
     at: "collectionsFile",
-    says: "also set",
+    message: "also set",
     chaincode: { collectionsFile: "c.json", collections: [prices] },
   },
   {
     at: "c.json:[0].blockToLiv",
-    says: "unknown key",
+    message: "unknown key",
     files: { "c.json": JSON.stringify([{ ...prices, blockToLiv: 1 }]) },
     chaincode: { collectionsFile: "c.json" },
   },
-])("one error at $at: $says", async ({ at, says, files, chaincode }) => {
+])("one error at $at: $message", async ({ at, message, files, chaincode }) => {
   const { findings } = await project({ ...source, ...files }, chaincode).check();
   expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([
-    { path: expect.stringContaining(at), message: expect.stringContaining(says) },
+    { path: expect.stringContaining(at), message: expect.stringContaining(message) },
   ]);
 });
 
@@ -175,7 +175,7 @@ test.each<Files>([{}, { "cc/README.md": "" }, { ...source, [`${indexes}/size.jso
   "a deployed chaincode is planned with the same services if its source is only %j",
   async (files) => {
     const names = async (present: Files) =>
-      (await project(present).check({ "mycc.mychannel": "0123456789ab" })).good?.plan.services.map(
+      (await project(present).check({ "mycc.mychannel": "0123456789ab" })).valid?.plan.services.map(
         ({ name }) => name,
       );
     expect(await names(files)).toEqual((await names({ ...source, [`${indexes}/size.json`]: index })) ?? []);

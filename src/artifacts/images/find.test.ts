@@ -20,7 +20,7 @@ test("each name resolves to an image, an unusable file, a compressed file or a m
       problem: "the file ends before the end of the archive",
       remedy: "Recreate it: docker save -o kafka.tar IMAGE",
     },
-    orderer: { kind: "missing", path: at("orderer.tar"), instead: "orderer.tar.gz" },
+    orderer: { kind: "missing", path: at("orderer.tar"), alternative: "orderer.tar.gz" },
     mycc: { kind: "missing", path: at("mycc.tar") },
   });
   await rm(directory, { recursive: true });

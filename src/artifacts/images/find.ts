@@ -18,10 +18,10 @@ export async function findArchives(
 async function lookUp(directory: string, name: string, files: ReadonlySet<string>): Promise<ArchiveLookup> {
   const path = join(directory, `${name}.tar`);
   if (!files.has(`${name}.tar`)) {
-    const instead = [".tar.gz", ".tgz", ".tar.zst", ".tar.xz"]
+    const alternative = [".tar.gz", ".tgz", ".tar.zst", ".tar.xz"]
       .map((end) => name + end)
       .find((f) => files.has(f));
-    return { kind: "missing", path, ...(instead === undefined ? {} : { instead }) };
+    return { kind: "missing", path, ...(alternative === undefined ? {} : { alternative }) };
   }
   try {
     return { kind: "image", path, image: await readArchive(path) };

@@ -64,17 +64,18 @@ const again = "run npx consortium backup create again";
 
 /** A deployed stack that can be backed up. */
 export interface BackupSource {
-  readonly place: StackRef;
+  readonly stackRef: StackRef;
   readonly context: CommandContext;
   readonly state: StateExport;
   readonly network: string;
 }
 
 /** Reads the state. @throws UsageError if it does not describe a complete, running network */
-export async function readSource(place: StackRef, context: CommandContext): Promise<BackupSource> {
-  const state = await readCurrentState(place, context.plan);
+export async function readSource(stackRef: StackRef, context: CommandContext): Promise<BackupSource> {
+  const state = await readCurrentState(stackRef, context.plan);
   const network = networkOf(state);
-  if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
+  if (network === undefined)
+    throw new UsageError(`stack ${stackRef.stack} has no network yet; run pulumi up`);
   const restoring = restoreMarkerIn(resourcesOf(state));
   if (restoring) throw new UsageError(unfinished(restoring));
   if (state.deployment?.pending_operations?.length)
@@ -89,7 +90,7 @@ export async function readSource(place: StackRef, context: CommandContext): Prom
       throw new UsageError(messageOf(error));
     }
   }
-  return { place, context, state, network };
+  return { stackRef, context, state, network };
 }
 
 /** Starts the services that an interrupted backup left stopped. */
@@ -170,7 +171,7 @@ export async function createBackup(
     signal,
   }: { readonly store: BackupStore; readonly settings: LoadedSettings; readonly signal: AbortSignal },
 ): Promise<CreatedBackup> {
-  const { place, context, state, network } = source;
+  const { stackRef, context, state, network } = source;
   const { plan } = context;
   const started = new Date();
   const about = { id: backupIdAt(started), stack: plan.stack, network };
@@ -180,7 +181,7 @@ export async function createBackup(
   const all = stages.flatMap(savedIn);
   const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
   try {
-    const project = await copyProjectFiles(place, settings, join(staging, "files"));
+    const project = await copyProjectFiles(stackRef, settings, join(staging, "files"));
     await store.repository(stackRepository).prepare();
     // One at a time, to limit memory. A service's upload waits only for its own repository.
     const prepared = new Map<string, Promise<void>>();
@@ -242,7 +243,7 @@ export async function createBackup(
     const manifest: Manifest = { format: 1, ...about, project, snapshots, blocks };
     const [missing] = await missingSnapshots(store, manifest);
     if (missing) throw new Error(missing);
-    if (versionOf(await exportState(place)) !== versionOf(state))
+    if (versionOf(await exportState(stackRef)) !== versionOf(state))
       throw new Error(`the stack was updated during the backup; ${again}`);
     await writeFile(join(staging, "state.json"), JSON.stringify(state));
     await writeFile(join(staging, "manifest.json"), JSON.stringify(manifest, null, 2));
@@ -271,7 +272,7 @@ function highestOf(services: readonly PlannedService[], heights: HeightsByServic
 
 /** Returns the last block of each ledger among the members that are saved one by one. */
 async function lastBlocks(
-  { place }: BackupSource,
+  { stackRef }: BackupSource,
   stages: readonly PlannedStage[],
   heights: HeightsByService,
 ) {
@@ -284,7 +285,7 @@ async function lastBlocks(
       // The node that answers may be a few blocks behind.
       const hash = await poll(
         { pauseMs: 1000 },
-        () => readBlockHash(place, block),
+        () => readBlockHash(stackRef, block),
         (found, elapsedMs) => found !== undefined || elapsedMs > scaled(60) * 1000,
       );
       if (hash === undefined)

@@ -52,19 +52,19 @@ export async function waitForHeights(
 type SavedBlock = Manifest["blocks"][number];
 
 function readBlock(
-  place: StackRef,
+  stackRef: StackRef,
   { type, ledger }: Pick<SavedBlock, "type" | "ledger">,
   number: number | undefined,
 ) {
-  return ledgerReaders.find(({ key }) => key === type)?.blockIn(place, ledger, number);
+  return ledgerReaders.find(({ key }) => key === type)?.blockIn(stackRef, ledger, number);
 }
 
 /** Returns the hash of a block. Returns undefined if the block does not exist, or `unmanaged`. */
 export async function readBlockHash(
-  place: StackRef,
+  stackRef: StackRef,
   saved: Omit<SavedBlock, "hash">,
 ): Promise<string | undefined> {
-  const block = await readBlock(place, saved, saved.number);
+  const block = await readBlock(stackRef, saved, saved.number);
   return block === "unmanaged" ? block : block?.hash;
 }
 
@@ -75,11 +75,11 @@ export interface SurvivingLedger {
 }
 
 /** Queries the nodes that still run. Omits the ledgers for which none responds. */
-export async function survivingLedgers(place: StackRef, blocks: readonly SavedBlock[]) {
+export async function survivingLedgers(stackRef: StackRef, blocks: readonly SavedBlock[]) {
   const found: Record<string, SurvivingLedger> = {};
   for (const saved of blocks) {
     const read = async (number: number | undefined) => {
-      const block = await readBlock(place, saved, number);
+      const block = await readBlock(stackRef, saved, number);
       if (typeof block !== "object") throw new Error("no such block");
       return block;
     };

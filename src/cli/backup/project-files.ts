@@ -25,25 +25,25 @@ const scaffolded = [
  * @returns the project directory, relative to `target`
  */
 export async function copyProjectFiles(
-  place: StackRef,
+  stackRef: StackRef,
   settings: LoadedSettings,
   target: string,
 ): Promise<string> {
-  const directory = findProject(place.folder)?.programFolder ?? place.folder;
+  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
   const contexts = requiredImages(settings).flatMap(({ build }) => build?.context ?? []);
   const ownFiles = contexts.flatMap(({ directory: source, dockerfile }) => [
     join(source, ".dockerignore"),
     ...("file" in dockerfile ? [resolve(directory, source, dockerfile.file)] : []),
   ]);
   const files = [
-    place.file,
-    ...scaffolded.map((name) => join(place.folder, name)),
+    stackRef.file,
+    ...scaffolded.map((name) => join(stackRef.folder, name)),
     ...[...referencedFiles(settings), ...ownFiles, settings.imageLock?.file ?? ""].map((path) =>
       resolve(directory, path),
     ),
   ].filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
   const sources = contexts.map((context) => resolve(directory, context.directory));
-  let root = place.folder;
+  let root = stackRef.folder;
   while ([...files, ...sources].some((path) => relative(root, path).split(sep)[0] === ".."))
     root = dirname(root);
   const copyOf = (path: string) => join(target, relative(root, path));
@@ -57,7 +57,7 @@ export async function copyProjectFiles(
       else await writeFile(path, content, { mode: kind === "executable" ? 0o755 : 0o644 });
     }
   for (const path of files) await cp(path, copyOf(path), { dereference: true });
-  return relative(root, place.folder);
+  return relative(root, stackRef.folder);
 }
 
 /** Returns the values of the settings that name a file of the project. */

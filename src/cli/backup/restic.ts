@@ -149,7 +149,7 @@ export class Repository {
     const remedy =
       remedies[code] ??
       `check backup.repository, ${credentials}, the backend's free space and the route to it`;
-    const said = stderr
+    const reported = stderr
       .split("\n")
       .filter((line) => !afterTimeout.test(line))
       .map((line) => {
@@ -157,7 +157,7 @@ export class Repository {
         return String(message ?? Object(error).message ?? line);
       });
     return new UsageError(
-      `${this.location}: ${what} failed with exit status ${code}\n${lastLines(said.join("\n"), 5)}\nNext: ${remedy}`,
+      `${this.location}: ${what} failed with exit status ${code}\n${lastLines(reported.join("\n"), 5)}\nNext: ${remedy}`,
     );
   }
 }
@@ -169,13 +169,13 @@ export interface BackupStore {
 }
 
 /** Decrypts the backup settings of a stack. @throws UsageError if there are none, or Pulumi cannot decrypt them */
-export async function openStore(place: StackRef): Promise<BackupStore> {
-  if (place.component)
+export async function openStore(stackRef: StackRef): Promise<BackupStore> {
+  if (stackRef.component)
     throw new UsageError("backups of a Consortium component are not supported; see docs/guides/backup.md");
-  if (readSettings(place.file).raw.backup === undefined)
-    throw new UsageError(`${place.file} has no consortium:backup; see docs/guides/backup.md`);
-  const args = ["config", "get", "consortium:backup", "--json", "--config-file", place.file];
-  const { code, stdout, stderr } = await callBackend(args, place);
+  if (readSettings(stackRef.file).raw.backup === undefined)
+    throw new UsageError(`${stackRef.file} has no consortium:backup; see docs/guides/backup.md`);
+  const args = ["config", "get", "consortium:backup", "--json", "--config-file", stackRef.file];
+  const { code, stdout, stderr } = await callBackend(args, stackRef);
   if (code !== 0) throw new UsageError(`cannot decrypt consortium:backup\n${lastLines(stderr, 5)}`);
   const { value, objectValue = JSON.parse(value) } = JSON.parse(stdout);
   const parsed = backup.safeParse(objectValue);
@@ -186,7 +186,7 @@ export async function openStore(place: StackRef): Promise<BackupStore> {
         .join("\n"),
     );
   const { caFile } = parsed.data;
-  const directory = findProject(place.folder)?.programFolder ?? place.folder;
+  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
   return storeOf({ ...parsed.data, caFile: caFile && resolve(directory, caFile) });
 }
 

@@ -42,13 +42,13 @@ export function restoredWith(plan: Plan, service: PlannedService): PlannedServic
 
 /** Checks whether these services can be restored now, and changes nothing. */
 export async function assessServices(
-  { place, plan, manifest, current }: Restore,
+  { stackRef, plan, manifest, current }: Restore,
   services: readonly PlannedService[],
 ): Promise<{ readonly refused: string[]; readonly warnings: string[] }> {
   const refuse = (...refused: string[]) => ({ refused, warnings: [] });
   if (networkOf(current) === undefined)
     return refuse("the stack has no state. Restore it first with --state, or restore the whole network");
-  await readCurrentState(place, plan);
+  await readCurrentState(stackRef, plan);
   const marker = restoreMarkerIn(resourcesOf(current));
   const isSame = marker !== undefined && isOf(marker, services);
   // Once its volumes are filled, an earlier restore may be waiting for this one.
@@ -58,7 +58,7 @@ export async function assessServices(
   const saved = manifest.snapshots.flatMap((one) => one.services.map(({ name }) => name));
   const missing = services.filter(({ name }) => !saved.includes(name));
   if (missing.length > 0) return refuse(...missing.map(({ name }) => `the backup lacks ${name}`));
-  const { differing, unreadable } = await compareBlocks(place, manifest);
+  const { differing, unreadable } = await compareBlocks(stackRef, manifest);
   const inUse = await volumesInUse(plan, services);
   return {
     refused: [
@@ -90,10 +90,10 @@ export async function abandonRefusals(plan: Plan, state: StateExport, services: 
 }
 
 /** Deletes what the unfinished restore of these services has written, and allows updates again. @throws Error */
-export async function abandonRestore(place: StackRef, plan: Plan, services: readonly PlannedService[]) {
+export async function abandonRestore(stackRef: StackRef, plan: Plan, services: readonly PlannedService[]) {
   await removeJobs(plan, services);
   await inVolumes(plan, services, "write", `rm -rf ${stagingDirectory}`);
-  await storeMarker(place, undefined);
+  await storeMarker(stackRef, undefined);
 }
 
 /** Returns a refusal for each volume with data that a restore did not write. */
@@ -151,8 +151,8 @@ function inVolumes(
 
 /** Fills the services' volumes and starts them. Until then, the marker in the state blocks every update. @throws Error */
 export async function restoreServices(run: Restore, services: readonly PlannedService[]): Promise<void> {
-  const { place, plan, manifest, current } = run;
-  if (versionOf(await exportState(place)) !== versionOf(current))
+  const { stackRef, plan, manifest, current } = run;
+  if (versionOf(await exportState(stackRef)) !== versionOf(current))
     throw new Error("the state has changed since this command started");
   const refreshing = [...up, "--refresh"];
   const earlier = restoreMarkerIn(resourcesOf(current));
@@ -168,7 +168,7 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
     // Check again: a disk may have been mounted during the confirmation prompt.
     const inUse = await volumesInUse(plan, services);
     if (inUse.length > 0) throw new Error(inUse.join("\n"));
-    await storeMarker(place, marker);
+    await storeMarker(stackRef, marker);
     await ConnectionPool.during(async (connections) => {
       for (const service of services) {
         const quorum = quorumOfService(plan, service)?.name;
@@ -177,11 +177,11 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
         // As after a rebuild, the update then joins the ledgers that are newer than the backup.
         if (quorum)
           await operationsOf(plan).resetMember(
-            { service, quorum, volumes, way: "delete and begin" },
+            { service, quorum, volumes, strategy: "delete and begin" },
             connections,
           );
       }
-      await createVolumes(place, refreshing);
+      await createVolumes(stackRef, refreshing);
       for (const service of services) {
         const handle = await createRuntime(connections).to({ ...service, server: serverOf(plan, service) });
         await handle.remove(service.name);
@@ -190,5 +190,5 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
   }
   if (blocksUpdates(marker)) await fillVolumes(run, services, marker);
   logProgress("starting the restored services");
-  await streamPulumi(place, refreshing);
+  await streamPulumi(stackRef, refreshing);
 }

@@ -31,7 +31,7 @@ import { type BackupStore, VolumeJob } from "./restic.js";
 
 /** A backup, and the stack into which it is restored. */
 export interface Restore {
-  readonly place: StackRef;
+  readonly stackRef: StackRef;
   readonly store: BackupStore;
   readonly manifest: Manifest;
   /** The state in the backup. */
@@ -103,8 +103,8 @@ function markerUrn(state: StateExport) {
 }
 
 /** Replaces the marker in the stack's state, or removes it. @throws Error */
-export async function storeMarker(place: StackRef, marker: RestoreMarker | undefined): Promise<void> {
-  await importState(place, withMarker(await exportState(place), marker));
+export async function storeMarker(stackRef: StackRef, marker: RestoreMarker | undefined): Promise<void> {
+  await importState(stackRef, withMarker(await exportState(stackRef), marker));
 }
 
 /** Returns a state with this marker, or with none, instead of any earlier one. */
@@ -155,61 +155,61 @@ export async function removeJobs(plan: Plan, services: readonly PlannedService[]
  * @throws Error
  */
 export async function restoreNetwork(
-  { place, store, manifest, saved, current, plan }: Restore,
+  { stackRef, store, manifest, saved, current, plan }: Restore,
   machines: readonly string[],
   existing: "resume" | "discard",
 ): Promise<void> {
   const earlier = existing === "resume" ? restoreMarkerIn(resourcesOf(current)) : undefined;
   const operations = await operationsOf(plan).backup();
-  if (versionOf(await exportState(place)) !== versionOf(current))
+  if (versionOf(await exportState(stackRef)) !== versionOf(current))
     throw new Error("the state has changed since this command started");
   const phase = earlier?.phase ?? (existing === "discard" ? "discarding" : "writing");
   let marker: RestoreMarker = { backup: manifest.id, machines, phase };
   if (!earlier && networkOf(current) !== undefined)
-    logProgress(`saved the previous state as ${saveStateBackup(place, "restore", current)}`);
+    logProgress(`saved the previous state as ${saveStateBackup(stackRef, "restore", current)}`);
   const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
   const start = earlier && phase !== "discarding" ? current : operations.forgetAll(merged);
-  await importState(place, withMarker(start, marker));
+  await importState(stackRef, withMarker(start, marker));
 
   if (marker.phase === "discarding") {
     logProgress("deleting the network's containers and volumes");
     await removeJobs(plan, savedServices(plan));
     await operations.discard(manifest.network);
     marker = { ...marker, phase: "writing" };
-    await storeMarker(place, marker);
+    await storeMarker(stackRef, marker);
   }
   if (blocksUpdates(marker)) {
-    const deployed = await loadPlan(place);
+    const deployed = await loadPlan(stackRef);
     // A reused server may have the revision of an update that followed the backup.
     await acceptStaleState(deployed, start);
-    await createVolumes(place, up);
-    await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed), marker);
+    await createVolumes(stackRef, up);
+    await fillVolumes({ stackRef, store, manifest, plan: deployed }, savedServices(deployed), marker);
   }
   // The marker stays until rotated keys are replaced, so that a repeated command does that too.
   const keepMarker = ["--exclude", markerUrn(start).urn];
   if (marker.phase !== "running") {
     logProgress("starting the network");
-    await streamPulumi(place, [...up, ...keepMarker]);
-    await storeMarker(place, { ...marker, phase: "running" });
+    await streamPulumi(stackRef, [...up, ...keepMarker]);
+    await storeMarker(stackRef, { ...marker, phase: "running" });
   }
   // If all nodes of a quorum get new keys, one of them waits for a second update.
   for (const _round of [1, 2]) {
     const preview = ["preview", "--expect-no-changes", "--non-interactive", ...keepMarker];
-    if ((await attemptPulumi(preview, place)).code === 0) break;
+    if ((await attemptPulumi(preview, stackRef)).code === 0) break;
     logProgress(
       "applying the key rotations that need a running network; until then, the old keys are in use",
     );
-    await streamPulumi(place, [...up, ...keepMarker]);
+    await streamPulumi(stackRef, [...up, ...keepMarker]);
   }
-  await storeMarker(place, undefined);
+  await storeMarker(stackRef, undefined);
 }
 
 /** Runs an update that the marker stops as soon as the volumes exist. @throws Error if it stops earlier */
-export async function createVolumes(place: StackRef, command: readonly string[]): Promise<void> {
+export async function createVolumes(stackRef: StackRef, command: readonly string[]): Promise<void> {
   logProgress("creating the volumes");
   const { stdout, stderr } = await attemptPulumi(
     [...command, "--non-interactive", "--json", "--color=never"],
-    place,
+    stackRef,
   );
   const events: EngineEvent[] = stdout
     .split("\n")
@@ -221,11 +221,11 @@ export async function createVolumes(place: StackRef, command: readonly string[])
 
 /** Restores the volumes of these services, after checking that they all fit, and allows them to start. @throws Error */
 export async function fillVolumes(
-  { place, store, manifest, plan }: Pick<Restore, "place" | "store" | "manifest" | "plan">,
+  { stackRef, store, manifest, plan }: Pick<Restore, "stackRef" | "store" | "manifest" | "plan">,
   services: readonly PlannedService[],
   marker: RestoreMarker,
 ): Promise<void> {
-  const state = await exportState(place);
+  const state = await exportState(stackRef);
   const snapshotOf = ({ service }: VolumeJob) => {
     const found = manifest.snapshots.find((one) => one.services.some(({ name }) => name === service.name));
     if (!found) throw new Error(`the backup lacks ${service.name}`);
@@ -243,7 +243,7 @@ export async function fillVolumes(
       logProgress(`${job.service.name} on ${job.service.server}: restoring ${sizeText(bytes)}`);
       await job.restore(id);
     });
-    await storeMarker(place, { ...marker, phase: "written" });
+    await storeMarker(stackRef, { ...marker, phase: "written" });
   };
   const complete = async (job: VolumeJob) => {
     await job.complete();
@@ -262,7 +262,7 @@ export async function fillVolumes(
       await inParallel(concurrentJobs, jobs, complete);
     });
   });
-  await storeMarker(place, { ...marker, phase: "starting" });
+  await storeMarker(stackRef, { ...marker, phase: "starting" });
 }
 
 /** The size of a service's snapshot, and the space that it has. */
@@ -286,11 +286,11 @@ export function lackingSpace(needs: readonly SpaceNeed[]): string[] {
 }
 
 /** Compares the ledgers with the backup's block hashes. Returns the differences, and the ledgers that cannot be read. */
-export async function compareBlocks(place: StackRef, { blocks }: Manifest) {
+export async function compareBlocks(stackRef: StackRef, { blocks }: Manifest) {
   const [differing, unreadable]: [string[], string[]] = [[], []];
   for (const { hash, ...block } of blocks) {
     try {
-      const found = await readBlockHash(place, block);
+      const found = await readBlockHash(stackRef, block);
       if (found !== hash && found !== "unmanaged")
         differing.push(
           `${block.ledger}: block ${block.number} must have hash ${hash}, found: ${found ?? "no such block"}`,
@@ -303,10 +303,10 @@ export async function compareBlocks(place: StackRef, { blocks }: Manifest) {
 }
 
 /** Compares the restored ledgers with the backup's block hashes and with each other. Returns the problems. */
-export async function verifyRestore(place: StackRef, manifest: Manifest): Promise<string[]> {
-  const problems = Object.values(await compareBlocks(place, manifest)).flat();
-  const plan = await loadPlan(place);
-  const { findings } = await collectStatus(place, plan, plan.services);
+export async function verifyRestore(stackRef: StackRef, manifest: Manifest): Promise<string[]> {
+  const problems = Object.values(await compareBlocks(stackRef, manifest)).flat();
+  const plan = await loadPlan(stackRef);
+  const { findings } = await collectStatus(stackRef, plan, plan.services);
   const failed = findings.filter(({ level, alarm }) => level !== "warn" && alarm !== "notification-failed");
-  return [...problems, ...failed.map(({ subject, says }) => `${subject}: ${says}`)];
+  return [...problems, ...failed.map(({ subject, message }) => `${subject}: ${message}`)];
 }

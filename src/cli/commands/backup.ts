@@ -41,23 +41,24 @@ Exit status:
   needs: "connections",
   dryRun: "show the order and any outage without creating a backup",
   json: "print the result as JSON {stack, stages, warnings, refused, backup, failed}; progress goes to stderr",
-  async run({ place, context, show }) {
-    const source = await readSource(place, context);
-    const { plan, settings } = await loadPlanAndSettings(place);
+  async run({ stackRef, context, show }) {
+    const source = await readSource(stackRef, context);
+    const { plan, settings } = await loadPlanAndSettings(stackRef);
     const assess = async () => {
-      const store = await openStore(place);
+      const store = await openStore(stackRef);
       await store.repository(stackRepository).exists();
       const planned = await planBackup(source);
-      show(planText(place.stack, planned));
+      show(planText(stackRef.stack, planned));
       const stages = planned.stages.map(({ stopping }) => stopping.map(({ name }) => name));
-      return { store, planned, report: { stack: place.stack, ...planned, stages } };
+      return { store, planned, report: { stack: stackRef.stack, ...planned, stages } };
     };
     // These are started first, so that a broken repository does not keep them stopped.
     const { stopped } = await queryContainerStates(await readStopped(context), context);
     const left = stopped.map(({ name }) => name);
-    if (left.length > 0) show(`stack ${place.stack}: start ${left.join(", ")} after an interrupted backup\n`);
+    if (left.length > 0)
+      show(`stack ${stackRef.stack}: start ${left.join(", ")} after an interrupted backup\n`);
     let assessed = left.length > 0 ? undefined : await assess();
-    const report = () => assessed?.report ?? { stack: place.stack };
+    const report = () => assessed?.report ?? { stack: stackRef.stack };
     if (assessed?.planned.refused.length) return { report: report(), status: 1 };
     const change: Change = {
       audit: {},
@@ -146,11 +147,11 @@ Exit status:
 ${repositoryExits}`,
   needs: "stack",
   json: "print the backups as JSON [{id, network, bytes, snapshot}]",
-  async run({ place }) {
-    const report = await listBackups(await openStore(place), place.label);
+  async run({ stackRef }) {
+    const report = await listBackups(await openStore(stackRef), stackRef.label);
     return {
       report,
-      text: joinLines(report.length > 0 ? backupTable(report) : `stack ${place.stack} has no backup`),
+      text: joinLines(report.length > 0 ? backupTable(report) : `stack ${stackRef.stack} has no backup`),
     };
   },
 };
@@ -176,9 +177,9 @@ ${repositoryExits}`,
       .argument("[backup]", "backup ID", "latest")
       .option("--quick", "check only the structure of the repositories"),
   json: "print the result as JSON {backup, problems}",
-  async run({ place, options }, id: string) {
-    const store = await openStore(place);
-    const { manifest } = await readBackup(store, place.label, id);
+  async run({ stackRef, options }, id: string) {
+    const store = await openStore(stackRef);
+    const { manifest } = await readBackup(store, stackRef.label, id);
     const problems = await verifyBackup(store, manifest, options.quick ? "structure" : "data");
     const text =
       problems.length > 0
@@ -208,18 +209,18 @@ ${repositoryExits} or written`,
   needs: "stack",
   dryRun: "list the backups without deleting them",
   json: "print the result as JSON {kept, removed}",
-  async run({ place, show }) {
-    const store = await openStore(place);
-    const report = await planPrune(store, place.label);
+  async run({ stackRef, show }) {
+    const store = await openStore(stackRef);
+    const report = await planPrune(store, stackRef.label);
     const { kept, removed } = report;
     show(
       joinLines(
-        `stack ${place.stack}: keep ${kept.length} of ${kept.length + removed.length} backups`,
+        `stack ${stackRef.stack}: keep ${kept.length} of ${kept.length + removed.length} backups`,
         removed.length > 0 && ["delete these:", ...backupTable(removed)],
       ),
     );
     if (kept.length === 0) return { report };
-    const apply = () => prune(store, place.label, report).then(() => ({ report }));
+    const apply = () => prune(store, stackRef.label, report).then(() => ({ report }));
     return { report, change: { audit: { backups: removed.map(({ id }) => id) }, apply } };
   },
 };

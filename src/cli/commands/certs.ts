@@ -32,9 +32,11 @@ const list: CliCommand<{ readonly from?: readonly string[] }> = {
   needs: "stack",
   configure: (command) => command.option(...fromOption),
   json: "print the result as JSON",
-  async run({ place, options }) {
-    const extensions = await extensionsFor(place, certificateExtensions);
-    const report = (await Promise.all(extensions.map((one) => one.list(place, options.from ?? [])))).flat();
+  async run({ stackRef, options }) {
+    const extensions = await extensionsFor(stackRef, certificateExtensions);
+    const report = (
+      await Promise.all(extensions.map((one) => one.list(stackRef, options.from ?? [])))
+    ).flat();
     const rows = report.map(({ name, issuer, serial, key, notAfter, status }) => [
       name,
       issuer,
@@ -65,10 +67,10 @@ const rotate: CliCommand<object> = {
   configure: (command) => command.argument("<identity>", "a name that certs list shows"),
   dryRun: "show what would be revoked",
   json: "print the result as JSON",
-  async run({ place }, identity: string) {
+  async run({ stackRef }, identity: string) {
     // The first type reports an unknown name itself, with a suggestion.
-    for (const extension of (await extensionsFor(place, certificateExtensions)).toReversed()) {
-      const outcome = await extension.rotate(place, identity);
+    for (const extension of (await extensionsFor(stackRef, certificateExtensions)).toReversed()) {
+      const outcome = await extension.rotate(stackRef, identity);
       if (outcome) return outcome;
     }
     const refused = "the stack has no such node or client; see npx consortium certs list";
@@ -120,11 +122,11 @@ const rotateCa: CliCommand<object> = {
   configure: (command) => command.argument("[organization]", "the organisation's name in the stack file"),
   dryRun: "show the next phase",
   json: "print the result as JSON",
-  async run({ place }, organization: string | undefined) {
-    const rotators = await extensionsFor(place, certificateExtensions);
+  async run({ stackRef }, organization: string | undefined) {
+    const rotators = await extensionsFor(stackRef, certificateExtensions);
     // In a stack with several networks, the first type is the one whose CAs belong to organisations.
     const rotator = (organization === undefined && rotators.at(-1)) || rotators[0];
-    const cas = await rotator.read(place, organization);
+    const cas = await rotator.read(stackRef, organization);
     const { owner, written, setting } = cas;
     const isPending = written !== undefined && phaseCount(written) !== phaseCount(cas.applied);
     const rotation = isPending ? written : nextPhase(written, new Date().toISOString().replace(/\.\d+/, ""));
@@ -140,14 +142,14 @@ const rotateCa: CliCommand<object> = {
       };
     }
     logProgress(
-      `stack ${place.stack}: phase ${phase} of the rotation of ${owner} to CA generation ${generation}`,
+      `stack ${stackRef.stack}: phase ${phase} of the rotation of ${owner} to CA generation ${generation}`,
     );
     logProgress(`  pulumi up ${phaseTexts[phase].effect}. It restarts the nodes one at a time`);
     logProgress(`  afterwards, ${phaseTexts[phase].after}`);
-    const apply = `pulumi up --stack ${place.stack}${phase === "complete" ? "" : ". Then run this command again"}\n`;
-    const next = `in ${place.component ? "the program" : place.file}. To apply it: ${apply}`;
+    const apply = `pulumi up --stack ${stackRef.stack}${phase === "complete" ? "" : ". Then run this command again"}\n`;
+    const next = `in ${stackRef.component ? "the program" : stackRef.file}. To apply it: ${apply}`;
     if (isPending) return { report, notice: `Already recorded ${next}` };
-    if (place.component) {
+    if (stackRef.component) {
       const notice = `The settings are in your program. Set ${rotator.key}.${setting} to this value, then run: ${apply}`;
       return {
         report,
@@ -165,7 +167,7 @@ const rotateCa: CliCommand<object> = {
         },
         audit: { owner, phase, generation },
         async apply() {
-          writeSetting(place, rotator.key, setting, await cas.valueFor(rotation));
+          writeSetting(stackRef, rotator.key, setting, await cas.valueFor(rotation));
           return { report: { ...report, written: true }, notice: `Recorded ${next}` };
         },
       },

@@ -44,14 +44,14 @@ export const check: CliCommand = {
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
   json: "print the report as JSON {stack, network, result, servers}",
-  async run({ place, paint }, patterns: readonly string[]) {
-    const { plan, settings } = await loadPlanAndSettings(place);
+  async run({ stackRef, paint }, patterns: readonly string[]) {
+    const { plan, settings } = await loadPlanAndSettings(stackRef);
     const services = selectServices(plan, patterns);
-    const network = await readNetworkId(place);
+    const network = await readNetworkId(stackRef);
     const reports = await operationsOf(plan).preflight(services, settings, network);
     return {
-      report: preflightDocument(place.label, network, reports),
-      text: preflightText(place.label, reports, paint),
+      report: preflightDocument(stackRef.label, network, reports),
+      text: preflightText(stackRef.label, reports, paint),
       status: preflightExitStatus(reports),
     };
   },
@@ -61,12 +61,12 @@ export const check: CliCommand = {
  * Reads the network ID from the state. Returns undefined before the first `up` or if the stack does not exist.
  * @throws UsageError when the state cannot be read, because ownership of containers and volumes is then unknown
  */
-async function readNetworkId(place: StackRef): Promise<string | undefined> {
-  const { code, stdout, stderr } = await callBackend(["stack", "export"], place);
+async function readNetworkId(stackRef: StackRef): Promise<string | undefined> {
+  const { code, stdout, stderr } = await callBackend(["stack", "export"], stackRef);
   if (code === 0) return networkOf(JSON.parse(stdout) as StateExport);
   if (isNoStack(stderr)) return undefined;
   throw new UsageError(
-    `cannot read the Pulumi state of stack ${place.stack}, which is needed to identify the stack's containers and volumes\n${lastLines(stderr, 5)}`,
+    `cannot read the Pulumi state of stack ${stackRef.stack}, which is needed to identify the stack's containers and volumes\n${lastLines(stderr, 5)}`,
   );
 }
 

@@ -24,12 +24,12 @@ Exit status:
         throw new InvalidArgumentError("expected a port, such as 8080");
       return Number(text);
     }),
-  async run({ place, options: { port = 0 }, show }) {
+  async run({ stackRef, options: { port = 0 }, show }) {
     const [{ serveDashboard }, { stackSource }] = await Promise.all([
       import("../dashboard/server.js"),
       import("../dashboard/source.js"),
     ]);
-    const source = stackSource(place);
+    const source = stackSource(stackRef);
     await source.network({});
     const { url, server } = await serveDashboard(source, port).catch((error: NodeJS.ErrnoException) => {
       if (error.syscall !== "listen") throw error;
@@ -38,7 +38,7 @@ Exit status:
       );
     });
     show(
-      `stack ${place.stack}: open ${url}\nAnyone on this machine who has this address can read the ledgers. Press Ctrl-C to stop.\n`,
+      `stack ${stackRef.stack}: open ${url}\nAnyone on this machine who has this address can read the ledgers. Press Ctrl-C to stop.\n`,
     );
     await Promise.race([once(process, "SIGINT"), once(process, "SIGTERM")]);
     server.close();

@@ -1,7 +1,13 @@
 import { expect, test } from "vitest";
 import { type DriftReport, driftExitStatus, driftText } from "./drift.js";
 
-const clean: DriftReport = { stack: "prod", network: "3f9a", drift: [], notAsked: [], notShown: [] };
+const clean: DriftReport = {
+  stack: "prod",
+  network: "3f9a",
+  drift: [],
+  failedQueries: [],
+  skippedChecks: [],
+};
 const drifted: DriftReport = {
   ...clean,
   drift: [
@@ -20,13 +26,17 @@ const unreachable = { what: "server k2", reason: "nothing answers" };
 test.each([
   { title: "nothing differs", report: clean, status: 0 },
   { title: "something differs", report: drifted, status: 1 },
-  { title: "a server could not be queried", report: { ...clean, notAsked: [unreachable] }, status: 2 },
+  { title: "a server could not be queried", report: { ...clean, failedQueries: [unreachable] }, status: 2 },
   {
     title: "there is drift and the report is incomplete",
-    report: { ...drifted, notAsked: [unreachable] },
+    report: { ...drifted, failedQueries: [unreachable] },
     status: 2,
   },
-  { title: "a comparison is skipped for lack of state", report: { ...clean, notShown: ["keys"] }, status: 0 },
+  {
+    title: "a comparison is skipped for lack of state",
+    report: { ...clean, skippedChecks: ["keys"] },
+    status: 0,
+  },
 ])("the exit status is $status if $title", ({ report, status }) =>
   expect(driftExitStatus(report)).toBe(status),
 );
@@ -35,7 +45,9 @@ test("a report without drift is one line", () => expect(driftText(clean)).toBe("
 
 test("a server's error message cannot add lines to the report", () => {
   const reason = "no\nstack prod: no drift";
-  expect(driftText({ ...clean, notAsked: [{ what: "server k2", reason }], notShown: [reason] })).toBe(
+  expect(
+    driftText({ ...clean, failedQueries: [{ what: "server k2", reason }], skippedChecks: [reason] }),
+  ).toBe(
     [
       "server k2 could not be queried: no\\nstack prod: no drift",
       "not shown: no\\nstack prod: no drift",
@@ -47,7 +59,9 @@ test("a server's error message cannot add lines to the report", () => {
 
 test("differences are shown in a table, followed by failed queries and skipped comparisons", () => {
   expect(
-    driftText({ ...drifted, notAsked: [unreachable], notShown: ["channels: no output"] }).split("\n"),
+    driftText({ ...drifted, failedQueries: [unreachable], skippedChecks: ["channels: no output"] }).split(
+      "\n",
+    ),
   ).toEqual([
     "SERVER  KIND       NAME         EXPECTED  FOUND    REMEDY",
     "k1      container  prod-kafka1  running   missing  pulumi up --refresh makes it again on its volume",

@@ -33,8 +33,8 @@ Compares the deployed resources with the Pulumi state from the last pulumi up, w
 Changes to the stack file that you have not applied are not drift. Use pulumi preview to see them.
 
 If the state cannot be read, the command compares the servers with the stack file instead, and checks only containers,
-non-secret files and volumes. The report lists each skipped check with the reason. With --json, notAsked lists the
-queries that failed and notShown lists the skipped checks.
+non-secret files and volumes. The report lists each skipped check with the reason. With --json, failedQueries lists the
+queries that failed and skippedChecks lists the skipped checks.
 
 Examples:
   npx consortium drift --stack prod
@@ -57,16 +57,16 @@ export const drift: CliCommand = {
   description: "Detect drift between the deployed resources and the last pulumi up.",
   details,
   needs: "stack",
-  json: "print the report as JSON {stack, network, drift, notAsked, notShown}",
-  async run({ place, paint }) {
-    const report = await detectDrift(place);
+  json: "print the report as JSON {stack, network, drift, failedQueries, skippedChecks}",
+  async run({ stackRef, paint }) {
+    const report = await detectDrift(stackRef);
     return { report, text: driftText(report, paint), status: driftExitStatus(report) };
   },
 };
 
-async function detectDrift(place: StackRef): Promise<DriftReport> {
-  const plan = await loadPlan(place);
-  const { state, missing } = await exportDecryptedState(place);
+async function detectDrift(stackRef: StackRef): Promise<DriftReport> {
+  const plan = await loadPlan(stackRef);
+  const { state, missing } = await exportDecryptedState(stackRef);
   if (state) await refuseStaleComparison(plan, state);
   const target = await operationsOf(plan).detectDrift({ state, missing });
   const outputs = state ? outputsOf(state) : {};
@@ -75,22 +75,23 @@ async function detectDrift(place: StackRef): Promise<DriftReport> {
       (state && missing === undefined ? hooks.drift?.(plan, state, outputs, target.running) : []) ?? [],
   );
   const all = [target, ...(await Promise.all(networks))];
-  const notShown = all.flatMap((one) => one.notShown);
+  const skippedChecks = all.flatMap((one) => one.skippedChecks);
   const subjects = ["images", "keys", ...commandHooks.flatMap((hooks) => hooks.driftSubject?.(plan) ?? [])];
-  if (missing !== undefined) notShown.push(`${subjects.join(", ")} and certificates, because ${missing}`);
+  if (missing !== undefined)
+    skippedChecks.push(`${subjects.join(", ")} and certificates, because ${missing}`);
   const certificates = certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan));
   return {
-    stack: place.stack,
+    stack: stackRef.stack,
     network: (state && networkOf(state)) ?? null,
     drift: sortDrift([...all.flatMap((one) => one.drift), ...certificates]),
-    notAsked: all.flatMap((one) => one.notAsked).sort((a, b) => byName(a.what, b.what)),
-    notShown,
+    failedQueries: all.flatMap((one) => one.failedQueries).sort((a, b) => byName(a.what, b.what)),
+    skippedChecks,
   };
 }
 
 /** Exports the state with secrets in plain text, in memory only. `missing` says why it cannot be compared. */
-async function exportDecryptedState(place: StackRef): Promise<{ state?: StateExport; missing?: string }> {
-  const { code, stdout, stderr } = await callBackend(["stack", "export", "--show-secrets"], place);
+async function exportDecryptedState(stackRef: StackRef): Promise<{ state?: StateExport; missing?: string }> {
+  const { code, stdout, stderr } = await callBackend(["stack", "export", "--show-secrets"], stackRef);
   if (code !== 0) return { missing: `the state cannot be read (${lastLines(stderr, 1).trim()})` };
   const state = JSON.parse(stdout) as StateExport;
   if (networkOf(state) === undefined) return { state, missing: "the Pulumi state has no network" };
@@ -98,13 +99,13 @@ async function exportDecryptedState(place: StackRef): Promise<{ state?: StateExp
 }
 
 /** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */
-export function driftExitStatus({ drift: found, notAsked }: DriftReport): ExitStatus {
-  return notAsked.length > 0 ? 2 : found.length > 0 ? 1 : 0;
+export function driftExitStatus({ drift: found, failedQueries }: DriftReport): ExitStatus {
+  return failedQueries.length > 0 ? 2 : found.length > 0 ? 1 : 0;
 }
 
 /** Formats the report as text. */
 export function driftText(
-  { stack, drift: found, notAsked, notShown }: DriftReport,
+  { stack, drift: found, failedQueries, skippedChecks }: DriftReport,
   paint: Paint = plain,
 ): string {
   const rows = found.map(({ server, kind, name, expected, found: observed, remedy }) => [
@@ -114,8 +115,8 @@ export function driftText(
   ]);
   return joinLines(
     rows.length > 0 && table([["SERVER", "KIND", "NAME", "EXPECTED", "FOUND", "REMEDY"], ...rows], { paint }),
-    notAsked.map(({ what, reason }) => sanitize(`${what} could not be queried: ${reason}`)),
-    notShown.map((line) => sanitize(`not shown: ${line}`)),
-    `stack ${stack}: ${found.length === 0 ? "no drift" : `${found.length} ${found.length === 1 ? "difference" : "differences"}`}${notAsked.length > 0 ? " (incomplete)" : ""}`,
+    failedQueries.map(({ what, reason }) => sanitize(`${what} could not be queried: ${reason}`)),
+    skippedChecks.map((line) => sanitize(`not shown: ${line}`)),
+    `stack ${stack}: ${found.length === 0 ? "no drift" : `${found.length} ${found.length === 1 ? "difference" : "differences"}`}${failedQueries.length > 0 ? " (incomplete)" : ""}`,
   );
 }

@@ -4,7 +4,7 @@ import { mergedEvents } from "./events.js";
 describe("server events", () => {
   const at = (server: string, time: string, quorums: string, command = "restart") => ({
     server,
-    line: JSON.stringify({ time, user: "anna", host: "desk", verb: command, quorums }),
+    line: JSON.stringify({ time, user: "anna", host: "desk", command, quorums }),
   });
 
   test("the entries that one command wrote on several servers merge into one event, sorted by time", () => {
@@ -21,8 +21,8 @@ describe("server events", () => {
         { server: "z1", line: '{"time":7}' },
       ]),
     ).toEqual([
-      { ...about, verb: "pulumi up", time: morning, quorums: ["kafka"], servers: ["k1"] },
-      { ...about, verb: "restart", time: noon, quorums: ["kafka", "zookeeper"], servers: ["k1", "z1"] },
+      { ...about, command: "pulumi up", time: morning, quorums: ["kafka"], servers: ["k1"] },
+      { ...about, command: "restart", time: noon, quorums: ["kafka", "zookeeper"], servers: ["k1", "z1"] },
     ]);
   });
 });

@@ -25,7 +25,7 @@ other workstations.
 Examples:
   npx consortium events --stack prod
   npx consortium events --stack prod --since 24h
-  npx consortium events --stack prod --json | jq 'select(.verb == "exec")'
+  npx consortium events --stack prod --json | jq 'select(.command == "exec")'
   npx consortium events --stack prod --servers
 
 Exit status:
@@ -49,11 +49,11 @@ export const events: CliCommand<EventsOptions> = {
       .addOption(sinceOption())
       .option("--servers", "read the audit log on the servers, which covers all operators"),
   json: "print one JSON object per event",
-  async run({ place, options, paint }) {
+  async run({ stackRef, options, paint }) {
     const isRecent = ({ time }: { readonly time: string }) =>
       options.since === undefined || new Date(time) >= options.since;
     if (options.servers) {
-      const location = recordLocationOf(await loadDeployedPlan(place));
+      const location = recordLocationOf(await loadDeployedPlan(stackRef));
       const { lines, errors } = await ConnectionPool.during(
         (connections) => openRecordStore(location, connections).readEvents(),
         failFast,
@@ -62,12 +62,12 @@ export const events: CliCommand<EventsOptions> = {
       const text = options.json ? linesOf(shown) : serverEventsText(shown);
       return errors.length > 0 ? { text, notice: `${errors.join("\n")}\n`, status: 2 } : { text };
     }
-    const { events: all, unreadable } = await readEvents(place);
-    const shown = all.filter((event) => event.stack === place.label && isRecent(event));
-    if (unreadable > 0) logProgress(`${eventFile(place)}: skipped ${unreadable} malformed lines`);
+    const { events: all, unreadable } = await readEvents(stackRef);
+    const shown = all.filter((event) => event.stack === stackRef.label && isRecent(event));
+    if (unreadable > 0) logProgress(`${eventFile(stackRef)}: skipped ${unreadable} malformed lines`);
     if (options.json) return { text: linesOf(shown) };
     if (shown.length > 0) return { text: eventsText(shown, paint) };
-    return { notice: `no events for stack ${place.label} in ${eventFile(place)}\n` };
+    return { notice: `no events for stack ${stackRef.label} in ${eventFile(stackRef)}\n` };
   },
 };
 
@@ -77,10 +77,10 @@ function linesOf(events: readonly object[]): string {
 
 /** Formats server-side events as a table, oldest first. */
 function serverEventsText(shown: readonly ServerEvent[]): string {
-  const rows = shown.map(({ time, user, host, verb, quorums, servers }) => [
+  const rows = shown.map(({ time, user, host, command, quorums, servers }) => [
     time.replace(/\.\d+Z$/, "Z"),
     `${user}@${host}`,
-    verb,
+    command,
     quorums.join(" "),
     servers.join(" "),
   ]);
@@ -92,7 +92,7 @@ export function eventsText(shown: readonly OperationEvent[], paint: Paint = plai
   const rows = shown.map((event) => [
     event.time.replace(/\.\d+Z$/, "Z"),
     `${event.user}@${event.host}`,
-    event.verb,
+    event.command,
     Object.entries(event.arguments)
       .map(([name, value]) => `${name}=${Array.isArray(value) ? value.join(",") : String(value)}`)
       .join(" "),
@@ -110,7 +110,7 @@ const serverEntry = z.object({
   /** The machine on which the command ran. */
   host: z.string(),
   /** A command name, or `pulumi up`. */
-  verb: z.string(),
+  command: z.string(),
   quorums: z.string().transform((names) => names.split(" ")),
 });
 
@@ -126,7 +126,7 @@ export function mergedEvents(
     const event = parseServerEvent(line);
     if (!event) continue;
     const { quorums, ...about } = event;
-    const key = JSON.stringify([about.time, about.user, about.host, about.verb]);
+    const key = JSON.stringify([about.time, about.user, about.host, about.command]);
     const known = merged.get(key) ?? { ...about, quorums: [], servers: [] };
     merged.set(key, {
       ...known,

@@ -50,18 +50,18 @@ export const exec: CliCommand = {
       }),
   dryRun: "show the selected service without running the program",
   json: "print {stack, service, program, status} as JSON; the program's output goes to stderr",
-  async run({ place, options }, pattern: string, words: readonly string[]) {
-    const plan = await loadDeployedPlan(place);
+  async run({ stackRef, options }, pattern: string, words: readonly string[]) {
+    const plan = await loadDeployedPlan(stackRef);
     const service = selectService(plan, pattern);
     await operationsOf(plan).requireOwnership();
     const audit = { service: service.name, program: words[0] ?? "" };
-    const report = { stack: place.stack, ...audit };
+    const report = { stack: stackRef.stack, ...audit };
     const apply = async () => {
       const output = options.json ? process.stderr : process.stdout;
       const status = await runInContainer(plan, service, words, output);
       return { report: { ...report, status }, status };
     };
-    const text = `stack ${place.stack}: run ${audit.program} in ${service.name}\n`;
+    const text = `stack ${stackRef.stack}: run ${audit.program} in ${service.name}\n`;
     return { report, text, change: { confirm: false, audit, apply } };
   },
 };

@@ -7,7 +7,7 @@ import { planWithoutFabric } from "../../topology/testing/bridged.js";
 import { checkoutPath } from "../checkout.js";
 import { renderFirewalls, selectFirewalls, warningOf } from "./firewall.js";
 
-const place = {
+const stackRef = {
   stack: "prod",
   label: "prod",
   file: checkoutPath("Pulumi.prod.yaml"),
@@ -17,7 +17,10 @@ const options = { server: [], operator: [], clients: [] };
 const print = { format: "table", policy: "accept", operator: [] } as const;
 
 test("the table shows the ports and allowed sources of each selected server", async () => {
-  const shown = renderFirewalls(await selectFirewalls(place, { ...options, server: ["zk1", "o?"] }), print);
+  const shown = renderFirewalls(
+    await selectFirewalls(stackRef, { ...options, server: ["zk1", "o?"] }),
+    print,
+  );
   expect(shown).toBe(`SERVER  ADDRESS        PORT  SERVICE                    FROM
 o1      198.51.100.18  22    ssh                        operator (any), k1, k2, k3, k4, p1, p2, p3
                        7050  orderer0.example.com grpc  clients (any), p1, p2, p3
@@ -33,7 +36,7 @@ zk1     198.51.100.11  22    ssh                        operator (any), k1, k2, 
 });
 
 test("a glob that matches no server is rejected with the list of servers", async () => {
-  await expect(selectFirewalls(place, { ...options, server: ["x*"] })).rejects.toThrow(
+  await expect(selectFirewalls(stackRef, { ...options, server: ["x*"] })).rejects.toThrow(
     "k1, k2, k3, k4, o1, o2, o3",
   );
 });
@@ -43,35 +46,36 @@ test.each([
     title: "the rules of several servers cannot be printed to stdout",
     server: ["k*"],
     print: { ...print, format: "nftables" },
-    says: "4 servers are selected and each needs its own file; select one with --server, or pass --out DIRECTORY",
+    message:
+      "4 servers are selected and each needs its own file; select one with --server, or pass --out DIRECTORY",
   },
   {
     title: "--policy drop requires --operator",
     server: ["k1"],
     print: { ...print, format: "ufw", policy: "drop" },
-    says: "--policy drop without --operator",
+    message: "--policy drop without --operator",
   },
   {
     title: "--out is rejected for the table format",
     server: [],
     print: { ...print, out: "somewhere" },
-    says: "--out requires --format nftables, nftables-unit, ufw, firewalld, not table",
+    message: "--out requires --format nftables, nftables-unit, ufw, firewalld, not table",
   },
   {
     title: "policy drop is rejected for firewalld",
     server: ["k1"],
     print: { ...print, format: "firewalld", policy: "drop" },
-    says: "--policy drop does not apply to firewalld",
+    message: "--policy drop does not apply to firewalld",
   },
-] as const)("$title", async ({ server, print: how, says }) => {
-  const firewalls = await selectFirewalls(place, { ...options, server });
-  expect(() => renderFirewalls(firewalls, how)).toThrow(says);
+] as const)("$title", async ({ server, print: how, message }) => {
+  const firewalls = await selectFirewalls(stackRef, { ...options, server });
+  expect(() => renderFirewalls(firewalls, how)).toThrow(message);
 });
 
 test("--out writes one file per server and prints the paths", async () => {
   const out = mkdtempSync(join(tmpdir(), "consortium-firewall-"));
   try {
-    const firewalls = await selectFirewalls(place, { ...options, server: ["o*"] });
+    const firewalls = await selectFirewalls(stackRef, { ...options, server: ["o*"] });
     const output = renderFirewalls(firewalls, { ...print, format: "nftables", out });
     expect(output).toBe(`${out}/o1.nft\n${out}/o2.nft\n${out}/o3.nft\n`);
     expect(readdirSync(out)).toEqual(["o1.nft", "o2.nft", "o3.nft"]);
@@ -85,5 +89,5 @@ test("only servers with ports published by Docker get a warning", async () => {
   expect(warningOf(firewallsOf(planWithoutFabric(), { operator: [], clients: [] }))).toBe(
     "warning: server p1: Docker publishes these ports, and its rules bypass this file: 13306. Restrict them in the DOCKER-USER chain or in an upstream firewall.\n",
   );
-  expect(warningOf(await selectFirewalls(place, options))).toBe("");
+  expect(warningOf(await selectFirewalls(stackRef, options))).toBe("");
 });

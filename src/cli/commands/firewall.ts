@@ -91,19 +91,19 @@ export const firewall: CliCommand<FirewallOptions> = {
       .option("--clients <network>", "allow clients from this IP or CIDR (repeatable)", appendNetwork, [])
       .option("--out <directory>", "write one file per server to this directory (not for table and json)"),
   json: "same as --format json",
-  async run({ place, options }) {
-    const firewalls = await selectFirewalls(place, options);
+  async run({ stackRef, options }) {
+    const firewalls = await selectFirewalls(stackRef, options);
     return { text: renderFirewalls(firewalls, options), notice: warningOf(firewalls) };
   },
 };
 
 /** Returns the firewalls of the selected servers. @throws UsageError when a glob matches no server */
 export async function selectFirewalls(
-  place: StackRef,
+  stackRef: StackRef,
   { server, operator, clients }: Pick<FirewallOptions, "server" | "operator" | "clients">,
 ): Promise<ServerFirewall[]> {
   const plan = requireServerTarget(
-    await loadPlan(place),
+    await loadPlan(stackRef),
     "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run npx consortium plan",
   );
   const patterns = server.map((glob) => `server:${glob}`);

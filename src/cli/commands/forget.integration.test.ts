@@ -15,8 +15,8 @@ afterEach(() => {
 });
 
 test("a refusal is reported as JSON with its reasons", async () => {
-  const place = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  const meant = { place, server: "k9", planned: [] };
+  const stackRef = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
+  const meant = { stackRef, server: "k9", planned: [] };
   expect(await planForget({}, meant, {})).toEqual({
     status: 1,
     report: {
@@ -44,8 +44,8 @@ test("forget fails if the server is unreachable through the jump host but reacha
     { name: "k2", ssh: other.target },
   ];
   const state = { deployment: { resources: [storedCommand("teardown", { servers })] } };
-  const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  const { report, ...rest } = await planForget(state, { place, server: "k1", planned: [] }, {});
+  const stackRef = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
+  const { report, ...rest } = await planForget(state, { stackRef, server: "k1", planned: [] }, {});
   expect(rest).toEqual({ status: 1 });
   expect(JSON.stringify(report)).toContain("k2 still receives an SSH banner");
 });
@@ -83,9 +83,13 @@ test.each([
         ],
       }),
     ];
-    const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
+    const stackRef = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
     const planned = servers.filter(({ name }) => retained.includes(name));
-    const { report } = await planForget({ deployment: { resources } }, { place, server: "k1", planned }, {});
+    const { report } = await planForget(
+      { deployment: { resources } },
+      { stackRef, server: "k1", planned },
+      {},
+    );
     expect(report).toMatchObject({ refused: refused ? [expect.stringContaining(refused)] : [] });
   },
 );

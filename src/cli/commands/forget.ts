@@ -74,19 +74,19 @@ export const forget: CliCommand<{ readonly withVolumes?: true }> = {
       .option("--with-volumes", "accept the loss of protected volumes, and of data without a replica"),
   dryRun: "list the resources without removing them from the state",
   json: "print the result as JSON {stack, server, done, removed, refused, backup}",
-  async run({ place, options }, server: string) {
-    const plan = requireServerTarget(await loadPlan(place), lostNode);
-    const state = await readCurrentState(place, {
+  async run({ stackRef, options }, server: string) {
+    const plan = requireServerTarget(await loadPlan(stackRef), lostNode);
+    const state = await readCurrentState(stackRef, {
       ...plan,
       servers: plan.servers.filter(({ name }) => name !== server),
     });
-    return planForget(state, { place, server, planned: plan.servers }, options);
+    return planForget(state, { stackRef, server, planned: plan.servers }, options);
   },
 };
 
 /** The stack and the server to forget. */
 interface ForgetTarget {
-  readonly place: StackRef;
+  readonly stackRef: StackRef;
   readonly server: string;
   /** The servers to which the stack file assigns services. */
   readonly planned: readonly Host[];
@@ -95,7 +95,7 @@ interface ForgetTarget {
 /** Plans the removal of a server from the state, or reports the reasons for refusing. */
 export async function planForget(
   state: StateExport,
-  { place, server, planned }: ForgetTarget,
+  { stackRef, server, planned }: ForgetTarget,
   options: { readonly withVolumes?: true },
 ): Promise<Outcome> {
   const { servers = [], formerServers = [] } = teardownSpecIn(state);
@@ -113,25 +113,25 @@ export async function planForget(
     withVolumes: options.withVolumes === true,
   });
   const removed = reasons.length > 0 ? [] : forgotten.removed.map(({ urn }) => urn);
-  const report: ForgetReport = { stack: place.stack, server, done: false, refused: reasons, removed };
+  const report: ForgetReport = { stack: stackRef.stack, server, done: false, refused: reasons, removed };
   if (reasons.length > 0) {
-    logProgress(listText(`cannot forget server ${server} of stack ${place.stack}:`, reasons));
+    logProgress(listText(`cannot forget server ${server} of stack ${stackRef.stack}:`, reasons));
     return { report, status: 1 };
   }
   const resources = forgotten.removed.map(
     ({ urn, type, protect }) => `${type.split(":").at(-1)} ${nameIn(urn)}${protect ? ", protected" : ""}`,
   );
-  const title = `stack ${place.stack}: remove these resources from the state (the disks of ${server} are not modified):`;
+  const title = `stack ${stackRef.stack}: remove these resources from the state (the disks of ${server} are not modified):`;
   logProgress(listText(title, resources));
   const change: Change = {
     confirm: { question: "Type the server's name to forget it:", answer: server },
     audit: { server },
     async apply() {
-      const backup = saveStateBackup(place, `forget-${server}`, state);
-      await importState(place, forgotten.state);
+      const backup = saveStateBackup(stackRef, `forget-${server}`, state);
+      await importState(stackRef, forgotten.state);
       const text = joinLines(
         `Removed ${server} from the state. Backup of the previous state: ${backup}`,
-        `Next: pulumi up --stack ${place.stack}`,
+        `Next: pulumi up --stack ${stackRef.stack}`,
       );
       return { report: { ...report, done: true, backup }, text };
     },

@@ -66,19 +66,22 @@ test("runner commands and bidirectional controls in a server's output are escape
 test.each([
   {
     title: "the issue is unchanged when servers are unreachable",
-    drift: { status: "2", notShown: [] },
-    says: "the drift check of prod is incomplete (exit status 2), so the GitHub issue was not updated",
+    drift: { status: "2", skippedChecks: [] },
+    message: "the drift check of prod is incomplete (exit status 2), so the GitHub issue was not updated",
   },
   {
     title: "a partial comparison without drift does not close the issue",
-    drift: { status: "0", notShown: ["images: the state cannot be read"] },
-    says: "not compared: images: the state cannot be read",
+    drift: { status: "0", skippedChecks: ["images: the state cannot be read"] },
+    message: "not compared: images: the state cannot be read",
   },
-])("$title", ({ drift: { status, notShown }, says }) => {
-  const printed = file("drift.json", JSON.stringify({ stack: "prod", drift: [], notAsked: [], notShown }));
+])("$title", ({ drift: { status, skippedChecks }, message }) => {
+  const printed = file(
+    "drift.json",
+    JSON.stringify({ stack: "prod", drift: [], failedQueries: [], skippedChecks }),
+  );
   const ended = run(["drift", "--stack", "prod", "--status", status, "--output", printed]);
   expect(ended.status).toBe(2);
-  expect(ended.stderr).toContain(says);
+  expect(ended.stderr).toContain(message);
 });
 
 test("an invalid stack name is rejected before it becomes part of a comment", () => {

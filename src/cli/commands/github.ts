@@ -67,7 +67,7 @@ const driftDocument = z.object({
       remedy: z.string(),
     }),
   ),
-  notShown: z.array(z.string()),
+  skippedChecks: z.array(z.string()),
 });
 
 const drift: CliCommand<Captured> = {
@@ -93,9 +93,9 @@ ${reportExits}`,
       return { text: `issue ${await writeIssue(repository(), marker, issue)}\n` };
     }
     // A partial comparison must not close an issue that a full comparison opened.
-    if (found.notShown.length > 0)
+    if (found.skippedChecks.length > 0)
       throw new UsageError(
-        `${stack}: no drift found, but the check is incomplete; not compared: ${found.notShown.join("; ")}`,
+        `${stack}: no drift found, but the check is incomplete; not compared: ${found.skippedChecks.join("; ")}`,
       );
     return {
       text: `issue: ${await closeIssue(repository(), marker, `The drift is resolved: ${run().log}`)}\n`,
@@ -116,10 +116,10 @@ Exit status:
   2  the stack file does not exist`,
   needs: "stack",
   requiresStackName: true,
-  async run({ place }) {
-    const refusal = teardownRefusal(place.file);
+  async run({ stackRef }) {
+    const refusal = teardownRefusal(stackRef.file);
     return refusal === undefined
-      ? { text: `${place.stack} may be torn down: its stack file sets data: delete\n` }
+      ? { text: `${stackRef.stack} may be torn down: its stack file sets data: delete\n` }
       : { notice: `${refusal}\n`, status: 1 };
   },
 };

@@ -71,7 +71,7 @@ export const hibernate: CliCommand<{ readonly force?: true; readonly ignorePartn
       .option("--ignore-partners", "continue even if other owners depend on this stack's consensus nodes"),
   dryRun: "show the heights and the services to stop without changing anything",
   json: "print the result as JSON; progress goes to stderr",
-  async run({ place: { stack }, context, options, show }) {
+  async run({ stackRef: { stack }, context, options, show }) {
     const { network, record } = await readHibernationState(context);
     const { running } = await queryContainerStates(context.plan.services, context);
     await operationsOf(context.plan).requireDurableVolumes(running);

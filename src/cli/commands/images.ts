@@ -45,12 +45,12 @@ const list: CliCommand = {
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
   json: "print the images as a JSON array, with sizes in bytes",
-  async run({ place, paint }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(place);
+  async run({ stackRef, paint }, patterns: readonly string[]) {
+    const plan = await loadDeployedPlan(stackRef);
     const services = selectServices(plan, patterns);
-    const { held, away } = await operationsOf(plan).listImages(services);
+    const { held, unreachable } = await operationsOf(plan).listImages(services);
     const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");
-    return { report: rows, text: imagesText(rows, paint), ...reportUnanswered(away) };
+    return { report: rows, text: imagesText(rows, paint), ...reportUnanswered(unreachable) };
   },
 };
 

@@ -24,14 +24,14 @@ async function check(options: Record<string, unknown>) {
   const text = readFileSync(out, "utf8").replaceAll(/# hostKey: .*/g, `hostKey: ${hostKey}`);
   writeFileSync(out, text);
   const { raw, stack, directory } = readStackFile(out);
-  const { findings, good } = checkStack(loadStack(raw, { stack, directory }), {
+  const { findings, valid } = checkStack(loadStack(raw, { stack, directory }), {
     wefe: await fixturePackage(),
   });
   expect(
     findings.filter(({ severity }) => severity === "error"),
     text,
   ).toEqual([]);
-  return { warnings: [...new Set(findings.map(({ rule }) => rule))], plan: good?.plan };
+  return { warnings: [...new Set(findings.map(({ rule }) => rule))], plan: valid?.plan };
 }
 
 /** Writes an inventory of large servers, whose names YAML would read as numbers. */

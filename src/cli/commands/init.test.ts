@@ -59,11 +59,11 @@ test.each([
 });
 
 test.each([
-  { options: {}, says: ["type: etcdraft", "Each orderer is a consenter", "Of 3, one may be down"] },
-  { options: { topology: "kafka" }, says: ["type: kafka", "zookeeper3: {", "kafka4: {"] },
-] as const)("ordering uses Raft unless Kafka is requested: $options", async ({ options, says }) => {
+  { options: {}, message: ["type: etcdraft", "Each orderer is a consenter", "Of 3, one may be down"] },
+  { options: { topology: "kafka" }, message: ["type: kafka", "zookeeper3: {", "kafka4: {"] },
+] as const)("ordering uses Raft unless Kafka is requested: $options", async ({ options, message }) => {
   const text = await written({ servers: "4", ...options });
-  for (const part of says) expect(text).toContain(part);
+  for (const part of message) expect(text).toContain(part);
 });
 
 test.each([
@@ -134,20 +134,20 @@ test("an existing file is overwritten only with --force", async () => {
 });
 
 test.each([
-  { options: {}, says: "--out: Pulumi.dev.yaml already exists" },
-  { options: { out: "Pulumi.new.yaml" }, says: "--servers is required in non-interactive mode" },
-  { options: { out: "stack.yaml" }, says: "--out: stack.yaml: the file name must be Pulumi.<stack>.yaml" },
-  { options: { out: "/nowhere/Pulumi.a.yaml" }, says: "--out: /nowhere: no such directory" },
+  { options: {}, message: "--out: Pulumi.dev.yaml already exists" },
+  { options: { out: "Pulumi.new.yaml" }, message: "--servers is required in non-interactive mode" },
+  { options: { out: "stack.yaml" }, message: "--out: stack.yaml: the file name must be Pulumi.<stack>.yaml" },
+  { options: { out: "/nowhere/Pulumi.a.yaml" }, message: "--out: /nowhere: no such directory" },
   {
     options: { out: "Pulumi.new.yaml", servers: "hosts.none" },
-    says: "--servers: hosts.none: not a number, a list of addresses or an existing file",
+    message: "--servers: hosts.none: not a number, a list of addresses or an existing file",
   },
   {
     options: { out: "Pulumi.new.yaml", servers: "package.json" },
-    says: "--servers: the inventory has errors",
+    message: "--servers: the inventory has errors",
   },
-] as const)("without a terminal, init fails with: $says", async ({ options, says }) => {
-  await expect(collectAnswers(options, undefined)).rejects.toThrow(says);
+] as const)("without a terminal, init fails with: $message", async ({ options, message }) => {
+  await expect(collectAnswers(options, undefined)).rejects.toThrow(message);
 });
 
 test("init prompts for missing options, uses the default for empty input and repeats after invalid input", async () => {
@@ -171,24 +171,36 @@ test("init prompts for missing options, uses the default for empty input and rep
 });
 
 test.each([
-  { options: { agencies: "a" }, says: "--agencies applies only to FISCO BCOS, not to Fabric" },
-  { options: { network: "wefe", topology: "raft" }, says: "--topology applies only to Fabric, not to WeFe" },
-  { options: { mirror: "https://m.internal" }, says: "--mirror: write the registry as HOST[:PORT][/PATH]" },
-  { options: { mirrorCa: "ca.pem" }, says: "--mirror-ca requires --mirror" },
-  { options: { chaincodeImage: "mycc" }, says: "--chaincode-image: mycc: not REGISTRY/NAME:TAG" },
-  { options: { network: "corda" }, says: "--network: corda: choose from fabric, fisco, wefe" },
-  { options: { network: "fisco", fiscoVersion: "3.6.0" }, says: "--fisco-version: 3.6.0: choose from 2.9.0" },
-  { options: { network: "fisco", agencies: "bank,Bank" }, says: "bank: the name is already in use" },
-  { options: { network: "fisco", servers: "3" }, says: "but has 3. Add 1, or use --tier trial --accept-no" },
+  { options: { agencies: "a" }, message: "--agencies applies only to FISCO BCOS, not to Fabric" },
+  {
+    options: { network: "wefe", topology: "raft" },
+    message: "--topology applies only to Fabric, not to WeFe",
+  },
+  {
+    options: { mirror: "https://m.internal" },
+    message: "--mirror: write the registry as HOST[:PORT][/PATH]",
+  },
+  { options: { mirrorCa: "ca.pem" }, message: "--mirror-ca requires --mirror" },
+  { options: { chaincodeImage: "mycc" }, message: "--chaincode-image: mycc: not REGISTRY/NAME:TAG" },
+  { options: { network: "corda" }, message: "--network: corda: choose from fabric, fisco, wefe" },
+  {
+    options: { network: "fisco", fiscoVersion: "3.6.0" },
+    message: "--fisco-version: 3.6.0: choose from 2.9.0",
+  },
+  { options: { network: "fisco", agencies: "bank,Bank" }, message: "bank: the name is already in use" },
+  {
+    options: { network: "fisco", servers: "3" },
+    message: "but has 3. Add 1, or use --tier trial --accept-no",
+  },
   {
     options: { network: "fisco", servers: "3", tier: "economy", acceptNoFaultTolerance: true },
-    says: "the chain needs 4 servers",
+    message: "the chain needs 4 servers",
   },
-  { options: { network: "wefe", members: "Union" }, says: "--members: union: the name is already in use" },
-  { options: { network: "wefe", servers: "2" }, says: "2 servers; give 3 or more" },
-  { options: { network: "wefe", servers: "5", tier: "economy" }, says: "5 servers; give 6 or more" },
-])("init refuses $options", async ({ options, says }) => {
-  await expect(written({ servers: "4", ...options })).rejects.toThrow(says);
+  { options: { network: "wefe", members: "Union" }, message: "--members: union: the name is already in use" },
+  { options: { network: "wefe", servers: "2" }, message: "2 servers; give 3 or more" },
+  { options: { network: "wefe", servers: "5", tier: "economy" }, message: "5 servers; give 6 or more" },
+])("init refuses $options", async ({ options, message }) => {
+  await expect(written({ servers: "4", ...options })).rejects.toThrow(message);
 });
 
 test.each([

@@ -28,9 +28,9 @@ function addOptions(command: Command): void {
   addExtensionOptions(command, ledgerReaders);
 }
 
-async function readersOf(place: StackRef, options: LedgerOptions) {
+async function readersOf(stackRef: StackRef, options: LedgerOptions) {
   const allowed = ledgerReaders.filter(({ key }) => (options.network ?? key) === key);
-  const selected = await extensionsFor(place, allowed);
+  const selected = await extensionsFor(stackRef, allowed);
   rejectForeignOptions(options, ledgerReaders, selected);
   return selected;
 }
@@ -56,13 +56,13 @@ export const block: CliCommand<LedgerOptions> = {
     addOptions(command);
   },
   json: "print the block as JSON {ledger, number, hash, previousHash, transactions: [{id, status, summary, details}]}",
-  async run({ place, options }, number: number | undefined) {
-    const [reader, ...others] = await readersOf(place, options);
+  async run({ stackRef, options }, number: number | undefined) {
+    const [reader, ...others] = await readersOf(stackRef, options);
     if (others.length > 0)
       throw new UsageError(
         `select a network with --network: ${[reader, ...others].map(({ key }) => key).join(", ")}`,
       );
-    const found = await reader.block(place, number, options as never);
+    const found = await reader.block(stackRef, number, options as never);
     return found
       ? { report: found, text: blockText(found) }
       : missing(`there is no block ${number}; omit the number to see the latest`);
@@ -98,9 +98,9 @@ export const tx: CliCommand<LedgerOptions> = {
     addOptions(command);
   },
   json: "print the transaction as JSON {ledger, block, id, status, summary, details}",
-  async run({ place, options }, id: string) {
-    for (const reader of await readersOf(place, options)) {
-      const found = await reader.blockOf(place, id, options as never);
+  async run({ stackRef, options }, id: string) {
+    for (const reader of await readersOf(stackRef, options)) {
+      const found = await reader.blockOf(stackRef, id, options as never);
       const transaction = found?.transactions.find((one) => one.id === id);
       if (!found || !transaction) continue;
       const fields = {

@@ -68,8 +68,8 @@ export const logs: CliCommand<LogsOptions> = {
       .option("--tail <lines>", "number of recent lines to show per service", parseLineCount)
       .option("--timestamps", "show timestamps"),
   json: "print one JSON object {time, server, service, stream, text} per line",
-  async run({ place, options }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(place);
+  async run({ stackRef, options }, patterns: readonly string[]) {
+    const plan = await loadDeployedPlan(stackRef);
     const services = selectServices(plan, patterns);
     return ConnectionPool.during(async (connections) => {
       const sources = services.map((service) => sourceOf(plan, service, createRuntime(connections)));
@@ -77,7 +77,7 @@ export const logs: CliCommand<LogsOptions> = {
       const { lines, problems } = await readAll(sources, rangeOf(options), options.grep);
       for (const line of lines) write(line);
       for (const problem of problems) process.stderr.write(`${problem}\n`);
-      process.stderr.write(logFilesNotice(place, services));
+      process.stderr.write(logFilesNotice(stackRef, services));
       if (options.follow) await followAll(sources, { before: lines, write, grep: options.grep });
       return { status: problems.length > 0 && !options.follow ? 2 : 0 };
     }, interactiveDialPolicy);

@@ -42,14 +42,14 @@ Exit status:
       .option("--with-key", "also write the client certificate and its private key"),
   dryRun: "list the files without writing them",
   json: "print the result as JSON {stack, files}",
-  async run({ place, options, show }, directory: string) {
-    const plan = await loadPlan(place);
+  async run({ stackRef, options, show }, directory: string) {
+    const plan = await loadPlan(stackRef);
     if (!plan.monitoring)
-      throw new UsageError(`${place.file} has no consortium:monitoring; see docs/guides/monitoring.md`);
+      throw new UsageError(`${stackRef.file} has no consortium:monitoring; see docs/guides/monitoring.md`);
     const subject = alertSubjectOf(plan);
     const at = (file: string) => `/etc/prometheus/consortium-${plan.stack}/${file}`;
     const tls = { ca: at("ca.crt"), certificate: at("client.crt"), key: at("client.key") };
-    const client = options.withKey && (await readOutput<TlsFiles>(place, "monitoringClient"));
+    const client = options.withKey && (await readOutput<TlsFiles>(stackRef, "monitoringClient"));
     const files = Object.entries({
       "scrape.yml": stringify({ scrape_configs: [scrapeConfig(plan.stack, plan.monitoring.targets, tls)] }),
       "rules.yml": stringify(ruleGroupsOf(subject), { lineWidth: 0 }),
@@ -62,8 +62,8 @@ Exit status:
       }),
     }).map(([name, content]) => ({ path: join(directory, name), content }));
     const paths = files.map(({ path }) => path);
-    const report = { stack: place.stack, files: paths };
-    show(`${listText(`stack ${place.stack}: write these files`, paths)}\n`);
+    const report = { stack: stackRef.stack, files: paths };
+    show(`${listText(`stack ${stackRef.stack}: write these files`, paths)}\n`);
     const apply = async () => {
       await mkdir(directory, { recursive: true });
       for (const { path, content } of files) {
@@ -103,12 +103,12 @@ Exit status:
     command.option("--label <name=value...>", "set labels of the alert, to select a route"),
   dryRun: "print the alert's labels without sending it",
   json: "print the result as JSON {stack, labels, delivered, deliveries}",
-  async run({ place, options, show }) {
-    const plan = await loadPlan(place);
+  async run({ stackRef, options, show }) {
+    const plan = await loadPlan(stackRef);
     const service = alertmanagerIn(plan.services);
     if (!service)
       throw new UsageError(
-        `stack ${place.stack} runs no Alertmanager; see docs/guides/monitoring.md. To test your own, run amtool alert add`,
+        `stack ${stackRef.stack} runs no Alertmanager; see docs/guides/monitoring.md. To test your own, run amtool alert add`,
       );
     const labels = {
       // Alertmanager would delay or drop a repeated alert.
@@ -117,8 +117,8 @@ Exit status:
       stack: plan.stack,
       ...Object.fromEntries((options.label ?? []).map(parseLabel)),
     };
-    const report = { stack: place.stack, labels };
-    show(`stack ${place.stack}: send the alert ${JSON.stringify(labels)}\n`);
+    const report = { stack: stackRef.stack, labels };
+    show(`stack ${stackRef.stack}: send the alert ${JSON.stringify(labels)}\n`);
     const apply = async () => {
       const deliveries = await withRuntime(
         (runtime) => sendTestAlert(plan, service, labels, runtime),

@@ -21,9 +21,9 @@ const networkOption = () =>
     partnerExtensions.map(({ key }) => key),
   );
 
-async function extensionOf(place: StackRef, part: Part, options: { readonly network?: string }) {
+async function extensionOf(stackRef: StackRef, part: Part, options: { readonly network?: string }) {
   const allowed = partnerExtensions.filter(({ key }) => (options.network ?? key) === key);
-  const [selected] = await extensionsFor(place, partsOf(part, allowed));
+  const [selected] = await extensionsFor(stackRef, partsOf(part, allowed));
   rejectForeignOptions(options, partsOf(part), [selected]);
   return selected satisfies PartnerExtension;
 }
@@ -46,9 +46,9 @@ const exportCommand: CliCommand<{ readonly out?: string; readonly network?: stri
   },
   dryRun: "show what would be written",
   json: "print the result as JSON {file, fingerprint, expires}",
-  async run({ place, options }, organization: string) {
-    const { exportFile } = await extensionOf(place, "export", options);
-    return exportFile(place, organization, { out: `${organization}.json`, ...options } as never);
+  async run({ stackRef, options }, organization: string) {
+    const { exportFile } = await extensionOf(stackRef, "export", options);
+    return exportFile(stackRef, organization, { out: `${organization}.json`, ...options } as never);
   },
 };
 
@@ -69,9 +69,9 @@ The command changes no server; pulumi up applies the change. A file that replace
   },
   dryRun: "validate the file and show its content",
   json: "print the result as JSON {file, fingerprint, …}",
-  async run({ place, options, show }, path: string) {
-    const { importFile } = await extensionOf(place, "import", options);
-    return importFile(place, path, options as never, show);
+  async run({ stackRef, options, show }, path: string) {
+    const { importFile } = await extensionOf(stackRef, "import", options);
+    return importFile(stackRef, path, options as never, show);
   },
 };
 

@@ -107,9 +107,9 @@ export async function planReports(
     const shown = within.startsWith("..") ? folder : within;
     if (!resetGenesis) {
       const names = { folder: shown, file: relative(".", file) };
-      throwOnErrors(source.stack, compareWithPlan(folder, source.good, names));
+      throwOnErrors(source.stack, compareWithPlan(folder, source.valid, names));
     }
-    const rendered = { ...planFiles(source), [lockName]: lockText(source.good) };
+    const rendered = { ...planFiles(source), [lockName]: lockText(source.valid) };
     return { stack: source.stack, folder, shown, files: compareFolder(folder, rendered, shown) };
   });
   return Promise.all(planned);
@@ -212,7 +212,7 @@ interface ReviewedStack extends PlanSource {
   readonly stack: string;
   /** The project directory. */
   readonly directory: string;
-  readonly good: NonNullable<CheckedStack["good"]>;
+  readonly valid: NonNullable<CheckedStack["valid"]>;
 }
 
 /**
@@ -249,15 +249,15 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
       `${unreadable.path}: ${unreadable.message}${unreadable.path === file ? "" : `; commit an inventory as ${substitutePath(stack)}, or pass --inventory`}`,
     );
   throwOnErrors(stack, checked.findings);
-  if (!checked.good) throw new UsageError(`${file}: cannot be planned`);
-  const { plan, settings } = checked.good;
+  if (!checked.valid) throw new UsageError(`${file}: cannot be planned`);
+  const { plan, settings } = checked.valid;
   const inventories = settings.inventory === undefined ? [] : [settings.inventory];
   const files = [relative(directory, resolve(file)), ...inventories];
   const built = Object.fromEntries(
     sources.map(([name, checksum]) => [name, `built from source ${checksum}`]),
   );
   const images = { ...settings.images, references: { ...settings.images.references, ...built } };
-  return { stack, directory, plan, images, files, good: checked.good };
+  return { stack, directory, plan, images, files, valid: checked.valid };
 }
 
 /**

@@ -48,8 +48,8 @@ export const ps: CliCommand = {
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
   json: "print the containers as a JSON array",
-  async run({ place, paint }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(place);
+  async run({ stackRef, paint }, patterns: readonly string[]) {
+    const plan = await loadDeployedPlan(stackRef);
     const services = selectServices(plan, patterns);
     const observed = await ConnectionPool.during(
       (connections) => operationsOf(plan).inspect(connections, services, []),
@@ -61,11 +61,14 @@ export const ps: CliCommand = {
 };
 
 /** Returns an error for each server that is unreachable or whose Docker daemon did not respond. */
-function unansweredIn({ servers, away }: Pick<Observation, "servers" | "away">): Record<string, string> {
+function unansweredIn({
+  servers,
+  unreachable,
+}: Pick<Observation, "servers" | "unreachable">): Record<string, string> {
   const engines = Object.entries(servers).flatMap(([server, { engineProblem }]) =>
     engineProblem === undefined ? [] : [[server, `Docker daemon: ${engineProblem}`]],
   );
-  return { ...away, ...Object.fromEntries(engines) };
+  return { ...unreachable, ...Object.fromEntries(engines) };
 }
 
 /** Returns the services' containers in plan order. `all` adds unplanned containers. */
@@ -79,8 +82,8 @@ export function psRows(
     const probe = servers[server];
     const found = probe?.containers.find(({ name }) => name === container);
     const silent = probe === undefined || probe.engineProblem !== undefined;
-    const place = { server, service, role, container };
-    return found ? { ...place, ...stateOf(found) } : { ...place, state: silent ? "unknown" : "absent" };
+    const stackRef = { server, service, role, container };
+    return found ? { ...stackRef, ...stateOf(found) } : { ...stackRef, state: silent ? "unknown" : "absent" };
   });
   if (which === "selected") return rows;
   const planned = new Set(plan.services.map(({ server, container }) => `${server} ${container}`));

@@ -44,27 +44,27 @@ export const purge: CliCommand = {
   requiresStackName: true,
   dryRun: "list the data without deleting it",
   json: "print the result as JSON {stack, removed, refused, done}; progress goes to stderr",
-  async run({ place: given }) {
+  async run({ stackRef: given }) {
     const plan = await loadPlan(given);
     const state = await readCurrentState(given, plan);
-    const place = limitedTo(state, given);
-    if (!place.component) refuseForeignResources(state);
-    const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(place, state);
+    const stackRef = limitedTo(state, given);
+    if (!stackRef.component) refuseForeignResources(state);
+    const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(stackRef, state);
     if (decision.kind === "purge") {
-      refuseDependents(place, state);
+      refuseDependents(stackRef, state);
       await refusePartners(state);
     }
-    process.stderr.write(intentText(place, decision, workloadTypes));
-    const report = { stack: place.stack, removed: [], refused: [], done: false };
+    process.stderr.write(intentText(stackRef, decision, workloadTypes));
+    const report = { stack: stackRef.stack, removed: [], refused: [], done: false };
     if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
     const removed = [...decision.volumes, ...decision.bridges].map(({ server, name }) => `${server}/${name}`);
     const change: Change = {
-      confirm: { question: "Type the stack's name to confirm the deletion:", answer: place.label },
+      confirm: { question: "Type the stack's name to confirm the deletion:", answer: stackRef.label },
       audit: { removed },
       async apply() {
         await remove(decision);
-        await destroyProtectedResources(place, state);
-        return { report: { ...report, removed, done: true }, text: `${place.stack} is purged\n` };
+        await destroyProtectedResources(stackRef, state);
+        return { report: { ...report, removed, done: true }, text: `${stackRef.stack} is purged\n` };
       },
     };
     return { report: { ...report, removed }, change };
@@ -137,12 +137,12 @@ function intentText(
   );
 }
 
-async function destroyProtectedResources(place: StackRef, state: StateExport): Promise<void> {
+async function destroyProtectedResources(stackRef: StackRef, state: StateExport): Promise<void> {
   const onLine = (line: string) => process.stderr.write(`  ${line}\n`);
   // The other resources of a user's own program keep their protection.
   const own = resourcesOf(state).filter((one) => one.protect && inComponent(one));
-  const selected = place.component ? own.map(({ urn }) => urn) : ["--all"];
+  const selected = stackRef.component ? own.map(({ urn }) => urn) : ["--all"];
   if (selected.length > 0)
-    await runPulumi(["state", "unprotect", ...selected, "--yes", "--non-interactive"], place);
-  await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], { ...place, onLine });
+    await runPulumi(["state", "unprotect", ...selected, "--yes", "--non-interactive"], stackRef);
+  await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], { ...stackRef, onLine });
 }

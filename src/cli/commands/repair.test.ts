@@ -3,7 +3,7 @@ import { storedCommand } from "../../state/testing.js";
 import { preparationScripts } from "./repair.js";
 
 describe("rerun preparation", () => {
-  const stamping = `set -eu\nprintf '%s\\n' 'script ${"a".repeat(64)}' >/var/lib/consortium/prod/stamps/prepare.$$\n`;
+  const stamping = `set -eu\nprintf '%s\\n' 'script ${"a".repeat(64)}' >/var/lib/consortium/prod/markers/prepare.$$\n`;
   const prepare = (name: string, script: string) =>
     storedCommand("release-server", { server: { name }, script });
 

@@ -63,37 +63,37 @@ export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
     ),
   dryRun: "show the planned changes without applying them",
   json: "print the result as JSON {stack, network, removed, left}; progress goes to stderr",
-  async run({ place, options }) {
-    const plan = await loadPlan(place);
+  async run({ stackRef, options }) {
+    const plan = await loadPlan(stackRef);
     const { servers } = plan;
-    const state = await (options.acceptStaleState ? exportState(place) : readCurrentState(place, plan));
+    const state = await (options.acceptStaleState ? exportState(stackRef) : readCurrentState(stackRef, plan));
     const [containers, bridges] = await Promise.all([
-      listLabelled("container", place.label, servers),
-      listLabelled("network", place.label, servers),
+      listLabelled("container", stackRef.label, servers),
+      listLabelled("network", stackRef.label, servers),
     ]);
     const found: FoundOrphans = {
       container: orphans(state, "container", containers),
       network: orphans(state, "network", bridges),
     };
     const { acceptStaleState: accepted = false } = options;
-    process.stderr.write(intentText(place, found));
+    process.stderr.write(intentText(stackRef, found));
     if (accepted)
       logProgress("  accept this state as current; keys that exist only in a newer state remain lost");
     const removed = [...found.container.remove, ...found.network.remove].map(
       ({ server, name }) => `${server}/${name}`,
     );
-    const report = reportOf(place, state, found);
+    const report = reportOf(stackRef, state, found);
     const change: Change = {
       audit: { removed, ...(accepted ? { staleState: "accepted" } : {}) },
       async apply() {
-        await releaseLock(place);
+        await releaseLock(stackRef);
         await removeLabelled("container", found.container.remove, servers);
         await removeLabelled("network", found.network.remove, servers);
         await rerunPreparation(state, servers);
-        await refresh(limitedTo(state, place));
-        if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
+        await refresh(limitedTo(state, stackRef));
+        if (stuckImageDeletes(state).length > 0) await retainImagesInUse(stackRef);
         if (accepted) await acceptStaleState(plan, state);
-        return { report, text: `${place.stack} is repaired; run: pulumi up\n` };
+        return { report, text: `${stackRef.stack} is repaired; run: pulumi up\n` };
       },
     };
     return { report, change };
@@ -111,9 +111,9 @@ const kindNames: Readonly<Record<keyof FoundOrphans, string>> = {
 const kinds = ["container", "network"] as const;
 
 /** Formats the planned changes. */
-function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string {
+function intentText(stackRef: Pick<StackRef, "stack">, found: FoundOrphans): string {
   return joinLines(
-    `stack ${place.stack}:`,
+    `stack ${stackRef.stack}:`,
     "  release the state lock",
     kinds.flatMap((kind) =>
       found[kind].remove.map(({ server, name }) => `  remove ${kindNames[kind]} ${name} on ${server}`),
@@ -129,20 +129,20 @@ function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string
   );
 }
 
-async function releaseLock(place: StackRef): Promise<void> {
-  const { code, stderr } = await callBackend(["cancel", "--yes"], place);
+async function releaseLock(stackRef: StackRef): Promise<void> {
+  const { code, stderr } = await callBackend(["cancel", "--yes"], stackRef);
   if (code !== 0 && !/not (currently )?locked|no (active )?update|not being updated/i.test(stderr))
     throw new UsageError(`the state lock could not be released\n${stderr.trim()}`);
 }
 
-async function refresh(place: StackRef): Promise<void> {
+async function refresh(stackRef: StackRef): Promise<void> {
   const args = ["refresh", "--yes", "--clear-pending-creates", "--non-interactive", "--suppress-outputs"];
-  await runPulumi(args, { ...place, onLine: (line) => logProgress(`  ${line}`) });
+  await runPulumi(args, { ...stackRef, onLine: (line) => logProgress(`  ${line}`) });
 }
 
-async function retainImagesInUse(place: StackRef): Promise<void> {
-  const state = await exportState(place);
-  await importState(place, withChanges(state, stuckImageDeletes(state), { retainOnDelete: true }));
+async function retainImagesInUse(stackRef: StackRef): Promise<void> {
+  const state = await exportState(stackRef);
+  await importState(stackRef, withChanges(state, stuckImageDeletes(state), { retainOnDelete: true }));
 }
 
 function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {

@@ -77,28 +77,28 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
       .option("--with-data", "delete the member's existing data, e.g. if it is corrupt"),
   dryRun: "show the planned changes and the Pulumi preview without applying them",
   json: "print the result as JSON; progress goes to stderr",
-  async run({ place, context, options }, pattern: string) {
+  async run({ stackRef, context, options }, pattern: string) {
     const service = selectService(context.plan, pattern);
     const quorum = quorumOf(service, context);
     await operationsOf(context.plan).requireDurableVolumes([service]);
-    await requireDeployedSources(place);
-    const updated = await stackToRepair(place, context);
-    const found = await assessMember(service, quorum, context, place, options);
-    const report: ReplaceReport = { stack: place.stack, ...found, done: false };
-    process.stderr.write(intentText(place.stack, found));
+    await requireDeployedSources(stackRef);
+    const updated = await stackToRepair(stackRef, context);
+    const found = await assessMember(service, quorum, context, stackRef, options);
+    const report: ReplaceReport = { stack: stackRef.stack, ...found, done: false };
+    process.stderr.write(intentText(stackRef.stack, found));
     if (found.refused.length > 0) return { report, status: 1 };
     if (options.dryRun) await streamPulumi(updated, ["preview", "--refresh"]);
     const change: Change = {
-      audit: { service: service.name, way: found.way },
+      audit: { service: service.name, strategy: found.strategy },
       async apply(withLease) {
-        if (found.way !== "go on")
+        if (found.strategy !== "continue")
           await withLease(wavesOf(context.plan, [service]), async () => {
             // Check again: the quorum may have changed during the confirmation prompt.
-            const now = await assessMember(service, quorum, context, place, options);
-            if (now.refused.length > 0) throw new UsageError(intentText(place.stack, now));
-            await prepareRebuild(service, quorum, found, { context, place });
+            const now = await assessMember(service, quorum, context, stackRef, options);
+            if (now.refused.length > 0) throw new UsageError(intentText(stackRef.stack, now));
+            await prepareRebuild(service, quorum, found, { context, stackRef });
           });
-        const notice = resultText(place.stack, found);
+        const notice = resultText(stackRef.stack, found);
         if (found.alsoLost.length > 0) return { report, notice };
         const held = await otherVoters(service, quorum, context);
         await streamPulumi(updated, ["up", "--yes", "--skip-preview", "--refresh"], {
@@ -123,11 +123,12 @@ async function assessMember(
   service: PlannedService,
   planned: PlannedQuorum,
   context: CommandContext,
-  place: StackRef,
+  stackRef: StackRef,
   { withData = false }: { readonly withData?: boolean },
 ): Promise<ReplaceAssessment> {
-  const network = networkOf(await readCurrentState(place, context.plan));
-  if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
+  const network = networkOf(await readCurrentState(stackRef, context.plan));
+  if (network === undefined)
+    throw new UsageError(`stack ${stackRef.stack} has no network yet; run pulumi up`);
   const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
   let announced = false;
   // A recreated PVC is assumed to hold data until the member's pod has inspected it, so wait for the pod to start.
@@ -170,7 +171,7 @@ async function assessMember(
   // Evaluate the gates as if every loss were already accepted.
   const othersOnServer = Object.entries(own.volumes).filter(([volume]) => !volumes.includes(volume));
   const emptying =
-    replacement.way === "delete and begin" ? { volumes: Object.fromEntries(othersOnServer) } : {};
+    replacement.strategy === "delete and begin" ? { volumes: Object.fromEntries(othersOnServer) } : {};
   const servers = new Map([...kept.kept, [service.server, { ...own, ...emptying }]]);
   const lost = membersWithDataLoss(quorum, { ...kept, kept: servers });
   const accepted = new Map([...servers].map(([name, one]) => [name, { ...one, accepted: lost }]));
@@ -218,7 +219,7 @@ async function otherVoters(
 ): Promise<string[]> {
   const quorum = quorumWithClient(planned, context);
   const health = await observe(quorum, context.runtime);
-  if (health.rules.afterLoss !== "let in by the others") return [];
+  if (health.rules.afterLoss !== "rejoin") return [];
   return quorum.members
     .map(({ name }) => name)
     .filter((name) => name !== service.name && !isBroken(quorum, name, health));
@@ -243,13 +244,14 @@ function refusalOf(gate: () => void): string[] {
 
 /** Formats the planned changes, or the reasons for a refusal. */
 function intentText(stack: string, found: ReplaceAssessment): string {
-  const { service, server, volumes, way, refill, refused, warnings } = found;
+  const { service, server, volumes, strategy, refill, refused, warnings } = found;
   if (refused.length > 0)
     return joinLines(listText(`stack ${stack}: cannot replace ${service} on ${server}:`, refused));
-  const data = way === "begin" ? "the data in these volumes is missing" : "delete the data in these volumes";
+  const data =
+    strategy === "begin" ? "the data in these volumes is missing" : "delete the data in these volumes";
   return joinLines(
-    `stack ${stack}: ${way === "go on" ? "finish replacing" : "replace"} ${service} on ${server}`,
-    way !== "go on" && [
+    `stack ${stack}: ${strategy === "continue" ? "finish replacing" : "replace"} ${service} on ${server}`,
+    strategy !== "continue" && [
       `  ${data}: ${volumes.join(", ")}`,
       `  start ${service} with empty volumes; ${refill}`,
     ],

@@ -56,7 +56,7 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
       .option("--rebuild-state", "rebuild each peer's state database from its blocks"),
   dryRun: "show the restart order and readiness conditions without restarting",
   json: "print the plan and result as JSON; progress goes to stderr",
-  async run({ place, context, options, show, paint }, patterns: readonly string[]) {
+  async run({ stackRef, context, options, show, paint }, patterns: readonly string[]) {
     const { plan } = context;
     const services = withMembers(selectServices(plan, patterns), plan.services);
     const waves = wavesOf(plan, services);
@@ -67,7 +67,7 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
     const planned = await planRestart(waves, context);
     const refused = [...absent, ...planned.refused];
     const restarted: ServiceResult[] = [];
-    const report: RestartReport = { stack: place.stack, ...planned, refused, restarted };
+    const report: RestartReport = { stack: stackRef.stack, ...planned, refused, restarted };
     show(planText(report, paint));
     if (refused.length > 0) return { report, status: 1 };
     const names = services.map(({ name }) => name);

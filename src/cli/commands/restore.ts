@@ -121,8 +121,8 @@ export const restore: CliCommand<RestoreOptions> = {
       .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
   dryRun: "check the backup and the servers without changing anything",
   json: "print the result as JSON {stack, backup, blocks, refused, done, problems}; progress goes to stderr",
-  async run({ place, options, show }, id: string, pattern: string | undefined) {
-    const plan = await loadPlan(place);
+  async run({ stackRef, options, show }, id: string, pattern: string | undefined) {
+    const plan = await loadPlan(stackRef);
     if (pattern !== undefined && (options.state || options.fenced || options.discardData))
       throw new UsageError("--state, --fenced and --discard-data do not apply to the restore of one service");
     if (options.state && options.discardData)
@@ -130,9 +130,9 @@ export const restore: CliCommand<RestoreOptions> = {
     if (options.ignoreLedger && !options.discardData)
       throw new UsageError("--ignore-ledger applies only with --discard-data");
     const service = pattern === undefined ? undefined : selectService(plan, pattern);
-    const current = await exportState(place);
-    if (options.abandon) return abandon(place, plan, current, service);
-    const store = await openStore(place);
+    const current = await exportState(stackRef);
+    if (options.abandon) return abandon(stackRef, plan, current, service);
+    const store = await openStore(stackRef);
     const marker = restoreMarkerIn(resourcesOf(current));
     const { snapshot, manifest } = await readBackup(
       store,
@@ -141,9 +141,9 @@ export const restore: CliCommand<RestoreOptions> = {
     );
     const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
     requireFormat(resourcesOf(saved), `backup ${manifest.id}`);
-    const run: Restore = { place, store, manifest, saved, current, plan };
+    const run: Restore = { stackRef, store, manifest, saved, current, plan };
     const report: RestoreReport = {
-      stack: place.stack,
+      stack: stackRef.stack,
       backup: manifest.id,
       blocks: manifest.blocks,
       refused: [],
@@ -152,7 +152,7 @@ export const restore: CliCommand<RestoreOptions> = {
     const refuse = (refused: readonly string[]): Outcome => ({
       report: { ...report, refused },
       notice: joinLines(
-        listText(`stack ${place.stack}: cannot restore ${manifest.id}; nothing was changed`, refused),
+        listText(`stack ${stackRef.stack}: cannot restore ${manifest.id}; nothing was changed`, refused),
       ),
       status: 1,
     });
@@ -164,7 +164,7 @@ export const restore: CliCommand<RestoreOptions> = {
     if (options.state) {
       if (network !== undefined)
         return refuse(["the stack has a state. To restore the state, use an empty backend"]);
-      show(`stack ${place.stack}: import the state of backup ${manifest.id}\n`);
+      show(`stack ${stackRef.stack}: import the state of backup ${manifest.id}\n`);
       return { report, change: stateChange(run, report) };
     }
 
@@ -176,10 +176,10 @@ export const restore: CliCommand<RestoreOptions> = {
     const { refused, intent, checkData, perform } = await (service
       ? planService(run, service)
       : planNetwork(run, options));
-    show(joinLines(listText(`stack ${place.stack}: restore backup ${manifest.id}`, intent)));
+    show(joinLines(listText(`stack ${stackRef.stack}: restore backup ${manifest.id}`, intent)));
     if (refused.length > 0) return refuse(refused);
     const change: Change = {
-      confirm: { question: "Type the stack's name to restore it:", answer: place.label },
+      confirm: { question: "Type the stack's name to restore it:", answer: stackRef.label },
       audit: { backup: manifest.id },
       async apply() {
         const damaged = (await checkData?.()) ?? [];
@@ -189,7 +189,7 @@ export const restore: CliCommand<RestoreOptions> = {
             `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again${options.discardData ? ", without --discard-data" : ""}.`,
           );
         });
-        const problems = await verifyRestore(place, manifest);
+        const problems = await verifyRestore(stackRef, manifest);
         const text =
           problems.length > 0
             ? listText(`backup ${manifest.id} was restored, but the network is not healthy:`, problems)
@@ -222,7 +222,7 @@ async function damageOf(
 }
 
 async function abandon(
-  place: StackRef,
+  stackRef: StackRef,
   plan: Plan,
   current: StateExport,
   service: PlannedService | undefined,
@@ -230,27 +230,30 @@ async function abandon(
   if (!service) throw new UsageError("--abandon needs the name of a service");
   const services = restoredWith(plan, service);
   const refused = typeof services === "string" ? [services] : await abandonRefusals(plan, current, services);
-  const report = { stack: place.stack, refused, done: false };
+  const report = { stack: stackRef.stack, refused, done: false };
   if (refused.length > 0 || typeof services === "string")
     return { report, notice: joinLines(listText("the restore cannot be given up", refused)), status: 1 };
   logProgress(
-    `stack ${place.stack}: give up the restore of ${service.name}; a node with empty volumes then starts without its data`,
+    `stack ${stackRef.stack}: give up the restore of ${service.name}; a node with empty volumes then starts without its data`,
   );
   const apply = async () => {
-    await abandonRestore(place, plan, services);
-    return { report: { ...report, done: true }, text: `Next: pulumi up --refresh --stack ${place.stack}\n` };
+    await abandonRestore(stackRef, plan, services);
+    return {
+      report: { ...report, done: true },
+      text: `Next: pulumi up --refresh --stack ${stackRef.stack}\n`,
+    };
   };
   return { report, change: { audit: { service: service.name, abandon: true }, apply } };
 }
 
-function stateChange({ place, saved, plan, manifest }: Restore, report: RestoreReport): Change {
+function stateChange({ stackRef, saved, plan, manifest }: Restore, report: RestoreReport): Change {
   return {
     confirm: false,
     audit: { backup: manifest.id, state: true },
     async apply() {
       const stale = await refuseStaleComparison(plan, saved).then(() => undefined, messageOf);
       await importState(
-        place,
+        stackRef,
         stale === undefined ? await withCurrentContainerIds(saved, plan.servers) : saved,
       );
       const done = { report: { ...report, done: true }, text: "the state is restored\n" };
@@ -312,7 +315,10 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
       ...(discards ? ["warning: first delete the network's containers and volumes there"] : []),
       ...ignoreLedger.map((name) => `warning: a revocation that only ${name} records is lost`),
-      ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
+      ...describeLoss(
+        manifest.blocks,
+        hasSurvivor ? await survivingLedgers(run.stackRef, manifest.blocks) : {},
+      ),
       ...(cas.length > 0
         ? [
             `warning: the backup trusts CAs that were rotated or removed later: ${cas.join(", ")}. Rotate them afterwards`,
@@ -370,7 +376,7 @@ async function planService(run: Restore, service: PlannedService): Promise<Plann
   const services = restoredWith(run.plan, service);
   if (typeof services === "string") return { refused: [services], intent: [], perform: async () => {} };
   const { refused, warnings } = await assessServices(run, services);
-  const place = await withRuntime((runtime) => stackToRepair(run.place, { plan: run.plan, runtime }));
+  const stackRef = await withRuntime((runtime) => stackToRepair(run.stackRef, { plan: run.plan, runtime }));
   return {
     refused,
     intent: [
@@ -381,6 +387,6 @@ async function planService(run: Restore, service: PlannedService): Promise<Plann
       "run pulumi up --refresh, which also applies other pending changes",
       ...warnings.map((warning) => `warning: ${warning}`),
     ],
-    perform: () => restoreServices({ ...run, place }, services),
+    perform: () => restoreServices({ ...run, stackRef }, services),
   };
 }

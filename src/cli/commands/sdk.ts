@@ -45,10 +45,10 @@ export const sdk: CliCommand<SdkOptions> = {
   },
   dryRun: "list the files without writing them",
   json: "print the result as JSON {folder, organization, files, …}",
-  async run({ place, options }, organization: string) {
-    const exporter = await exporterOf(place, organization, options.network);
+  async run({ stackRef, options }, organization: string) {
+    const exporter = await exporterOf(stackRef, organization, options.network);
     rejectForeignOptions(options, bundleExporters, [exporter]);
-    const bundle = await exporter.bundle(place, organization, options as never);
+    const bundle = await exporter.bundle(stackRef, organization, options as never);
     await requireEmpty(options.out);
     const report = { folder: options.out, ...bundle.identity, files: Object.keys(bundle.files) };
     const subject = `${bundle.subject} to ${options.out}`;
@@ -59,15 +59,19 @@ export const sdk: CliCommand<SdkOptions> = {
       await writeBundle(options.out, bundle);
       return { report, text: `Exported ${subject}; see README.md in that directory\n`, notice };
     };
-    const text = `stack ${place.stack}: export ${subject}: ${report.files.join(", ")}\n`;
+    const text = `stack ${stackRef.stack}: export ${subject}: ${report.files.join(", ")}\n`;
     return { report, text, notice, change: { confirm: false, audit: bundle.identity, apply } };
   },
 };
 
 /** Selects the first network that has this organisation. If none has it, the first network reports the error. */
-async function exporterOf(place: StackRef, name: string, type: string | undefined): Promise<BundleExporter> {
+async function exporterOf(
+  stackRef: StackRef,
+  name: string,
+  type: string | undefined,
+): Promise<BundleExporter> {
   const allowed = bundleExporters.filter(({ key }) => type === undefined || key === type);
-  const present = await extensionsFor(place, allowed);
+  const present = await extensionsFor(stackRef, allowed);
   const owner = present.find(({ settings, organizationsKey }) =>
     Object.hasOwn(Object(Object(settings)[organizationsKey]), name),
   );

@@ -44,14 +44,14 @@ export const start: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   dryRun: "show the services to start without starting them",
   json: "print the result as JSON; progress goes to stderr",
-  async run({ place, context }, patterns: readonly string[]) {
+  async run({ stackRef, context }, patterns: readonly string[]) {
     const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
     const { stopped, absent: missing } = await queryContainerStates(services, context);
     const absent = missing.map(({ name }) => name);
     const names = stopped.map(({ name }) => name);
     const started: ServiceResult[] = [];
     const outcome = (more: Pick<StartReport, "failed"> = {}): Outcome => {
-      const report: StartReport = { stack: place.stack, stopped: names, absent, started, ...more };
+      const report: StartReport = { stack: stackRef.stack, stopped: names, absent, started, ...more };
       return { report, text: startText(report), status: absent.length > 0 ? 1 : 0 };
     };
     if (stopped.length === 0) return outcome();

@@ -31,10 +31,10 @@ export const stats: CliCommand = {
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
   json: "print the statistics as JSON, with sizes in bytes",
-  async run({ place, paint }, patterns: readonly string[]) {
-    const plan = await loadDeployedPlan(place);
+  async run({ stackRef, paint }, patterns: readonly string[]) {
+    const plan = await loadDeployedPlan(stackRef);
     const report = await operationsOf(plan).measure(selectServices(plan, patterns));
-    return { report, text: statsText(report, paint), ...reportUnanswered(report.away) };
+    return { report, text: statsText(report, paint), ...reportUnanswered(report.unreachable) };
   },
 };
 
@@ -55,7 +55,7 @@ function statsText({ services, servers }: StatsReport, paint: Paint = plain): st
   ]);
   const hosts = servers.map((one) => [
     one.server,
-    `${one.load.toFixed(2)} of ${one.processors}`,
+    `${one.load.toFixed(2)} of ${one.cpuCount}`,
     `${sizeText(one.memoryBytes - one.memoryFreeBytes)} of ${sizeText(one.memoryBytes)}`,
     `${sizeText(one.networkInBytes)} / ${sizeText(one.networkOutBytes)}`,
   ]);

@@ -49,17 +49,17 @@ export const status: CliCommand = {
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
   json: "print the report as JSON",
-  async run({ place: stack, paint }, patterns: readonly string[]) {
-    const place = withSharedState(stack);
-    const plan = await loadDeployedPlan(place);
-    const report = await collectStatus(place, plan, selectServices(plan, patterns));
+  async run({ stackRef: stack, paint }, patterns: readonly string[]) {
+    const stackRef = withSharedState(stack);
+    const plan = await loadDeployedPlan(stackRef);
+    const report = await collectStatus(stackRef, plan, selectServices(plan, patterns));
     return { report, text: statusText(report, paint), status: exitStatusOf(report) };
   },
 };
 
 /** 0: healthy. 1: unhealthy. 2: no fault found, but a check was skipped. 3: hibernated and no fault found. */
-export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 1 | 2 | 3 {
-  if (good) return 0;
+export function exitStatusOf({ healthy, hibernated, findings }: StatusReport): 0 | 1 | 2 | 3 {
+  if (healthy) return 0;
   if (findings.some(({ level }) => level === "bad")) return 1;
   return hibernated && findings.every(({ level }) => level === "warn") ? 3 : 2;
 }

@@ -63,7 +63,7 @@ export const stop: CliCommand<{ readonly force?: true }> = {
       .option("--force", "stop the services even if a quorum would become unavailable"),
   dryRun: "show which services would stop and the effect on each quorum",
   json: "print the impact and result as JSON; progress goes to stderr",
-  async run({ place, context, options, show }, patterns: readonly string[]) {
+  async run({ stackRef, context, options, show }, patterns: readonly string[]) {
     // A server's exporter reports that its services were stopped on purpose, so `server:` leaves it running.
     const named = selectServices(context.plan, patterns).filter(
       ({ phase }) => phase !== monitoringPhase || patterns.some((one) => !one.startsWith("server:")),
@@ -75,7 +75,7 @@ export const stop: CliCommand<{ readonly force?: true }> = {
     const losses = await evaluateStopImpact(waves, context);
     const names = running.map(({ name }) => name);
     const stopped: ServiceResult[] = [];
-    const report: StopReport = { stack: place.stack, services: names, losses, stopped };
+    const report: StopReport = { stack: stackRef.stack, services: names, losses, stopped };
     show(intentText(report, options.force));
     if (losses.length > 0 && !options.force) return { report, status: 1 };
     if (running.length === 0) return { report };
@@ -108,7 +108,7 @@ async function evaluateStopImpact(waves: readonly Wave[], context: CommandContex
         return [];
       const requested = quorumWithClient(quorum, context);
       const health = await observeBeforeStop(requested, members, () => observe(requested, context.runtime));
-      const sidecarLosses = health.rules.lossWithoutGuests?.(stopping, requested, health) ?? [];
+      const sidecarLosses = health.rules.lossWithoutDependants?.(stopping, requested, health) ?? [];
       const lost = new Set([...lossOfStopping(requested, health, members), ...sidecarLosses]);
       return [...lost].map((loss) => `${quorum.name}: ${loss}`);
     }),

@@ -59,7 +59,8 @@ async function check(file: string): Promise<{ readonly checked: CheckedStack; re
   const stackFile = readSettings(file);
   const { stack, directory, raw, findings } = stackFile;
   const unreadable = findings.some(({ rule }) => rule === "file");
-  if (Object.keys(raw).length === 0) return { checked: { findings, good: undefined }, readable: !unreadable };
+  if (Object.keys(raw).length === 0)
+    return { checked: { findings, valid: undefined }, readable: !unreadable };
   const checkWith = (overrides: object) => {
     const loaded = loadStack({ ...raw, ...overrides }, { stack, directory });
     return checkWithPackages(
@@ -71,22 +72,25 @@ async function check(file: string): Promise<{ readonly checked: CheckedStack; re
   const checked = await checkWith({});
   // The committed plan was rendered with the substitute inventory, if there is one.
   const substitute = substituteInventory(stackFile);
-  const { good } = substitute.inventory === undefined ? checked : await checkWith(substitute);
+  const { valid } = substitute.inventory === undefined ? checked : await checkWith(substitute);
   const folder = join("plans", stack);
-  const conflicts = good ? compareWithPlan(join(directory, folder), good, { folder, file }) : [];
-  const all = [...checked.findings, ...conflicts.filter(({ rule }) => !good?.settings.accept.includes(rule))];
+  const conflicts = valid ? compareWithPlan(join(directory, folder), valid, { folder, file }) : [];
+  const all = [
+    ...checked.findings,
+    ...conflicts.filter(({ rule }) => !valid?.settings.accept.includes(rule)),
+  ];
   return {
-    checked: { ...checked, findings: all, good: hasErrors(all) ? undefined : checked.good },
+    checked: { ...checked, findings: all, valid: hasErrors(all) ? undefined : checked.valid },
     readable: true,
   };
 }
 
-function validationText(file: string, { findings, good, partial }: CheckedStack): string {
+function validationText(file: string, { findings, valid, partial }: CheckedStack): string {
   return joinLines(
     findings.length > 0 && renderFindings(findings),
     partial === true &&
       "Rules that depend on the invalid values were skipped. Validate again after you correct them.",
-    good !== undefined && [operationsOf(good.plan).summary(), ""],
+    valid !== undefined && [operationsOf(valid.plan).summary(), ""],
     `${sanitize(file)}: ${verdictOf(findings)}`,
   );
 }

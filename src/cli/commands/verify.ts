@@ -37,10 +37,10 @@ export const verify: CliCommand<CommonVerifyOptions> = {
   },
   dryRun: "with --write, show the transaction without submitting it",
   json: "print the report as JSON",
-  async run({ place, options, show }) {
-    const selected = await extensionsFor(place, verifiers);
+  async run({ stackRef, options, show }) {
+    const selected = await extensionsFor(stackRef, verifiers);
     rejectForeignOptions(options, verifiers, selected);
-    const prepared = await Promise.all(selected.map((one) => one.prepare(place, options as never)));
+    const prepared = await Promise.all(selected.map((one) => one.prepare(stackRef, options as never)));
     const apply = () => verifyAll(prepared, show);
     if (!options.write) return apply();
     const transactions = prepared.flatMap(({ transaction }) => transaction ?? []);

@@ -47,9 +47,9 @@ Exit status:
   1  a precondition failed, and nothing was deleted
   2  the Pulumi state, the cluster or a server in use could not be queried`;
 
-async function readVolumes(place: StackRef, plan: Plan) {
-  const state = await readCurrentState(place, plan);
-  return { network: networkOf(state), ...(await operationsOf(plan).findVolumes(place, state)) };
+async function readVolumes(stackRef: StackRef, plan: Plan) {
+  const state = await readCurrentState(stackRef, plan);
+  return { network: networkOf(state), ...(await operationsOf(plan).findVolumes(stackRef, state)) };
 }
 
 const list: CliCommand = {
@@ -58,8 +58,8 @@ const list: CliCommand = {
   details: listDetails,
   needs: "stack",
   json: "print the result as JSON {stack, volumes: [{server, name, role, status}], skipped}",
-  async run({ place }) {
-    const { volumes: found, network, skipped } = await readVolumes(place, await loadPlan(place));
+  async run({ stackRef }) {
+    const { volumes: found, network, skipped } = await readVolumes(stackRef, await loadPlan(stackRef));
     const rows = found
       .toSorted((a, b) => byName(qualifiedName(a), qualifiedName(b)))
       .map((one) => ({
@@ -71,9 +71,9 @@ const list: CliCommand = {
     const unused = rows.filter(({ status }) => status === "unused").length;
     const text = joinLines(
       rows.length > 0 && table([["LOCATION", "VOLUME", "ROLE", "STATUS"], ...rows.map(Object.values)]),
-      `stack ${place.stack}: ${unused} of ${rows.length} volumes unused${skipped.length > 0 ? " (incomplete)" : ""}`,
+      `stack ${stackRef.stack}: ${unused} of ${rows.length} volumes unused${skipped.length > 0 ? " (incomplete)" : ""}`,
     );
-    return { report: { stack: place.stack, volumes: rows, skipped }, text };
+    return { report: { stack: stackRef.stack, volumes: rows, skipped }, text };
   },
 };
 
@@ -87,23 +87,25 @@ const remove: CliCommand = {
   configure: (command) => command.argument("<volumes...>", "NAME or SERVER/NAME"),
   dryRun: "check the preconditions without deleting anything",
   json: "print the result as JSON {stack, removed, refused, done}; progress goes to stderr",
-  async run({ place }, names: readonly string[]) {
-    const plan = await loadPlan(place);
-    const report = { stack: place.stack, removed: [], refused: [], done: false };
+  async run({ stackRef }, names: readonly string[]) {
+    const plan = await loadPlan(stackRef);
+    const report = { stack: stackRef.stack, removed: [], refused: [], done: false };
     const refusal = (refused: readonly string[]): Outcome => {
-      logProgress(listText(`cannot delete volumes of stack ${place.stack}; nothing was deleted:`, refused));
+      logProgress(
+        listText(`cannot delete volumes of stack ${stackRef.stack}; nothing was deleted:`, refused),
+      );
       return { report: { ...report, refused }, status: 1 };
     };
-    const first = await planDeletion(place, plan, names);
+    const first = await planDeletion(stackRef, plan, names);
     if (first.refused.length > 0) return refusal(first.refused);
     const removed = first.selected.map(qualifiedName);
-    logProgress(listText(`stack ${place.stack}: permanently delete these volumes:`, removed));
+    logProgress(listText(`stack ${stackRef.stack}: permanently delete these volumes:`, removed));
     const change: Change = {
-      confirm: { question: "Type the stack's name to confirm the deletion:", answer: place.label },
+      confirm: { question: "Type the stack's name to confirm the deletion:", answer: stackRef.label },
       audit: { removed },
       async apply() {
         // An update may have added the service back while the prompt was open.
-        const { refused, run } = await planDeletion(place, plan, removed);
+        const { refused, run } = await planDeletion(stackRef, plan, removed);
         if (refused.length > 0) return refusal(refused);
         await run();
         return { report: { ...report, removed, done: true }, text: `Deleted ${removed.join(", ")}\n` };
@@ -113,13 +115,13 @@ const remove: CliCommand = {
   },
 };
 
-async function planDeletion(place: StackRef, plan: Plan, names: readonly string[]) {
-  const found = await readVolumes(place, plan);
+async function planDeletion(stackRef: StackRef, plan: Plan, names: readonly string[]) {
+  const found = await readVolumes(stackRef, plan);
   const { selected, refused } = selectUnused(names, found.volumes, found.network);
   const stateful = plan.services.filter((service) => service.volumes.length > 0);
   const [observed, status] = await Promise.all([
     ConnectionPool.during((connections) => operationsOf(plan).inspect(connections, stateful, []), failFast),
-    collectStatus(place, plan, stateful),
+    collectStatus(stackRef, plan, stateful),
   ]);
   return {
     selected,

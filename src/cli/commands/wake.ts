@@ -69,7 +69,7 @@ export const wake: CliCommand<WakeOptions> = {
     command.option("--force", "end hibernation even if a ledger is below its recorded height"),
   dryRun: "show the services to start without starting them",
   json: "print the result as JSON; progress goes to stderr",
-  async run({ place: { stack }, context, options, paint }) {
+  async run({ stackRef: { stack }, context, options, paint }) {
     const { record } = await readHibernationState(context);
     const baseReport: WakeReport = { stack, started: [], heights: [], awake: false };
     if (!record) {

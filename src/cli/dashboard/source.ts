@@ -28,20 +28,20 @@ function blockNumber(text: string | undefined): number {
 export function stackSource(stack: StackRef): DashboardSource {
   // Reading the state starts Pulumi, and it changes only in an update.
   const load = reused(60_000, async () => {
-    const place = withSharedState(stack);
-    const plan = await loadDeployedPlan(place);
+    const stackRef = withSharedState(stack);
+    const plan = await loadDeployedPlan(stackRef);
     const ledgers = ledgerReaders.flatMap((reader) =>
       reader
         .ledgersOf(plan)
         .map(({ name, options }) => ({ id: `${reader.key}/${name}`, reader, options: options as never })),
     );
-    return { place, plan, ledgers };
+    return { stackRef, plan, ledgers };
   });
   const open = async (id: string | undefined) => {
-    const { place, ledgers } = await load();
+    const { stackRef, ledgers } = await load();
     const found = ledgers.find((one) => one.id === id);
     if (!found) throw new UsageError(`the stack has no ledger ${id}`);
-    return { place, ...found };
+    return { stackRef, ...found };
   };
   return {
     async network() {
@@ -50,29 +50,29 @@ export function stackSource(stack: StackRef): DashboardSource {
       return { stack: stack.stack, owners: Object.fromEntries(owners), ledgers: ledgers.map(({ id }) => id) };
     },
     status: reused(3000, async () => {
-      const { place, plan } = await load();
-      return { ...(await collectStatus(place, plan, plan.services)), checkedAt: new Date().toISOString() };
+      const { stackRef, plan } = await load();
+      return { ...(await collectStatus(stackRef, plan, plan.services)), checkedAt: new Date().toISOString() };
     }),
     async blocks({ ledger, last }) {
-      const { place, reader, options } = await open(ledger);
+      const { stackRef, reader, options } = await open(ledger);
       return reader.summaries(
-        place,
+        stackRef,
         { last: last === undefined ? last : blockNumber(last), count: pageSize },
         options,
       );
     },
     async block({ ledger, number }) {
-      const { place, reader, options } = await open(ledger);
-      return reader.block(place, blockNumber(number), options);
+      const { stackRef, reader, options } = await open(ledger);
+      return reader.block(stackRef, blockNumber(number), options);
     },
     async tx({ id: written = "" }) {
       const id = /^(?:0x)?([0-9a-f]{64})$/.exec(written.toLowerCase())?.[1];
       if (id === undefined) throw new UsageError("a transaction ID has 64 hexadecimal digits");
-      const { place, ledgers } = await load();
+      const { stackRef, ledgers } = await load();
       const errors: unknown[] = [];
       for (const { id: ledger, reader, options } of ledgers) {
         const block = await reader
-          .blockOf(place, id, options)
+          .blockOf(stackRef, id, options)
           .catch((error: unknown) => void errors.push(error));
         const found = block?.transactions.find((one) => one.id === id);
         if (block && found) return { ...found, ledger, block: block.number };

@@ -42,14 +42,14 @@ const mspOf = ({ msp }: Partner) => readMsp(Buffer.from(msp, "base64"));
  * @throws UsageError
  */
 export async function reviewBundle(
-  place: StackRef,
+  stackRef: StackRef,
   plan: PlanWithFabric,
   { path, partner, text }: { readonly path: string; readonly partner: Partner; readonly text?: string },
 ): Promise<string[]> {
   const { mspId } = partner;
   const former = plan.networks.fabric.partners?.find((one) => one.mspId === mspId);
   if (former?.fingerprint === partner.fingerprint) return [];
-  const known = (await sharedChannels(place, plan, mspId)).flatMap(({ channel, root }) => {
+  const known = (await sharedChannels(stackRef, plan, mspId)).flatMap(({ channel, root }) => {
     const msp = mspsOf(root).get(mspId);
     return msp ? { msp, source: `channel ${channel}` } : [];
   });
@@ -76,15 +76,15 @@ export async function reviewBundle(
 }
 
 /** Returns the verified configuration of each channel with other owners. If it cannot be read, that of its invitation. */
-async function sharedChannels(place: StackRef, plan: PlanWithFabric, mspId: string) {
+async function sharedChannels(stackRef: StackRef, plan: PlanWithFabric, mspId: string) {
   const shared = plan.networks.fabric.channels.filter(isShared);
   if (shared.length === 0) return [];
-  const configured = appliedSpecs(resourcesOf(await exportState(place)), "fabric:ChannelConfig");
-  const operations = configured.length > 0 ? await readOperations(place) : undefined;
+  const configured = appliedSpecs(resourcesOf(await exportState(stackRef)), "fabric:ChannelConfig");
+  const operations = configured.length > 0 ? await readOperations(stackRef) : undefined;
   return withRuntime(async (runtime) => {
     const found = shared.map(async ({ name, invitation }) => {
       if (operations?.channels.some((one) => one.name === name)) {
-        const client = channelClient({ place, plan, runtime, operations }, name);
+        const client = channelClient({ stackRef, plan, runtime, operations }, name);
         // The bundle may have the addresses without which the orderers have no leader.
         const block = await client
           .configBlock()
@@ -98,7 +98,7 @@ async function sharedChannels(place: StackRef, plan: PlanWithFabric, mspId: stri
       }
       if (!invitation?.file) return [];
       const { configBlock } = readInvitation(
-        readExchangedFile(projectPath(place, invitation.file)).toString(),
+        readExchangedFile(projectPath(stackRef, invitation.file)).toString(),
       );
       return configOf(Buffer.from(configBlock, "base64"));
     });
@@ -117,7 +117,7 @@ function describe(partner: Partner): string[] {
 
 /** Returns a warning if the present members of a channel could not undo an admission. */
 export async function removalWarnings(
-  place: StackRef,
+  stackRef: StackRef,
   fabric: FabricPlan,
   name: string,
   partner: Partner,
@@ -139,7 +139,7 @@ export async function removalWarnings(
   };
   // An update admits organisations before it changes policies.
   const deployedAgreement = async () =>
-    configSpecs(await exportState(place)).find((spec) => spec.channel === name)?.wanted.agreement;
+    configSpecs(await exportState(stackRef)).find((spec) => spec.channel === name)?.desired.agreement;
   if (
     allowsRemoval(channel.agreement) &&
     (!channel.agreement?.policies?.Admins || allowsRemoval(await deployedAgreement()))

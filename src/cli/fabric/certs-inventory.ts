@@ -33,14 +33,17 @@ export interface CertificateInventory {
  * @param from additional files or directories to search
  * @throws UsageError when the state or a path cannot be read, or the stack has no Fabric network
  */
-export async function readInventory(place: StackRef, from: readonly string[]): Promise<CertificateInventory> {
-  const { fabric } = (await loadPlan(place)).networks;
+export async function readInventory(
+  stackRef: StackRef,
+  from: readonly string[],
+): Promise<CertificateInventory> {
+  const { fabric } = (await loadPlan(stackRef)).networks;
   if (!fabric)
     throw new UsageError(
-      `stack ${place.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/rotation.md`,
+      `stack ${stackRef.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/rotation.md`,
     );
   const args = ["stack", "export", "--show-secrets", "--non-interactive"];
-  const state = resourcesOf(JSON.parse(await runPulumi(args, { ...place, timeoutSeconds: 120 })))
+  const state = resourcesOf(JSON.parse(await runPulumi(args, { ...stackRef, timeoutSeconds: 120 })))
     .filter((one) => one.delete !== true)
     .map((one) => ({
       ...one,
@@ -83,7 +86,9 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
       throw new UsageError(`--from ${path}: contains no certificate issued by this stack's identity CAs`);
     return found;
   });
-  const history = (await findHistoryDirectories(place, state[0]?.urn.split("::")[1] ?? "")).flatMap(search);
+  const history = (await findHistoryDirectories(stackRef, state[0]?.urn.split("::")[1] ?? "")).flatMap(
+    search,
+  );
   const identities = [...issued.certificates, ...[...given, ...history].map(String)].map(summarize);
   return {
     fabric,

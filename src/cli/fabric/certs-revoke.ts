@@ -27,7 +27,7 @@ export interface RevocationPlan {
 
 /** Returns the change that records a revocation in the stack file. It contacts no server, so no lease is needed. */
 export function revokeIdentity(
-  place: StackRef,
+  stackRef: StackRef,
   inventory: CertificateInventory,
   identity: string,
   planned: RevocationPlan,
@@ -36,7 +36,9 @@ export function revokeIdentity(
   if (planned.refused !== undefined)
     return { report, notice: `${identity} was not revoked: ${planned.refused}\n`, status: 1 };
   const serials = planned.revoked.flatMap((one) => one.serials);
-  logProgress(`stack ${place.stack}: revoke ${identity}; if it stays in the stack file, it gets a new key`);
+  logProgress(
+    `stack ${stackRef.stack}: revoke ${identity}; if it stays in the stack file, it gets a new key`,
+  );
   for (const { serial, notAfter } of inventory.identities)
     if (serials.includes(serial))
       logProgress(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);
@@ -46,11 +48,11 @@ export function revokeIdentity(
   for (const warning of planned.warnings) logWarning(`${warning}`);
 
   const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
-  const next = `in ${place.component ? "the program" : place.file}. To apply it: pulumi up --stack ${place.stack}\n`;
+  const next = `in ${stackRef.component ? "the program" : stackRef.file}. To apply it: pulumi up --stack ${stackRef.stack}\n`;
   if (isDeepStrictEqual(entries, inventory.fabric.revoked))
     return { report, notice: `Already recorded ${next}` };
-  if (place.component) {
-    const notice = `${identity} is not revoked yet, because the settings are in your program. Set fabric.revoked to this list, then run: pulumi up --stack ${place.stack}\n`;
+  if (stackRef.component) {
+    const notice = `${identity} is not revoked yet, because the settings are in your program. Set fabric.revoked to this list, then run: pulumi up --stack ${stackRef.stack}\n`;
     return { report, text: `${JSON.stringify(entries, null, 2)}\n`, notice, status: 1 };
   }
   const change: Change = {
@@ -58,8 +60,8 @@ export function revokeIdentity(
     audit: { identity, serials },
     async apply() {
       // Read again: another revocation may have been recorded while this one waited for confirmation.
-      const present = (await loadPlan(place)).networks.fabric?.revoked ?? [];
-      writeSetting(place, "fabric", "revoked", mergeRevocations([...present, ...planned.revoked], []));
+      const present = (await loadPlan(stackRef)).networks.fabric?.revoked ?? [];
+      writeSetting(stackRef, "fabric", "revoked", mergeRevocations([...present, ...planned.revoked], []));
       return { report: { ...report, written: true }, notice: `Recorded ${next}` };
     },
   };

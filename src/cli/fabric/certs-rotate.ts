@@ -55,17 +55,17 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
       "certs rotate Admin@org1.example.com --stack prod --dry-run",
     ],
   },
-  list: async (place, from) => listCertificates(await readInventory(place, from), new Date()),
-  async rotate(place, identity) {
-    const inventory = await readInventory(place, []);
-    return revokeIdentity(place, inventory, identity, planRotation(inventory, identity, new Date()));
+  list: async (stackRef, from) => listCertificates(await readInventory(stackRef, from), new Date()),
+  async rotate(stackRef, identity) {
+    const inventory = await readInventory(stackRef, []);
+    return revokeIdentity(stackRef, inventory, identity, planRotation(inventory, identity, new Date()));
   },
-  async read(place, owner = "") {
-    const { fabric, issued } = await readInventory(place, []);
+  async read(stackRef, owner = "") {
+    const { fabric, issued } = await readInventory(stackRef, []);
     const all = [...fabric.organizations, ...fabric.ordering.organizations];
     const { domain } = selectNamed(all, "organisation", owner);
     if (!latestKey(issued, `Admin@${domain}`))
-      throw new UsageError(`${owner} is not deployed yet; run pulumi up --stack ${place.stack}`);
+      throw new UsageError(`${owner} is not deployed yet; run pulumi up --stack ${stackRef.stack}`);
     return {
       owner,
       written: rotationOf(fabric.caRotations, owner),
@@ -73,7 +73,7 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
       setting: "caRotations",
       // Read again: another phase may have been recorded while this one waited for confirmation.
       valueFor: async (rotation) => ({
-        ...(await loadPlan(place)).networks.fabric?.caRotations,
+        ...(await loadPlan(stackRef)).networks.fabric?.caRotations,
         [owner]: rotation,
       }),
       refusal: (rotation) =>

@@ -37,9 +37,14 @@ const revoke: CliCommand<{ readonly from?: readonly string[]; readonly key?: str
       ),
   dryRun: "show what would be revoked",
   json: "print the result as JSON",
-  async run({ place, options: { from = [], key = "" } }, identity: string) {
-    const inventory = await readInventory(place, from);
-    return revokeIdentity(place, inventory, identity, planRevocation(inventory, identity, key, new Date()));
+  async run({ stackRef, options: { from = [], key = "" } }, identity: string) {
+    const inventory = await readInventory(stackRef, from);
+    return revokeIdentity(
+      stackRef,
+      inventory,
+      identity,
+      planRevocation(inventory, identity, key, new Date()),
+    );
   },
 };
 

@@ -50,8 +50,8 @@ Exit status:
   needs: "stack",
   configure: (command) => callerOptions().map((option) => command.addOption(option)),
   json: "print the result as JSON [{channel, name, version, sequence, policy, collections}]",
-  async run({ place, options }) {
-    const operations = await readOperations(place);
+  async run({ stackRef, options }) {
+    const operations = await readOperations(stackRef);
     const { queryAllCommitted } = await import("../../steps/fabric/lifecycle.js");
     const found = selectChannels(operations, options).map((channel) =>
       asCaller(selectCaller(operations, channel, options), async (client, target) =>
@@ -91,14 +91,14 @@ function configureCall(command: Command): void {
 
 /** Selects the caller and builds the call. A chaincode that the stack does not manage needs `--channel`. */
 async function prepareCall(
-  place: StackRef,
+  stackRef: StackRef,
   options: CallOptions,
   chaincode: string,
   name: string,
   args: readonly string[],
 ) {
   const transient = options.transient === undefined ? {} : parseTransient(await readInput(options.transient));
-  const operations = await readOperations(place);
+  const operations = await readOperations(stackRef);
   const channels = selectChannels(operations, options);
   if (options.channel === undefined)
     selectNamed(
@@ -164,7 +164,7 @@ function resultOf(bytes: Buffer) {
 
 /** Exit status 1 means that a repeated call would be rejected too, and that nothing was written. */
 function failed(subject: object, { failure, reason }: RequestFailure): Outcome {
-  const status = ["unreachable", "unknown-outcome", "chaincode-away"].includes(failure) ? 2 : 1;
+  const status = ["unreachable", "unknown-outcome", "chaincode-unreachable"].includes(failure) ? 2 : 1;
   return { report: { ...subject, error: reason }, notice: `consortium: ${quotedText(reason)}\n`, status };
 }
 
@@ -187,8 +187,8 @@ Exit status:
   needs: "stack",
   configure: configureCall,
   json: "print the result as JSON {channel, chaincode, function, organization, user, peer, result}",
-  async run({ place, options }, chaincode: string, name: string, args: readonly string[]) {
-    const { caller, subject, call } = await prepareCall(place, options, chaincode, name, args);
+  async run({ stackRef, options }, chaincode: string, name: string, args: readonly string[]) {
+    const { caller, subject, call } = await prepareCall(stackRef, options, chaincode, name, args);
     return asCaller(caller, async (client, target) => {
       const response = await client.query(target, call);
       if ("failure" in response) return failed(subject, response);
@@ -222,8 +222,8 @@ Exit status:
   },
   dryRun: "show the call without submitting it",
   json: "print the result as JSON {channel, chaincode, function, organization, user, transactionId, block, status, result}",
-  async run({ place, options }, chaincode: string, name: string, args: readonly string[]) {
-    const { caller, subject, call } = await prepareCall(place, options, chaincode, name, args);
+  async run({ stackRef, options }, chaincode: string, name: string, args: readonly string[]) {
+    const { caller, subject, call } = await prepareCall(stackRef, options, chaincode, name, args);
     const members = membersOf(caller.operations, caller.channel);
     const endorsing = (options.endorsers?.split(",") ?? []).map(
       (one) => selectNamed(members, "organisation", one).mspId,
@@ -239,7 +239,7 @@ Exit status:
         const { report, text: printed } = resultOf(result);
         return { report: { ...subject, ...transaction, ...report }, text: printed, notice };
       });
-    const planned = `stack ${place.stack}: submit ${name} to ${chaincode} on ${subject.channel}, as ${subject.user} of ${subject.organization}\n`;
+    const planned = `stack ${stackRef.stack}: submit ${name} to ${chaincode} on ${subject.channel}, as ${subject.user} of ${subject.organization}\n`;
     return { report: subject, text: planned, change: { confirm: false, audit: subject, apply } };
   },
 };

@@ -13,7 +13,7 @@ const deadlineSeconds = 120;
 
 /** A deployed stack with connections to its servers. */
 export interface ConnectedStack {
-  readonly place: StackRef;
+  readonly stackRef: StackRef;
   readonly plan: Plan;
   readonly runtime: Runtime;
   readonly operations: Operations;
@@ -21,7 +21,7 @@ export interface ConnectedStack {
 
 /** Returns the client that reads and changes a channel's configuration. @param without an orderer to leave out */
 export function channelClient(
-  { place, plan, runtime, operations }: ConnectedStack,
+  { stackRef, plan, runtime, operations }: ConnectedStack,
   channel: string,
   without?: string,
 ) {
@@ -35,6 +35,6 @@ export function channelClient(
     { channel, genesisHash, orderers, relays, deadlineSeconds },
     { ...administrators, clients: {} },
     runtime,
-    projectPath(place, proposalsDirectory),
+    projectPath(stackRef, proposalsDirectory),
   );
 }

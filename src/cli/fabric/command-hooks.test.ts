@@ -85,7 +85,7 @@ docker() {
 
 describe("call chaincodes", () => {
   const plan = planNetwork(settingsOf(referenceStack()), { stack: "test" });
-  const place = { stack: "test", label: "test", folder: "/nowhere", file: "/nowhere/Pulumi.test.yaml" };
+  const stackRef = { stack: "test", label: "test", folder: "/nowhere", file: "/nowhere/Pulumi.test.yaml" };
 
   test("each chaincode's health check is called on each peer of its channel", () => {
     const check = { function: "query", args: ["A"] };
@@ -99,14 +99,14 @@ describe("call chaincodes", () => {
   test.each([
     {
       running: plan.services,
-      notShown: ["chaincode health: the stack's secret outputs could not be read"],
+      skippedChecks: ["chaincode health: the stack's secret outputs could not be read"],
     },
-    { running: [], notShown: [] },
+    { running: [], skippedChecks: [] },
   ])(
-    "without the stack outputs, the skipped checks are reported as $notShown",
-    async ({ running, notShown }) => {
-      const called = await probeChaincodes(plan, place, chaincodesToCall(plan), Promise.resolve(running));
-      expect(called).toEqual({ answered: [], unanswered: {}, notShown });
+    "without the stack outputs, the skipped checks are reported as $skippedChecks",
+    async ({ running, skippedChecks }) => {
+      const called = await probeChaincodes(plan, stackRef, chaincodesToCall(plan), Promise.resolve(running));
+      expect(called).toEqual({ answered: [], unanswered: {}, skippedChecks });
     },
   );
 });

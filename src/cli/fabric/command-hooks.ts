@@ -72,14 +72,14 @@ export const fabricCommandHooks: CommandHooks = {
     const { leaveChannels } = await import("./leave-channels.js");
     await leaveChannels(leaving);
   },
-  async clients(plan, place) {
+  async clients(plan, stackRef) {
     const consensus = plan.networks.fabric?.ordering.consensus;
     if (!consensus || !usesBrokers(consensus) || consensus.messagingTls === undefined) return undefined;
-    return (await readOperations(place)).messaging;
+    return (await readOperations(stackRef)).messaging;
   },
-  call(plan, place, running) {
+  call(plan, stackRef, running) {
     const chaincodes = chaincodesToCall(plan);
-    return chaincodes.length === 0 ? undefined : probeChaincodes(plan, place, chaincodes, running);
+    return chaincodes.length === 0 ? undefined : probeChaincodes(plan, stackRef, chaincodes, running);
   },
   async examine(plan, services, runtime, open) {
     if (!hasFabric(plan)) return [];
@@ -96,11 +96,11 @@ export const fabricCommandHooks: CommandHooks = {
   driftSubject: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
   async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
     if (fabric && running.length === 0)
-      return { drift: [], notAsked: [], notShown: ["channels, because no service is running"] };
+      return { drift: [], failedQueries: [], skippedChecks: ["channels, because no service is running"] };
     const { operations } = outputs as { readonly operations?: StackOperations };
     if (!operations || !hasFabricOperations(operations)) {
       const missing = 'channels: the stack output "operations" is missing; complete a pulumi up first';
-      return { drift: [], notAsked: [], notShown: fabric && !operations ? [missing] : [] };
+      return { drift: [], failedQueries: [], skippedChecks: fabric && !operations ? [missing] : [] };
     }
     // Loaded on demand, so that a stack without channels does not load Fabric's protobuf modules.
     const { detectChannelDrift } = await import("./drift.js");
@@ -123,15 +123,15 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
     return {
       name: channel,
       ...(createStep ? { madeBy: createStep.name } : {}),
-      server: joins[0]?.place.server.name ?? "",
+      server: joins[0]?.adminContext.server.name ?? "",
       anchors: Object.fromEntries(
-        own<AnchorsSpec>("fabric:AnchorPeers").map(({ place: { organization }, anchors }) => [
+        own<AnchorsSpec>("fabric:AnchorPeers").map(({ adminContext: { organization }, anchors }) => [
           organization.name,
           { mspId: organization.mspId, anchors: anchors.map(({ host, port }) => `${host}:${port}`) },
         ]),
       ),
       members: Object.fromEntries(
-        joins.map(({ place: { organization, server }, peers }) => [
+        joins.map(({ adminContext: { organization, server }, peers }) => [
           organization.name,
           { server: server.name, peers: peers.map(({ name }) => name) },
         ]),
@@ -173,11 +173,11 @@ async function examinePeer(
   const service = await runtime.to({ container: peer.container, server: serverOf(plan, peer) });
   const { status } = await service.state();
   const subject = peer.name;
-  const says =
+  const message =
     status === "restarting"
       ? databaseFailureIn(await service.lastLines())
       : status === "running" && (await couchdbFailure(service, peer));
-  if (says) return [{ level: "bad", subject, says, alarm: "state-database" }];
+  if (message) return [{ level: "bad", subject, message, alarm: "state-database" }];
   const { channels, ordering } = plan.networks.fabric;
   if (status !== "running" || !channels.some(({ peers }) => peers.includes(subject))) return [];
   // Read the socket table, because peers have no connection metric and their logs vary by version and log level.
@@ -188,7 +188,9 @@ async function examinePeer(
     .flatMap(({ orderers }) => orderers);
   const known = [...Object.values(ordering.endpoints), ...foreign.map(parseEndpoint)];
   if (code !== 0 || known.some(({ port }) => dialled.includes(port))) return [];
-  return [{ level: "warn", subject, says: "has no connection to an orderer", alarm: "orderer-unreachable" }];
+  return [
+    { level: "warn", subject, message: "has no connection to an orderer", alarm: "orderer-unreachable" },
+  ];
 }
 
 /** Returns the remote ports of a process's connections. @param printed its open files, then the socket tables */
@@ -274,25 +276,25 @@ export function chaincodesToCall({ networks: { fabric }, services }: Plan): Call
 /** Calls the running chaincodes in parallel, as a user of each organisation. */
 export async function probeChaincodes(
   plan: Plan,
-  place: StackRef,
+  stackRef: StackRef,
   chaincodes: readonly CalledChaincode[],
   running: Promise<readonly PlannedService[]>,
 ): Promise<CallResults> {
   // Loaded on demand, so that a stack without chaincodes does not load Fabric's protobuf modules.
   const { callChaincodes } = await import("../../steps/fabric/chaincode-probe.js");
   const [reported, services] = await Promise.all([
-    readOperations(place, outputSeconds).catch(() => undefined),
+    readOperations(stackRef, outputSeconds).catch(() => undefined),
     running,
   ]);
   const requested = chaincodes.filter(({ service }) => services.some(({ name }) => name === service));
-  if (requested.length === 0) return { answered: [], unanswered: {}, notShown: [] };
+  if (requested.length === 0) return { answered: [], unanswered: {}, skippedChecks: [] };
   const answered: string[] = [];
   const unanswered: Record<string, string> = {};
   if (!reported)
     return {
       answered,
       unanswered,
-      notShown: ["chaincode health: the stack's secret outputs could not be read"],
+      skippedChecks: ["chaincode health: the stack's secret outputs could not be read"],
     };
   const calls = reported.organizations.map(async (organization) => {
     const own = requested.filter(({ peer }) => organization.peers.some(({ name }) => name === peer));
@@ -307,5 +309,5 @@ export async function probeChaincodes(
   for (const [service, problem] of results.flatMap((one) => (typeof one === "string" ? [] : [...one])))
     if (problem === undefined) answered.push(service);
     else unanswered[service] = problem;
-  return { answered, unanswered, notShown: results.filter((one) => typeof one === "string") };
+  return { answered, unanswered, skippedChecks: results.filter((one) => typeof one === "string") };
 }

@@ -15,7 +15,7 @@ import { resourcesOf } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 
 /** Channel drift, and the organisations or channels that could not be queried. */
-type ChainDrift = Omit<NetworkDrift, "notShown">;
+type ChainDrift = Omit<NetworkDrift, "skippedChecks">;
 
 /** Compares the channels' configurations, members and chaincodes with the last applied ones. */
 export async function detectChannelDrift(
@@ -34,8 +34,8 @@ export async function detectChannelDrift(
     }));
   return {
     drift: found.flatMap((one) => one.drift),
-    notAsked: [...found.flatMap((one) => one.notAsked), ...unjoined],
-    notShown: [],
+    failedQueries: [...found.flatMap((one) => one.failedQueries), ...unjoined],
+    skippedChecks: [],
   };
 }
 
@@ -48,7 +48,7 @@ async function chainDrift(
   channels: readonly DesiredChannel[],
   running: readonly string[],
 ): Promise<ChainDrift> {
-  const notAsked: FailedQuery[] = [];
+  const failedQueries: FailedQuery[] = [];
   const byOrganization: Record<string, Readonly<Record<string, ObservedChannel>>> = {};
   await Promise.all(
     operations.organizations.map(async (organization) => {
@@ -63,7 +63,7 @@ async function chainDrift(
           peers,
         );
       } catch (error) {
-        notAsked.push({ what: `organisation ${organization.name}`, reason: firstLine(error) });
+        failedQueries.push({ what: `organisation ${organization.name}`, reason: firstLine(error) });
       }
     }),
   );
@@ -73,7 +73,7 @@ async function chainDrift(
     );
     return channelDrift(channel, Object.fromEntries(observed));
   });
-  return { drift, notAsked };
+  return { drift, failedQueries };
 }
 
 /** Returns the last applied configuration of each channel. */
@@ -96,10 +96,10 @@ function configurationDrift({ administrators }: Operations, state: StateExport):
               server: (relays?.peers ?? orderers)[0]?.server.name ?? "",
               ...one,
             })),
-            notAsked: [],
+            failedQueries: [],
           };
         } catch (error) {
-          return { drift: [], notAsked: [{ what: `channel ${channel}`, reason: firstLine(error) }] };
+          return { drift: [], failedQueries: [{ what: `channel ${channel}`, reason: firstLine(error) }] };
         }
       }),
     ),

@@ -61,8 +61,8 @@ export async function examineLedgers(
         height <= ordered
       )
         return [];
-      const says = `channel ${channel}: this peer has blocks ${ordered} to ${height - 1}, but no orderer has them`;
-      return [{ level: "bad", subject: name, says, alarm: "ledger-fork" }];
+      const message = `channel ${channel}: this peer has blocks ${ordered} to ${height - 1}, but no orderer has them`;
+      return [{ level: "bad", subject: name, message, alarm: "ledger-fork" }];
     }),
   );
   return [...ahead, ...outdated];
@@ -100,7 +100,7 @@ async function examinePartners(fabric: FabricPlan, nodes: readonly StoredNode[])
             ? {
                 level: "warn",
                 subject,
-                says: `is outdated: it lacks ${parts} in channel ${name}. Next: ${remedy}`,
+                message: `is outdated: it lacks ${parts} in channel ${name}. Next: ${remedy}`,
               }
             : [];
         },
@@ -108,14 +108,14 @@ async function examinePartners(fabric: FabricPlan, nodes: readonly StoredNode[])
       const warnings = [...oversizedGroups(name, root), ...openGroups(name, root)];
       return [
         ...outdated,
-        ...warnings.map((says) => ({ level: "warn", subject: `channel ${name}`, says }) as const),
+        ...warnings.map((message) => ({ level: "warn", subject: `channel ${name}`, message }) as const),
       ];
     } catch (error) {
       return [
         {
           level: "unknown",
           subject: `channel ${name}`,
-          says: `its configuration could not be read: ${shortReason(error)}`,
+          message: `its configuration could not be read: ${shortReason(error)}`,
         },
       ];
     }
@@ -132,10 +132,10 @@ async function examineUnreadableLedger(
   const { status } = await service.state();
   const subject = volume.name;
   if (status === "running")
-    return [{ level: "unknown", subject, says: `the node's block hashes could not be read: ${problem}` }];
+    return [{ level: "unknown", subject, message: `the node's block hashes could not be read: ${problem}` }];
   const log = status === "restarting" ? await service.lastLines() : "";
-  const [says] = /unexpected Previous block hash.{0,220}/.exec(log) ?? [];
-  return says ? [{ level: "bad", subject, says, alarm: "ledger-fork" }] : [];
+  const [message] = /unexpected Previous block hash.{0,220}/.exec(log) ?? [];
+  return message ? [{ level: "bad", subject, message, alarm: "ledger-fork" }] : [];
 }
 
 /**

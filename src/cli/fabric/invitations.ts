@@ -49,12 +49,12 @@ import { aliasesIn, loadFabric, type NodeOptions, publishedNodes } from "./org.j
 
 /** Writes an invitation for an organisation that is a member. @throws UsageError */
 export async function invite(
-  place: StackRef,
+  stackRef: StackRef,
   name: string,
   organization: string,
   out = `${name}.invitation.json`,
 ): Promise<Outcome> {
-  const [{ plan }, operations] = await Promise.all([loadFabric(place), readOperations(place)]);
+  const [{ plan }, operations] = await Promise.all([loadFabric(stackRef), readOperations(stackRef)]);
   const { fabric } = plan.networks;
   const ownIds = [...fabric.organizations, ...fabric.ordering.organizations].map((one) => one.mspId);
   const channel = selectNamed(operations.channels, "deployed channel", name);
@@ -86,7 +86,7 @@ export async function invite(
     );
   const members = fabric.organizations.filter((one) => channel.organizations.includes(one.name));
   const published = await publishedNodes(
-    place,
+    stackRef,
     plan,
     [...members, ...fabric.ordering.organizations].map((one) => one.name),
   );
@@ -96,12 +96,12 @@ export async function invite(
   const earlier = planned.invitation?.file;
   const foreignPeers = [
     ...Object.entries(
-      earlier ? readInvitation(readExchangedFile(projectPath(place, earlier)).toString()).peers : {},
+      earlier ? readInvitation(readExchangedFile(projectPath(stackRef, earlier)).toString()).peers : {},
     ),
     ...(fabric.partners ?? []).map((one) => [one.mspId, one.peers] as const),
   ].filter(([id]) => foreign.some((one) => one.mspId === id));
   const own = await Promise.all(
-    members.map(async (one) => [one.mspId, (await publishedNodes(place, plan, [one.name])).peers]),
+    members.map(async (one) => [one.mspId, (await publishedNodes(stackRef, plan, [one.name])).peers]),
   );
   // Omits the addresses of partners in other channels.
   const aliases = Object.entries(fabric.hostAliases ?? {}).filter(
@@ -200,12 +200,12 @@ function sentBundle(
 
 /** Adds the channel of an invitation to the stack file. @throws UsageError */
 export async function accept(
-  place: StackRef,
+  stackRef: StackRef,
   path: string,
   options: AcceptOptions,
   show: (text: string) => void,
 ): Promise<Outcome> {
-  const { plan, fabric } = await loadFabric(place);
+  const { plan, fabric } = await loadFabric(stackRef);
   const { text, fingerprint, pin, invitation, chaincodes, configBlock } = fromFile(path, () => {
     const given = readFiles(path, options);
     const file = readInvitation(given.text);
@@ -213,7 +213,7 @@ export async function accept(
     return { ...file, ...given, pin: file.fingerprint };
   });
   const { channel } = invitation;
-  const operations = await readOperations(place);
+  const operations = await readOperations(stackRef);
   const { root } = configOf(Buffer.from(configBlock, "base64"));
   const admins = operations.organizations
     .filter(({ mspId }) => organizationsIn(root, "Application").some((one) => one.mspId === mspId))
@@ -256,9 +256,9 @@ export async function accept(
     ...declaredOrganizations(plan.networks.fabric, operations),
   ];
   // A forged invitation gets into the stack file and the outputs, but fails this step.
-  const joined = appliedSpecs<JoinSpec>(resourcesOf(await exportState(place)), "fabric:ChannelMembership")
+  const joined = appliedSpecs<JoinSpec>(resourcesOf(await exportState(stackRef)), "fabric:ChannelMembership")
     .filter((spec) => spec.channel === channel)
-    .map((spec) => spec.place.organization.mspId);
+    .map((spec) => spec.adminContext.organization.mspId);
   const differences = undeclaredIn(
     root,
     declared.filter(({ mspId }) => !joined.includes(mspId)),
@@ -296,17 +296,17 @@ export async function accept(
   show(joinLines(listText(`join channel ${channel} as ${organizations.join(", ")}`, lines)));
   const report = { file, fingerprint, channel, organizations, chaincodes };
   const apply = async () => {
-    writePublicFile(projectPath(place, file), text);
-    if (known) writeSetting(place, "fabric", ["channels", channel, "organizations"], organizations);
-    else writeSetting(place, "fabric", ["channels", channel], { organizations, invitation: file });
-    writeSetting(place, "fabric", ["channels", channel, "fingerprint"], pin);
+    writePublicFile(projectPath(stackRef, file), text);
+    if (known) writeSetting(stackRef, "fabric", ["channels", channel, "organizations"], organizations);
+    else writeSetting(stackRef, "fabric", ["channels", channel], { organizations, invitation: file });
+    writeSetting(stackRef, "fabric", ["channels", channel, "fingerprint"], pin);
     const first =
       definitions.length > 0 && !known
         ? `add the chaincodes that you endorse to fabric.channels.${channel}.chaincodes, then `
         : "";
     return {
       report,
-      text: `wrote ${file} and the stack file\nNext: ${first}pulumi up --stack ${place.stack}\n`,
+      text: `wrote ${file} and the stack file\nNext: ${first}pulumi up --stack ${stackRef.stack}\n`,
     };
   };
   return { report, change: { confirm, audit: { channel, fingerprint }, apply } };

@@ -12,14 +12,14 @@ export async function leaveChannels({
   ledgers,
   plan,
   runtime,
-  place,
+  stackRef,
 }: LeavingMember): Promise<void> {
-  const operations = await readOperations(place);
+  const operations = await readOperations(stackRef);
   const leaving = plan.networks.fabric?.ordering.endpoints[service.name];
   if (!leaving) throw new Error(`${service.name} is not an orderer`);
   const own = operations.administrators.admins.map(({ mspId }) => mspId);
   for (const channel of ledgers) {
-    const others = channelClient({ place, plan, runtime, operations }, channel, service.name);
+    const others = channelClient({ stackRef, plan, runtime, operations }, channel, service.name);
     const { config, root: present } = configOf(await others.configBlock());
     const change = withoutOrderer(present, `${leaving.host}:${leaving.port}`, own);
     if (!change) continue;

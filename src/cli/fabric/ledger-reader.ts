@@ -20,15 +20,15 @@ Reads from one peer, with a client identity. The status is the peer's validation
 Without --channel, tx searches all channels.`,
   examples: [],
   options: callerOptions(),
-  async block(place, number, options) {
-    const operations = await readOperations(place);
+  async block(stackRef, number, options) {
+    const operations = await readOperations(stackRef);
     const channel = onlyChannel(selectChannels(operations, options));
     return fetchBlock(selectCaller(operations, channel, options), "GetBlockByNumber", number);
   },
   ledgersOf: ({ networks }) =>
     (networks.fabric?.channels ?? []).map(({ name }) => ({ name, options: { channel: name } })),
-  async summaries(place, range, options) {
-    const operations = await readOperations(place);
+  async summaries(stackRef, range, options) {
+    const operations = await readOperations(stackRef);
     const caller = selectCaller(operations, onlyChannel(selectChannels(operations, options)), options);
     const blocks = await fetchBlocks(caller, "GetBlockByNumber", async (latest) =>
       numbersIn(range, await latest()),
@@ -39,16 +39,16 @@ Without --channel, tx searches all channels.`,
       return { number, hash, ...(typeof time === "string" && { time }), transactions: transactions.length };
     });
   },
-  async blockIn(place, ledger, number) {
-    const operations = await readOperations(place);
+  async blockIn(stackRef, ledger, number) {
+    const operations = await readOperations(stackRef);
     const channel = operations.channels.find(({ name }) => name === ledger);
     // A user may have been revoked outside the stack. Every update needs the admin.
     return channel
       ? fetchBlock(selectCaller(operations, channel, { user: "Admin" }), "GetBlockByNumber", number)
       : "unmanaged";
   },
-  async blockOf(place, id, options) {
-    const operations = await readOperations(place);
+  async blockOf(stackRef, id, options) {
+    const operations = await readOperations(stackRef);
     for (const channel of selectChannels(operations, options)) {
       const block = await fetchBlock(selectCaller(operations, channel, options), "GetBlockByTxID", id);
       if (block) return block;

@@ -17,18 +17,18 @@ describe("run phases", () => {
   }
 
   /** Runs the command once and kills it after `steps` steps. @returns whether it completed */
-  async function call(world: World, way: MigrationDirection, steps: number): Promise<boolean> {
-    const left = remainingPhases(way, world.kept);
+  async function call(world: World, direction: MigrationDirection, steps: number): Promise<boolean> {
+    const left = remainingPhases(direction, world.kept);
     if ("refused" in left) throw new Error(left.refused);
     let budget = steps;
     const step = () => {
       budget -= 1;
       if (budget < 0) throw new Error("killed");
     };
-    return runPhases(left.phases, way, {
+    return runPhases(left.phases, direction, {
       async record(phase) {
         step();
-        world.kept = { way, phase };
+        world.kept = { direction, phase };
       },
       async forget() {
         step();
@@ -52,7 +52,7 @@ describe("run phases", () => {
       fc.asyncProperty(kills, async (killed) => {
         const world: World = { kept: undefined, finished: [] };
         for (const steps of [...killed, 100]) await call(world, "to raft", steps);
-        expect(world.kept).toEqual({ way: "to raft", phase: "done" });
+        expect(world.kept).toEqual({ direction: "to raft", phase: "done" });
         const all = ["maintenance", "copy", "start", "type", "switch", "try", "open", "deliver"];
         expect(without(world.finished)).toEqual(all);
       }),
@@ -95,7 +95,7 @@ describe("unprotect kafka", () => {
     "messaging-kafka-ca-key",
   );
   const ledger = resource("consortium:fabric:Orderers$docker:index/volume:Volume", "orderer0-ledger");
-  const genesis = resource("consortium:fabric:Founding$command:local:Command", "fabric-genesis");
+  const genesis = resource("consortium:fabric:Genesis$command:local:Command", "fabric-genesis");
 
   test("ZooKeeper, Kafka and their keys are unprotected; ledgers and genesis settings stay protected", () => {
     const state: StateExport = { deployment: { resources: [zookeeper, broker, key, ledger, genesis] } };

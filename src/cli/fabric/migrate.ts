@@ -68,7 +68,7 @@ Exit status:
 /** The remaining phases, obstacles and completed phases of a migration. */
 export interface MigrateReport {
   readonly stack: string;
-  readonly way: MigrationDirection;
+  readonly direction: MigrationDirection;
   readonly phases: readonly Phase[];
   readonly obstacles: readonly string[];
   readonly done: readonly Phase[];
@@ -89,44 +89,44 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
       .option("--back", "roll back the migration (possible until the channels leave maintenance mode)"),
   dryRun: "show the phases and any failed preconditions without changing anything",
   json: "print the report as JSON; progress goes to stderr",
-  async run({ place, context, options, show }, consensus: "raft" | "bft") {
+  async run({ stackRef, context, options, show }, consensus: "raft" | "bft") {
     requireServerTarget(
       context.plan,
       "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
     );
-    const deployed = resourcesOf(await readCurrentState(place, context.plan));
+    const deployed = resourcesOf(await readCurrentState(stackRef, context.plan));
     const forward = `to ${consensus}` as const;
     const target = targets[forward];
-    const way = options.back ? "back" : forward;
+    const direction = options.back ? "back" : forward;
     // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const { findMigrationObstacles, phaseHandlers, removeBackups } = await import("./migration/run.js");
-    const { next, ...known } = await loadMigration(forward, place, context);
+    const { next, ...known } = await loadMigration(forward, stackRef, context);
     const { restoreObstacles } = await import("./migration/channels.js");
     const { network, records } = await readProgress(context);
-    const agreed = agreedRecord(forward, way, records);
+    const agreed = agreedRecord(forward, direction, records);
     const record = "record" in agreed ? agreed.record : undefined;
     const migration: Migration = { ...known, network };
-    const left = "refused" in agreed ? agreed : remainingPhases(way, record);
+    const left = "refused" in agreed ? agreed : remainingPhases(direction, record);
     const phases = "phases" in left ? left.phases : [];
     const blockers =
       "refused" in left ? [left.refused] : record ? [] : await findMigrationObstacles(migration);
-    if (!record && way !== "back") blockers.push(...unappliedNames(known.target, deployed));
+    if (!record && direction !== "back") blockers.push(...unappliedNames(known.target, deployed));
     if (phases.includes("restore")) blockers.push(...(await restoreObstacles(migration)));
     const report: MigrateReport = {
-      stack: place.stack,
-      way,
+      stack: stackRef.stack,
+      direction,
       phases,
       obstacles: blockers,
       done: [],
-      next: way === "back" ? [] : next,
+      next: direction === "back" ? [] : next,
     };
     show(intentText(target, report));
     if (blockers.length > 0) return { report, status: 1 };
     const done: Phase[] = [];
     const finish = async () => {
       if (context.plan.data === "delete") await removeBackups(migration);
-      const state = way !== "back" ? unprotectKafka(await exportState(place)) : undefined;
-      if (state) await importState(place, state);
+      const state = direction !== "back" ? unprotectKafka(await exportState(stackRef)) : undefined;
+      if (state) await importState(stackRef, state);
       return { report: { ...report, done }, text: resultText(target, report) };
     };
     // An earlier run may have been interrupted just before the cleanup.
@@ -138,7 +138,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
       };
     const change: Change = {
       auditName: target.command,
-      audit: { way, phases },
+      audit: { direction, phases },
       async apply(withLease) {
         const writeProgress = (value: MigrationRecord | undefined) =>
           writeRecord(context, migrationRecord, value);
@@ -154,8 +154,8 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
             throw new Error("the migration records on the servers were changed concurrently");
           // Sync the record first. Otherwise a second interruption could leave three different records on the servers.
           if (record) await writeProgress(record);
-          await runPhases(phases, way, {
-            record: (phase) => writeProgress({ ...begun, way, phase }),
+          await runPhases(phases, direction, {
+            record: (phase) => writeProgress({ ...begun, direction, phase }),
             forget: () => writeProgress(undefined),
             async run(phase) {
               logProgress(`phase ${phase}`);
@@ -181,35 +181,37 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
  * ConfigurationError when the migrated network would violate a rule
  */
 async function loadMigration(
-  way: ForwardDirection,
-  place: StackRef,
+  direction: ForwardDirection,
+  stackRef: StackRef,
   context: CommandContext,
 ): Promise<Omit<Migration, "network"> & { readonly next: readonly string[] }> {
-  const { from, type } = targets[way];
+  const { from, type } = targets[direction];
   const consensus = context.plan.networks.fabric?.ordering.consensus;
   if (consensus?.type !== type)
     throw new UsageError(
-      `the stack file of ${place.stack} has no Fabric network on ${from}. To resume a migration, restore the stack file that you used to start it`,
+      `the stack file of ${stackRef.stack} has no Fabric network on ${from}. To resume a migration, restore the stack file that you used to start it`,
     );
-  const { plan: target } = await loadPlanAndSettings(place, (written) => migratedStack(way, written));
+  const { plan: target } = await loadPlanAndSettings(stackRef, (written) =>
+    migratedStack(direction, written),
+  );
   if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");
-  const { administrators, channels, orderers } = await readOperations(place);
+  const { administrators, channels, orderers } = await readOperations(stackRef);
   const systemChannel = systemChannelOf(consensus);
   const { tlsCaCertificate } = orderers;
-  const next = linesToChange(way, place.component ? "" : readFileSync(place.file, "utf8"));
+  const next = linesToChange(direction, stackRef.component ? "" : readFileSync(stackRef.file, "utf8"));
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
-  return { way, context, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, next };
+  return { direction, context, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, next };
 }
 
 /** Returns the stack configuration after the migration. */
-function migratedStack(way: ForwardDirection, written: RawStackConfig): RawStackConfig {
+function migratedStack(direction: ForwardDirection, written: RawStackConfig): RawStackConfig {
   const { ordering, ...fabric } = written.fabric as { readonly ordering: Readonly<Record<string, unknown>> };
-  return { ...written, fabric: { ...fabric, ordering: orderingAfter(way, ordering) } };
+  return { ...written, fabric: { ...fabric, ordering: orderingAfter(direction, ordering) } };
 }
 
 /** Formats the planned phases, or the reasons for a refusal. */
-function intentText({ from, to }: Target, { stack, way, phases, obstacles }: MigrateReport): string {
-  const where = way === "back" ? `back to ${from}` : `from ${from} to ${to}`;
+function intentText({ from, to }: Target, { stack, direction, phases, obstacles }: MigrateReport): string {
+  const where = direction === "back" ? `back to ${from}` : `from ${from} to ${to}`;
   if (obstacles.length > 0) return `${listText(`stack ${stack} cannot migrate ${where}:`, obstacles)}\n`;
   return phases.length === 0
     ? `stack ${stack} already uses ${to}\n`
@@ -217,8 +219,8 @@ function intentText({ from, to }: Target, { stack, way, phases, obstacles }: Mig
 }
 
 /** Formats the result and the remaining manual steps. */
-function resultText({ from, to }: Target, { stack, way, next }: MigrateReport): string {
-  if (way === "back") return `stack ${stack} was rolled back to ${from}\n`;
+function resultText({ from, to }: Target, { stack, direction, next }: MigrateReport): string {
+  if (direction === "back") return `stack ${stack} was rolled back to ${from}\n`;
   return `${listText(`stack ${stack} now uses ${to}. Edit the stack file as follows and run pulumi up:`, next)}\n`;
 }
 
@@ -234,14 +236,14 @@ interface PhaseCallbacks {
 /** Runs the phases in order and records each before it starts. A completed rollback deletes the record. */
 export async function runPhases(
   phases: readonly Phase[],
-  way: MigrationDirection,
+  direction: MigrationDirection,
   { record, forget, run }: PhaseCallbacks,
 ): Promise<void> {
   for (const phase of phases) {
     await record(phase);
     await run(phase);
   }
-  if (way === "back") await forget();
+  if (direction === "back") await forget();
   else await record("done");
 }
 

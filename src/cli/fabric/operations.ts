@@ -7,10 +7,10 @@ import { readSettings } from "../project.js";
  * Reads the secret stack output `operations`, which day-2 commands need to operate a Fabric network.
  * @throws UsageError when the stack cannot be read, was never deployed, or has no Fabric network.
  */
-export async function readOperations(place: StackRef, timeoutSeconds = 120): Promise<Operations> {
+export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): Promise<Operations> {
   // The output has the servers with the logins of the last update.
-  loadWithLogins(place, readSettings(place.file).raw);
-  return requireFabricOperations(await readOutput(place, "operations", timeoutSeconds));
+  loadWithLogins(stackRef, readSettings(stackRef.file).raw);
+  return requireFabricOperations(await readOutput(stackRef, "operations", timeoutSeconds));
 }
 
 /** The `operations` output of any stack. The Fabric fields are present only if it has a Fabric network. */

@@ -51,9 +51,9 @@ async function importing(files: Readonly<Record<string, string>>, path = "sent.j
   const directory = project({ "Pulumi.prod.yaml": stackFile, ...files });
   const file = join(directory, "Pulumi.prod.yaml");
   const run = async (name = path) => {
-    const place = await resolveStack({ file });
+    const stackRef = await resolveStack({ file });
     const outcome = await fabricPartners.importFile(
-      { ...place, folder: directory, state: Promise.resolve({}) },
+      { ...stackRef, folder: directory, state: Promise.resolve({}) },
       join(directory, name),
       { channel: ["trade"], ...options },
       () => {},
@@ -187,7 +187,7 @@ test.each<[string, object, string[]]>([
 });
 
 test("firewall rules, hosts files and connection profiles have the partner's endpoints", async () => {
-  const { plan } = (await check(shared({}))).good ?? {};
+  const { plan } = (await check(shared({}))).valid ?? {};
   const [member] = plan?.networks.fabric?.organizations ?? [];
   if (!plan || !hasFabric(plan) || !member) throw new Error("the stack is invalid");
   const [firewall] = firewallsOf(plan, { operator: [], clients: ["10.0.0.0/8"] });
@@ -203,7 +203,7 @@ test("firewall rules, hosts files and connection profiles have the partner's end
 
 test("a restricted peer pod may connect to the orderers of an invitation", async () => {
   const cluster = { context: "c", namespace: "n", restrictEgress: true };
-  const { plan } = (await check(invited({}), { tier: "trial", cluster })).good ?? {};
+  const { plan } = (await check(invited({}), { tier: "trial", cluster })).valid ?? {};
   if (!plan || !hasCluster(plan) || !hasFabric(plan)) throw new Error("the stack is invalid");
   expect(podsOf(plan).flatMap((pod) => policySpec(plan.cluster, pod).egress)).toContainEqual({
     to: [{ ipBlock: { cidr: "10.0.1.31/32" } }],
@@ -228,8 +228,8 @@ test("no file redirects a node of the stack or of another partner", async () => 
     bundleText(org5, { msp_id, anchors: [], peers: [`${host}:7051`], hosts: { [host]: address } });
   writeFileSync(join(exchanged, "own.json"), claiming("AMSP", "orderer0.example.com", "192.0.2.9"));
   writeFileSync(join(exchanged, "other.json"), claiming("BMSP", "peer0.partner.example", "192.0.2.9"));
-  const { good } = await check({ ...creator, partners: { A: pinned("bundle", "own.json") } });
-  expect(good?.plan.servers[0]?.hosts).toMatchObject({ "orderer0.example.com": "198.51.100.11" });
+  const { valid } = await check({ ...creator, partners: { A: pinned("bundle", "own.json") } });
+  expect(valid?.plan.servers[0]?.hosts).toMatchObject({ "orderer0.example.com": "198.51.100.11" });
   const { findings } = await check({
     ...creator,
     partners: { ...partners, Second: pinned("bundle", "other.json") },
@@ -245,12 +245,12 @@ test.each([
   { title: "waits for its admission", listed: true, revision: "", refused: false },
   { title: "was removed", listed: false, revision: "2:", refused: false },
 ])("dropping a partner that $title is refused: $refused", async ({ listed, revision, refused }) => {
-  const { plan } = (await check(creator)).good ?? {};
+  const { plan } = (await check(creator)).valid ?? {};
   if (!plan || !hasFabric(plan)) throw new Error("the stack is invalid");
   const revisions = { "Application/Org5MSP": revision };
   const spec = {
     channel: "trade",
-    wanted: { partners: listed ? [{ mspId: "Org5MSP" }] : [] },
+    desired: { partners: listed ? [{ mspId: "Org5MSP" }] : [] },
     managed: { revisions },
   };
   const state = [storedAction("fabric:ChannelConfig", spec, { revisions })];

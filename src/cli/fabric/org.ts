@@ -52,21 +52,21 @@ export const aliasesIn = ({ hostAlias = [] }: NodeOptions): Record<string, strin
   Object.fromEntries(hostAlias.map((one) => [one.split("=")[0], one.split("=")[1] ?? ""]));
 
 /** Loads a stack that has a Fabric network. @throws UsageError */
-export async function loadFabric(place: StackRef) {
-  const { plan, settings } = await loadPlanAndSettings(place);
+export async function loadFabric(stackRef: StackRef) {
+  const { plan, settings } = await loadPlanAndSettings(stackRef);
   if (!hasFabric(plan) || !settings.fabric)
-    throw new UsageError(`stack ${place.stack} has no Fabric network, which this command requires`);
+    throw new UsageError(`stack ${stackRef.stack} has no Fabric network, which this command requires`);
   return { plan, fabric: settings.fabric };
 }
 
 /** Returns the endpoints under which other owners know an organisation's nodes, and the addresses of their names. */
 export async function publishedNodes(
-  place: StackRef,
+  stackRef: StackRef,
   plan: PlanWithFabric,
   organizations: readonly string[],
 ) {
   const { fabric } = plan.networks;
-  const { outside = {} } = outputsOf(await exportState(place)) as { outside?: Record<string, string> };
+  const { outside = {} } = outputsOf(await exportState(stackRef)) as { outside?: Record<string, string> };
   const hosts: Record<string, string> = {};
   const warnings: string[] = [];
   const listed = (role: string) =>
@@ -183,8 +183,8 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     ],
   },
 
-  async exportFile(place, name, { out, mspDir }) {
-    const [{ plan }, operations] = await Promise.all([loadFabric(place), readOperations(place)]);
+  async exportFile(stackRef, name, { out, mspDir }) {
+    const [{ plan }, operations] = await Promise.all([loadFabric(stackRef), readOperations(stackRef)]);
     const all = [...operations.organizations, ...(operations.ordering ?? [])];
     const {
       identities: { Admin },
@@ -193,7 +193,7 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     const deployed: PublicOrganization = found;
     const { bundleFieldsOf, bundleKind } = await import("../../topology/fabric/bundle.js");
     const { mspConfig, readMsp } = await import("../../topology/fabric/blocks/msp.js");
-    const { warnings, ...nodes } = await publishedNodes(place, plan, [name]);
+    const { warnings, ...nodes } = await publishedNodes(stackRef, plan, [name]);
     const { anchors = [] } = plan.networks.fabric.organizations.find((one) => one.name === name) ?? {};
     const fields = bundleFieldsOf(readMsp(mspConfig(deployed).serializeBinary()));
     const bundle: Bundle = {
@@ -236,8 +236,8 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     };
   },
 
-  async importFile(place, path, options, show) {
-    const { plan, fabric } = await loadFabric(place);
+  async importFile(stackRef, path, options, show) {
+    const { plan, fabric } = await loadFabric(stackRef);
     const { bundleKind, partnerOf, readBundle } = await import("../../topology/fabric/bundle.js");
     const { mspId, peer: peers = [], orderer: orderers = [], channel: channels = [] } = options;
     if (mspId === undefined && (options.peer ?? options.orderer ?? options.hostAlias))
@@ -293,7 +293,11 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     }
     const confirm = fingerprintPrompt(path, fingerprint, options.fingerprint);
     const { reviewBundle, removalWarnings } = await import("./bundle-review.js");
-    const changes = await reviewBundle(place, plan, { path, partner, ...(mspId === undefined && { text }) });
+    const changes = await reviewBundle(stackRef, plan, {
+      path,
+      partner,
+      ...(mspId === undefined && { text }),
+    });
     const file = fabric.partners[name]?.bundle ?? `${partnersDirectory}/${name}.json`;
     const nodes = [...bundle.peers, ...bundle.orderers].map((endpoint) => {
       const address = bundle.hosts[parseEndpoint(endpoint).host];
@@ -303,7 +307,7 @@ admission; afterwards, only the partner changes them. Import a bundle again when
       .filter((one) => channels.includes(one.name) && !one.partners?.includes(name))
       .map(async ({ name: channel, chaincodes }) => [
         `admit it to channel ${channel}`,
-        ...(await removalWarnings(place, plan.networks.fabric, channel, partner)),
+        ...(await removalWarnings(stackRef, plan.networks.fabric, channel, partner)),
         ...chaincodes
           .filter(({ policy }) => policy.startsWith("/"))
           .map(
@@ -324,14 +328,17 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     );
     const report = { file, fingerprint, name, mspId: partner.mspId, channels, changes };
     const apply = async () => {
-      writePublicFile(projectPath(place, file), text);
-      writeSetting(place, "fabric", ["partners", name, "bundle"], file);
-      writeSetting(place, "fabric", ["partners", name, "fingerprint"], bundle.fingerprint);
+      writePublicFile(projectPath(stackRef, file), text);
+      writeSetting(stackRef, "fabric", ["partners", name, "bundle"], file);
+      writeSetting(stackRef, "fabric", ["partners", name, "fingerprint"], bundle.fingerprint);
       for (const channel of channels) {
         const members = new Set([...(fabric.channels[channel]?.organizations ?? []), name]);
-        writeSetting(place, "fabric", ["channels", channel, "organizations"], [...members]);
+        writeSetting(stackRef, "fabric", ["channels", channel, "organizations"], [...members]);
       }
-      return { report, text: `wrote ${file} and the stack file\nNext: pulumi up --stack ${place.stack}\n` };
+      return {
+        report,
+        text: `wrote ${file} and the stack file\nNext: pulumi up --stack ${stackRef.stack}\n`,
+      };
     };
     return { report, change: { confirm, audit: { name, fingerprint }, apply } };
   },

@@ -33,8 +33,8 @@ Exit status:
       ),
   dryRun: "check the membership without writing the file",
   json: "print the result as JSON {file, fingerprint, expires}",
-  run: async ({ place, options }, channel: string, organization: string) =>
-    (await invitations()).invite(place, channel, organization, options.out),
+  run: async ({ stackRef, options }, channel: string, organization: string) =>
+    (await invitations()).invite(stackRef, channel, organization, options.out),
 };
 
 const accept: CliCommand<AcceptOptions> = {
@@ -65,8 +65,8 @@ Exit status:
       .addOption(hostAliasOption()),
   dryRun: "validate the file and show its content",
   json: "print the result as JSON {file, fingerprint, channel, organizations, chaincodes}",
-  run: async ({ place, options, show }, file: string) =>
-    (await invitations()).accept(place, file, options, show),
+  run: async ({ stackRef, options, show }, file: string) =>
+    (await invitations()).accept(stackRef, file, options, show),
 };
 
 const remove: CliCommand = {
@@ -87,8 +87,8 @@ Exit status:
   configure: (command) => command.argument("<channel>").argument("<msp-id>"),
   dryRun: "show the change without writing the proposal",
   json: "print the proposal as JSON",
-  run: async ({ place, context, show }, channel: string, mspId: string) =>
-    (await proposals()).proposeRemoval({ place, ...context }, channel, mspId, show),
+  run: async ({ stackRef, context, show }, channel: string, mspId: string) =>
+    (await proposals()).proposeRemoval({ stackRef, ...context }, channel, mspId, show),
 };
 
 export const channel: ParentCommand = {
@@ -115,7 +115,7 @@ Exit status:
   2  a channel could not be read`,
   needs: "connections",
   json: "print the proposals as JSON [{file, channel, state, missing}]",
-  run: async ({ place, context }) => (await proposals()).list({ place, ...context }),
+  run: async ({ stackRef, context }) => (await proposals()).list({ stackRef, ...context }),
 };
 
 const json =
@@ -137,7 +137,8 @@ ${invalid}`,
   needs: "connections",
   configure: (command) => command.argument("<file>"),
   json,
-  run: async ({ place, context }, file: string) => (await proposals()).show({ place, ...context }, file),
+  run: async ({ stackRef, context }, file: string) =>
+    (await proposals()).show({ stackRef, ...context }, file),
 };
 
 const sign: CliCommand<SignOptions> = {
@@ -163,8 +164,8 @@ ${invalid}`,
       .option("--org <name...>", "sign only as these (default: all whose signature is missing)"),
   dryRun: "show the changes without signing",
   json,
-  run: async ({ place, context, options, show: print }, file: string) =>
-    (await proposals()).sign({ place, ...context }, file, options, print),
+  run: async ({ stackRef, context, options, show: print }, file: string) =>
+    (await proposals()).sign({ stackRef, ...context }, file, options, print),
 };
 
 const submit: CliCommand = {
@@ -184,8 +185,8 @@ ${invalid}`,
   configure: (command) => command.argument("<file>"),
   dryRun: "check the proposal without submitting it",
   json,
-  run: async ({ place, context, show: print }, file: string) =>
-    (await proposals()).submit({ place, ...context }, file, print),
+  run: async ({ stackRef, context, show: print }, file: string) =>
+    (await proposals()).submit({ stackRef, ...context }, file, print),
 };
 
 export const proposal: ParentCommand = {

@@ -51,7 +51,7 @@ type Print = (text: string) => void;
 
 const connect = async (stack: Stack): Promise<ConnectedStack> => ({
   ...stack,
-  operations: await readOperations(stack.place),
+  operations: await readOperations(stack.stackRef),
 });
 
 const adminsOf = ({ operations }: ConnectedStack) => operations.administrators.admins;
@@ -168,7 +168,7 @@ const refuse = ({ report }: Review, reasons: readonly string[]): Outcome => ({
 });
 
 export async function list(given: Stack): Promise<Outcome> {
-  const directory = projectPath(given.place, proposalsDirectory);
+  const directory = projectPath(given.stackRef, proposalsDirectory);
   const files = (existsSync(directory) ? readdirSync(directory) : [])
     .filter((name) => name.endsWith(".pb"))
     .sort();
@@ -222,7 +222,7 @@ function signed(
     const { to: _, ...now } = { ...report, ...reviewProposal(proposal, root) };
     const next = !now.maySuffice
       ? `send it to ${now.missing.join(" or ")}`
-      : `return it to its sender, or run npx consortium proposal submit ${report.file} --stack ${stack.place.stack}`;
+      : `return it to its sender, or run npx consortium proposal submit ${report.file} --stack ${stack.stackRef.stack}`;
     return {
       report: now,
       text: `${report.file} is signed by ${now.signed.join(", ") || "nobody"}\nNext: ${next}\n`,
@@ -326,7 +326,7 @@ export async function proposeRemoval(
   const update = configUpdate(channel, root, to);
   if (!update) throw new UsageError(`${mspId} is not a member of ${channel}`);
   const proposal = updateProposal(updateEnvelope(update, []));
-  const file = relative(".", proposalFile(projectPath(stack.place, proposalsDirectory), proposal));
+  const file = relative(".", proposalFile(projectPath(stack.stackRef, proposalsDirectory), proposal));
   const found = await review(stack, file, withStoredSignatures(proposal, file), "this stack");
   print(reviewText(found));
   if (found.objections.length > 0) return refuse(found, found.objections);

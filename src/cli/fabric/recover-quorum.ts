@@ -71,9 +71,9 @@ export const recoverQuorum: CliCommand<Options> = {
       .addOption(partnerHeightOption()),
   dryRun: "compare the ledgers and show the steps without changing anything",
   json: "print the result as JSON; progress goes to stderr",
-  async run({ place, context, options: { from, ignorePeer = [], partnerHeight } }) {
+  async run({ stackRef, context, options: { from, ignorePeer = [], partnerHeight } }) {
     const { plan } = context;
-    const { stack } = place;
+    const { stack } = stackRef;
     const logLines = (...lines: string[]) => logProgress(lines.join("\n  "));
     const outcome = ({ heights = {}, rebuilt = [], refused = [], done = false }: Partial<RecoveryReport>) => {
       const report: RecoveryReport = { stack, from, heights, rebuilt, refused, done };
@@ -85,20 +85,20 @@ export const recoverQuorum: CliCommand<Options> = {
       return outcome({
         refused: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recover-quorum.md'],
       });
-    await requireDeployedSources(place);
-    const updated = await stackToRepair(place, context);
+    await requireDeployedSources(stackRef);
+    const updated = await stackToRepair(stackRef, context);
     const volumes = ledgerVolumes(plan);
     requireOneOf("--from", from, volumes.orderers);
     for (const peer of ignorePeer) requireOneOf("--ignore-peer", peer, volumes.peers);
     const peers = volumes.peers.filter(({ name }) => !ignorePeer.includes(name));
     const channels = plan.networks.fabric.channels.map(({ name }) => name);
-    const run = { recovery: { ...volumes, peers, from, channels }, quorum, context, place: updated };
+    const run = { recovery: { ...volumes, peers, from, channels }, quorum, context, stackRef: updated };
 
     // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const { planRecovery, recover } = await import("./recovery/run.js");
     const found = await planRecovery(run);
     if (found.refused.length > 0) return outcome(found);
-    const shared = sharedOrdering(plan, resourcesOf(await exportState(place)));
+    const shared = sharedOrdering(plan, resourcesOf(await exportState(stackRef)));
     const forks = partnerHeightRefusals(shared, found.heights, partnerHeight);
     if (forks.length > 0) return outcome({ ...found, refused: forks });
     logLines(

@@ -21,9 +21,9 @@ export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = 
     new Option("--user <name>", "user to export (default: the organisation's first user other than Admin)"),
   ],
   organizationsKey: "organizations",
-  async bundle(place, organization, options) {
-    const operations = await readOperations(place);
-    const profiles = await readOutput<Record<string, ConnectionProfile>>(place, "connectionProfiles");
+  async bundle(stackRef, organization, options) {
+    const operations = await readOperations(stackRef);
+    const profiles = await readOutput<Record<string, ConnectionProfile>>(stackRef, "connectionProfiles");
     const application = applicationOf(operations, profiles, organization, options.user);
     const { user } = application;
     return {

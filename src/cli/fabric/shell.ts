@@ -68,8 +68,8 @@ export const shell: CliCommand<ShellOptions> = {
       .option("--orderer <name>", "orderer to connect to (default: the organisation's first, or the first)"),
   dryRun: "show the identity and the nodes without starting the shell",
   json: "print {stack, organization, user, peer, orderer, status} as JSON; the program's output goes to stderr",
-  async run({ place, options }, organization: string, words: readonly string[]) {
-    const [plan, operations] = await Promise.all([loadPlan(place), readOperations(place)]);
+  async run({ stackRef, options }, organization: string, words: readonly string[]) {
+    const [plan, operations] = await Promise.all([loadPlan(stackRef), readOperations(stackRef)]);
     const session = selectSession(plan, operations, organization, options);
     const { user } = options;
     const audit = {
@@ -78,7 +78,7 @@ export const shell: CliCommand<ShellOptions> = {
       peer: session.peer?.service.name ?? "",
       orderer: session.orderer?.service.name ?? "",
     };
-    const report = { stack: place.stack, ...audit };
+    const report = { stack: stackRef.stack, ...audit };
     const subject = `${user} of ${organization}, with ${[audit.peer, audit.orderer].filter(Boolean).join(" and ")}`;
     const apply = async () => {
       if (words.length === 0)
@@ -91,7 +91,7 @@ export const shell: CliCommand<ShellOptions> = {
     };
     return {
       report,
-      text: `stack ${place.stack}: start a shell as ${subject}\n`,
+      text: `stack ${stackRef.stack}: start a shell as ${subject}\n`,
       change: { confirm: false, audit, apply },
     };
   },

@@ -11,21 +11,21 @@ const reading = {
 };
 const { hash: _, ...behind } = { ...reading, height: 5, responses: {} };
 
-test.each<{ other: PeerReading; status: number; says: string }>([
-  { other: reading, status: 0, says: "all 2 peers agree" },
-  { other: { ...reading, height: 9 }, status: 0, says: "all 2 peers agree" },
-  { other: { ...reading, hash: "1e" }, status: 1, says: "agree: block 7 has different hashes." },
-  { other: behind, status: 1, says: "agree: block 7 is missing on b." },
+test.each<{ other: PeerReading; status: number; message: string }>([
+  { other: reading, status: 0, message: "all 2 peers agree" },
+  { other: { ...reading, height: 9 }, status: 0, message: "all 2 peers agree" },
+  { other: { ...reading, hash: "1e" }, status: 1, message: "agree: block 7 has different hashes." },
+  { other: behind, status: 1, message: "agree: block 7 is missing on b." },
   {
     other: { ...reading, responses: { mycc: "9" } },
     status: 1,
-    says: "agree: the check of mycc has different responses.",
+    message: "agree: the check of mycc has different responses.",
   },
-])("a second peer at height $other.height gives status $status: $says", ({ other, status, says }) => {
+])("a second peer at height $other.height gives status $status: $message", ({ other, status, message }) => {
   const good = { channel: "first", block: 7, readings: [reading] };
   const verdict = channelsVerdict("dev", [
     good,
     { ...good, channel: "second", readings: [reading, { ...other, peer: "b" }] },
   ]);
-  expect(verdict).toMatchObject({ status, text: expect.stringContaining(says) });
+  expect(verdict).toMatchObject({ status, text: expect.stringContaining(message) });
 });

@@ -36,8 +36,8 @@ export const fabricVerifier: Verifier<{ readonly channel?: string; readonly chai
     new Option("--channel <name>", "verify only this channel"),
     new Option("--chaincode <name>", "run only this chaincode's check"),
   ],
-  async prepare(place, options) {
-    const operations = await readOperations(place);
+  async prepare(stackRef, options) {
+    const operations = await readOperations(stackRef);
     const { stack } = operations;
     const channels = withChaincode(selectChannels(operations, options), options.chaincode);
     const tests = options.write ? channels.flatMap(testTransactionOf) : [];

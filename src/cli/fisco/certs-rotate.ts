@@ -26,16 +26,16 @@ the chain first, so the chain has one sealer less until the node has rejoined. F
 certificate stays valid until it expires or you run certs rotate-ca. The admin account cannot be rotated.`,
     examples: ["certs rotate node0 --stack chain", "certs rotate sdk@bank --stack chain"],
   },
-  async list(place) {
+  async list(stackRef) {
     const now = new Date().toISOString();
-    return recordedCertificates(resourcesOf(await exportState(place))).map((one) => ({
+    return recordedCertificates(resourcesOf(await exportState(stackRef))).map((one) => ({
       ...one,
       status: one.date ? "retired" : one.notAfter < now ? "expired" : "valid",
     }));
   },
   rotate: rotateKeys,
-  async read(place, organization) {
-    const { chain } = await loadChain(place);
+  async read(stackRef, organization) {
+    const { chain } = await loadChain(stackRef);
     if (!isAir(chain))
       throw new UsageError(`the CAs of FISCO BCOS ${chain.version} cannot be rotated; only those of 3.x can`);
     if (isShared(chain))
@@ -46,9 +46,9 @@ certificate stays valid until it expires or you run certs rotate-ca. The admin a
       throw new UsageError(
         `nodes trust the chain's CA, so one agency cannot be rotated alone; omit ${organization}`,
       );
-    const state = await exportState(place);
+    const state = await exportState(stackRef);
     if (networkOf(state) === undefined)
-      throw new UsageError(`the chain is not deployed yet; run pulumi up --stack ${place.stack}`);
+      throw new UsageError(`the chain is not deployed yet; run pulumi up --stack ${stackRef.stack}`);
     const applied = appliedRotation(resourcesOf(state));
     return {
       owner: "the chain",
@@ -61,12 +61,12 @@ certificate stays valid until it expires or you run certs rotate-ca. The admin a
   },
 };
 
-async function rotateKeys(place: StackRef, identity: string): Promise<Outcome | undefined> {
-  const { chain } = await loadChain(place);
+async function rotateKeys(stackRef: StackRef, identity: string): Promise<Outcome | undefined> {
+  const { chain } = await loadChain(stackRef);
   const node = chain.nodes.find(({ name }) => name === identity);
   const isSdk = chain.agencies.some(({ name }) => identity === `sdk@${name}`);
   if (!node && !isSdk && identity !== "admin") return undefined;
-  const state = await exportState(place);
+  const state = await exportState(stackRef);
   const generation = (appliedKeys(resourcesOf(state))[identity] ?? 1) + 1;
   const report = { identity, generation, written: false };
   const others = chain.nodes.filter((one) => one !== node && one.role === "sealer");
@@ -74,13 +74,14 @@ async function rotateKeys(place: StackRef, identity: string): Promise<Outcome | 
     !isAir(chain) &&
       `the keys of FISCO BCOS ${chain.version} cannot be rotated; add a new node and remove this one`,
     !node && !isSdk && "only the chain's committee can replace a governor; see docs/guides/revocation.md",
-    networkOf(state) === undefined && `the chain is not deployed yet; run pulumi up --stack ${place.stack}`,
+    networkOf(state) === undefined &&
+      `the chain is not deployed yet; run pulumi up --stack ${stackRef.stack}`,
     node && chain.invitation && "only the founder can replace a node ID; add a new node and remove this one",
     node && others.length === 0 && "it is the only sealer; add a second one first",
   ].find((reason) => typeof reason === "string");
   if (refused)
     return { report: { ...report, refused }, notice: `${identity} was not rotated: ${refused}\n`, status: 1 };
-  logProgress(`stack ${place.stack}: rotate the keys of ${identity}`);
+  logProgress(`stack ${stackRef.stack}: rotate the keys of ${identity}`);
   logProgress(
     node
       ? `  pulumi up removes the node's ID from the chain, restarts the node with a new ID and TLS key, and restores its role`
@@ -89,11 +90,11 @@ async function rotateKeys(place: StackRef, identity: string): Promise<Outcome | 
   logProgress(
     "warning: the old TLS certificate stays valid until it expires, because FISCO BCOS checks no CRL. To end it earlier, run npx consortium certs rotate-ca",
   );
-  const apply = `pulumi up --stack ${place.stack}\n`;
-  const next = `in ${place.component ? "the program" : place.file}. To apply it: ${apply}`;
+  const apply = `pulumi up --stack ${stackRef.stack}\n`;
+  const next = `in ${stackRef.component ? "the program" : stackRef.file}. To apply it: ${apply}`;
   if ((chain.rotatedKeys?.[identity] ?? 1) >= generation)
     return { report, notice: `Already recorded ${next}` };
-  if (place.component)
+  if (stackRef.component)
     return {
       report,
       notice: `The settings are in your program. Set fisco.rotatedKeys["${identity}"] to ${generation}, then run: ${apply}`,
@@ -104,8 +105,8 @@ async function rotateKeys(place: StackRef, identity: string): Promise<Outcome | 
     audit: { identity, generation },
     async apply() {
       // Read again: another rotation may have been recorded while this one waited for confirmation.
-      const { rotatedKeys } = (await loadChain(place)).chain;
-      writeSetting(place, "fisco", "rotatedKeys", { ...rotatedKeys, [identity]: generation });
+      const { rotatedKeys } = (await loadChain(stackRef)).chain;
+      writeSetting(stackRef, "fisco", "rotatedKeys", { ...rotatedKeys, [identity]: generation });
       return { report: { ...report, written: true }, notice: `Recorded ${next}` };
     },
   };

@@ -46,7 +46,7 @@ test("status reports a node with a different block hash, but not a lagging node"
   ).toMatchObject([
     {
       alarm: "ledger-fork",
-      says: expect.stringContaining("block 2 has hash ffffffffffff, but bbbbbbbbbbbb"),
+      message: expect.stringContaining("block 2 has hash ffffffffffff, but bbbbbbbbbbbb"),
     },
   ]);
 });

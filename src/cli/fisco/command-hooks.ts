@@ -78,8 +78,8 @@ export const fiscoCommandHooks: CommandHooks = {
   driftSubject: ({ networks: { fisco } }) => fisco && "chain membership",
   async drift({ networks }, state) {
     const [applied] = appliedResources<MembershipSpec>(resourcesOf(state), "fisco:ConsensusMembership");
-    const notShown = networks.fisco ? ["chain membership, because it was never applied"] : [];
-    if (!applied) return { drift: [], notAsked: [], notShown };
+    const skippedChecks = networks.fisco ? ["chain membership, because it was never applied"] : [];
+    if (!applied) return { drift: [], failedQueries: [], skippedChecks };
     const { quorum, nodes } = applied.spec;
     const health = await ConnectionPool.during(
       (connections) => observe(quorum, createRuntime(connections)),
@@ -87,7 +87,11 @@ export const fiscoCommandHooks: CommandHooks = {
     );
     const { newest } = consensusOf(quorum, health as SealerHealth);
     if (!newest)
-      return { drift: [], notAsked: [{ what: "the chain", reason: "no node responds" }], notShown: [] };
+      return {
+        drift: [],
+        failedQueries: [{ what: "the chain", reason: "no node responds" }],
+        skippedChecks: [],
+      };
     const resource = resourcesOf(state).find((one) => nameIn(one.urn) === applied.name);
     const unprotect = resource?.protect ? `pulumi state unprotect '${resource.urn}' && ` : "";
     const waiting = waitingNodes(resourcesOf(state));
@@ -101,6 +105,10 @@ export const fiscoCommandHooks: CommandHooks = {
         found: standingText(standingOf(newest, node.id)),
         remedy: `set this role in the stack file, or undo the change: ${unprotect}pulumi up --replace '${resource?.urn}'`,
       }));
-    return { drift: drift.filter(({ expected, found }) => expected !== found), notAsked: [], notShown: [] };
+    return {
+      drift: drift.filter(({ expected, found }) => expected !== found),
+      failedQueries: [],
+      skippedChecks: [],
+    };
   },
 };

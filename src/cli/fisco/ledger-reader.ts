@@ -20,21 +20,21 @@ Reads from the responding node with the highest block. The status is that of the
 needs no Pulumi secrets.`,
   examples: [],
   options: [],
-  block: (place, number) =>
-    withHighestNode(place, async (node) =>
+  block: (stackRef, number) =>
+    withHighestNode(stackRef, async (node) =>
       (number ?? 0) > node.height ? undefined : describe(node, number ?? node.height, () => true),
     ),
   ledgersOf: ({ networks: { fisco } }) => (fisco ? [{ name: String(fisco.groupId), options: {} }] : []),
-  summaries: (place, range) =>
-    withHighestNode(place, ({ rpc, height }) =>
+  summaries: (stackRef, range) =>
+    withHighestNode(stackRef, ({ rpc, height }) =>
       inParallel(concurrentRequests, numbersIn(range, height), async (number) => {
         const { hash, timestamp, transactions } = await rpc.block(number);
         return { number, hash, time: new Date(timestamp).toISOString(), transactions: transactions.length };
       }),
     ),
-  blockIn: (place, _ledger, number) => fiscoLedgerReader.block(place, number, {}),
-  blockOf: (place, id) =>
-    withHighestNode(place, async (node) => {
+  blockIn: (stackRef, _ledger, number) => fiscoLedgerReader.block(stackRef, number, {}),
+  blockOf: (stackRef, id) =>
+    withHighestNode(stackRef, async (node) => {
       const receipt = await node.rpc.receipt(`0x${id}`);
       return receipt && describe(node, receipt.block, (hash) => hash === id);
     }),
@@ -47,8 +47,8 @@ interface LedgerNode {
   readonly height: number;
 }
 
-async function withHighestNode<T>(place: StackRef, read: (node: LedgerNode) => Promise<T>): Promise<T> {
-  const { plan, chain } = await loadChain(place);
+async function withHighestNode<T>(stackRef: StackRef, read: (node: LedgerNode) => Promise<T>): Promise<T> {
+  const { plan, chain } = await loadChain(stackRef);
   return withRuntime(async (runtime) => {
     const problems: string[] = [];
     const states = nodesOf(plan, chain.nodes, runtime).map(async (node) => {

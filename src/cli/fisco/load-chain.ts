@@ -5,13 +5,13 @@ import { UsageError } from "../cli-command.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 
 /** Plans a stack that has a chain. @throws ConfigurationError for an invalid stack file, UsageError without a chain */
-export async function loadChain(place: StackRef): Promise<{ plan: Plan; chain: FiscoPlan }> {
-  const plan = await loadPlan(place);
+export async function loadChain(stackRef: StackRef): Promise<{ plan: Plan; chain: FiscoPlan }> {
+  const plan = await loadPlan(stackRef);
   const chain = plan.networks.fisco;
-  if (!chain) throw new UsageError(`stack ${place.stack} has no FISCO BCOS chain`);
+  if (!chain) throw new UsageError(`stack ${stackRef.stack} has no FISCO BCOS chain`);
   if (chain.invitation === pending)
     throw new UsageError(
-      `stack ${place.stack} has no nodes yet; import the founder's invitation and run pulumi up`,
+      `stack ${stackRef.stack} has no nodes yet; import the founder's invitation and run pulumi up`,
     );
   return { plan, chain };
 }

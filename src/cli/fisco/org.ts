@@ -59,11 +59,11 @@ The founder imports an agency's request, and the agency imports its invitation.`
 };
 
 async function exportFile(
-  place: StackRef,
+  stackRef: StackRef,
   agency: string,
   { out }: { readonly out: string },
 ): Promise<Outcome> {
-  const chain = (await loadPlanAndSettings(place)).plan.networks.fisco;
+  const chain = (await loadPlanAndSettings(stackRef)).plan.networks.fisco;
   const joins = chain?.invitation !== undefined;
   const names = ((joins ? chain.agencies : chain?.partners) ?? []).map(({ name }) => name);
   if (!chain || !names.includes(agency))
@@ -72,8 +72,10 @@ async function exportFile(
         ? `${agency} is not this stack's agency, which is ${names}`
         : `${agency} is not a partner of this chain; import its request first. To join another owner's chain, set fisco.invitation: pending in a new stack`,
     );
-  const { csr, nodeIds = {}, invitations = {} } = exchangedOutputs(resourcesOf(await exportState(place)));
-  const notApplied = new UsageError(`the stack file has changed; run pulumi up --stack ${place.stack} first`);
+  const { csr, nodeIds = {}, invitations = {} } = exchangedOutputs(resourcesOf(await exportState(stackRef)));
+  const notApplied = new UsageError(
+    `the stack file has changed; run pulumi up --stack ${stackRef.stack} first`,
+  );
   if (!joins) {
     const issued = invitations[agency];
     const { request } = chain.partners?.find(({ name }) => name === agency) ?? {};
@@ -85,7 +87,7 @@ async function exportFile(
         invitationKind,
         issued.invitation,
         new Date(),
-        await privateKeyOf(place, ownerKey(issued.invitation)),
+        await privateKeyOf(stackRef, ownerKey(issued.invitation)),
       ),
     );
   }
@@ -97,7 +99,7 @@ async function exportFile(
     requestKind,
     { agency, chainId: chain.chainId, groupId: chain.groupId, csr, nodes },
     new Date(),
-    await privateKeyOf(place, requestedKey(csr ?? "")),
+    await privateKeyOf(stackRef, requestedKey(csr ?? "")),
   );
   return exportOutcome(`the request of ${agency}`, out, request);
 }
@@ -107,8 +109,8 @@ const ownerKey = (file: JoinRequest | Invitation) =>
   "csr" in file ? requestedKey(file.csr) : createPublicKey(file.ca);
 
 /** @throws UsageError if the state cannot be decrypted */
-async function privateKeyOf(place: StackRef, key: KeyObject): Promise<string> {
-  const found = resourcesOf(await exportState(withSharedState(place))).find(
+async function privateKeyOf(stackRef: StackRef, key: KeyObject): Promise<string> {
+  const found = resourcesOf(await exportState(withSharedState(stackRef))).find(
     ({ outputs }) =>
       typeof outputs?.publicKeyPem === "string" && isSameKey(createPublicKey(outputs.publicKeyPem), key),
   );
@@ -120,13 +122,13 @@ async function privateKeyOf(place: StackRef, key: KeyObject): Promise<string> {
 }
 
 async function importFile(
-  place: StackRef,
+  stackRef: StackRef,
   path: string,
   options: { readonly fingerprint?: string },
   show: (text: string) => void,
 ): Promise<Outcome> {
   // The stack is not planned yet, because the new file may replace one that is invalid.
-  const fisco: Partial<FiscoSettings> = Object(readSettings(place.file).raw.fisco);
+  const fisco: Partial<FiscoSettings> = Object(readSettings(stackRef.file).raw.fisco);
   const joins = fisco.invitation !== undefined;
   const { text, file } = fromFile(path, () => {
     const text = readExchangedFile(path).toString();
@@ -142,10 +144,10 @@ async function importFile(
   const copy =
     present && present !== pending
       ? present
-      : `${partnersDirectory}/${place.label}-${joins ? "invitation" : agency}.json`;
-  const chain = await planWith(place, { path, fingerprint }, joins ? undefined : agency);
+      : `${partnersDirectory}/${stackRef.label}-${joins ? "invitation" : agency}.json`;
+  const chain = await planWith(stackRef, { path, fingerprint }, joins ? undefined : agency);
   const before =
-    copy === present && (await loadPlanAndSettings(place).catch(() => undefined))?.plan.networks.fisco;
+    copy === present && (await loadPlanAndSettings(stackRef).catch(() => undefined))?.plan.networks.fisco;
   // If the stack's own copy is invalid, only the state identifies the owner, and `planWith` has compared that.
   const pinned =
     before && (invitationOf(before) ?? before.partners?.find(({ name }) => name === agency)?.request);
@@ -154,7 +156,7 @@ async function importFile(
       `${path} would replace ${copy}, but its owner's CA key has not signed it; nothing was changed`,
     );
   const changes = before ? replacementLines(copy, describe(before, agency), describe(chain, agency)) : [];
-  const removals = removedNodes(chain, resourcesOf(await exportState(place))).map(
+  const removals = removedNodes(chain, resourcesOf(await exportState(stackRef))).map(
     (name) => `warning: the next update removes ${name} permanently`,
   );
   show(joinLines(...describe(chain, agency), ...changes, ...removals, `fingerprint: ${fingerprint}`));
@@ -165,15 +167,15 @@ async function importFile(
     confirm,
     audit: { agency, fingerprint },
     async apply() {
-      writePublicFile(projectPath(place, copy), text);
-      const next = `pulumi up --stack ${place.stack}`;
-      if (place.component)
+      writePublicFile(projectPath(stackRef, copy), text);
+      const next = `pulumi up --stack ${stackRef.stack}`;
+      if (stackRef.component)
         return {
           report,
           text: `wrote ${copy}. Set fisco.${setting.join(".")} to it and fisco.${pin.join(".")} to ${fingerprint} in your program, then run: ${next}\n`,
         };
-      writeSetting(place, "fisco", setting, copy);
-      writeSetting(place, "fisco", pin, fingerprint);
+      writeSetting(stackRef, "fisco", setting, copy);
+      writeSetting(stackRef, "fisco", pin, fingerprint);
       return {
         report,
         text: `wrote ${copy} and fisco.${setting.join(".")}. Commit both, then run: ${next}\n`,
@@ -189,7 +191,7 @@ async function importFile(
  * @throws UsageError
  */
 async function planWith(
-  place: StackRef,
+  stackRef: StackRef,
   { path, fingerprint }: Readonly<Record<"path" | "fingerprint", string>>,
   partner: string | undefined,
 ): Promise<FiscoPlan> {
@@ -197,7 +199,7 @@ async function planWith(
     const values = allowed === undefined ? "" : ` (found: ${found}; allowed: ${allowed})`;
     return new UsageError(`${path}: ${message}${values}; nothing was changed. Next: ${remedy}`);
   };
-  const { plan } = await loadPlanAndSettings(place, (raw) => {
+  const { plan } = await loadPlanAndSettings(stackRef, (raw) => {
     const { partners, ...rest } = Object(raw.fisco);
     const added =
       partner === undefined
@@ -215,8 +217,8 @@ async function planWith(
     throw first ? refuse(first) : error;
   });
   const chain = plan.networks.fisco;
-  if (!chain) throw new UsageError(`stack ${place.stack} has no FISCO BCOS chain`);
-  const [stale] = refusedFiles(chain, resourcesOf(await exportState(place)), new Date()).filter(
+  if (!chain) throw new UsageError(`stack ${stackRef.stack} has no FISCO BCOS chain`);
+  const [stale] = refusedFiles(chain, resourcesOf(await exportState(stackRef)), new Date()).filter(
     ({ path: at }) => partner === undefined || at === `fisco.partners.${partner}`,
   );
   if (stale) throw refuse(stale);

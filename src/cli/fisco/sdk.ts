@@ -25,13 +25,13 @@ export const fiscoBundleExporter: BundleExporter<{ readonly admin?: true }> = {
     new Option("--admin", "3.x only: also export the admin account, which governs the chain, and select it"),
   ],
   organizationsKey: "agencies",
-  async bundle(place, agency, options) {
-    const { chain } = await loadChain(place);
+  async bundle(stackRef, agency, options) {
+    const { chain } = await loadChain(stackRef);
     if (options.admin && !isAir(chain))
       throw new UsageError(`a FISCO BCOS ${chain.version} chain has no admin account; omit --admin`);
     if (options.admin && chain.invitation)
       throw new UsageError("only the founder has the admin account of this chain; omit --admin");
-    const sdks = await readOutput<Readonly<Record<string, SdkCredentials>>>(place, "sdks");
+    const sdks = await readOutput<Readonly<Record<string, SdkCredentials>>>(stackRef, "sdks");
     const credentials = Object.hasOwn(sdks, agency) ? sdks[agency] : undefined;
     if (!credentials)
       throw new UsageError(
@@ -41,7 +41,7 @@ export const fiscoBundleExporter: BundleExporter<{ readonly admin?: true }> = {
       throw new UsageError(
         `${agency} has no sealer or observer to connect to. Add one to fisco.agencies.${agency}.nodes and run pulumi up`,
       );
-    const admin = options.admin && (await readOutput<AdminAccount>(place, "chainAdmin"));
+    const admin = options.admin && (await readOutput<AdminAccount>(stackRef, "chainAdmin"));
     return {
       subject: `the SDK certificate of ${agency}${admin ? ` and the admin account ${admin.address}` : ""}`,
       identity: { organization: agency, ...(admin ? { admin: admin.address } : {}) },

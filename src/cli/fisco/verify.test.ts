@@ -45,14 +45,18 @@ async function verify(ledgers: string[], write?: Behaviour) {
 }
 
 test.each([
-  { ledgers: ["0ab", "0ab"], status: 0, says: "all 2 nodes agree" },
-  { ledgers: ["0ab", "0a"], status: 0, says: "HASH OF BLOCK 1" },
-  { ledgers: ["0abc", "0af"], status: 1, says: "block 2 has 2 different hashes" },
-  { ledgers: ["0ab", ""], status: 2, says: "node1 could not be queried" },
-  { ledgers: ["0ab", "0af", ""], status: 1, says: "different hashes; node2 could not be queried" },
-  { ledgers: ["", ""], status: 2, says: "node0, node1 could not be queried" },
-])("without --write, the ledgers $ledgers give exit status $status", async ({ ledgers, status, says }) => {
-  expect(await verify(ledgers)).toMatchObject({ status, text: expect.stringContaining(says), senders: [] });
+  { ledgers: ["0ab", "0ab"], status: 0, message: "all 2 nodes agree" },
+  { ledgers: ["0ab", "0a"], status: 0, message: "HASH OF BLOCK 1" },
+  { ledgers: ["0abc", "0af"], status: 1, message: "block 2 has 2 different hashes" },
+  { ledgers: ["0ab", ""], status: 2, message: "node1 could not be queried" },
+  { ledgers: ["0ab", "0af", ""], status: 1, message: "different hashes; node2 could not be queried" },
+  { ledgers: ["", ""], status: 2, message: "node0, node1 could not be queried" },
+])("without --write, the ledgers $ledgers give exit status $status", async ({ ledgers, status, message }) => {
+  expect(await verify(ledgers)).toMatchObject({
+    status,
+    text: expect.stringContaining(message),
+    senders: [],
+  });
 });
 
 test("--write sends one transaction to the highest node and waits until every node has its block", async () => {
@@ -78,8 +82,8 @@ test("a node that does not receive the block before the deadline gives exit stat
 });
 
 test.each([
-  { write: { status: 16 }, says: "its receipt in block 2 has status 16" },
-  { write: { rejects: true }, says: "sendTransaction: TxPoolIsFull" },
-] as const)("a failed transaction is an error: $says", async ({ write, says }) => {
-  await expect(verify(["0a"], write)).rejects.toThrow(`the transaction sent to node0 failed: ${says}`);
+  { write: { status: 16 }, message: "its receipt in block 2 has status 16" },
+  { write: { rejects: true }, message: "sendTransaction: TxPoolIsFull" },
+] as const)("a failed transaction is an error: $message", async ({ write, message }) => {
+  await expect(verify(["0a"], write)).rejects.toThrow(`the transaction sent to node0 failed: ${message}`);
 });

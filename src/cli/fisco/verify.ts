@@ -51,8 +51,8 @@ export const fiscoVerifier: Verifier<object> = {
   help,
   examples: ["verify --stack fisco3 --write"],
   options: [],
-  async prepare(place, options) {
-    const { plan, chain } = await loadChain(place);
+  async prepare(stackRef, options) {
+    const { plan, chain } = await loadChain(stackRef);
     const { stack } = plan;
     const group = chain.groupId;
     const verify = async (runtime: Runtime) =>

@@ -23,13 +23,13 @@ test("a stack with data: delete may be torn down", () => {
 });
 
 test.each([
-  { lines: "config:\n  consortium:data: keep\n", says: 'consortium:data is "keep"' },
-  { lines: "config:\n  consortium:tier: trial\n", says: "consortium:data is not set, which means keep" },
-  { lines: "config:\n  consortium:data: Delete\n", says: 'consortium:data is "Delete"' },
-  { lines: "config:\n  other:data: delete\n", says: "no `config:` section with keys in the" },
-  { lines: "config:\n  consortium:data: delete\n  consortium:data: keep\n", says: "duplicate key" },
-])("teardown is refused with the message $says", ({ lines, says }) => {
-  expect(teardownRefusal(stackFile(lines))).toContain(says);
+  { lines: "config:\n  consortium:data: keep\n", message: 'consortium:data is "keep"' },
+  { lines: "config:\n  consortium:tier: trial\n", message: "consortium:data is not set, which means keep" },
+  { lines: "config:\n  consortium:data: Delete\n", message: 'consortium:data is "Delete"' },
+  { lines: "config:\n  other:data: delete\n", message: "no `config:` section with keys in the" },
+  { lines: "config:\n  consortium:data: delete\n  consortium:data: keep\n", message: "duplicate key" },
+])("teardown is refused with the message $message", ({ lines, message }) => {
+  expect(teardownRefusal(stackFile(lines))).toContain(message);
 });
 
 test("teardown is refused for a stack without a stack file", () => {

@@ -63,7 +63,7 @@ test("the issue lists each difference with its remedy, and the skipped compariso
         remedy: "pulumi up --refresh",
       },
     ],
-    notShown: ["channels: no answer"],
+    skippedChecks: ["channels: no answer"],
   };
   expect(driftReport("prod", found, run)).toBe(`<!-- consortium drift prod -->
 The servers of \`prod\` differ from the last applied state (\`npx consortium drift --stack prod\`):

@@ -46,11 +46,11 @@ export interface DriftFound {
     readonly remedy: string;
   }[];
   /** The skipped comparisons and their reasons, for example when the Pulumi state cannot be read. */
-  readonly notShown: readonly string[];
+  readonly skippedChecks: readonly string[];
 }
 
 /** Renders the issue about a stack's drift. */
-export function driftReport(stack: string, { drift, notShown }: DriftFound, run: Run): string {
+export function driftReport(stack: string, { drift, skippedChecks }: DriftFound, run: Run): string {
   const lines = [
     ...drift.flatMap(({ server, kind, name, expected, found, remedy }) => [
       `${server} ${kind} ${name}`,
@@ -58,7 +58,7 @@ export function driftReport(stack: string, { drift, notShown }: DriftFound, run:
       `  found:    ${found}`,
       `  remedy:   ${remedy}`,
     ]),
-    ...notShown.map((what) => `not compared: ${what}`),
+    ...skippedChecks.map((what) => `not compared: ${what}`),
   ];
   return [
     markerOf("drift", stack),

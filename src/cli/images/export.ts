@@ -48,8 +48,8 @@ export const exportImages: CliCommand<{ readonly arch?: string }> = {
       ),
   dryRun: "list the archives without downloading them",
   json: "print the archives as JSON [{name, image, file, bytes}]",
-  async run({ place, options, show }, directory: string) {
-    const stack = await loadStackImages(place);
+  async run({ stackRef, options, show }, directory: string) {
+    const stack = await loadStackImages(stackRef);
     const arch = options.arch ?? architectureOf(stack.settings);
     const sources = registrySources(stack.settings);
     const pinned = await pinImages(stack, sources);

@@ -142,30 +142,30 @@ test("a tag that has moved changes the lock file only with --update", async () =
 test.each([
   {
     images: () => ({ mirror: secure.address }),
-    says: "is not trusted (unable to verify the first certificate). Set images.mirrorCaFile",
+    message: "is not trusted (unable to verify the first certificate). Set images.mirrorCaFile",
   },
-  { images: fromSecure, says: "denied access. Check the image's name, or set images.credentials" },
+  { images: fromSecure, message: "denied access. Check the image's name, or set images.credentials" },
   {
     images: () => ({ ...fromSecure(), credentials: { address: secure.address, ...login, password: "x" } }),
-    says: "denied access with the login from images.credentials",
+    message: "denied access with the login from images.credentials",
   },
-  { images: () => ({ mirror: plain.address }), says: "has no such image" },
-  { images: () => ({ mirror: "127.0.0.1:1" }), says: /cannot reach 127.0.0.1:1 .* needs a proxy$/m },
-  { images: () => ({ mirror: "registry.example.com" }), says: "the mirror is a placeholder" },
-  { images: () => ({ miror: "m.internal" }), says: "images.miror" },
+  { images: () => ({ mirror: plain.address }), message: "has no such image" },
+  { images: () => ({ mirror: "127.0.0.1:1" }), message: /cannot reach 127.0.0.1:1 .* needs a proxy$/m },
+  { images: () => ({ mirror: "registry.example.com" }), message: "the mirror is a placeholder" },
+  { images: () => ({ miror: "m.internal" }), message: "images.miror" },
   {
     images: () => ({ mirror: secure.address, mirrorCaFile: "Pulumi.yaml" }),
-    says: "contains no valid PEM certificate",
+    message: "contains no valid PEM certificate",
   },
   {
     images() {
       writeFileSync(join(folder, "bundle.pem"), readFileSync(secure.caFile, "utf8").repeat(200));
       return { mirror: secure.address, mirrorCaFile: "bundle.pem" };
     },
-    says: "has more than 64 KiB of certificates",
+    message: "has more than 64 KiB of certificates",
   },
-])("pin writes nothing and reports: $says", async ({ images, says }) => {
-  await expect(run("pin", images())).rejects.toThrow(says);
+])("pin writes nothing and reports: $message", async ({ images, message }) => {
+  await expect(run("pin", images())).rejects.toThrow(message);
   expect(existsSync(lockFile())).toBe(false);
 });
 

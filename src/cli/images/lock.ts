@@ -24,11 +24,11 @@ export interface StackImages {
  * the servers exist.
  * @throws ConfigurationError
  */
-export async function loadStackImages(place: StackRef): Promise<StackImages> {
-  const { raw, findings } = readSettings(place.file);
-  throwOnErrors(place.label, findings);
-  const directory = findProject(place.folder)?.programFolder ?? place.folder;
-  const loaded = loadStack(raw, { stack: place.label, directory });
+export async function loadStackImages(stackRef: StackRef): Promise<StackImages> {
+  const { raw, findings } = readSettings(stackRef.file);
+  throwOnErrors(stackRef.label, findings);
+  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
+  const loaded = loadStack(raw, { stack: stackRef.label, directory });
   const { settings } = loaded;
   const relevant = checkStack(loaded).findings.filter(
     ({ path, rule }) =>
@@ -36,11 +36,11 @@ export async function loadStackImages(place: StackRef): Promise<StackImages> {
       (/^images|\.(version|image)$|^\w+$/.test(path) && !/^(image-(source|platform)|servers?-)/.test(rule)) ||
       rule === "image-lock",
   );
-  throwOnErrors(place.label, relevant);
-  if (!settings?.imageLock) throw new UsageError(`${place.file}: cannot be loaded`);
+  throwOnErrors(stackRef.label, relevant);
+  if (!settings?.imageLock) throw new UsageError(`${stackRef.file}: cannot be loaded`);
   const ca = await readMirrorCa(settings.images, directory);
-  throwOnErrors(place.label, ca.findings);
-  const access = { login: loginsOf(settings.images, place), ...ca.packages };
+  throwOnErrors(stackRef.label, ca.findings);
+  const access = { login: loginsOf(settings.images, stackRef), ...ca.packages };
   // Other commands do not need the registry client, which takes time to load.
   const { RemoteImage } = await import("./remote-image.js");
   return {

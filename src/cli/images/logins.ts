@@ -18,11 +18,11 @@ export interface Login {
 }
 
 /** Returns a cached lookup of logins by host: from `images.credentials`, or else from the Docker client's configuration. */
-export function loginsOf({ credentials }: ImageSettings, place: StackRef) {
+export function loginsOf({ credentials }: ImageSettings, stackRef: StackRef) {
   const known = new Map<string, Promise<Login | undefined>>();
   const lookUp = async (host: string) => {
     // A program passes its password as an Output, which the CLI cannot resolve.
-    const unknown = place.component && credentials?.password === secretPlaceholder;
+    const unknown = stackRef.component && credentials?.password === secretPlaceholder;
     if (!credentials || unknown || registryHost(credentials.address) !== host) return dockerLogin(host);
     const get = [
       "config",
@@ -30,11 +30,11 @@ export function loginsOf({ credentials }: ImageSettings, place: StackRef) {
       "--path",
       "consortium:images.credentials.password",
       "--config-file",
-      place.file,
+      stackRef.file,
     ];
     const password =
       credentials.password === secretPlaceholder
-        ? (await runPulumi([...get, "--non-interactive"], place)).replace(/\r?\n$/, "")
+        ? (await runPulumi([...get, "--non-interactive"], stackRef)).replace(/\r?\n$/, "")
         : credentials.password;
     return { username: credentials.username, password, source: "images.credentials" };
   };

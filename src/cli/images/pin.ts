@@ -35,8 +35,8 @@ export const pin: CliCommand<{ readonly update?: true | readonly string[] }> = {
     ),
   dryRun: "print the digests without writing the lock file",
   json: "print the images as JSON [{name, reference, architectures, change}]",
-  async run({ place, options: { update = [] } }) {
-    const stack = await loadStackImages(place);
+  async run({ stackRef, options: { update = [] } }) {
+    const stack = await loadStackImages(stackRef);
     const { settings } = stack;
     const names = pulledSources(settings).map(({ name }) => name);
     const updated = update === true ? names : update;

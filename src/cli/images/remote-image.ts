@@ -99,12 +99,13 @@ export class RemoteImage {
   }
 
   /** Streams a blob to a file. @throws UsageError */
-  async download(wanted: Descriptor, file: string): Promise<void> {
-    await this.#call((base, ...rest) => downloadLayer(file, base, this.#repository, wanted.digest, ...rest));
+  async download(desired: Descriptor, file: string): Promise<void> {
+    await this.#call((base, ...rest) => downloadLayer(file, base, this.#repository, desired.digest, ...rest));
     const hash = createHash("sha256");
     for await (const piece of createReadStream(file)) hash.update(piece as Buffer);
-    this.#verify(wanted.digest, `sha256:${hash.digest("hex")}`);
-    if ((await stat(file)).size !== wanted.size) throw this.#failure("the manifest states a wrong blob size");
+    this.#verify(desired.digest, `sha256:${hash.digest("hex")}`);
+    if ((await stat(file)).size !== desired.size)
+      throw this.#failure("the manifest states a wrong blob size");
   }
 
   async #platformOf(manifest: Buffer) {
@@ -133,9 +134,9 @@ export class RemoteImage {
     }
   }
 
-  #verify(wanted: string, observed: string): void {
-    if (observed !== wanted)
-      throw this.#failure(`the registry sent ${observed} instead of ${wanted}. Run the command again`);
+  #verify(desired: string, observed: string): void {
+    if (observed !== desired)
+      throw this.#failure(`the registry sent ${observed} instead of ${desired}. Run the command again`);
   }
 
   async #call<T>(send: Send<T>): Promise<T> {

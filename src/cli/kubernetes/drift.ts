@@ -36,7 +36,7 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
     const expected = network === undefined ? "none" : `network ${network}`;
     differs(`ConfigMap ${recordsName}`, expected, `network ${records.network}`, notFromThisState);
     // The objects belong to another state, so any other remedy would damage that network.
-    return { drift, running, notAsked: [], notShown: [] };
+    return { drift, running, failedQueries: [], skippedChecks: [] };
   }
   if (network === undefined) throw new UsageError("the Pulumi state has no network. Run pulumi up first");
   if (!records)
@@ -94,7 +94,9 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
   return {
     drift,
     running,
-    notAsked: [],
-    notShown: hibernated ? ["stopped pods, because the network is hibernated (see npx consortium wake)"] : [],
+    failedQueries: [],
+    skippedChecks: hibernated
+      ? ["stopped pods, because the network is hibernated (see npx consortium wake)"]
+      : [],
   };
 }

@@ -14,8 +14,8 @@ export async function externalAccessFindings(
     const address = outside[name];
     const problem = address && (await probeExternalAddress(address, name));
     if (!problem) return [];
-    const says = `unreachable at ${address}: ${problem}`;
-    return [{ level: "warn", subject: name, says, alarm: "outside-address" }];
+    const message = `unreachable at ${address}: ${problem}`;
+    return [{ level: "warn", subject: name, message, alarm: "outside-address" }];
   });
   return (await Promise.all(found)).flat();
 }

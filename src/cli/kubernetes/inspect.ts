@@ -29,11 +29,11 @@ export async function inspectPods(
   { target, pods }: PlannedCluster,
   services: readonly PlannedService[],
   subjects: readonly InspectionSubject[],
-): Promise<Pick<Observation, "servers" | "away" | "notAsked">> {
-  const notAsked: string[] = [];
+): Promise<Pick<Observation, "servers" | "unreachable" | "failedQueries">> {
+  const failedQueries: string[] = [];
   const inside = (pod: Pod, service: PlannedService) =>
     inspectInsidePod(pod, service).catch((error: unknown) => {
-      notAsked.push(`disks of ${service.name}: ${messageOf(error)}`);
+      failedQueries.push(`disks of ${service.name}: ${messageOf(error)}`);
       return "";
     });
   try {
@@ -54,9 +54,9 @@ export async function inspectPods(
         const sleep = record && { sleep: { since: record.since, by: record.by } };
         return [pod.name, { ...parseInspection(printed.join("")), ...nodeOf(found), ...sleep, containers }];
       });
-    return { servers: Object.fromEntries(await Promise.all(probes)), away: {}, notAsked };
+    return { servers: Object.fromEntries(await Promise.all(probes)), unreachable: {}, failedQueries };
   } catch (error) {
-    return { servers: {}, away: { [target.context]: messageOf(error) } };
+    return { servers: {}, unreachable: { [target.context]: messageOf(error) } };
   }
 }
 
@@ -69,8 +69,8 @@ async function inspectPodContainer(
   const { status, obstacle: known } = observed;
   const { state, ready, imageID = "" } = statusIn(found.pod, container) ?? {};
   const isStarting = status === "waiting" && !known && !found.pod?.metadata?.deletionTimestamp;
-  const says = isStarting ? await lastFailureEvent(cluster, found) : undefined;
-  const obstacle = says === undefined ? known : ({ kind: "create-failed", says } as const);
+  const message = isStarting ? await lastFailureEvent(cluster, found) : undefined;
+  const obstacle = message === undefined ? known : ({ kind: "create-failed", message } as const);
   const upSeconds = ageSeconds(state?.running?.startedAt);
   return {
     ...observed,

@@ -10,7 +10,7 @@ import { clusterOperations } from "./operations.js";
 
 const context = "operations-test";
 const operations = clusterOperations(clusterPlan({ "cluster.context": context }));
-const place = { stack: "prod", label: "prod", file: "", folder: "" };
+const stackRef = { stack: "prod", label: "prod", file: "", folder: "" };
 const namespace = "/api/v1/namespaces/ledger";
 
 const stateOf = (network: string | undefined, ...resources: StateResource[]) => {
@@ -59,7 +59,7 @@ test("a claim is unused only if neither the stack file, the state nor a pod refe
     },
   };
   const stored = { urn: "", type: "kubernetes:core/v1:PersistentVolumeClaim", inputs: claim("stored") };
-  const { volumes, remove } = await operations.findVolumes(place, stateOf("3f9a", stored));
+  const { volumes, remove } = await operations.findVolumes(stackRef, stateOf("3f9a", stored));
   expect(volumes.map((one) => volumeUse(one, "3f9a"))).toEqual([
     "in use",
     "in use",

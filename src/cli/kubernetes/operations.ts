@@ -56,12 +56,12 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
     inspect: (_connections, services, subjects) => inspectPods(plan.cluster, services, subjects),
     measure: async (services) => ({ stack: plan.stack, servers: [], ...(await measurePods(plan, services)) }),
     async listImages(services) {
-      const { servers, away } = await inspectPods(plan.cluster, services, []);
+      const { servers, unreachable } = await inspectPods(plan.cluster, services, []);
       const held = Object.entries(servers).map(([pod, { containers }]): [string, ServerImages] => {
         const ids = containers.filter(({ image }) => image).map(({ name, image }) => [name, image] as const);
         return [pod, { containers: new Map(ids), images: new Map() }];
       });
-      return { held: new Map(held), away };
+      return { held: new Map(held), unreachable };
     },
     async detectDrift({ state, missing }) {
       if (!state) throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
@@ -73,7 +73,7 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
     separateSidecars: () => [],
     dropState: (service, { command }) =>
       runOneOffPod(podOf(plan, service.server), service.container, command),
-    resetMember: ({ service, way }) => resetPodMember(plan, service.server, way),
+    resetMember: ({ service, strategy }) => resetPodMember(plan, service.server, strategy),
     backup: async () => (await import("./backup.js")).clusterBackup(plan),
   };
 }
@@ -108,11 +108,11 @@ async function claimFindings(
     return found.map((claim) => ({
       level: "bad",
       subject: claim.pod,
-      says: describeTerminating(claim),
+      message: describeTerminating(claim),
       alarm: "claim-terminating",
     }));
   } catch (error) {
-    return [{ level: "unknown", subject: "volume claims", says: messageOf(error), alarm: "unreachable" }];
+    return [{ level: "unknown", subject: "volume claims", message: messageOf(error), alarm: "unreachable" }];
   }
 }
 
@@ -184,8 +184,8 @@ async function checkNamespaceOwner({ stack, cluster }: ClusterPlan): Promise<str
 
 /** Reports a namespace that this stack does not own. An unreachable cluster is ignored: it already has a finding. */
 async function namespaceFindings(plan: ClusterPlan): Promise<StatusFinding[]> {
-  const says = await checkNamespaceOwner(plan).catch(() => undefined);
-  return says === undefined ? [] : [{ level: "bad", subject: "records", says }];
+  const message = await checkNamespaceOwner(plan).catch(() => undefined);
+  return message === undefined ? [] : [{ level: "bad", subject: "records", message }];
 }
 
 /**
@@ -193,7 +193,11 @@ async function namespaceFindings(plan: ClusterPlan): Promise<StatusFinding[]> {
  * its old keys as soon as the data loss is accepted. Also deletes the sidecars' PVCs, which hold only derived data and
  * would pin the pod to its current node.
  */
-async function resetPodMember(plan: ClusterPlan, name: string, way: Replacement["way"]): Promise<void> {
+async function resetPodMember(
+  plan: ClusterPlan,
+  name: string,
+  strategy: Replacement["strategy"],
+): Promise<void> {
   const pod = podOf(plan, name);
   const { main, sidecars, cluster } = pod;
   const api = await connectApi(cluster);
@@ -202,7 +206,7 @@ async function resetPodMember(plan: ClusterPlan, name: string, way: Replacement[
     for (const volume of service.volumes) {
       const path = pathOf(cluster.namespace, "PersistentVolumeClaim", objectName(volume.name));
       const lost = (await api.get<V1PersistentVolumeClaim>(path))?.status?.phase === "Lost";
-      if (lost || service !== main || way === "delete and begin") await deleteAndWait(api, path);
+      if (lost || service !== main || strategy === "delete and begin") await deleteAndWait(api, path);
     }
   await acceptInCluster(
     main.name,

@@ -29,7 +29,7 @@ export async function measurePods(plan: ClusterPlan, services: readonly PlannedS
       return [];
     }
   });
-  return { services: (await Promise.all(measured)).flat(), away: unreachable };
+  return { services: (await Promise.all(measured)).flat(), unreachable };
 }
 
 /** Parses the script's output. As in Docker, memory usage excludes the inactive page cache. */

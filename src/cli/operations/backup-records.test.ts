@@ -4,11 +4,14 @@ import { evaluateAge } from "./backup-records.js";
 const hour = 3_600_000;
 
 test.each([
-  { hours: [75, 10], says: undefined },
-  { hours: [73, Number.NaN], says: "the latest backup is 1d 3h old" },
-  { hours: [Number.NaN], says: "no backup was created on these servers" },
-  { hours: [10, 500], says: "the latest backup is 3d 18h old" },
-])("at hour 100, with a limit of 26 hours and records of the hours $hours: $says", ({ hours, says }) => {
-  const times = hours.map((one) => one * hour);
-  expect(evaluateAge(times, 26 * hour, 100 * hour)[0]?.says).toBe(says);
-});
+  { hours: [75, 10], message: undefined },
+  { hours: [73, Number.NaN], message: "the latest backup is 1d 3h old" },
+  { hours: [Number.NaN], message: "no backup was created on these servers" },
+  { hours: [10, 500], message: "the latest backup is 3d 18h old" },
+])(
+  "at hour 100, with a limit of 26 hours and records of the hours $hours: $message",
+  ({ hours, message }) => {
+    const times = hours.map((one) => one * hour);
+    expect(evaluateAge(times, 26 * hour, 100 * hour)[0]?.message).toBe(message);
+  },
+);

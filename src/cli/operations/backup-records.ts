@@ -71,8 +71,8 @@ const skewMs = 300_000;
 export function evaluateAge(timesMs: readonly number[], maxAgeMs: number, nowMs: number): StatusFinding[] {
   const latest = Math.max(...timesMs.filter((time) => time <= nowMs + skewMs));
   if (nowMs - latest <= maxAgeMs) return [];
-  const says = Number.isFinite(latest)
+  const message = Number.isFinite(latest)
     ? `the latest backup is ${formatDuration(Math.floor((nowMs - latest) / 1000))} old`
     : "no backup was created on these servers";
-  return [{ level: "warn", subject: "backup", says, alarm: "backup-overdue" }];
+  return [{ level: "warn", subject: "backup", message, alarm: "backup-overdue" }];
 }

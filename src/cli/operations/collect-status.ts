@@ -31,7 +31,7 @@ const outputSeconds = 60;
 
 /** Observes the selected services and evaluates their health. */
 export function collectStatus(
-  place: StackRef,
+  stackRef: StackRef,
   plan: Plan,
   services: readonly PlannedService[],
 ): Promise<StatusReport> {
@@ -46,18 +46,18 @@ export function collectStatus(
         async (open) => hooks.examine?.(plan, services, runtime, open) ?? [],
       );
     // If Pulumi or its state is unavailable, the report lists the skipped checks.
-    const state = exportState(place, outputSeconds).catch(() => undefined);
+    const state = exportState(stackRef, outputSeconds).catch(() => undefined);
     const published = state.then(publicOutputs);
     const [servers, exitReasons, quorums, unanswered, outputs, called, examined] = await Promise.all([
       inspected,
       inspected.then((observed) => explainExits(runtime, plan, services, observed)),
       // If the client certificates cannot be read, continue: the probes that need them report the problem.
-      readQuorumClients(plan, place)
+      readQuorumClients(plan, stackRef)
         .catch(() => ({}))
         .then((clients) => observeQuorums(runtime, plan, services, clients)),
       probeStandaloneServices(runtime, plan, services),
       published,
-      Promise.all(commandHooks.flatMap((hooks) => hooks.call?.(plan, place, running) ?? [])),
+      Promise.all(commandHooks.flatMap((hooks) => hooks.call?.(plan, stackRef, running) ?? [])),
       Promise.all([
         ...commandHooks.map(examine),
         operationsOf(plan).findings(services),
@@ -73,9 +73,12 @@ export function collectStatus(
       exitReasons,
       unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
       answered: called.flatMap(({ answered }) => answered),
-      notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
+      failedQueries: [
+        ...(servers.failedQueries ?? []),
+        ...called.flatMap(({ skippedChecks }) => skippedChecks),
+      ],
       ...(outputs ? { outputs } : {}),
-      away: { ...connections.unreachable, ...servers.away },
+      unreachable: { ...connections.unreachable, ...servers.unreachable },
       now: new Date(),
     };
     return statusOf(plan, services, observation, examined.flat());
@@ -122,7 +125,7 @@ function waitingFindings(state: StateExport | undefined): StatusFinding[] {
     (waitingIn(one) ?? []).map((line) => ({
       level: "warn" as const,
       subject: nameIn(one.urn),
-      says: `${line}; the next pulumi up checks again`,
+      message: `${line}; the next pulumi up checks again`,
     })),
   );
 }

@@ -133,15 +133,15 @@ export async function stackToRepair(
   const state = await exportState(given);
   // The update would refuse these only after the command has deleted data.
   throwOnErrors(given.label, statusRefusals(context.plan, resourcesOf(state)));
-  const place = limitedTo(state, given);
+  const stackRef = limitedTo(state, given);
   const [lost] = await lostMonitoring(context);
-  if (!lost) return place;
-  if (place.component)
+  if (!lost) return stackRef;
+  if (stackRef.component)
     throw new UsageError(
       `the monitoring server ${lost.server} is unreachable, so nothing was changed. Run npx consortium check. If the server is permanently lost, see docs/guides/monitoring.md`,
     );
   logWarning(`the monitoring server ${lost.server} is unreachable, so monitoring is not updated`);
-  return { ...place, lostServer: lost.server };
+  return { ...stackRef, lostServer: lost.server };
 }
 
 /** Starts, stops or restarts a service's container. Returns the elapsed seconds. @throws Error when Docker fails */

@@ -7,7 +7,7 @@ import type { CheckedStack } from "../../topology/check.js";
 import { compareWithLock, type GenesisLock, genesisLockOf } from "../../topology/genesis-lock.js";
 import { UsageError } from "../cli-command.js";
 
-type ValidStack = NonNullable<CheckedStack["good"]>;
+type ValidStack = NonNullable<CheckedStack["valid"]>;
 
 /** The name of the lock in a plan's directory. No server's file has this name, because server names have no dot. */
 export const lockName = "genesis.lock.yaml";

@@ -21,12 +21,12 @@ test.each([
     vi.stubEnv("PATH", `${join(folder, "bin")}:${process.env.PATH}`);
     const pulumi = (script: string) =>
       writeFileSync(join(folder, "bin/pulumi"), `#!/bin/sh\n${script}`, { mode: 0o755 });
-    const place = { stack: "dev", label: "dev", file: join(folder, "Pulumi.dev.yaml"), folder };
+    const stackRef = { stack: "dev", label: "dev", file: join(folder, "Pulumi.dev.yaml"), folder };
     const config = Object.entries(referenceStack()).map(([key, value]) => [`consortium:${key}`, value]);
-    writeFileSync(place.file, JSON.stringify({ config: Object.fromEntries(config) }));
+    writeFileSync(stackRef.file, JSON.stringify({ config: Object.fromEntries(config) }));
     pulumi(firstExport);
-    const plan = await loadPlan(place);
+    const plan = await loadPlan(stackRef);
     pulumi("echo {}");
-    expect(await readCurrentState(place, plan).then(() => "read", String)).toEqual(outcome);
+    expect(await readCurrentState(stackRef, plan).then(() => "read", String)).toEqual(outcome);
   },
 );

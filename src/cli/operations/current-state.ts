@@ -17,10 +17,10 @@ import { networkOf, resourcesOf, type StateExport } from "./state.js";
  * Exports the stack's state and checks that it is current. Used by commands that make changes based on it.
  * @throws StaleStateError if the network was updated from a newer state; UsageError if that cannot be checked
  */
-export async function readCurrentState(place: StackRef, plan: Plan): Promise<StateExport> {
-  const state = await exportState(place);
+export async function readCurrentState(stackRef: StackRef, plan: Plan): Promise<StateExport> {
+  const state = await exportState(stackRef);
   // Such a plan can differ from the network, for example in how it addresses the members.
-  if (plannedWithoutState.has(place.file))
+  if (plannedWithoutState.has(stackRef.file))
     throw new UsageError(
       "the state backend did not respond in time at first; nothing was changed. Run the command again. If the backend is slow, set CONSORTIUM_TIMEOUT_FACTOR=3",
     );

@@ -172,16 +172,16 @@ test("desired images, volumes and hosts come from the state", () => {
       },
       storedCommand("release-server", {
         server: { name: "k1" },
-        script: `set -eu\nprintf '%s\\n' 'script ${hash}' >/var/lib/consortium/prod/stamps/prepare.$$\n`,
+        script: `set -eu\nprintf '%s\\n' 'script ${hash}' >/var/lib/consortium/prod/markers/prepare.$$\n`,
       }),
-      step("kafka-formed", "gate:Healthy", {
+      step("kafka-healthy", "gate:Healthy", {
         quorum: { name: "kafka", members: [{ server: { name: "k1" } }, { server: { name: "k2" } }] },
       }),
     ),
   );
   expect(desired.images).toEqual([{ server: "k1", reference: "kafka@sha256:d", id: "sha256:aaa" }]);
   expect(desired.volumes).toEqual([{ server: "k1", name: "prod-kafka1-data" }]);
-  expect(desired.hosts).toEqual([{ server: "k1", script: hash, formed: ["kafka"] }]);
+  expect(desired.hosts).toEqual([{ server: "k1", script: hash, bootstrapped: ["kafka"] }]);
 });
 
 test("a desired container includes its Docker network, published ports and bind mounts", () => {
@@ -220,7 +220,7 @@ test.each([
   { ordering: "Kafka", made: "mychannel-channel", kind: "channel", again: { madeBy: "mychannel-channel" } },
   { ordering: "Raft", made: "mychannel-config", kind: "configure-channel", again: {} },
 ])("with $ordering ordering, the desired channels come from the step specs", ({ made, kind, again }) => {
-  const place = { organization: { name: "Org1", mspId: "Org1MSP" }, server: { name: "p1" } };
+  const adminContext = { organization: { name: "Org1", mspId: "Org1MSP" }, server: { name: "p1" } };
   const chaincode = {
     name: "mycc",
     version: "1.0",
@@ -233,19 +233,19 @@ test.each([
     step("mychannel-genesis", "fabric:GenesisBlock", { genesis: { channel } }),
     step(made, kind, { channel }),
     step("mychannel-join-Org1", "fabric:ChannelMembership", {
-      place,
+      adminContext,
       channel,
       peers: [{ name: "peer0.org1.example.com" }],
     }),
     step("mychannel-anchors-Org1", "fabric:AnchorPeers", {
-      place,
+      adminContext,
       channel,
       anchors: [{ host: "10.0.0.21", port: 7051 }],
     }),
     step("mychannel-mycc-approve-Org1", "fabric:ChaincodeApproval", {
-      ...{ place, channel, chaincode, packageId: "mycc_1.0:abc" },
+      ...{ adminContext, channel, chaincode, packageId: "mycc_1.0:abc" },
     }),
-    step("mychannel-mycc-commit", "fabric:ChaincodeDefinition", { place, channel, chaincode }),
+    step("mychannel-mycc-commit", "fabric:ChaincodeDefinition", { adminContext, channel, chaincode }),
   );
   expect(desiredChannels(state)).toEqual([
     {

@@ -63,6 +63,6 @@ function hostsOf(resources: readonly StateResource[], state: StateExport): Desir
     const formed = [
       ...new Set(bootstrapped.filter((one) => one.server === server).map(({ quorum }) => quorum)),
     ];
-    return { server, ...(script === undefined ? {} : { script }), formed };
+    return { server, ...(script === undefined ? {} : { script }), bootstrapped: formed };
   });
 }

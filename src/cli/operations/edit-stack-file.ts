@@ -8,8 +8,13 @@ import type { StackRef } from "./stack-ref.js";
 type Setting = string | readonly string[];
 
 /** Sets one key of a network's settings in the stack file, atomically. */
-export function writeSetting(place: StackRef, network: NetworkKey, setting: Setting, value: unknown): void {
-  const file = realpathSync(place.file);
+export function writeSetting(
+  stackRef: StackRef,
+  network: NetworkKey,
+  setting: Setting,
+  value: unknown,
+): void {
+  const file = realpathSync(stackRef.file);
   const text = withSetting(readFileSync(file, "utf8"), network, setting, value);
   writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
   renameSync(`${file}.${process.pid}`, file);

@@ -17,7 +17,7 @@ export interface OperationEvent {
   readonly host: string;
   /** Stack name without organisation and project. */
   readonly stack: string;
-  readonly verb: string;
+  readonly command: string;
   readonly arguments: EventArguments;
   /** `done`, `exit status <n>`, `failed: <first line>`, or `interrupted by <signal>`. */
   readonly result: string;
@@ -35,8 +35,8 @@ export function eventFile({ file }: Pick<StackRef, "file">): string {
  * owner can read the file.
  * @throws UsageError when it cannot be written.
  */
-export async function openEventFile(place: Pick<StackRef, "file">): Promise<string> {
-  const file = eventFile(place);
+export async function openEventFile(stackRef: Pick<StackRef, "file">): Promise<string> {
+  const file = eventFile(stackRef);
   try {
     await mkdir(dirname(file), { recursive: true, mode: 0o700 });
     await writeFile(join(dirname(file), ".gitignore"), "*\n", { flag: "wx" }).catch(ignoreExisting);
@@ -56,14 +56,14 @@ function ignoreExisting(error: unknown): void {
 
 /** Reads the events, oldest first, and counts malformed lines. A missing file has no events. */
 export async function readEvents(
-  place: Pick<StackRef, "file">,
+  stackRef: Pick<StackRef, "file">,
 ): Promise<{ readonly events: readonly OperationEvent[]; readonly unreadable: number }> {
   let text: string;
   try {
-    text = await readFile(eventFile(place), "utf8");
+    text = await readFile(eventFile(stackRef), "utf8");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return { events: [], unreadable: 0 };
-    throw new UsageError(`${eventFile(place)} cannot be read: ${(error as Error).message}`);
+    throw new UsageError(`${eventFile(stackRef)} cannot be read: ${(error as Error).message}`);
   }
   const lines = text.split("\n").filter((line) => line !== "");
   const events = lines.flatMap((line) => parseEvent(line) ?? []);
@@ -73,7 +73,7 @@ export async function readEvents(
 function parseEvent(line: string): OperationEvent | undefined {
   try {
     const event = JSON.parse(line) as Partial<OperationEvent> | null;
-    return typeof event?.time === "string" && typeof event.verb === "string"
+    return typeof event?.time === "string" && typeof event.command === "string"
       ? (event as OperationEvent)
       : undefined;
   } catch {

@@ -61,13 +61,13 @@ const state = {
         },
       ]),
       {
-        ...storedAction("gate:Healthy", {}, {}, "kafka-formed"),
+        ...storedAction("gate:Healthy", {}, {}, "kafka-healthy"),
         dependencies: ["1", "2"].map((n) => urn("docker:index/container:Container", `prod-kafka${n}`)),
       },
       {
         ...storedAction("gate:Ready", {}, {}, "orderers-ready"),
-        dependencies: [urn("consortium:gate:Healthy", "kafka-formed")],
-        propertyDependencies: { spec: [urn("consortium:gate:Healthy", "kafka-formed")] },
+        dependencies: [urn("consortium:gate:Healthy", "kafka-healthy")],
+        propertyDependencies: { spec: [urn("consortium:gate:Healthy", "kafka-healthy")] },
       },
       {
         urn: urn("docker:index/container:Container", "prod-orderer0"),
@@ -107,7 +107,7 @@ describe("forgetting a server", () => {
       "prod-kafka2-data",
       "prod-kafka2",
       "kafka2-in-sync",
-      "kafka-formed",
+      "kafka-healthy",
       "orderers-ready",
     ]);
   });

@@ -20,11 +20,11 @@ export async function findForks(ledger: string, replicas: readonly Replica[]): P
   const found = others.map(async ({ name: subject, last, hashAt }): Promise<StatusFinding[]> => {
     try {
       const [own, theirs] = await Promise.all([hashAt(last), longest.hashAt(last)]);
-      const says = `${ledger}: block ${last} has hash ${own.slice(0, 12)}, but ${theirs.slice(0, 12)} at ${longest.name}`;
-      return own === theirs ? [] : [{ level: "bad", subject, says, alarm: "ledger-fork" }];
+      const message = `${ledger}: block ${last} has hash ${own.slice(0, 12)}, but ${theirs.slice(0, 12)} at ${longest.name}`;
+      return own === theirs ? [] : [{ level: "bad", subject, message, alarm: "ledger-fork" }];
     } catch (error) {
-      const says = `${ledger}: block ${last} could not be compared with ${longest.name}: ${shortReason(error)}`;
-      return [{ level: "unknown", subject, says }];
+      const message = `${ledger}: block ${last} could not be compared with ${longest.name}: ${shortReason(error)}`;
+      return [{ level: "unknown", subject, message }];
     }
   });
   return (await Promise.all(found)).flat();

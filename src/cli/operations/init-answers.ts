@@ -88,7 +88,7 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
     assumed: tier === "trial" ? "delete" : "keep",
     read: oneOf(dataPolicies),
   });
-  const place = await initializer.prepare(options as never, ask);
+  const stackRef = await initializer.prepare(options as never, ask);
   const servers = await ask("--servers", options.servers, {
     text: "Servers (a count, comma-separated addresses or an inventory file)",
     read: (response) => readStarterServers(response, out),
@@ -105,7 +105,7 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
     ...readKeyFile(options, out),
     ...readMirror(options, out),
   };
-  const starter = await place(common).catch((error: unknown) => rethrow(error, ""));
+  const starter = await stackRef(common).catch((error: unknown) => rethrow(error, ""));
   const errors = starterErrors(common, starter, readStackFile(out));
   if (errors.length > 0)
     throw new UsageError(

@@ -59,11 +59,13 @@ export async function notificationFindings(
       .map(({ integration, failure }) => ({
         level: "bad",
         subject: `receiver ${integration}`,
-        says: `the last notification failed: ${failure}`,
+        message: `the last notification failed: ${failure}`,
         alarm: "notification-failed",
       }));
   } catch (error) {
-    return [{ level: "unknown", subject: "notifications", says: `cannot be checked: ${shortReason(error)}` }];
+    return [
+      { level: "unknown", subject: "notifications", message: `cannot be checked: ${shortReason(error)}` },
+    ];
   }
 }
 

@@ -12,12 +12,12 @@ import { exportState, type StackRef } from "./stack-ref.js";
  * it would deploy an unreviewed edit, or be stopped halfway by a compile error.
  * @throws UsageError if a source differs from that of the last update
  */
-export async function requireDeployedSources(place: StackRef): Promise<void> {
-  const directory = findProject(place.folder)?.programFolder ?? place.folder;
-  const { settings } = loadStack(readSettings(place.file).raw, { stack: place.label, directory });
+export async function requireDeployedSources(stackRef: StackRef): Promise<void> {
+  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
+  const { settings } = loadStack(readSettings(stackRef.file).raw, { stack: stackRef.label, directory });
   const built = settings ? requiredImages(settings).filter(({ build }) => build) : [];
   if (!settings || built.length === 0) return;
-  const [{ builds }, state] = await Promise.all([readBuilds(settings, directory), exportState(place)]);
+  const [{ builds }, state] = await Promise.all([readBuilds(settings, directory), exportState(stackRef)]);
   const [last] = appliedResources<DeploymentRecord>(state.deployment?.resources ?? [], "index:Revision");
   const changed = built.filter(
     ({ name }) => builds[name] === undefined || builds[name].id !== last?.spec.imageIds[name],

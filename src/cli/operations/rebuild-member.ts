@@ -16,24 +16,24 @@ import { nameIn, resourcesOf, type StateExport, withChanges } from "./state.js";
 export async function prepareRebuild(
   service: PlannedService,
   planned: PlannedQuorum,
-  { way, volumes }: Pick<Replacement, "way"> & { readonly volumes: readonly string[] },
-  { context, place }: { readonly context: CommandContext; readonly place: StackRef },
+  { strategy, volumes }: Pick<Replacement, "strategy"> & { readonly volumes: readonly string[] },
+  { context, stackRef }: { readonly context: CommandContext; readonly stackRef: StackRef },
 ): Promise<void> {
   const { plan, runtime, connections } = context;
   const quorum = quorumWithClient(planned, context);
   const health = await observe(quorum, runtime);
-  if (health.rules.afterLoss === "let in by the others") {
+  if (health.rules.afterLoss === "rejoin") {
     // Members with expired certificates reject channel updates, so leave the removal to `pulumi up`, after renewal.
     const ledgers = awaitsRenewal(health, service.name)
       ? []
       : Object.keys(heightsOfOthers(health, service.name));
-    const leaving = { service, quorum: planned, ledgers, plan, runtime, place };
+    const leaving = { service, quorum: planned, ledgers, plan, runtime, stackRef };
     for (const hooks of commandHooks) await hooks.removeMember?.(leaving);
     logProgress(`${service.name} gets new keys in the next update`);
-    await importState(place, withNewKeys(await exportState(place), service.name));
+    await importState(stackRef, withNewKeys(await exportState(stackRef), service.name));
   }
   logProgress(`recording the accepted data loss on ${service.server}`);
-  await operationsOf(plan).resetMember({ service, quorum: quorum.name, way, volumes }, connections);
+  await operationsOf(plan).resetMember({ service, quorum: quorum.name, strategy, volumes }, connections);
 }
 
 /** Waits until the member is in sync and has rejoined all its ledgers. @throws Error with the unmet conditions */

@@ -9,8 +9,8 @@ import { readEvents } from "./event-file.js";
 import { recordEvent } from "./record-event.js";
 
 let folder = "";
-const place = () => ({ file: join(folder, "Pulumi.dev.yaml"), label: "dev" });
-const act = { verb: "restart", arguments: { services: ["kafka1", "kafka2"] } };
+const stackRef = () => ({ file: join(folder, "Pulumi.dev.yaml"), label: "dev" });
+const act = { command: "restart", arguments: { services: ["kafka1", "kafka2"] } };
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "events-"));
@@ -22,12 +22,12 @@ afterEach(() => {
 });
 
 async function results(): Promise<string[]> {
-  return (await readEvents(place())).events.map(({ result }) => result);
+  return (await readEvents(stackRef())).events.map(({ result }) => result);
 }
 
 describe("a mutating command", () => {
   test("records one line with the user, host, command and result", async () => {
-    expect(await recordEvent(place(), act, async () => 0)).toBe(0);
+    expect(await recordEvent(stackRef(), act, async () => 0)).toBe(0);
     const text = readFileSync(join(folder, ".consortium/events.jsonl"), "utf8");
     expect(text.split("\n")).toHaveLength(2);
     expect(JSON.parse(text)).toEqual({
@@ -35,7 +35,7 @@ describe("a mutating command", () => {
       user: expect.any(String),
       host: expect.any(String),
       stack: "dev",
-      verb: "restart",
+      command: "restart",
       arguments: { services: ["kafka1", "kafka2"] },
       result: "done",
       seconds: expect.any(Number),
@@ -43,8 +43,8 @@ describe("a mutating command", () => {
   });
 
   test("records a failure, but omits the server's output", async () => {
-    await recordEvent(place(), act, async () => 1);
-    const failing = recordEvent(place(), act, async () => {
+    await recordEvent(stackRef(), act, async () => 1);
+    const failing = recordEvent(stackRef(), act, async () => {
       throw new UsageError("removing volumes failed\n  k1: password=hunter2");
     });
     await expect(failing).rejects.toThrow("removing volumes failed");
@@ -55,7 +55,7 @@ describe("a mutating command", () => {
     writeFileSync(join(folder, ".consortium"), "in the way");
     let begun = false;
     await expect(
-      recordEvent(place(), act, async () => {
+      recordEvent(stackRef(), act, async () => {
         begun = true;
         return 0;
       }),
@@ -64,7 +64,7 @@ describe("a mutating command", () => {
   });
 
   test("writes an owner-only file in a directory that git ignores", async () => {
-    await recordEvent(place(), act, async () => 0);
+    await recordEvent(stackRef(), act, async () => 0);
     expect(statSync(join(folder, ".consortium/events.jsonl")).mode & 0o777).toBe(0o600);
     expect(readFileSync(join(folder, ".consortium/.gitignore"), "utf8")).toBe("*\n");
   });
@@ -72,7 +72,7 @@ describe("a mutating command", () => {
   test("records a signal and is then terminated by that signal", async () => {
     const script = `
       import { recordEvent } from ${JSON.stringify(join(import.meta.dirname, "record-event.ts"))};
-      await recordEvent(${JSON.stringify(place())}, ${JSON.stringify(act)}, () => {
+      await recordEvent(${JSON.stringify(stackRef())}, ${JSON.stringify(act)}, () => {
         console.log("begun");
         return new Promise((resolve) => setTimeout(resolve, 60_000, 0));
       });`;
@@ -88,15 +88,15 @@ test("malformed lines are counted and skipped", async () => {
   mkdirSync(join(folder, ".consortium"));
   writeFileSync(
     join(folder, ".consortium/events.jsonl"),
-    '{"time":"2025-06-01T10:00:00.000Z","verb":"stop"}\n{"ti\nnull\n',
+    '{"time":"2025-06-01T10:00:00.000Z","command":"stop"}\n{"ti\nnull\n',
   );
-  const { events, unreadable } = await readEvents(place());
-  expect(events.map(({ verb }) => verb)).toEqual(["stop"]);
+  const { events, unreadable } = await readEvents(stackRef());
+  expect(events.map(({ command }) => command)).toEqual(["stop"]);
   expect(unreadable).toBe(2);
 });
 
 test("without a file there are no events", async () => {
-  expect(await readEvents(place())).toEqual({ events: [], unreadable: 0 });
+  expect(await readEvents(stackRef())).toEqual({ events: [], unreadable: 0 });
 });
 
 test("events are formatted as a table", () => {
@@ -105,7 +105,7 @@ test("events are formatted as a table", () => {
     user: "ann",
     host: "desk",
     stack: "dev",
-    verb: "exec",
+    command: "exec",
     arguments: { service: "kafka1", program: "df" },
     result: "exit status 1",
     seconds: 0.4,

@@ -6,7 +6,7 @@ import type { StackRef } from "./stack-ref.js";
 
 /** A command invocation, as recorded in the audit log. */
 export interface AuditEntry {
-  readonly verb: string;
+  readonly command: string;
   /** Selection and options, without secrets. */
   readonly arguments: EventArguments;
 }
@@ -18,18 +18,18 @@ export interface AuditEntry {
  * @throws UsageError before `work` starts, if the log cannot be written. Errors from `work` are rethrown.
  */
 export async function recordEvent<Status extends number>(
-  place: Pick<StackRef, "file" | "label">,
+  stackRef: Pick<StackRef, "file" | "label">,
   act: AuditEntry,
   work: () => Promise<Status>,
 ): Promise<Status> {
-  const file = await openEventFile(place);
+  const file = await openEventFile(stackRef);
   const begun = Date.now();
   const write = (result: string) => {
     const event: OperationEvent = {
       time: new Date(begun).toISOString(),
       ...caller(),
-      stack: place.label,
-      verb: act.verb,
+      stack: stackRef.label,
+      command: act.command,
       arguments: act.arguments,
       result,
       seconds: Math.round((Date.now() - begun) / 100) / 10,

@@ -31,28 +31,28 @@ function orderers(roles: string): Pick<FoundMember, "name" | "quorum" | "health"
 }
 
 test.each([
-  { title: "its disk is lost", roles: "LF-", data: "gone", way: "begin" },
-  { title: "it runs on a volume that was emptied", roles: "LFn", data: "gone", way: "begin" },
-  { title: "its data is corrupt", roles: "LF-", data: "there", withData: true, way: "delete and begin" },
+  { title: "its disk is lost", roles: "LF-", data: "gone", strategy: "begin" },
+  { title: "it runs on a volume that was emptied", roles: "LFn", data: "gone", strategy: "begin" },
+  { title: "its data is corrupt", roles: "LF-", data: "there", withData: true, strategy: "delete and begin" },
   {
     title: "a run was interrupted before its container existed",
     roles: "LF-",
     data: "gone",
     accepted: true,
-    way: "go on",
+    strategy: "continue",
   },
-  { title: "a run was interrupted before it joined", roles: "LFn", data: "there", way: "go on" },
-  { title: "a run was interrupted before it had a vote", roles: "LFf", data: "there", way: "go on" },
+  { title: "a run was interrupted before it joined", roles: "LFn", data: "there", strategy: "continue" },
+  { title: "a run was interrupted before it had a vote", roles: "LFf", data: "there", strategy: "continue" },
   {
     title: "an interrupted run is repeated with --with-data",
     roles: "LFf",
     data: "there",
     withData: true,
-    way: "delete and begin",
+    strategy: "delete and begin",
   },
-] as const)("an orderer's rebuild mode is $way if $title", ({ roles, way, data, ...given }) => {
+] as const)("an orderer's rebuild mode is $strategy if $title", ({ roles, strategy, data, ...given }) => {
   const found = { accepted: false, withData: false, ...orderers(roles), data, ...given };
-  expect(planReplacement(found)).toEqual({ way, refused: [], warnings: [] });
+  expect(planReplacement(found)).toEqual({ strategy, refused: [], warnings: [] });
 });
 
 describe("a member is not replaced", () => {

@@ -26,7 +26,7 @@ export interface Replacement {
    * `begin`: start with empty volumes. `delete and begin`: delete the volumes first. `go on`: resume an interrupted
    * rebuild.
    */
-  readonly way: "begin" | "delete and begin" | "go on";
+  readonly strategy: "begin" | "delete and begin" | "continue";
   readonly refused: readonly string[];
   readonly warnings: readonly string[];
 }
@@ -39,24 +39,23 @@ export function planReplacement(found: FoundMember): Replacement {
   const harmless =
     (health.rules.refillsExternally || survivorsRefill(found)) && isBroken(quorum, name, health);
   // If the other members' certificates have expired, the update renews them first. They then add this member back.
-  const renewed =
-    data === "gone" && health.rules.afterLoss === "let in by the others" && awaitsRenewal(health, name);
+  const renewed = data === "gone" && health.rules.afterLoss === "rejoin" && awaitsRenewal(health, name);
   const refusals =
     refused === undefined || harmless || renewed
       ? []
       : [`the quorum cannot operate without ${name}: ${refused}`];
   if (accepted || (!withData && data === "there" && missingLedgers(quorum, health, name).length > 0))
-    return { way: "go on", refused: refusals, warnings };
-  if (data === "gone") return { way: "begin", refused: refusals, warnings };
+    return { strategy: "continue", refused: refusals, warnings };
+  if (data === "gone") return { strategy: "begin", refused: refusals, warnings };
   if (withData) {
     const last = [...lastCopies(found), ...(found.unreplicated ?? [])].map(
       (what) =>
         `${name} may hold the last copy of ${what}; first make sure that another running member has this data`,
     );
-    return { way: "delete and begin", refused: refusals.length > 0 ? refusals : last, warnings };
+    return { strategy: "delete and begin", refused: refusals.length > 0 ? refusals : last, warnings };
   }
   return {
-    way: "go on",
+    strategy: "continue",
     refused: [
       `${name} still has its data. If only its container is missing, pulumi up --refresh recreates it. If the data is corrupt, pass --with-data to delete it`,
     ],

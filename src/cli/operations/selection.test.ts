@@ -49,23 +49,25 @@ test("a dot in a pattern is literal", () => {
 test.each([
   {
     pattern: "kafka9",
-    says: /^no service matches kafka9; stack dev has services: bar\.org5\.example\.com, foo27.*, kafka1, kafka2, .*Other selectors: role:… server:… org:…$/,
+    message:
+      /^no service matches kafka9; stack dev has services: bar\.org5\.example\.com, foo27.*, kafka1, kafka2, .*Other selectors: role:… server:… org:…$/,
   },
   {
     pattern: "role:broker",
-    says: /^no role matches role:broker; .*roles: chaincode, kafka, orderer, peer, zookeeper$/,
+    message: /^no role matches role:broker; .*roles: chaincode, kafka, orderer, peer, zookeeper$/,
   },
   {
     pattern: "server:x1",
-    says: /^no server matches server:x1; .*servers: k1, k2, k3, k4, o1, o2, o3, p1, p2, p3, zk1, zk2, zk3$/,
+    message:
+      /^no server matches server:x1; .*servers: k1, k2, k3, k4, o1, o2, o3, p1, p2, p3, zk1, zk2, zk3$/,
   },
   {
     pattern: "org:Org6",
-    says: /^no organisation's service matches org:Org6; .*organisations: OrdererOrg, Org1, Org5$/,
+    message: /^no organisation's service matches org:Org6; .*organisations: OrdererOrg, Org1, Org5$/,
   },
-  { pattern: "rol:kafka", says: /^rol:kafka: unknown selector rol:/ },
-])("$pattern is rejected with an error that lists the available values", ({ pattern, says }) => {
-  expect(() => names("kafka1", pattern)).toThrow(says);
+  { pattern: "rol:kafka", message: /^rol:kafka: unknown selector rol:/ },
+])("$pattern is rejected with an error that lists the available values", ({ pattern, message }) => {
+  expect(() => names("kafka1", pattern)).toThrow(message);
 });
 
 test("selectService fails and lists all matches if there are several", () => {

@@ -176,7 +176,7 @@ esac`);
   test("reports the migration record", () => {
     mkdirSync(join(bin, "var/lib/consortium/dev"), { recursive: true });
     writeFileSync(join(bin, "var/lib/consortium/dev/owner"), "3f9a\n");
-    const begun = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", way: "to raft", phase: "copy" };
+    const begun = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", direction: "to raft", phase: "copy" };
     execFileSync("sh", ["-s"], {
       input: writeRecordScript("migration", "dev", { network: "3f9a", ...begun }, bin),
     });

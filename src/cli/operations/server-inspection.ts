@@ -156,6 +156,6 @@ function certificatesIn(container: string, material: string, pem: string): Obser
   });
 }
 
-function progressOf({ since, by, way, phase }: Migration) {
-  return { since, by, way, phase };
+function progressOf({ since, by, direction, phase }: Migration) {
+  return { since, by, direction, phase };
 }

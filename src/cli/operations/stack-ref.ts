@@ -74,15 +74,15 @@ async function selectedStack(folder: string): Promise<string> {
 export type RawStackConfig = Readonly<Record<string, unknown>>;
 
 /** Loads and plans a stack file. @throws ConfigurationError with all its errors */
-export async function loadPlan(place: StackRef): Promise<Plan> {
-  return (await loadPlanAndSettings(place)).plan;
+export async function loadPlan(stackRef: StackRef): Promise<Plan> {
+  return (await loadPlanAndSettings(stackRef)).plan;
 }
 
-/** Rejects a stack that runs on a cluster. @param instead the alternative to suggest @throws UsageError */
-export function requireServerTarget(plan: Plan, instead: string): Plan {
+/** Rejects a stack that runs on a cluster. @param alternative the alternative to suggest @throws UsageError */
+export function requireServerTarget(plan: Plan, alternative: string): Plan {
   if (plan.cluster)
     throw new UsageError(
-      `stack ${plan.stack} runs on a cluster, but this command supports only servers. ${instead}`,
+      `stack ${plan.stack} runs on a cluster, but this command supports only servers. ${alternative}`,
     );
   return plan;
 }
@@ -92,25 +92,25 @@ export function requireServerTarget(plan: Plan, instead: string): Plan {
  * @param edit an in-memory edit that is applied first
  * @throws ConfigurationError with all errors
  */
-export async function loadPlanAndSettings(place: StackRef, edit = (written: RawStackConfig) => written) {
-  const { label, file } = place;
+export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: RawStackConfig) => written) {
+  const { label, file } = stackRef;
   const { raw, findings } = readSettings(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
-  const { loaded, directory } = loadWithLogins(place, edit(raw));
-  const { resources, ...deployed } = await readDeployed(place, loaded, directory);
-  const { good, findings: all } = await checkWithPackages(
+  const { loaded, directory } = loadWithLogins(stackRef, edit(raw));
+  const { resources, ...deployed } = await readDeployed(stackRef, loaded, directory);
+  const { valid, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
     "package",
     deployed,
   );
   throwOnErrors(label, all);
-  if (!good) throw new UsageError(`${file}: cannot be planned; run npx consortium validate ${file}`);
+  if (!valid) throw new UsageError(`${file}: cannot be planned; run npx consortium validate ${file}`);
   const plan: Plan = {
-    ...withDeployedPartners(good.plan, resources),
-    deployedChannels: channelsOf(good.plan, resources),
+    ...withDeployedPartners(valid.plan, resources),
+    deployedChannels: channelsOf(valid.plan, resources),
   };
-  return { ...good, plan };
+  return { ...valid, plan };
 }
 
 /** Loads the settings, and makes all connections use their SSH logins. */
@@ -132,18 +132,18 @@ export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig)
  * state has none or cannot be read, returns the stack file's plan.
  * @throws ConfigurationError if the stack file is invalid, because the SSH logins come from it
  */
-export async function loadDeployedPlan(place: StackRef): Promise<Plan> {
-  const state = exportState(place, scaled(20));
+export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
+  const state = exportState(stackRef, scaled(20));
   const resources = await state.then(resourcesOf, (error: unknown) => {
     if (error instanceof StatusError) throw error;
     return [];
   });
   const applied = appliedSettings<Plan>(resources);
-  const { raw, findings } = readSettings(place.file);
-  const { loaded } = applied ? loadWithLogins(place, raw) : {};
+  const { raw, findings } = readSettings(stackRef.file);
+  const { loaded } = applied ? loadWithLogins(stackRef, raw) : {};
   const settings = loaded?.settings;
   if (!applied || !settings || hasErrors([...findings, ...loaded.findings]))
-    return loadPlan({ ...place, state });
+    return loadPlan({ ...stackRef, state });
   const edited = changedSettingLines(
     applied.settings,
     JSON.parse(JSON.stringify(comparableSettings(settings, raw))),
@@ -179,16 +179,16 @@ export async function loadDeployedPlan(place: StackRef): Promise<Plan> {
 export const plannedWithoutState = new Set<string>();
 
 /** Reads the planning inputs from the state. If the backend is unavailable, the stack is planned like a new one. */
-async function readDeployed(place: StackRef, loaded: LoadedStack, directory: string) {
+async function readDeployed(stackRef: StackRef, loaded: LoadedStack, directory: string) {
   const { ids, unreadable } = await readImageIds(loaded, directory);
   const hasBuilds = Object.keys(ids).length + unreadable.length > 0;
   if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key]))
     return { resources: [] };
-  const state = await exportState(place, scaled(20)).catch((error: unknown) => {
+  const state = await exportState(stackRef, scaled(20)).catch((error: unknown) => {
     if (error instanceof StatusError) throw error;
     return undefined;
   });
-  if (!state) plannedWithoutState.add(place.file);
+  if (!state) plannedWithoutState.add(stackRef.file);
   const resources = state?.deployment?.resources ?? [];
   return {
     resources,
@@ -198,55 +198,57 @@ async function readDeployed(place: StackRef, loaded: LoadedStack, directory: str
 }
 
 async function runExport(
-  place: StackRef,
+  stackRef: StackRef,
   timeoutSeconds: number,
   ...options: string[]
 ): Promise<StateExport> {
   const args = ["stack", "export", ...options, "--non-interactive"];
-  const state = JSON.parse(await runPulumi(args, { ...place, timeoutSeconds })) as StateExport;
-  requireFormat(state.deployment?.resources ?? [], `the state of stack ${place.stack}`);
+  const state = JSON.parse(await runPulumi(args, { ...stackRef, timeoutSeconds })) as StateExport;
+  requireFormat(state.deployment?.resources ?? [], `the state of stack ${stackRef.stack}`);
   return state;
 }
 
 /** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */
-export async function exportState(place: StackRef, timeoutSeconds = 120): Promise<StateExport> {
-  return place.state ?? runExport(place, timeoutSeconds);
+export async function exportState(stackRef: StackRef, timeoutSeconds = 120): Promise<StateExport> {
+  return stackRef.state ?? runExport(stackRef, timeoutSeconds);
 }
 
 /**
  * Returns a stack whose state and outputs are read with one start of the Pulumi CLI. The state is decrypted if
  * possible, so use it only in commands that neither print nor store it.
  */
-export function withSharedState(place: StackRef): StackRef {
-  const state = runExport(place, scaled(30), "--show-secrets").catch(() => exportState(place, scaled(20)));
+export function withSharedState(stackRef: StackRef): StackRef {
+  const state = runExport(stackRef, scaled(30), "--show-secrets").catch(() =>
+    exportState(stackRef, scaled(20)),
+  );
   // The readers report the failure.
   state.catch(() => {});
-  return { ...place, state };
+  return { ...stackRef, state };
 }
 
 /** Reads a stack output with its secrets decrypted. @throws UsageError when the stack or the output cannot be read */
 export async function readOutput<Output>(
-  place: StackRef,
+  stackRef: StackRef,
   name: string,
   timeoutSeconds = 120,
 ): Promise<Output> {
-  const shared = await place.state?.then((state) => outputsOf(state)[name]).catch(() => undefined);
+  const shared = await stackRef.state?.then((state) => outputsOf(state)[name]).catch(() => undefined);
   if (shared !== undefined) return shared as Output;
   // A component's outputs are not among the stack outputs unless its program exports them.
-  const args = place.component ? ["stack", "export"] : ["stack", "output", name, "--json"];
-  const done = await callBackend([...args, "--show-secrets"], { ...place, timeoutSeconds });
+  const args = stackRef.component ? ["stack", "export"] : ["stack", "output", name, "--json"];
+  const done = await callBackend([...args, "--show-secrets"], { ...stackRef, timeoutSeconds });
   const printed = done.code === 0 ? JSON.parse(done.stdout) : undefined;
-  const output = printed && place.component ? outputsOf(printed)[name] : printed;
+  const output = printed && stackRef.component ? outputsOf(printed)[name] : printed;
   if (output === undefined)
     throw new UsageError(
-      `cannot read the output "${name}" of stack ${place.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
+      `cannot read the output "${name}" of stack ${stackRef.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
     );
   return output as Output;
 }
 
 /** Replaces the stack's state. @throws UsageError when it cannot be written */
-export async function importState(place: StackRef, state: StateExport): Promise<void> {
+export async function importState(stackRef: StackRef, state: StateExport): Promise<void> {
   const stdin = JSON.stringify(state);
-  const { code, stdout, stderr } = await callBackend(["stack", "import"], { ...place, stdin });
+  const { code, stdout, stderr } = await callBackend(["stack", "import"], { ...stackRef, stdin });
   if (code !== 0) throw new UsageError(`the state could not be written and is unchanged\n${stdout}${stderr}`);
 }

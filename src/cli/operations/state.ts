@@ -48,9 +48,9 @@ export function resourcesOf({ deployment }: StateExport): readonly StateResource
 /** Limits updates to the `Consortium` component if the state has one, even if its settings are in the stack file. */
 export function limitedTo<Place extends { readonly component?: true }>(
   state: StateExport,
-  place: Place,
+  stackRef: Place,
 ): Place {
-  return resourcesOf(state).some(inComponent) ? { ...place, component: true } : place;
+  return resourcesOf(state).some(inComponent) ? { ...stackRef, component: true } : stackRef;
 }
 
 /** A network's outputs, by name. */
@@ -58,8 +58,8 @@ type NetworkOutputs = Readonly<Record<string, unknown> & { certificates?: Readon
 
 /** Returns the outputs of the `Consortium` component, or else of the stack. Encrypted secrets are undefined. */
 export function outputsOf(state: StateExport): NetworkOutputs {
-  const [holder] = [componentType, "pulumi:pulumi:Stack"].flatMap((wanted) =>
-    resourcesOf(state).filter(({ type }) => type === wanted),
+  const [holder] = [componentType, "pulumi:pulumi:Stack"].flatMap((desired) =>
+    resourcesOf(state).filter(({ type }) => type === desired),
   );
   return revealSecrets(holder?.outputs ?? {}) as NetworkOutputs;
 }

@@ -6,7 +6,7 @@ const printed = `limit /dev-kafka1 2000000000 1073741824
 limit /dev-zookeeper1 0 0
 stats {"BlockIO":"1.2MB / 33kB","CPUPerc":"12.50%","Container":"f1","ID":"f1","MemPerc":"33.11%","MemUsage":"339.5MiB / 1GiB","Name":"dev-kafka1","NetIO":"0B / 0B","PIDs":"71"}
 stats {"BlockIO":"0B / 0B","CPUPerc":"0.07%","Container":"f2","ID":"f2","MemPerc":"0.20%","MemUsage":"55MiB / 24GiB","Name":"dev-zookeeper1","NetIO":"0B / 0B","PIDs":"33"}
-processors 8
+cpuCount 8
 load 0.42
 memory MemTotal: 32768000
 memory MemAvailable: 16384000
@@ -41,7 +41,7 @@ test("service and server statistics are parsed", () => {
     ],
     server: {
       server: "k1",
-      processors: 8,
+      cpuCount: 8,
       load: 0.42,
       memoryBytes: 33_554_432_000,
       memoryFreeBytes: 16_777_216_000,
@@ -74,6 +74,6 @@ test("the script runs on a machine without containers of the stack", () => {
   });
   const { services, server } = parseStats("here", output);
   expect(services).toEqual([]);
-  expect(server.processors).toBeGreaterThan(0);
+  expect(server.cpuCount).toBeGreaterThan(0);
   expect(server.memoryBytes).toBeGreaterThan(server.memoryFreeBytes);
 });

@@ -21,7 +21,7 @@ export interface ServiceStats {
 /** The resource usage of a server. Network traffic is counted per server, because most services use host networking. */
 export interface ServerStats {
   readonly server: string;
-  readonly processors: number;
+  readonly cpuCount: number;
   /** Load average of the last minute. */
   readonly load: number;
   readonly memoryBytes: number;
@@ -41,7 +41,7 @@ export function statsScript(stack: string): string {
     `  docker inspect --format 'limit {{.Name}} {{.HostConfig.NanoCpus}} {{.HostConfig.Memory}}' $ids`,
     "  docker stats --no-stream --format 'stats {{json .}}' $ids",
     "fi",
-    `echo "processors $(nproc)"`,
+    `echo "cpuCount $(nproc)"`,
     'read -r load rest </proc/loadavg; echo "load $load"',
     `awk '/^MemTotal:|^MemAvailable:/ { print "memory", $1, $2 }' /proc/meminfo`,
     // Without bridges and veth devices: their traffic is already counted on a real interface.
@@ -75,14 +75,14 @@ export function parseStats(
       services.push(serviceOf(server, JSON.parse(rest.join(" ")) as PrintedStats, limits));
     else if (word === "memory") figures[rest[0] ?? ""] = Number(rest[1]) * 1024;
     else if (word === "network") [figures.in, figures.out] = [Number(rest[0]), Number(rest[1])];
-    else if (word === "processors" || word === "load") figures[word] = Number(rest[0]);
+    else if (word === "cpuCount" || word === "load") figures[word] = Number(rest[0]);
     else throw new Error(`unexpected line in the statistics: ${line.slice(0, 80)}`);
   }
   return {
     services,
     server: {
       server,
-      processors: figures.processors ?? 0,
+      cpuCount: figures.cpuCount ?? 0,
       load: figures.load ?? 0,
       memoryBytes: figures["MemTotal:"] ?? 0,
       memoryFreeBytes: figures["MemAvailable:"] ?? 0,

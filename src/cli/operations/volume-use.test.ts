@@ -54,7 +54,7 @@ const server = (status: string, phase?: string): ObservedServer => ({
   containers: [{ name: "prod-peer0", status, image: "", restarts: 0 }],
   disks: [],
   certificates: [],
-  ...(phase ? { migration: { phase, way: "to raft", since: "", by: "" } } : {}),
+  ...(phase ? { migration: { phase, direction: "to raft", since: "", by: "" } } : {}),
 });
 
 test.each([
@@ -97,7 +97,7 @@ test.each([
   { subject: "certificate node4 tls", reasons: 0 },
 ])("a warning about $subject gives $reasons reasons to keep volumes", ({ subject, reasons }) => {
   const services = [{ name: "node4", server: "s1", container: "prod-peer0" }];
-  const findings = [{ level: "warn", subject, says: "is catching up" } as const];
+  const findings = [{ level: "warn", subject, message: "is catching up" } as const];
   expect(reasonsToKeepVolumes(services, { servers: { s1: server("running") } }, { findings })).toHaveLength(
     reasons,
   );

@@ -82,7 +82,7 @@ export function reasonsToKeepVolumes(
     .filter(({ alarm = "" }) => !unrelatedAlarms.includes(alarm))
     // A node that is catching up, or has no vote yet, may have only a warning.
     .filter(({ level, subject }) => level !== "warn" || services.some(({ name }) => name === subject))
-    .map(({ subject, says }) => `${subject}: ${says}`);
+    .map(({ subject, message }) => `${subject}: ${message}`);
   if (problems.length === 0) return [];
   return [
     `the network is unhealthy (${problems.join("; ")}). An unused volume may hold data that a node lacks, so repeat the command when npx consortium status no longer reports this`,

@@ -43,11 +43,11 @@ test("an empty line ends without spaces", () => {
 });
 
 test.each([
-  { pattern: /^ERRO no/, wanted: true },
-  { pattern: /^INFO/, wanted: false },
-  { pattern: undefined, wanted: true },
-])("matching $pattern ignores colour codes and returns $wanted", ({ pattern, wanted }) => {
-  expect(matches(pattern, line)).toBe(wanted);
+  { pattern: /^ERRO no/, desired: true },
+  { pattern: /^INFO/, desired: false },
+  { pattern: undefined, desired: true },
+])("matching $pattern ignores colour codes and returns $desired", ({ pattern, desired }) => {
+  expect(matches(pattern, line)).toBe(desired);
 });
 
 test("lines are sorted by nanosecond timestamp, and the sort is stable", () => {

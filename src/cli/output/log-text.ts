@@ -37,11 +37,11 @@ export function logPrefix({ server, service }: Pick<SourcedLine, "server" | "ser
 
 /** Returns a function that renders a line as text. */
 export function logRenderer({ places, times, stream }: LogRenderOptions): (line: SourcedLine) => string {
-  const width = Math.max(0, ...places.map((place) => place.length));
+  const width = Math.max(0, ...places.map((stackRef) => stackRef.length));
   return (line) => {
-    const place = logPrefix(line);
-    const colour = colours[places.indexOf(place) % colours.length] ?? "white";
-    const prefix = styleText(colour, `${place.padEnd(width)} |`, { stream });
+    const stackRef = logPrefix(line);
+    const colour = colours[places.indexOf(stackRef) % colours.length] ?? "white";
+    const prefix = styleText(colour, `${stackRef.padEnd(width)} |`, { stream });
     const text = supportsColour(stream) ? coloured(line.text) : sanitize(stripVTControlCharacters(line.text));
     return `${prefix}${times === "shown" ? ` ${line.time}` : ""}${text === "" ? "" : ` ${text}`}\n`;
   };

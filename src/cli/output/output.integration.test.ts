@@ -39,7 +39,7 @@ async function call(line: string, args: readonly string[], env = {}) {
     ["/bin/sh", "-c", line, "sh", join(project, "consortium"), ...args],
     { cwd: directory, env },
   );
-  return { status: stdout.trim(), said: stderr };
+  return { status: stdout.trim(), reported: stderr };
 }
 
 const full = '"$@" >/dev/full; echo $?';
@@ -68,9 +68,9 @@ test.each([
     const [onDisk, unread] = await Promise.all([call(full, args), call(closed, args)]);
     expect(onDisk).toEqual({
       status: onFull,
-      said: "consortium: the output could not be written: ENOSPC: no space left on device, write\n",
+      reported: "consortium: the output could not be written: ENOSPC: no space left on device, write\n",
     });
-    expect(unread).toEqual({ status: onClosed, said: "" });
+    expect(unread).toEqual({ status: onClosed, reported: "" });
   },
   120_000,
 );
@@ -89,7 +89,7 @@ test("a report truncated by a full disk is an error", async () => {
   const env = { TSX_DISABLE_CACHE: "1" };
   expect(await call(cutShort, ["firewall", "--file", valid, "--json"], env)).toEqual({
     status: "2",
-    said: "consortium: the output could not be written: EFBIG: file too large, write\n",
+    reported: "consortium: the output could not be written: EFBIG: file too large, write\n",
   });
   expect(statSync(join(directory, "cut")).size).toBe(512);
 }, 120_000);

@@ -5,7 +5,7 @@ import { statusText } from "./status-text.js";
 
 const report: StatusReport = {
   stack: "dev",
-  good: false,
+  healthy: false,
   services: [
     {
       service: "zookeeper1",
@@ -13,7 +13,7 @@ const report: StatusReport = {
       server: "h1",
       state: "running",
       level: "good",
-      says: "leader",
+      message: "leader",
       restarts: 0,
       upSeconds: 7500,
       image: "fabric-zookeeper 0123456789ab",
@@ -24,7 +24,7 @@ const report: StatusReport = {
       server: "h2",
       state: "exited",
       level: "bad",
-      says: "exited, exit status 137",
+      message: "exited, exit status 137",
       restarts: 1,
       image: "fabric-kafka 0123456789ab",
     },
@@ -51,11 +51,11 @@ const report: StatusReport = {
   ],
   disks: [{ server: "h1", path: "/", sizeKiB: 41_943_040, freeKiB: 716_800, usedPercent: 98, level: "bad" }],
   findings: [
-    { level: "bad", subject: "kafka1 on h2", says: "exited, exit status 137" },
-    { level: "warn", subject: "x on h1", says: "is not in its plan" },
+    { level: "bad", subject: "kafka1 on h2", message: "exited, exit status 137" },
+    { level: "warn", subject: "x on h1", message: "is not in its plan" },
   ],
   alarms: {},
-  notShown: ["what only h9 could tell"],
+  skippedChecks: ["what only h9 could tell"],
 };
 
 test("the report is formatted as text", () => {
@@ -91,7 +91,7 @@ test("a healthy report for selected services omits the empty sections", () => {
   const { zookeeper, kafka, ...rest } = report;
   const valid = {
     ...rest,
-    good: true,
+    healthy: true,
     services: [service],
     channels: [],
     quorums: [],
@@ -100,7 +100,7 @@ test("a healthy report for selected services omits the empty sections", () => {
     disks: [],
     findings: [],
     alarms: {},
-    notShown: [],
+    skippedChecks: [],
   };
   expect(statusText(valid)).toBe(`SERVICE     SERVER  STATE    HEALTH  UP     RESTARTS  IMAGE
 zookeeper1  h1      running  leader  2h 5m  0         fabric-zookeeper 0123456789ab
@@ -112,7 +112,7 @@ dev is healthy: 1 service
 test("the report of a hibernated network shows the time, the user and the wake command", () => {
   const hibernated: StatusReport = {
     stack: "dev",
-    good: false,
+    healthy: false,
     hibernated: { since: "2026-01-02T03:04:05.000Z", by: "anna@desk" },
     services: [
       {
@@ -121,7 +121,7 @@ test("the report of a hibernated network shows the time, the user and the wake c
         server: "h2",
         state: "exited",
         level: "good",
-        says: "hibernated",
+        message: "hibernated",
         restarts: 0,
         image: "fabric-kafka 0123456789ab",
       },
@@ -133,7 +133,7 @@ test("the report of a hibernated network shows the time, the user and the wake c
     disks: [],
     findings: [],
     alarms: {},
-    notShown: [],
+    skippedChecks: [],
   };
   expect(statusText(hibernated)).toBe(`SERVICE  SERVER  STATE   HEALTH      UP  RESTARTS  IMAGE
 kafka1   h2      exited  hibernated  -   0         fabric-kafka 0123456789ab
@@ -142,10 +142,10 @@ dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: npx
 `);
   const worse = {
     ...hibernated,
-    findings: [{ level: "bad" as const, subject: "h9", says: "does not answer" }],
+    findings: [{ level: "bad" as const, subject: "h9", message: "does not answer" }],
   };
   expect(statusText(worse)).toContain(
     "dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk, and unhealthy: 1 finding; wake it with",
   );
-  expect([hibernated, worse, { ...hibernated, good: true }].map(exitStatusOf)).toEqual([3, 1, 0]);
+  expect([hibernated, worse, { ...hibernated, healthy: true }].map(exitStatusOf)).toEqual([3, 1, 0]);
 });

@@ -22,7 +22,7 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
       `  cause:  ${cause}`,
       `  action: ${action}`,
     ]),
-    report.notShown.map((what) => sanitize(`not shown: ${what}`)),
+    report.skippedChecks.map((what) => sanitize(`not shown: ${what}`)),
     [verdict(report, paint)],
   ];
   return `${blocks
@@ -32,11 +32,11 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
 }
 
 function services({ services: rows }: StatusReport, paint: Paint): string[] {
-  const lines = rows.map(({ service, server, state, level, says, upSeconds, restarts, image }): Cell[] => [
+  const lines = rows.map(({ service, server, state, level, message, upSeconds, restarts, image }): Cell[] => [
     service,
     server,
     state,
-    { text: says, style: level },
+    { text: message, style: level },
     upSeconds === undefined ? "-" : formatDuration(upSeconds),
     restarts === undefined ? "-" : String(restarts),
     image,
@@ -84,17 +84,17 @@ function disks({ disks: rows }: StatusReport, paint: Paint): string[] {
 
 function findings({ findings: rows }: StatusReport, paint: Paint): string[] {
   return table(
-    rows.map(({ level, subject, says, alarm }): Cell[] => [
+    rows.map(({ level, subject, message, alarm }): Cell[] => [
       { text: { bad: "unhealthy", unknown: "unknown", warn: "warning" }[level], style: level },
       subject,
-      alarm === undefined ? says : `${says} [${alarm}]`,
+      alarm === undefined ? message : `${message} [${alarm}]`,
     ]),
     { paint },
   );
 }
 
 function verdict(
-  { stack, good, hibernated, services: rows, findings: all, notShown }: StatusReport,
+  { stack, healthy, hibernated, services: rows, findings: all, skippedChecks }: StatusReport,
   paint: Paint,
 ): string {
   const bad = all.filter(({ level }) => level === "bad").length;
@@ -105,12 +105,12 @@ function verdict(
       bad > 0 ? "bad" : "warn",
       `${stack} is hibernated since ${sanitize(hibernated.since)} by ${sanitize(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${output}; wake it with: npx consortium wake --stack ${stack}`,
     );
-  if (!good && bad === 0)
+  if (!healthy && bad === 0)
     return paint(
       "warn",
-      `the health of ${stack} is unknown: ${counted(notShown.length || all.length - warnings, "check")} skipped${output}`,
+      `the health of ${stack} is unknown: ${counted(skippedChecks.length || all.length - warnings, "check")} skipped${output}`,
     );
-  return good
+  return healthy
     ? paint("good", `${stack} is healthy: ${counted(rows.length, "service")}${output}`)
     : paint("bad", `${stack} is unhealthy: ${counted(bad, "finding")}${output}`);
 }

@@ -22,7 +22,7 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
   const known = new Map(plan.servers.map((server) => [server.name, server]));
   const expected = serversOf(desired);
   const seen: Record<string, ActualServer> = {};
-  const notAsked: FailedQuery[] = [];
+  const failedQueries: FailedQuery[] = [];
   await Promise.all(
     expected
       .flatMap((name) => known.get(name) ?? [])
@@ -30,7 +30,7 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
         try {
           seen[server.name] = await observeServer(desired, server);
         } catch (error) {
-          notAsked.push({ what: `server ${server.name}`, reason: firstLine(error) });
+          failedQueries.push({ what: `server ${server.name}`, reason: firstLine(error) });
         }
       }),
   );
@@ -42,8 +42,8 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
     }));
   return {
     drift: serverDrift(desired, seen),
-    notAsked: [...notAsked, ...forgotten],
-    notShown: intentionalStops(seen),
+    failedQueries: [...failedQueries, ...forgotten],
+    skippedChecks: intentionalStops(seen),
     running: Object.values(seen)
       .flatMap(({ containers }) => Object.entries(containers))
       .flatMap(([name, { status }]) => (status === "running" ? name.slice(plan.stack.length + 1) : [])),

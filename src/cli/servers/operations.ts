@@ -62,19 +62,22 @@ export function serverOperations(plan: Plan): TargetOperations {
     requireDurableVolumes: async () => {},
     findings: async () => [],
     async inspect(connections, services, subjects) {
-      const { found, away, slow } = await queryEach(serversOf(plan, services), async (server) => {
+      const { found, unreachable, slow } = await queryEach(serversOf(plan, services), async (server) => {
         const own = services.filter((service) => service.server === server.name);
         const script = inspectionScript(plan.stack, server, own, subjects);
         return parseInspection(
           await connections.runAsRoot(server, "inspecting the server", script, limits.lookSeconds),
         );
       });
-      const errors = Object.entries(away).map(([server, error]) => [server, onOneLine(error)]);
-      return { servers: Object.fromEntries(found), away: Object.fromEntries(errors), slow };
+      const errors = Object.entries(unreachable).map(([server, error]) => [server, onOneLine(error)]);
+      return { servers: Object.fromEntries(found), unreachable: Object.fromEntries(errors), slow };
     },
     async measure(services) {
-      const { found, away } = await query(services, "measuring", statsScript(plan.stack), (printed, server) =>
-        parseStats(server, printed),
+      const { found, unreachable } = await query(
+        services,
+        "measuring",
+        statsScript(plan.stack),
+        (printed, server) => parseStats(server, printed),
       );
       const all = [...found.values()];
       const known = all.flatMap((one) => one.services);
@@ -86,12 +89,17 @@ export function serverOperations(plan: Plan): TargetOperations {
             .map((one) => ({ service: name, ...one })),
         ),
         servers: all.map(({ server }) => server),
-        away,
+        unreachable,
       };
     },
     async listImages(services) {
-      const { found, away } = await query(services, "listing images", imagesScript(plan.stack), parseImages);
-      return { held: found, away };
+      const { found, unreachable } = await query(
+        services,
+        "listing images",
+        imagesScript(plan.stack),
+        parseImages,
+      );
+      return { held: found, unreachable };
     },
     detectDrift: ({ state }) => detectServerDrift(plan, state),
     findRetained: findRetainedOnServers,
@@ -102,7 +110,7 @@ export function serverOperations(plan: Plan): TargetOperations {
       await connections.runAsRoot(hostOf(service), what, script, dropSeconds);
     },
     backup: async () => (await import("./backup.js")).serverBackup(plan),
-    async resetMember({ service, quorum, way, volumes }, connections) {
+    async resetMember({ service, quorum, strategy, volumes }, connections) {
       // A sidecar's data is derived from the member's, and must not be ahead of it.
       const sidecars = sidecarsOf(service, plan.services);
       const emptying = [
@@ -118,7 +126,7 @@ export function serverOperations(plan: Plan): TargetOperations {
         "",
       ].join("\n");
       const accepting = acceptScript({ stack: plan.stack, name: quorum }, service.name);
-      const script = `set -eu\n${way === "delete and begin" ? emptying : ""}${accepting}`;
+      const script = `set -eu\n${strategy === "delete and begin" ? emptying : ""}${accepting}`;
       await connections.runAsRoot(hostOf(service), `accepting the loss of ${service.name}'s data`, script);
     },
   };
@@ -132,16 +140,16 @@ function serversOf(plan: Plan, services: readonly PlannedService[]): PlannedServ
 
 /** Queries servers in parallel. Returns the results (in the order of `servers`) and the errors by server name. */
 async function queryEach<T>(servers: readonly PlannedServer[], query: (server: PlannedServer) => Promise<T>) {
-  const away: Record<string, string> = {};
+  const unreachable: Record<string, string> = {};
   const slow: string[] = [];
   const results = servers.map(async (server): Promise<[string, T][]> => {
     try {
       return [[server.name, await query(server)]];
     } catch (error) {
-      away[server.name] = messageOf(error);
+      unreachable[server.name] = messageOf(error);
       if (isSlow(error)) slow.push(server.name);
       return [];
     }
   });
-  return { found: new Map((await Promise.all(results)).flat()), away, slow };
+  return { found: new Map((await Promise.all(results)).flat()), unreachable, slow };
 }

@@ -17,12 +17,12 @@ import { qualifiedName } from "../operations/volume-use.js";
 import type { RetainedData, VolumeInventory } from "../target-operations.js";
 
 /** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */
-export async function findRetainedOnServers(place: StackRef, state: StateExport): Promise<RetainedData> {
-  const { servers, unused } = await serversWithVolumes(place, state);
+export async function findRetainedOnServers(stackRef: StackRef, state: StateExport): Promise<RetainedData> {
+  const { servers, unused } = await serversWithVolumes(stackRef, state);
   const [containers, volumes, bridges] = await Promise.all([
-    listLabelled("container", place.label, servers),
-    listLabelled("volume", place.label, servers),
-    listLabelled("network", place.label, servers),
+    listLabelled("container", stackRef.label, servers),
+    listLabelled("volume", stackRef.label, servers),
+    listLabelled("network", stackRef.label, servers),
   ]);
   // Skip the Docker networks that are still in the state, because `pulumi destroy` removes them.
   const orphaned = orphans(state, "network", bridges).remove;
@@ -32,17 +32,17 @@ export async function findRetainedOnServers(place: StackRef, state: StateExport)
     async remove(decided) {
       await removeLabelled("volume", decided.volumes, servers);
       await removeLabelled("network", decided.bridges, servers);
-      await release(place.label, state, holding(decided.volumes, unused));
+      await release(stackRef.label, state, holding(decided.volumes, unused));
     },
   };
 }
 
 /** Lists the stack's volumes on all servers that it uses or has used. */
-export async function findVolumesOnServers(place: StackRef, state: StateExport): Promise<VolumeInventory> {
-  const { plan, servers, unused, skipped } = await serversWithVolumes(place, state);
+export async function findVolumesOnServers(stackRef: StackRef, state: StateExport): Promise<VolumeInventory> {
+  const { plan, servers, unused, skipped } = await serversWithVolumes(stackRef, state);
   const [found, dangling] = await Promise.all([
-    listLabelled("volume", place.label, servers),
-    listLabelled("volume", place.label, servers, "dangling=true"),
+    listLabelled("volume", stackRef.label, servers),
+    listLabelled("volume", stackRef.label, servers, "dangling=true"),
   ]);
   const assigned = new Set([
     ...plan.services.flatMap(({ server, volumes }) => volumes.map(({ name }) => `${server}/${name}`)),
@@ -62,11 +62,11 @@ export async function findVolumesOnServers(place: StackRef, state: StateExport):
       await removeLabelled("volume", volumes, servers);
       await runScript("removing the volumes' markers", holding(volumes, servers), ({ name }) =>
         removeMarkersScript(
-          place.label,
+          stackRef.label,
           volumes.filter(({ server }) => server === name),
         ),
       );
-      await release(place.label, state, holding(volumes, unused));
+      await release(stackRef.label, state, holding(volumes, unused));
     },
   };
 }
@@ -111,8 +111,8 @@ async function runScript(what: string, servers: readonly SshHost[], scriptFor: (
  * Returns the servers in the stack file or the state that may have volumes of the stack. A server that runs no service
  * is skipped with a warning if it is unreachable, because it may have been decommissioned.
  */
-async function serversWithVolumes(place: StackRef, state: StateExport) {
-  const { plan, settings } = await loadPlanAndSettings(place);
+async function serversWithVolumes(stackRef: StackRef, state: StateExport) {
+  const { plan, settings } = await loadPlanAndSettings(stackRef);
   const inFile = Object.keys(settings.servers).map((name) => ({ name, ssh: sshTarget(settings, name) }));
   const { formerServers = [] } = teardownSpecIn(state);
   const known: SshHost[] = [...plan.servers, ...inFile, ...serversIn(state), ...formerServers];
@@ -124,7 +124,7 @@ async function serversWithVolumes(place: StackRef, state: StateExport) {
     .slice(plan.servers.length)
     .filter((one) => known.find((other) => same(one, other)) === one);
   const found = await Promise.all(
-    others.map((server) => listLabelled("volume", place.label, [server]).catch(() => undefined)),
+    others.map((server) => listLabelled("volume", stackRef.label, [server]).catch(() => undefined)),
   );
   const skipped = others.filter((_, index) => !found[index]).map(({ name }) => name);
   for (const name of skipped)

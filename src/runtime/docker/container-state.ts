@@ -39,7 +39,7 @@ export interface ObservedContainer extends ContainerState {
 export interface WaitingReason {
   readonly kind: "scheduling" | "image-pull" | "create-failed" | "volume-emptied" | "node-down";
   /** The cluster's original message. */
-  readonly says: string;
+  readonly message: string;
 }
 
 /** A separate container that serves one service, such as a peer's chaincode. */

@@ -48,7 +48,7 @@ export function loadContext(name: string): Connection {
       })),
     );
   // The first file that defines a name wins.
-  const first = (kind: string, wanted: unknown) => entries(kind).find((one) => one.name === String(wanted));
+  const first = (kind: string, desired: unknown) => entries(kind).find((one) => one.name === String(desired));
   const context: Fields | undefined = first("context", name)?.fields;
   if (!context) {
     const known = [...new Set(entries("context").map((one) => one.name))].join(", ");

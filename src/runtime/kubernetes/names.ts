@@ -14,7 +14,7 @@ export const specAnnotation = labelKey.spec;
 export const recordsName = "consortium-records";
 
 /** Returns the key of the record that marks a volume as having held data. */
-export const filledKey = (claim: string): string => `filled.${claim}`;
+export const filledKey = (claim: string): string => `volume.${claim}`;
 
 /** Returns the name of the init container that prepares a container's directories. */
 export const initContainerName = (container: string): string => `prepare-${container}`;

@@ -59,14 +59,14 @@ export function waitingReasonOf(pod: V1Pod): WaitingReason | undefined {
   const condition = (desired: string) => pod.status?.conditions?.find(({ type }) => type === desired);
   const scheduled = condition("PodScheduled");
   if (scheduled?.status === "False")
-    return { kind: "scheduling", says: scheduled.message?.split(" preemption:")[0] ?? "" };
+    return { kind: "scheduling", message: scheduled.message?.split(" preemption:")[0] ?? "" };
   // On an unreachable node, the control plane sets only `Ready` to false. The rest of the status is stale.
   if (
     condition("Ready")?.status === "False" &&
     !condition("Ready")?.reason &&
     condition("ContainersReady")?.status === "True"
   )
-    return { kind: "node-down", says: `node ${pod.spec?.nodeName} is not ready` };
+    return { kind: "node-down", message: `node ${pod.spec?.nodeName} is not ready` };
   return statusesOf(pod)
     .map(containerWaitingReason)
     .find((one) => one !== undefined);
@@ -75,17 +75,17 @@ export function waitingReasonOf(pod: V1Pod): WaitingReason | undefined {
 function containerWaitingReason({ name, state, lastState }: V1ContainerStatus): WaitingReason | undefined {
   const { reason = "", message } = state?.waiting ?? {};
   const says = `${reason}: ${message}`;
-  if (reason.includes("Image")) return { kind: "image-pull", says };
-  if (/^(Create|Run)Container.*Error$/.test(reason)) return { kind: "create-failed", says };
+  if (reason.includes("Image")) return { kind: "image-pull", message: says };
+  if (/^(Create|Run)Container.*Error$/.test(reason)) return { kind: "create-failed", message: says };
   const ended = state?.terminated ?? (state?.waiting && lastState?.terminated);
-  if (ended?.reason === "StartError") return { kind: "create-failed", says: `${name}: ${ended.message}` };
+  if (ended?.reason === "StartError") return { kind: "create-failed", message: `${name}: ${ended.message}` };
   if (!name.startsWith(initContainerName("")) || !ended?.exitCode) return undefined;
   return ended.exitCode === emptiedStatus
     ? {
         kind: "volume-emptied",
-        says: "the data volume previously held data and is now empty; see npx consortium replace",
+        message: "the data volume previously held data and is now empty; see npx consortium replace",
       }
-    : { kind: "create-failed", says: `${name} exited with status ${ended.exitCode}` };
+    : { kind: "create-failed", message: `${name} exited with status ${ended.exitCode}` };
 }
 
 function statusesOf(pod: V1Pod | undefined): V1ContainerStatus[] {

@@ -122,7 +122,9 @@ export async function startHelper(
       if (statusIn(helper, container)?.state?.running) return true;
       const obstacle = helper && waitingReasonOf(helper);
       if (elapsedMs <= (obstacle ? obstacleSeconds : startSeconds) * 1000) return false;
-      throw new ClusterError(`helper pod ${name} did not start: ${obstacle?.says ?? helper?.status?.phase}`);
+      throw new ClusterError(
+        `helper pod ${name} did not start: ${obstacle?.message ?? helper?.status?.phase}`,
+      );
     },
   );
 }

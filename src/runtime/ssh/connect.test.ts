@@ -10,39 +10,41 @@ describe("explain", () => {
     {
       error: { message: "Too many authentication failures", code: 2 },
       failure: "authentication",
-      says: /^ops@k1:2222: the server disconnected before all keys were tried .*available: KEYS\).* agent that holds only this login's key/,
+      message:
+        /^ops@k1:2222: the server disconnected before all keys were tried .*available: KEYS\).* agent that holds only this login's key/,
     },
     {
       error: { message: "All configured authentication methods failed", level: "client-authentication" },
       failure: "authentication",
-      says: /rejected all credentials \(tried KEYS\)\. Add the public key to ~ops\/\.ssh\/authorized_keys/,
+      message: /rejected all credentials \(tried KEYS\)\. Add the public key to ~ops\/\.ssh\/authorized_keys/,
     },
     {
       error: { message: "getaddrinfo ENOTFOUND k1", code: "ENOTFOUND" },
       failure: "unreachable",
-      says: /cannot resolve the name k1 .*~\/\.ssh\/config is not read: .* copy its HostName, Port and User/,
+      message:
+        /cannot resolve the name k1 .*~\/\.ssh\/config is not read: .* copy its HostName, Port and User/,
     },
     {
       error: { message: "connect ECONNREFUSED", code: "ECONNREFUSED" },
       failure: "unreachable",
-      says: /cannot be reached \(ECONNREFUSED\).* port 2222/,
+      message: /cannot be reached \(ECONNREFUSED\).* port 2222/,
     },
     {
       error: { message: "Timed out while waiting for handshake", level: "client-timeout" },
       failure: "unreachable",
-      says: /no SSH session was established within 15 s/,
+      message: /no SSH session was established within 15 s/,
     },
     {
       error: { message: "Connection lost before handshake" },
       failure: "handshake",
-      says: /the SSH handshake failed .*MaxStartups/,
+      message: /the SSH handshake failed .*MaxStartups/,
     },
-  ])("$error.message is classified as $failure, with a remedy", ({ error, failure, says }) => {
+  ])("$error.message is classified as $failure, with a remedy", ({ error, failure, message }) => {
     const explained = explain(target, Object.assign(new Error(error.message), error), {
       timeoutSeconds: 15,
       tried: "KEYS",
     });
-    expect(explained).toMatchObject({ failure, message: expect.stringMatching(says) });
+    expect(explained).toMatchObject({ failure, message: expect.stringMatching(message) });
     // A rejected login is never transient, and sshd penalises a source address that keeps retrying.
     expect(isRetryable(explained)).toBe(failure !== "authentication");
   });

@@ -103,11 +103,11 @@ export function startProxy(target: SshTarget, command: string): ProxyProcess {
     failure() {
       const code = child.exitCode;
       if (!code) return undefined;
-      const said = lastLines(stderr, 3).trim();
+      const reported = lastLines(stderr, 3).trim();
       return new SshError(
         // 126 and 127: the shell could not run the program, and a retry does not change that.
         code === 126 || code === 127 ? "target" : "unreachable",
-        `${describeTarget(target)}: proxyCommand exited with status ${code}${said && ` (${said})`}. Run it by hand, it must print the server's SSH banner: ${line}`,
+        `${describeTarget(target)}: proxyCommand exited with status ${code}${reported && ` (${reported})`}. Run it by hand, it must print the server's SSH banner: ${line}`,
       );
     },
   };

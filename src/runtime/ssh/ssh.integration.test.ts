@@ -44,13 +44,13 @@ describe.each(servers)("on $server", ({ start }) => {
     await server.close();
   });
 
-  const connections: { way: string; open: () => Promise<Connection> }[] = [
+  const connections: { strategy: string; open: () => Promise<Connection> }[] = [
     {
-      way: "direct",
+      strategy: "direct",
       open: async () => pool.link(server.target, { credentials: { agentSocket: agent.socket } }),
     },
     {
-      way: "shared",
+      strategy: "shared",
       open: () =>
         new Promise((resolve) => {
           // The scope never ends, so that the connection stays usable.
@@ -62,7 +62,7 @@ describe.each(servers)("on $server", ({ start }) => {
     },
   ];
 
-  describe.each(connections)("through a $way connection", ({ open }) => {
+  describe.each(connections)("through a $strategy connection", ({ open }) => {
     let connection: Connection;
     beforeAll(async () => {
       process.env.SSH_AUTH_SOCK = agent.socket;

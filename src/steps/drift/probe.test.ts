@@ -26,7 +26,7 @@ const desired: Desired = {
     { server: "k1", name: "prod-lost" },
   ],
   bridges: [{ server: "k1", name: "prod-wefe", subnet: "172.30.0.0/16" }],
-  hosts: [{ server: "k1", formed: ["kafka"] }],
+  hosts: [{ server: "k1", bootstrapped: ["kafka"] }],
 };
 
 const inspected = {
@@ -148,7 +148,7 @@ describe("the server probe", () => {
       scripts: {},
       stamped: [],
       holds: {},
-      formed: {},
+      bootstrapped: {},
       power: "awake",
     });
   });
@@ -162,20 +162,20 @@ describe("the server probe", () => {
     withDocker();
     const state = join(root, "var/lib/consortium/prod");
     mkdirSync(join(state, "stamps"), { recursive: true });
-    mkdirSync(join(state, "formed"));
+    mkdirSync(join(state, "bootstrapped"));
     writeFileSync(join(state, "owner"), "3f9a\nchecked by ops\n");
     writeFileSync(join(state, "hibernation.json"), "{}");
     writeFileSync(
-      join(state, "stamps/prepare"),
+      join(state, "markers/prepare"),
       `script 5c5c\nfile aaaa ${root}/up/etc/key\nfile bbbb ${root}/up/etc/no such\n`,
     );
     writeFileSync(
-      join(state, "stamps/placed-wefe"),
+      join(state, "markers/placed-wefe"),
       `script 7e7e\nrun 0123\nfile cccc ${root}/opt/wefe/gone\n`,
     );
-    writeFileSync(join(state, "stamps/engine"), "script 4b4b\nheld docker.io\nheld other\n");
+    writeFileSync(join(state, "markers/engine"), "script 4b4b\nheld docker.io\nheld other\n");
     writeFileSync(
-      join(state, "formed/kafka.json"),
+      join(state, "bootstrapped/kafka.json"),
       '{"network":"3f9a","since":"2026-01-02T03:04:05.000Z","members":{}}\n',
     );
     expect(parseProbe(run().out)).toMatchObject({
@@ -192,7 +192,7 @@ describe("the server probe", () => {
         { path: `${root}/up/etc/no such`, stamp: "prepare", stamped: "bbbb" },
       ],
       holds: { "docker.io": true, other: false },
-      formed: { kafka: "3f9a" },
+      bootstrapped: { kafka: "3f9a" },
       power: "hibernated",
     });
   });

@@ -21,7 +21,7 @@ export function probeScript(desired: Desired, server: string, root = ""): string
     things.filter((thing) => thing.server === server);
   const containers = own(desired.containers);
   const folder = markerDirectory(desired.stack, root);
-  const state = folder.replace(/\/stamps$/, "");
+  const state = folder.replace(/\/markers$/, "");
   return [
     "set -eu",
     `docker version --format '{{.Server.Version}}' >/dev/null || { echo "Docker Engine does not respond" >&2; exit 1; }`,
@@ -61,10 +61,10 @@ export function probeScript(desired: Desired, server: string, root = ""): string
     "done",
     `if [ -f ${quote(hibernationFile(desired.stack, root))} ]; then echo hibernated; fi`,
     `if ${isMigrating(desired.stack, root)}; then echo migrating; fi`,
-    `for stamp in ${quote(`${state}/formed`)}/*.json; do`,
+    `for stamp in ${quote(`${state}/bootstrapped`)}/*.json; do`,
     '  [ -f "$stamp" ] || continue',
     "  name=${stamp##*/}",
-    `  printf 'formed %s %s\\n' "\${name%.json}" "$(tr -d '\\n' <"$stamp")"`,
+    `  printf 'bootstrapped %s %s\\n' "\${name%.json}" "$(tr -d '\\n' <"$stamp")"`,
     "done",
     "",
   ].join("\n");
@@ -104,14 +104,14 @@ export function parseProbe(printed: string): ActualServer {
         ...(now === "absent" ? {} : { now }),
       });
     } else if (word === "held" || word === "free") holds[first] = word === "held";
-    else if (word === "formed")
+    else if (word === "bootstrapped")
       bootstrapped[first] = String(
-        (JSON.parse(line.slice(`formed ${first} `.length)) as { network?: unknown }).network ?? "",
+        (JSON.parse(line.slice(`bootstrapped ${first} `.length)) as { network?: unknown }).network ?? "",
       );
     else throw new Error(`unexpected probe output: ${line.slice(0, 80)}`);
   }
   return {
-    ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, formed: bootstrapped, power },
+    ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, bootstrapped, power },
     ...(owner === undefined ? {} : { owner }),
   };
 }

@@ -24,72 +24,72 @@ const approval = (sequence: number, packageId = "p", version = "1.0") => ({
 });
 
 test.each([
-  { now: "nothing", committed: undefined, approved: undefined, wanted: approval(1), action: "approve" },
-  { now: "identical", committed: undefined, approved: approval(1), wanted: approval(1), action: "nothing" },
+  { now: "nothing", committed: undefined, approved: undefined, desired: approval(1), action: "approve" },
+  { now: "identical", committed: undefined, approved: approval(1), desired: approval(1), action: "nothing" },
   {
     now: "another package",
     committed: undefined,
     approved: approval(1, "q"),
-    wanted: approval(1),
+    desired: approval(1),
     action: "approve",
   },
   {
     now: "another version",
     committed: undefined,
     approved: approval(1, "p", "0.9"),
-    wanted: approval(1),
+    desired: approval(1),
     action: "approve",
   },
   {
     now: "identical, committed",
     committed: definition(1),
     approved: approval(1),
-    wanted: approval(1),
+    desired: approval(1),
     action: "nothing",
   },
   {
     now: "nothing, committed",
     committed: definition(1),
     approved: undefined,
-    wanted: approval(1),
+    desired: approval(1),
     action: "approve",
   },
   {
     now: "the previous sequence",
     committed: definition(1),
     approved: undefined,
-    wanted: approval(2, "q", "2.0"),
+    desired: approval(2, "q", "2.0"),
     action: "approve",
   },
-])("if the existing approval is $now, the action is $action", ({ committed, approved, wanted, action }) => {
-  expect(approveAction(wanted, { committed, approved })).toEqual({ action });
+])("if the existing approval is $now, the action is $action", ({ committed, approved, desired, action }) => {
+  expect(approveAction(desired, { committed, approved })).toEqual({ action });
 });
 
 test.each([
   {
     committed: definition(3),
-    wanted: definition(2),
+    desired: definition(2),
     reason: "sequence 2 is lower than the committed sequence 3; raise sequence to 4, or remove it",
   },
   {
     committed: definition(3),
-    wanted: definition(3, "2.0"),
+    desired: definition(3, "2.0"),
     reason: "sequence 3 is committed with different content (version); raise sequence to 4, or remove it",
   },
   {
     committed: definition(3),
-    wanted: definition(5),
+    desired: definition(5),
     reason: "sequence 5 leaves a gap: the committed sequence is 3; set sequence to 4, or remove it",
   },
   {
     committed: undefined,
-    wanted: definition(2),
+    desired: definition(2),
     reason: "sequence 2 leaves a gap: the committed sequence is none; set sequence to 1, or remove it",
   },
-])("approval and commit are both rejected with the reason $reason", ({ committed, wanted, reason }) => {
+])("approval and commit are both rejected with the reason $reason", ({ committed, desired, reason }) => {
   const refusal = { action: "refuse", reason };
-  expect(approveAction({ ...wanted, packageId: "p" }, { committed, approved: undefined })).toEqual(refusal);
-  expect(commitAction(wanted, committed, { Org1MSP: true })).toEqual(refusal);
+  expect(approveAction({ ...desired, packageId: "p" }, { committed, approved: undefined })).toEqual(refusal);
+  expect(commitAction(desired, committed, { Org1MSP: true })).toEqual(refusal);
 });
 
 test.each([

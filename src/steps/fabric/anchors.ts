@@ -10,17 +10,17 @@ export const anchors: Action<
   Secrets,
   { readonly changed: boolean; readonly revision: number }
 > = {
-  run({ place, channel, genesisHash, anchors, revision = 0, isAbsent }, secrets, previous) {
+  run({ adminContext, channel, genesisHash, anchors, revision = 0, isAbsent }, secrets, previous) {
     if (isAbsent) return Promise.resolve({ changed: false, revision: -1 });
     // A certificate renewal also runs the step, and must not overwrite manually changed anchor peers.
     if (previous?.revision === revision) return Promise.resolve({ changed: false, revision });
-    return OrganizationClient.use(place, secrets, async (client) => {
+    return OrganizationClient.use(adminContext, secrets, async (client) => {
       const reader = client.reader({ channel, genesisHash });
       let changed = false;
       await pollUntil(client.deadline, `the anchor peers in channel ${channel}`, async () => {
         const block = await reader.configBlock();
         if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
-        const update = anchorUpdate(block, place.organization.mspId, anchors);
+        const update = anchorUpdate(block, adminContext.organization.mspId, anchors);
         if (!update) return { done: true };
         // Resending is safe, because Fabric rejects a duplicate update as a version conflict.
         const refused = await client.change(channel, update);
@@ -28,7 +28,7 @@ export const anchors: Action<
           throw client.error(`cannot set the anchor peers in channel ${channel}`, refused.reason);
         changed ||= refused === undefined;
         return {
-          instead: refused ? "the channel was updated concurrently" : "the update is not ordered yet",
+          observed: refused ? "the channel was updated concurrently" : "the update is not ordered yet",
         };
       });
       return { changed, revision };

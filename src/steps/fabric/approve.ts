@@ -16,8 +16,8 @@ import type { Target } from "./targets.js";
 
 /** Approves the definition for the organisation, unless it is already approved with the same package. */
 export const approveChaincode = adminAction<ApproveSpec, Waiting & { readonly sequence: number }>(
-  async (client, { place, channel, chaincode: written, packageId, peer: node, shared }, previous) => {
-    const { mspId, tlsCaCertificate } = place.organization;
+  async (client, { adminContext, channel, chaincode: written, packageId, peer: node, shared }, previous) => {
+    const { mspId, tlsCaCertificate } = adminContext.organization;
     const own = { mspId, node, tlsCaCertificate };
     let sent = false;
     if (shared) {
@@ -59,7 +59,7 @@ export const approveChaincode = adminAction<ApproveSpec, Waiting & { readonly se
       const refused = await approve(client, own, channel, chaincode, packageId);
       if (refused && !retryableFailures.includes(refused.failure))
         throw client.error(`approving ${chaincode.name}`, refused.reason);
-      return { instead: refused?.reason ?? "the approval is not visible yet" };
+      return { observed: refused?.reason ?? "the approval is not visible yet" };
     });
     return { approved: sent ? "now" : "before", sequence };
   },

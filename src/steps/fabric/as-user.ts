@@ -22,7 +22,7 @@ export function asUser<T>(
       .filter((channel) => channel.relays)
       .map((channel) => [channel.name, peers.filter((peer) => channel.peers?.includes(peer.name))]),
   );
-  const place = {
+  const adminContext = {
     stack,
     organization,
     server,
@@ -36,5 +36,9 @@ export function asUser<T>(
     .sort();
   const identity = identities[user ?? first];
   if (!identity) throw new Error(`the stack has no identity for ${name}`);
-  return OrganizationClient.use(place, { adminCert: identity.certificate, adminKey: identity.key }, work);
+  return OrganizationClient.use(
+    adminContext,
+    { adminCert: identity.certificate, adminKey: identity.key },
+    work,
+  );
 }

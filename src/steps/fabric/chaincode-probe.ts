@@ -74,7 +74,7 @@ export function problemOf(
       return `is not committed in ${channel}`;
     case "not-initialized":
       return "is not initialised: its init was never called";
-    case "chaincode-away":
+    case "chaincode-unreachable":
       return /chaincode is not installed/.test(reason)
         ? `is not installed at ${peer}`
         : `does not respond to ${peer}`;

@@ -89,7 +89,7 @@ test("join does not wait for a new orderer, which receives no blocks until its o
       ? { ...reported, consensusRelation: "follower", status: "onboarding" }
       : { ...reported, consensusRelation: "consenter", status: "active" };
   });
-  await orderersOf().join("", channelRoot(bftChannel), "founded", []);
+  await orderersOf().join("", channelRoot(bftChannel), "existing", []);
   expect(requested).toBe(3);
 });
 

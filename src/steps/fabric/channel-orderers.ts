@@ -109,9 +109,9 @@ export class ChannelOrderers {
       const observed = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
       const problems = observed.flatMap(({ problem }) => problem ?? []);
       const majorityResponds =
-        channel === "founded" && (problems.length < observed.length / 2 || this.#relays);
+        channel === "existing" && (problems.length < observed.length / 2 || this.#relays);
       if (problems.length > 0 && !(majorityResponds && (await this.#hasConsentersOf(desired, managed))))
-        return { instead: problems.join("; ") };
+        return { observed: problems.join("; ") };
       const missing = observed.filter(({ state, problem }) => state === undefined && problem === undefined);
       // The orderers of the channel's creator have its blocks.
       const heights = [...observed.map(({ state }) => state?.height ?? 0), this.#relays ? Infinity : 0];
@@ -128,14 +128,14 @@ export class ChannelOrderers {
           await this.#adminPortOf(orderer).join(newest);
         }
       }
-      if (missing.length > 0) return { instead: "some orderers are still joining the channel" };
+      if (missing.length > 0) return { observed: "some orderers are still joining the channel" };
       // Do not wait for a new orderer yet: it receives no blocks until its organisation is in the channel.
       const behind = observed.filter(
         ({ state }) => state?.consensusRelation === "consenter" && state.status !== "active",
       );
       return behind.length === 0
         ? { done: true }
-        : { instead: behind.map(({ orderer, state }) => `${orderer.name} is ${state?.status}`).join(", ") };
+        : { observed: behind.map(({ orderer, state }) => `${orderer.name} is ${state?.status}`).join(", ") };
     });
   }
 
@@ -162,7 +162,7 @@ export class ChannelOrderers {
    * @returns the desired channel, without the partners that must not be admitted, and the reasons by MSP ID
    */
   async withFormerCrls(
-    { wanted: desired, siblings = [] }: Pick<ConfigureChannelSpec, "wanted" | "siblings">,
+    { desired, siblings = [] }: Pick<ConfigureChannelSpec, "desired" | "siblings">,
     inScope: Scope,
   ) {
     const { root } = configOf(await this.configBlock());
@@ -194,7 +194,7 @@ export class ChannelOrderers {
       organizations: await completed(organizations),
       ordering: { ...ordering, organizations: await completed(ordering.organizations) },
     };
-    return { wanted, refused };
+    return { desired: wanted, refused };
   }
 
   /** Returns the MSPs that an organisation has or had in those of these channels that exist. */
@@ -269,7 +269,7 @@ export class ChannelOrderers {
       if (acceptedAt !== undefined) {
         if (configOf(await this.configBlock()).config.getSequence() > config.getSequence())
           return { done: true };
-        if (Date.now() - acceptedAt < resendMs) return { instead: summary() };
+        if (Date.now() - acceptedAt < resendMs) return { observed: summary() };
       }
       const client = clients[turn++ % clients.length];
       if (!client) throw new Error(`${this.#channel} has no orderer`);
@@ -294,7 +294,7 @@ export class ChannelOrderers {
           throw new ConfigTooLargeError([message, ...oversizedGroups(this.#channel, root)].join("\n"));
         }
       }
-      return { instead: summary() };
+      return { observed: summary() };
     });
   }
 
@@ -309,7 +309,7 @@ export class ChannelOrderers {
       if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
       // The orderer can deadlock here: hyperledger/fabric#4201.
       const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock while catching up, so use 2.5.6 or later";
-      return { instead: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
+      return { observed: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
     });
   }
 
@@ -325,7 +325,7 @@ export class ChannelOrderers {
       const { state, problem } = await this.#stateAt(orderer);
       return state?.status === "active"
         ? { done: true }
-        : { instead: problem ?? `${state?.status ?? "absent"}, at height ${state?.height ?? 0}` };
+        : { observed: problem ?? `${state?.status ?? "absent"}, at height ${state?.height ?? 0}` };
     });
   }
 
@@ -351,8 +351,8 @@ export interface MissingOrderer {
   readonly listed: boolean;
   /** The channel's height on each orderer, or 0 if the orderer has not joined. */
   readonly heights: readonly number[];
-  /** `founded` means that all of the channel's original orderers have served the channel before. */
-  readonly channel: "new" | "founded";
+  /** `genesis-setting` means that all of the channel's original orderers have served the channel before. */
+  readonly channel: "new" | "existing";
 }
 
 /**
@@ -367,12 +367,12 @@ export function ordererJoin({
   channel,
 }: MissingOrderer): { readonly action: "join" } | Refusal {
   const highest = Math.max(0, ...heights);
-  if (channel === "founded" && highest === 0)
+  if (channel === "existing" && highest === 0)
     return {
       action: "refuse",
       reason: `no orderer has the channel's blocks any more, so ${name} cannot replicate them. A backup that is older than a peer's ledger would fork the chain: see docs/guides/recover-quorum.md`,
     };
-  if (listed && (channel === "founded" || highest > 1))
+  if (listed && (channel === "existing" || highest > 1))
     return {
       action: "refuse",
       reason: `${name} is a consenter and has lost the channel's blocks. It must not rejoin with its existing keys: run npx consortium replace ${name} --with-data`,

@@ -113,7 +113,7 @@ export class ChannelReader {
       if (delivered.length === this.#clients.length && this.#genesisHash !== undefined)
         throw new Error(`${responses.summary}: ${this.#genesisMismatch()}`);
       const absent = delivered.length === 0 && notFound >= (this.#clients.length <= 2 ? 1 : this.#witnesses);
-      return absent ? { done: undefined } : { instead: responses.summary };
+      return absent ? { done: undefined } : { observed: responses.summary };
     });
   }
 
@@ -128,7 +128,7 @@ export class ChannelReader {
       `the orderers to agree on the genesis block of ${this.#channel}`,
       async () => {
         const { agreed, summary } = await this.#queryAll((client) => client.block(this.#channel, 0));
-        return agreed?.number === 0 ? { done: agreed.hash } : { instead: summary };
+        return agreed?.number === 0 ? { done: agreed.hash } : { observed: summary };
       },
     );
   }
@@ -142,10 +142,10 @@ export class ChannelReader {
       const responses = await this.#queryAll((client) => client.configBlock(this.#channel));
       const found = responses.agreed ?? this.#withoutWitnesses(responses.delivered);
       if (responses.notFound === this.#clients.length) return { done: undefined };
-      if (!found || found.number < (this.#newest?.number ?? 0)) return { instead: responses.summary };
+      if (!found || found.number < (this.#newest?.number ?? 0)) return { observed: responses.summary };
       const independent = responses.agreed && serverCount(this.#clients) >= this.#witnesses;
       const unverified = independent ? undefined : await this.#verifyHistory(found, responses);
-      if (unverified !== undefined) return { instead: unverified };
+      if (unverified !== undefined) return { observed: unverified };
       for (const { client, number, hash } of responses.delivered)
         if (number === found.number && hash !== found.hash)
           logWarning(
@@ -183,7 +183,7 @@ export class ChannelReader {
       // An orderer that has not joined the channel must not hide those that have, but do not respond.
       return found.some((one) => one !== undefined) || failed.length === 0
         ? { done: found.filter((one) => one !== undefined) }
-        : { instead: failed.join("; ") };
+        : { observed: failed.join("; ") };
     });
   }
 

@@ -15,7 +15,7 @@ export const channel = adminAction(async (client, { channel, version, mspIds }: 
     // Resend until the channel exists. The orderers create it only once; "outdated" means that another run did so.
     if (refused && refused.failure !== "outdated")
       throw client.error(`creating channel ${channel}`, refused.reason);
-    return { instead: "the orderers do not have the channel yet" };
+    return { observed: "the orderers do not have the channel yet" };
   });
   return { channel, hash };
 });

@@ -20,7 +20,7 @@ import { firstPeers, type Target } from "./targets.js";
 
 const commitOrWait = adminAction<CommitSpec, Waiting & Record<string, unknown>>(async (client, spec) => {
   const endorsers = firstPeers(spec.organizations);
-  const { mspId } = spec.place.organization;
+  const { mspId } = spec.adminContext.organization;
   const own = endorsers.find((one) => one.mspId === mspId);
   if (!own) throw client.error(`no peer of ${mspId} in the channel`);
   if (spec.shared) return commitShared(client, spec, spec.shared, own);
@@ -33,9 +33,9 @@ const commitOrWait = adminAction<CommitSpec, Waiting & Record<string, unknown>>(
 /** Commits the definition once all organisations have approved it, then calls `init` if it was never called. */
 export const commitChaincode: typeof commitOrWait = {
   run: commitOrWait.run,
-  observe: ({ place, channel, chaincode, organizations }, secrets) =>
-    OrganizationClient.use({ ...place, deadlineSeconds: 5 }, secrets, async (client) => {
-      const own = firstPeers(organizations).find(({ mspId }) => mspId === place.organization.mspId);
+  observe: ({ adminContext, channel, chaincode, organizations }, secrets) =>
+    OrganizationClient.use({ ...adminContext, deadlineSeconds: 5 }, secrets, async (client) => {
+      const own = firstPeers(organizations).find(({ mspId }) => mspId === adminContext.organization.mspId);
       const found = own && (await queryCommitted(client, own, channel, chaincode.name));
       if (!found) return { sequence: "none" };
       const fieldsOf = ({ sequence, content }: Definition): Record<string, unknown> => ({
@@ -144,16 +144,16 @@ async function commitOnce(
     const readiness = isNextSequence(desired, before)
       ? await queryCommitReadiness(client, own, channel, chaincode)
       : { approvals: {} };
-    if (readiness === "outdated") return { instead: "this sequence is being committed" };
+    if (readiness === "outdated") return { observed: "this sequence is being committed" };
     const action = commitAction(desired, before, readiness.approvals);
     if (action.action === "nothing") return { done: true };
     if (action.action === "refuse") throw client.error(`chaincode ${chaincode.name}`, action.reason);
-    if (action.action === "wait") return { instead: `not approved by ${action.waiting.join(", ")}` };
+    if (action.action === "wait") return { observed: `not approved by ${action.waiting.join(", ")}` };
     sent = true;
     const refused = await commit(client, endorsers, channel, chaincode);
     if (refused && !retryableFailures.includes(refused.failure))
       throw client.error(`committing ${chaincode.name}`, refused.reason);
-    return { instead: refused?.reason ?? "the commit is not visible yet" };
+    return { observed: refused?.reason ?? "the commit is not visible yet" };
   });
   return sent ? "now" : "before";
 }
@@ -176,7 +176,7 @@ async function waitForCommittedSequence(
       const known = await queryCommitted(client, target, channel, name);
       return known && known.sequence >= sequence
         ? { done: true }
-        : { instead: `sequence ${known?.sequence ?? "none"}` };
+        : { observed: `sequence ${known?.sequence ?? "none"}` };
     },
   );
 }
@@ -194,7 +194,7 @@ export function initState(failure: Failure | undefined): "needed" | "done" | "un
 /** Classifies a failed `init`: already called, retryable, or invalid. */
 export function afterInit(failure: Failure): "done" | "again" | "failed" {
   if (failure === "initialized") return "done";
-  const again: readonly Failure[] = ["chaincode-away", "unreachable", "unknown-outcome", "conflict"];
+  const again: readonly Failure[] = ["chaincode-unreachable", "unreachable", "unknown-outcome", "conflict"];
   return again.includes(failure) ? "again" : "failed";
 }
 
@@ -212,7 +212,7 @@ async function initializeOnce(
     const observed = await client.query(own, callOf(channel, name, { function: "isInitialized", args: [] }));
     const state = initState("failure" in observed ? observed.failure : undefined);
     if (state === "done") return { done: true };
-    if (state === "unknown") return { instead: "reason" in observed ? observed.reason : "no response" };
+    if (state === "unknown") return { observed: "reason" in observed ? observed.reason : "no response" };
     const refused = await submit({ ...callOf(channel, name, init), isInit: true });
     if (!refused) {
       called = true;
@@ -222,7 +222,7 @@ async function initializeOnce(
     if (next === "done") return { done: true };
     if (next === "failed")
       throw client.error(`init of ${name}: ${init.function} ${init.args.join(" ")}`, refused.reason);
-    return { instead: refused.reason };
+    return { observed: refused.reason };
   });
   return called ? "now" : "before";
 }

@@ -79,11 +79,11 @@ export async function updateChannel(
   const inScope = updateScope(managed, applied);
   await orderers.join(
     secrets.firstBlock,
-    channelRoot(spec.wanted, kind),
-    applied ? "founded" : "new",
+    channelRoot(spec.desired, kind),
+    applied ? "existing" : "new",
     managed.consenters,
   );
-  const { wanted, refused } = await orderers.withFormerCrls(spec, inScope);
+  const { desired: wanted, refused } = await orderers.withFormerCrls(spec, inScope);
   const partners = wanted.partners?.map(({ mspId }) => mspId) ?? [];
   const own = secrets.admins.map(({ mspId }) => mspId);
   const settingsChangedBy = ({ from, to }: { from: ChannelChange["to"]; to: ChannelChange["to"] }) =>

@@ -42,7 +42,7 @@ test.each([
   [`"invalid invocation: chaincode 'mycc' is already initialized but called as init"`, "initialized"],
   [
     `"error in simulation: failed to execute transaction: could not launch chaincode mycc_1.0:d9: connection to mycc_1.0:d9 failed: error cannot create connection: error creating grpc connection to 127.0.0.1:9999: context deadline exceeded"`,
-    "chaincode-away",
+    "chaincode-unreachable",
   ],
   ["Error: transaction invalidated with status (MVCC_READ_CONFLICT)", "conflict"],
   [`"no account Z"`, "other"],
@@ -53,7 +53,7 @@ test.each([
 test.each([
   [undefined, "done"],
   ["other", "done"],
-  ["chaincode-away", "done"],
+  ["chaincode-unreachable", "done"],
   ["not-initialized", "needed"],
   ["unreachable", "unknown"],
   ["no-definition", "unknown"],
@@ -63,7 +63,7 @@ test.each([
 
 test.each([
   ["initialized", "done"],
-  ["chaincode-away", "again"],
+  ["chaincode-unreachable", "again"],
   ["unknown-outcome", "again"],
   ["conflict", "again"],
   ["other", "failed"],

@@ -11,7 +11,7 @@ export type Failure =
   /** The peer has only the hash of some private data. */
   | "no-private-data"
   /** The peer cannot reach or start the chaincode's server. */
-  | "chaincode-away"
+  | "chaincode-unreachable"
   /** `init` was not called yet. */
   | "not-initialized"
   /** `init` was called already. */
@@ -47,7 +47,7 @@ const failurePatterns: readonly (readonly [Failure, RegExp])[] = [
   ["no-channel", /creator org unknown/],
   ["conflict", /MVCC_READ_CONFLICT|PHANTOM_READ_CONFLICT/],
   [
-    "chaincode-away",
+    "chaincode-unreachable",
     /could not launch chaincode|error starting container|chaincode registration failed|failed to create chaincode connection|connection to \S+ failed|chaincode stream terminated|chaincode is not installed/,
   ],
 ];

@@ -15,7 +15,7 @@ test.each([
   {
     title: "a channel does not count as new while an orderer is unavailable",
     answers: [unknown, silent],
-    attempt: { instead: "SERVICE_UNAVAILABLE" },
+    attempt: { observed: "SERVICE_UNAVAILABLE" },
   },
 ])("$title", ({ answers, attempt }) => {
   expect(firstDeliveredBlock(answers)).toEqual(attempt);

@@ -86,5 +86,5 @@ export function firstDeliveredBlock(
     refused.push(response);
   }
   const other = refused.find(({ status }) => status !== "NOT_FOUND");
-  return other ? { instead: other.info || other.status } : { done: "none" };
+  return other ? { observed: other.info || other.status } : { done: "none" };
 }

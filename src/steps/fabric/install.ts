@@ -7,8 +7,8 @@ import { type Target, targetsIn } from "./targets.js";
 
 /** Installs the package on the organisation's peers that lack it. */
 export const installChaincode = adminAction(
-  async (client, { place, peers, packageId, packageBase64 }: InstallSpec) => {
-    const installed = targetsIn({ ...place.organization, peers }).map(async (target) => {
+  async (client, { adminContext, peers, packageId, packageBase64 }: InstallSpec) => {
+    const installed = targetsIn({ ...adminContext.organization, peers }).map(async (target) => {
       const { name } = target.node;
       if ((await listInstalledPackages(client, target)).includes(packageId)) return [];
       await installOn(client, target, Buffer.from(packageBase64, "base64"));

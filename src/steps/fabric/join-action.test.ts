@@ -8,37 +8,43 @@ function joinDecision(observed: Omit<MissingOrderer, "name">): string {
 }
 
 test.each([
-  { title: "a new channel", channel: "new", listed: true, heights: [0, 0], says: "join" },
-  { title: "an interrupted channel creation", channel: "new", listed: true, heights: [1, 0], says: "join" },
-  { title: "an additional orderer", channel: "founded", listed: false, heights: [7, 7, 0], says: "join" },
+  { title: "a new channel", channel: "new", listed: true, heights: [0, 0], message: "join" },
+  {
+    title: "an interrupted channel creation",
+    channel: "new",
+    listed: true,
+    heights: [1, 0],
+    message: "join",
+  },
+  { title: "an additional orderer", channel: "existing", listed: false, heights: [7, 7, 0], message: "join" },
   {
     title: "a consenter that lost its ledger",
-    channel: "founded",
+    channel: "existing",
     listed: true,
     heights: [7, 7, 0],
-    says: "orderer2 is a consenter a",
+    message: "orderer2 is a consenter a",
   },
   {
     title: "a consenter that lost a ledger with only the genesis block",
-    channel: "founded",
+    channel: "existing",
     listed: true,
     heights: [1, 1, 0],
-    says: "orderer2 is a consenter a",
+    message: "orderer2 is a consenter a",
   },
   {
     title: "a consenter that lost its ledger, with the channel's step missing from the state",
     channel: "new",
     listed: true,
     heights: [7, 7, 0],
-    says: "orderer2 is a consenter a",
+    message: "orderer2 is a consenter a",
   },
   {
     title: "a channel whose orderers all lost their ledgers",
-    channel: "founded",
+    channel: "existing",
     listed: false,
     heights: [0, 0, 0],
-    says: "no orderer has the channe",
+    message: "no orderer has the channe",
   },
-] as const)("for $title, the decision is $says", ({ says, channel, listed, heights }) => {
-  expect(joinDecision({ channel, listed, heights })).toBe(says);
+] as const)("for $title, the decision is $message", ({ message, channel, listed, heights }) => {
+  expect(joinDecision({ channel, listed, heights })).toBe(message);
 });

@@ -24,7 +24,7 @@ function joinPeer(height: () => number, orderedHeight: () => number) {
     },
   } as unknown as OrganizationClient;
   vi.spyOn(OrganizationClient, "use").mockImplementation((_place, _secrets, work) => work(client));
-  const spec = { place: { organization: {} }, channel: "mychannel", peers: [{ name: "peer0" }] };
+  const spec = { adminContext: { organization: {} }, channel: "mychannel", peers: [{ name: "peer0" }] };
   return join.run(spec as unknown as JoinSpec, {} as Secrets);
 }
 

@@ -9,13 +9,13 @@ import { type Target, targetsIn } from "./targets.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
 export const join = adminAction(
-  async (client, { place, channel, genesisHash, peers, invitation }: JoinSpec) => {
+  async (client, { adminContext, channel, genesisHash, peers, invitation }: JoinSpec) => {
     const block = invitation
       ? Buffer.from(invitation.genesisBlock, "base64")
       : await client.reader({ channel, genesisHash }).genesisBlock();
     if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
     const goal = invitation?.height ?? (await client.orderedHeight(channel));
-    const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
+    const joined = targetsIn({ ...adminContext.organization, peers }).map(async (target) => {
       const { name } = target.node;
       // Until a peer has the block that admitted its organisation, it answers no query about the channel.
       if (invitation && (await joinedChannels(client, target)).includes(channel))
@@ -52,7 +52,7 @@ async function catchUp(
       return height > reached
         ? { done: height }
         : {
-            instead:
+            observed:
               height > 0
                 ? `height ${height}`
                 : `it lacks the block that admitted its organisation; check that it reaches the orderers (${client.logsHint(target.node)}). If their CA or addresses have changed, accept a new invitation. FORBIDDEN in the log means that the admission was withdrawn`,

@@ -3,7 +3,7 @@ import { raftChannel } from "../../topology/fabric/blocks/testing/network.js";
 import { nextAnchorRevisions } from "../../topology/fabric/managed.js";
 import { mergeManaged } from "./managed.js";
 
-const spec = { kind: "application", wanted: raftChannel } as const;
+const spec = { kind: "application", desired: raftChannel } as const;
 const earlier = { organizations: ["Org7MSP"], consenters: ["10.0.0.1:7050"], revisions: {} };
 
 test("everything that the stack ever added to a channel stays recorded as managed", () => {

@@ -12,12 +12,12 @@ export const managed: Action<ManagedSpec, Record<string, never>, Managed> = {
 };
 
 /** @param before the previous result */
-export function mergeManaged(before: Managed | undefined, { wanted, kind }: ManagedSpec): Managed {
-  const root = channelRoot(wanted, kind);
-  const mspIds = [...wanted.organizations, ...wanted.ordering.organizations].map(({ mspId }) => mspId);
+export function mergeManaged(before: Managed | undefined, { desired, kind }: ManagedSpec): Managed {
+  const root = channelRoot(desired, kind);
+  const mspIds = [...desired.organizations, ...desired.ordering.organizations].map(({ mspId }) => mspId);
   return {
     organizations: [...new Set([...(before?.organizations ?? []), ...mspIds])],
     consenters: [...new Set([...(before?.consenters ?? []), ...(membershipIn(root)?.of(root) ?? [])])],
-    revisions: nextRevisions(before?.revisions ?? {}, managedSettings(wanted, kind)),
+    revisions: nextRevisions(before?.revisions ?? {}, managedSettings(desired, kind)),
   };
 }

@@ -8,7 +8,7 @@ import type { MigratedSpec } from "./specs.js";
 
 /** Checks the migration record on each server, and returns the transition to record in the genesis settings. */
 export const migrated: Action<MigratedSpec, Record<string, never>, MigratedSpec["transition"]> = {
-  run: ({ stack, servers, way, transition }) =>
+  run: ({ stack, servers, direction, transition }) =>
     ConnectionPool.during(async (connections) => {
       const found = await Promise.all(
         openRecordStore({ stack, servers }, connections)
@@ -21,13 +21,14 @@ export const migrated: Action<MigratedSpec, Record<string, never>, MigratedSpec[
           ? []
           : [[servers[index]?.name ?? "", record?.network === network ? record : undefined] as const],
       );
-      const agreed = agreedRecord(way, way, Object.fromEntries(own));
+      const agreed = agreedRecord(direction, direction, Object.fromEntries(own));
       if ("refused" in agreed) throw new Error(`${stack}: ${agreed.refused}`);
       const { record } = agreed;
-      if (record?.way === way && record.phase === "done") return { ...transition, at: record.since };
+      if (record?.direction === direction && record.phase === "done")
+        return { ...transition, at: record.since };
       throw new Error(
-        `${stack} has not been migrated ${way} yet${record ? ` (the migration is in phase ${record.phase})` : ""}; nothing was changed.\n` +
-          `Next: revert your change to the stack file and run npx consortium ${targets[way].command}. That command prints the changes to make afterwards.`,
+        `${stack} has not been migrated ${direction} yet${record ? ` (the migration is in phase ${record.phase})` : ""}; nothing was changed.\n` +
+          `Next: revert your change to the stack file and run npx consortium ${targets[direction].command}. That command prints the changes to make afterwards.`,
       );
     }),
 };

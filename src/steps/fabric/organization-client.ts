@@ -60,28 +60,28 @@ const blockSeconds = scaled(60);
  * organisation's own server; the private key stays in this process.
  */
 export class OrganizationClient {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly deadline: Deadline;
   readonly #identity: SigningIdentity;
   readonly #runtime: Runtime;
   /** Number of messages sent. It rotates the first orderer to try, because a BFT orderer may not forward a message. */
   #turn = 0;
 
-  private constructor(place: AdminContext, { adminCert, adminKey }: Secrets, runtime: Runtime) {
-    this.place = place;
-    this.deadline = new Deadline(place.deadlineSeconds);
-    this.#identity = { mspId: place.organization.mspId, certificate: adminCert, privateKey: adminKey };
+  private constructor(adminContext: AdminContext, { adminCert, adminKey }: Secrets, runtime: Runtime) {
+    this.adminContext = adminContext;
+    this.deadline = new Deadline(adminContext.deadlineSeconds);
+    this.#identity = { mspId: adminContext.organization.mspId, certificate: adminCert, privateKey: adminKey };
     this.#runtime = runtime;
   }
 
   /** Runs `work` as an identity, then closes all connections. @throws Error, SshError */
   static use<T>(
-    place: AdminContext,
+    adminContext: AdminContext,
     identity: Secrets,
     work: (client: OrganizationClient) => Promise<T>,
   ): Promise<T> {
     return withRuntime(async (runtime) => {
-      const client = new OrganizationClient(place, identity, runtime);
+      const client = new OrganizationClient(adminContext, identity, runtime);
       try {
         return await work(client);
       } catch (error) {
@@ -92,14 +92,14 @@ export class OrganizationClient {
 
   /** Creates an error that names the organisation and the server. */
   error(what: string, ...details: readonly string[]): Error {
-    const { organization, server } = this.place;
+    const { organization, server } = this.adminContext;
     const title = `${organization.name} on ${platformOf(server).unit} ${server.name}: ${what}`;
     return new Error([title, ...details].join("\n  "));
   }
 
   /** Returns a hint with the command that shows a node's log. */
   logsHint(node: FabricNode): string {
-    return platformOf(this.place.server).logHint(this.place.stack, node);
+    return platformOf(this.adminContext.server).logHint(this.adminContext.stack, node);
   }
 
   /** Evaluates a chaincode call once on this peer. Submits no transaction. */
@@ -118,7 +118,7 @@ export class OrganizationClient {
       const response = await this.query(target, call);
       return "payload" in response || response.failure !== "unreachable"
         ? { done: response }
-        : { instead: `${response.reason} (${this.logsHint(target.node)})` };
+        : { observed: `${response.reason} (${this.logsHint(target.node)})` };
     });
   }
 
@@ -222,7 +222,7 @@ export class OrganizationClient {
 
   /** Reads a channel's verified genesis block and configuration from the orderers. */
   reader(channel: ChannelTrust): ChannelReader {
-    const { organization, trustedBlocks } = this.place;
+    const { organization, trustedBlocks } = this.adminContext;
     return new ChannelReader(
       { own: [organization.mspId], trustedBlocks, ...channel },
       this.#orderers(channel.channel),
@@ -244,7 +244,7 @@ export class OrganizationClient {
         )
         .sort((a, b) => a - b);
       const median = heights[(heights.length - 1) >> 1];
-      return median === undefined ? { instead: "no orderer delivers its latest block" } : { done: median };
+      return median === undefined ? { observed: "no orderer delivers its latest block" } : { done: median };
     });
   }
 
@@ -304,7 +304,7 @@ export class OrganizationClient {
   }
 
   #orderers(channel: string): OrdererClient[] {
-    const { orderers, organization, relays = {} } = this.place;
+    const { orderers, organization, relays = {} } = this.adminContext;
     const peers = Object.hasOwn(relays, channel) ? relays[channel] : undefined;
     const { tlsCaCertificate } = peers ? organization : orderers;
     return (peers ?? orderers.nodes).map((node) => {
@@ -319,7 +319,7 @@ export class OrganizationClient {
 
   /** Returns the location from which a node is dialled: the organisation's own server. */
   #located({ name }: FabricNode) {
-    const { stack, server } = this.place;
+    const { stack, server } = this.adminContext;
     return { container: `${stack}-${name}`, server };
   }
 }
@@ -328,16 +328,16 @@ export class OrganizationClient {
  * Returns a step that runs `work` as the identity in the step's secrets. It does nothing while `isAbsent` is set, which
  * means that the organisation still waits for admission to the channel.
  */
-export function adminAction<Spec extends { readonly place: AdminContext }, Result>(
+export function adminAction<Spec extends { readonly adminContext: AdminContext }, Result>(
   work: (client: OrganizationClient, spec: Spec, previous: Partial<Result> | undefined) => Promise<Result>,
 ): Action<Spec & { readonly isAbsent?: true }, Secrets, Partial<Result> & { readonly isAbsent?: true }> {
   return {
     run: async (spec, secrets, previous) =>
       spec.isAbsent
         ? { ...({} as Partial<Result>), isAbsent: true }
-        : (OrganizationClient.use(spec.place, secrets, (client) => work(client, spec, previous)) as Promise<
-            Partial<Result>
-          >),
+        : (OrganizationClient.use(spec.adminContext, secrets, (client) =>
+            work(client, spec, previous),
+          ) as Promise<Partial<Result>>),
   };
 }
 

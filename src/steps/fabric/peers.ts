@@ -77,7 +77,7 @@ export function queryChaincodeWithRetry(
 ): Promise<string> {
   const waitFor: readonly Failure[] = [
     "unreachable",
-    "chaincode-away",
+    "chaincode-unreachable",
     "not-initialized",
     "no-channel",
     "no-definition",
@@ -87,7 +87,7 @@ export function queryChaincodeWithRetry(
     const response = await client.query(target, call);
     if ("payload" in response) return { done: response.payload.toString().trimEnd() };
     if (waitFor.includes(response.failure))
-      return { instead: `${response.reason} (${client.logsHint(target.node)})` };
+      return { observed: `${response.reason} (${client.logsHint(target.node)})` };
     throw client.error(`calling ${call.function} of ${call.chaincode} on ${name}`, response.reason);
   });
 }

@@ -11,7 +11,7 @@ test.each([
 );
 
 test("a timeout reports the last observed state", async () => {
-  const probe = async () => ({ instead: "orderer0 down" });
+  const probe = async () => ({ observed: "orderer0 down" });
   await expect(pollUntil(new Deadline(0), "an orderer", probe)).rejects.toThrow(
     new TimeoutError("timed out after 0 s waiting for an orderer; last observed: orderer0 down"),
   );

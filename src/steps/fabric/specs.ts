@@ -145,7 +145,7 @@ export interface PinnedChannel {
 export interface ManagedSpec {
   readonly kind: "system" | "application";
   /** The desired channel configuration, derived from the current stack file. */
-  readonly wanted: Genesis;
+  readonly desired: Genesis;
   /** The step ignores this input. It is stored in the state for the next run, even if the `anchors` step fails. */
   readonly anchors?: AnchorRevisions;
 }
@@ -183,7 +183,7 @@ export interface ConfigureChannelSecrets {
 export interface MigratedSpec {
   readonly stack: string;
   readonly servers: readonly Host[];
-  readonly way: ForwardDirection;
+  readonly direction: ForwardDirection;
   /** The expected transition, without a timestamp. */
   readonly transition: Transition<FabricGenesisSettings>;
 }
@@ -216,7 +216,7 @@ export interface FirstBlockSpec extends GenesisSpec {
 
 /** `fabric:ChannelCreation`: creates the channel if it does not exist. Result `{ channel, hash }` of block 0. */
 export interface ChannelSpec {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly channel: string;
   readonly version: FabricVersion;
   /** MSP IDs of its organisations. */
@@ -231,16 +231,16 @@ type RebuiltPeers = Readonly<Record<string, string>>;
 
 /** `fabric:ChannelMembership`: the organisation's peers join the channel. Result `{ heights }` by peer. */
 export interface JoinSpec extends PinnedChannel {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly peers: readonly FabricNode[];
-  readonly refilled?: RebuiltPeers;
+  readonly rebuiltAt?: RebuiltPeers;
   /** Set if another owner created the channel: block 0 in base64, and the height and block that the peers must have. */
   readonly invitation?: Pick<Invitation, "genesisBlock" | "height" | "block">;
 }
 
 /** `fabric:AnchorPeers`: sets the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
 export interface AnchorsSpec extends PinnedChannel {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly anchors: readonly Anchor[];
   /** Number of times that the anchor peers were changed in the stack file. Default: 0. */
   readonly revision?: number;
@@ -248,16 +248,16 @@ export interface AnchorsSpec extends PinnedChannel {
 
 /** `fabric:ChaincodePackage`: installs a package on the organisation's peers. Result `{ packageId, installed }`. */
 export interface InstallSpec {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly peers: readonly FabricNode[];
   readonly packageId: string;
   readonly packageBase64: string;
-  readonly refilled?: RebuiltPeers;
+  readonly rebuiltAt?: RebuiltPeers;
 }
 
 /** `fabric:ChaincodeApproval`: approves a definition for the organisation. Result `{ approved, sequence }`. */
 export interface ApproveSpec {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly channel: string;
   readonly chaincode: WrittenDefinition;
   readonly packageId: string;
@@ -280,7 +280,7 @@ export type SharedDefinition = "only" | "current" | "next";
  * initialized }`.
  */
 export interface CommitSpec extends PinnedChannel {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly chaincode: ChaincodeDefinition;
   /**
    * All organisations of the channel. The acting organisation comes first, and its first peer is queried. One peer of
@@ -293,7 +293,7 @@ export interface CommitSpec extends PinnedChannel {
 
 /** `gate:SmokeTest`: runs a read-only check. Result `{ height, answers }`, with the responses by chaincode and peer. */
 export interface SmokeSpec {
-  readonly place: AdminContext;
+  readonly adminContext: AdminContext;
   readonly channel: string;
   readonly organizations: readonly OrganizationPeers[];
   readonly chaincodes: readonly {
@@ -307,7 +307,7 @@ export interface SmokeSpec {
   }[];
   /** Set in a channel with other owners, where a definition that is not the committed one is skipped. */
   readonly shared?: true;
-  readonly refilled?: RebuiltPeers;
+  readonly rebuiltAt?: RebuiltPeers;
 }
 
 /** The stack's secret output `operations`: the data that day-2 commands need to operate the network. */

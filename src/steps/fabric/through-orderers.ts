@@ -33,7 +33,7 @@ export function sendToAnyOrderer(
         refused ??= { refusal: response, lastTurn: turn + orderers.length - 1 };
       return turn === refused?.lastTurn
         ? { done: refused.refusal }
-        : { instead: `${name}: ${response.info || response.status}` };
+        : { observed: `${name}: ${response.info || response.status}` };
     },
   );
 }

@@ -72,7 +72,7 @@ async function readPeer(peer: Connected, channel: OperatedChannel, block: number
     () => heightOf(peer, channel.name),
     (known) => known > block || client.deadline.left === 0,
   );
-  const reading = { organization: client.place.organization.name, peer: target.node.name, height };
+  const reading = { organization: client.adminContext.organization.name, peer: target.node.name, height };
   if (height <= block || height === 0) return { ...reading, responses: {} };
   const responses: Record<string, string> = {};
   for (const { name, check } of channel.chaincodes)

@@ -27,15 +27,15 @@ test.each([
 });
 
 /** Simulates a chain's name service, given the registered contracts and the output of a deployment. */
-function chain(registered: Record<string, string>, says = "contract address: 0x…") {
+function chain(registered: Record<string, string>, message = "contract address: 0x…") {
   const requested: string[] = [];
   const console: ConsoleCommand = async (command, name = "", version = "") => {
     requested.push([command, name, version].join(" ").trim());
     if (command === "getBlockNumber") return "\n37\n\n";
     if (command === "deployByCNS") {
-      if (says.startsWith("contract address"))
+      if (message.startsWith("contract address"))
         registered[name] = address(String(Object.keys(registered).length));
-      return says;
+      return message;
     }
     const found = registered[name];
     return found ? table(["1.0", found]) : "The contract does not exist.";
@@ -65,12 +65,12 @@ test("missing contracts are deployed once, and existing ones are left unchanged"
 
 test.each([
   {
-    says: "return message: Transaction receipt timeout\nreturn code:50001\n",
+    message: "return message: Transaction receipt timeout\nreturn code:50001\n",
     why: "Transaction receipt timeout. Too few sealers take part in consensus",
   },
-  { says: "MemberContract.sol does not exist.\n", why: "MemberContract.sol does not exist." },
-])("a failed deployment reports the reason: $why", async ({ says, why }) => {
-  const { console } = chain({}, says);
+  { message: "MemberContract.sol does not exist.\n", why: "MemberContract.sol does not exist." },
+])("a failed deployment reports the reason: $why", async ({ message, why }) => {
+  const { console } = chain({}, message);
   await expect(deployMissing({ contracts, version: "1.0" }, console)).rejects.toThrow(
     `contract MemberContract was not deployed: ${why}`,
   );

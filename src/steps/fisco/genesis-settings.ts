@@ -2,7 +2,7 @@ import type { Action } from "../action.js";
 
 /** `fisco:GenesisRecord`: returns the chain's creation time. Its spec records the genesis settings in the Pulumi state. */
 export interface FiscoGenesisSpec {
-  readonly founding: unknown;
+  readonly genesisSettings: unknown;
 }
 
 /** The timestamp of block 0, which is generated only once. Every certificate is valid from this time. */

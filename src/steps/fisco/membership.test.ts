@@ -21,36 +21,36 @@ test.each([
   {
     permissionControl: false,
     output: word(-50_000),
-    says: "is not permitted to change the membership (-50000)",
+    message: "is not permitted to change the membership (-50000)",
   },
-  { permissionControl: false, output: word(-51_103), says: "the chain rejected it (-51103)" },
+  { permissionControl: false, output: word(-51_103), message: "the chain rejected it (-51103)" },
   {
     permissionControl: true,
     output: word(1),
     events: [word(-51_101)],
-    says: "the last sealer cannot be removed (-51101)",
+    message: "the last sealer cannot be removed (-51101)",
   },
   // Setting the weight of an observer yields a revert reason instead of a code.
-  { permissionControl: true, output: word(5), events: [revert("no")], says: "the chain rejected it" },
-  { permissionControl: true, output: word(7), says: "proposal 7 needs the votes of other governors" },
+  { permissionControl: true, output: word(5), events: [revert("no")], message: "the chain rejected it" },
+  { permissionControl: true, output: word(7), message: "proposal 7 needs the votes of other governors" },
   {
     permissionControl: true,
     status: 16,
     output: revert("you must be governor"),
-    says: "status 16 (you must be governor).",
+    message: "status 16 (you must be governor).",
   },
-  { permissionControl: false, status: 12, output: "0x", says: "the transaction failed with status 12." },
+  { permissionControl: false, status: 12, output: "0x", message: "the transaction failed with status 12." },
 ])(
-  "receipt %# with permissionControl $permissionControl fails with: $says",
-  ({ permissionControl, status = 0, output, events = [], says }) => {
+  "receipt %# with permissionControl $permissionControl fails with: $message",
+  ({ permissionControl, status = 0, output, events = [], message }) => {
     const check = () =>
       refuseFailure(
         change,
         { block: 9, status, output, events },
         { permissionControl, version: permissionControl === undefined ? "2.9.1" : "3.2.0" },
       );
-    if (says === undefined) return expect(check).not.toThrow();
-    expect(check).toThrow(says);
+    if (message === undefined) return expect(check).not.toThrow();
+    expect(check).toThrow(message);
     expect(check).toThrow(/^"node4: sealer → observer" was not applied: .* Node ID: (ab){64}\nNext: /);
   },
 );

@@ -44,7 +44,7 @@ export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly so
     ConnectionPool.during(async (connections) => {
       const { quorum } = membership;
       const found = await readStoredState(quorum, connections);
-      const reachable = quorum.members.filter(({ server }) => !found.away.has(server.name));
+      const reachable = quorum.members.filter(({ server }) => !found.unreachable.has(server.name));
       const onePerServer = new Map(reachable.map((member) => [member.server.name, member]));
       if (isAir(chain))
         await Promise.all(
@@ -59,7 +59,7 @@ export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly so
       };
       // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
       const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
-      if (!hasData && !move && previousVersion === undefined && found.away.size === 0) return;
+      if (!hasData && !move && previousVersion === undefined && found.unreachable.size === 0) return;
       const empty = reachable.filter(
         ({ server, volumes }) => found.kept.get(server.name)?.volumes[volumes[0] ?? ""] === "empty",
       );
@@ -73,7 +73,10 @@ export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly so
       if (move) await withUpLease(() => moveNode(move, membership, secrets, connections));
       if (rekeyed.length > 0) await withUpLease(() => retireIds(rekeyed, membership, secrets, connections));
       // Without any data, a single owner's chain starts again at block 0.
-      if ((!hasData && found.away.size === 0 && owners === "one") || (await isRunning(quorum, connections)))
+      if (
+        (!hasData && found.unreachable.size === 0 && owners === "one") ||
+        (await isRunning(quorum, connections))
+      )
         return;
       if (previousVersion !== undefined && previousVersion !== chain.version)
         await refuseHaltedUpgrade(membership, previousVersion, connections);

@@ -14,10 +14,13 @@ const sealers = ["a", "b", "c", "d"].map(idOf);
 /** The state of node `a` at one probe: its container status, and its JSON-RPC values if it responds. */
 interface NodeState {
   readonly status?: "running" | "exited";
-  readonly says?: { readonly height: number; readonly view: number; readonly peers?: readonly string[] };
+  readonly message?: { readonly height: number; readonly view: number; readonly peers?: readonly string[] };
 }
 
-function result(method: string, { height, view, peers = sealers.slice(1) }: NodeState["says"] & {}): unknown {
+function result(
+  method: string,
+  { height, view, peers = sealers.slice(1) }: NodeState["message"] & {},
+): unknown {
   const hex = (value: number) => `0x${value.toString(16)}`;
   switch (method) {
     case "getClientVersion":
@@ -52,7 +55,7 @@ function httpConnection(response: (request: string) => unknown): Duplex {
 }
 
 /** Returns a connection to a server whose Docker and node report the given state. */
-function fakeConnection({ status = "running", says }: NodeState): Connection {
+function fakeConnection({ status = "running", message }: NodeState): Connection {
   const state = { Status: status, ExitCode: 0, Running: status === "running" };
   return {
     connectUnix: async (path: string) => {
@@ -60,10 +63,10 @@ function fakeConnection({ status = "running", says }: NodeState): Connection {
       return httpConnection(() => ({ State: state, RestartCount: 0, Config: { Labels: null } }));
     },
     connectTcp: async () => {
-      if (!says) throw new Error("connection refused");
+      if (!message) throw new Error("connection refused");
       return httpConnection((request) => {
         const { method } = JSON.parse(request.slice(request.indexOf("\r\n\r\n"))) as { method: string };
-        return { id: 1, jsonrpc: "2.0", result: result(method, says) };
+        return { id: 1, jsonrpc: "2.0", result: result(method, message) };
       });
     },
   } as unknown as Connection;
@@ -98,7 +101,7 @@ async function probe(member: GateMember, observed: NodeState) {
   return (health as SealerHealth).members.node0;
 }
 
-const at = (height: number, view: number): NodeState => ({ says: { height, view } });
+const at = (height: number, view: number): NodeState => ({ message: { height, view } });
 const silent: NodeState = {};
 const stopped: NodeState = { status: "exited" };
 
@@ -122,6 +125,6 @@ test.each<{ what: string; looks: readonly NodeState[]; moving: boolean | undefin
 
 test("a probe reports a node's height under the name of its group, and its peers", async () => {
   const peers = ["b", "e"].map(idOf);
-  const response = await probe(node(), { says: { height: 5, view: 1, peers } });
+  const response = await probe(node(), { message: { height: 5, view: 1, peers } });
   expect(response).toMatchObject({ heights: { "group 1": 5 }, readings: { last: { peers } } });
 });

@@ -29,6 +29,6 @@ export async function submit(
     if (error instanceof RpcError) throw error;
   });
   return pollUntil(new Deadline(commitSeconds), `the receipt of transaction ${hash}`, () =>
-    node.receipt(hash).then((done) => (done ? { done } : { instead: "not committed" }), failedAttempt),
+    node.receipt(hash).then((done) => (done ? { done } : { observed: "not committed" }), failedAttempt),
   );
 }

@@ -26,7 +26,7 @@ let root: string;
 let bootstrapped: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "stamp-"));
-  bootstrapped = join(root, "var/lib/consortium/prod/formed");
+  bootstrapped = join(root, "var/lib/consortium/prod/bootstrapped");
   mkdirSync(bootstrapped, { recursive: true });
   // Docker stub: a volume exists if its directory exists.
   writeFileSync(

@@ -17,7 +17,7 @@ interface MarkerMember {
   readonly server: string;
   readonly volumes: readonly string[];
   /** The time at which the member recovered after an accepted data loss, ISO 8601. */
-  readonly refilled?: string;
+  readonly rebuiltAt?: string;
 }
 
 /** The state that one server stores about a quorum. */
@@ -123,9 +123,9 @@ export function buildBootstrapMarker(
     since,
     members: Object.fromEntries(
       quorum.members.map(({ name, server, volumes }: GateMember) => {
-        const earlier = before.flatMap(({ members }) => members[name]?.refilled ?? []).sort();
-        const refilled = accepted.includes(name) ? now.toISOString() : earlier.at(-1);
-        return [name, { server: server.name, volumes, ...(refilled === undefined ? {} : { refilled }) }];
+        const earlier = before.flatMap(({ members }) => members[name]?.rebuiltAt ?? []).sort();
+        const rebuiltAt = accepted.includes(name) ? now.toISOString() : earlier.at(-1);
+        return [name, { server: server.name, volumes, ...(rebuiltAt === undefined ? {} : { rebuiltAt }) }];
       }),
     ),
   };
@@ -133,8 +133,8 @@ export function buildBootstrapMarker(
 
 /** Returns the time at which each rebuilt member recovered, or undefined when none ever lost its data. */
 export function rebuildTimes({ members }: BootstrapMarker): Readonly<Record<string, string>> | undefined {
-  const dates = Object.entries(members).flatMap(([name, { refilled }]) =>
-    refilled === undefined ? [] : [[name, refilled] as const],
+  const dates = Object.entries(members).flatMap(([name, { rebuiltAt }]) =>
+    rebuiltAt === undefined ? [] : [[name, rebuiltAt] as const],
   );
   return dates.length === 0 ? undefined : Object.fromEntries(dates);
 }

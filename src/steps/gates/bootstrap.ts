@@ -16,7 +16,7 @@ import { waitForQuorum } from "./wait-for-quorum.js";
 export const bootstrapGate: Action<
   BootstrapGateSpec,
   GateSecrets,
-  { readonly refilled?: Readonly<Record<string, string>> }
+  { readonly rebuiltAt?: Readonly<Record<string, string>> }
 > = {
   run: (spec, secrets) =>
     withRuntime(async (runtime, connections) => {
@@ -30,8 +30,8 @@ export const bootstrapGate: Action<
       const accepted = [...found.kept.values()].flatMap((kept) => kept.accepted);
       const stamp = buildBootstrapMarker(quorum, bootstrapMarkersIn(found), new Date(), accepted);
       await recordStoreOf(quorum, connections).writeBootstrapMarker(quorum, stamp);
-      const refilled = rebuildTimes(stamp);
-      return refilled ? { refilled } : {};
+      const rebuiltAt = rebuildTimes(stamp);
+      return rebuiltAt ? { rebuiltAt } : {};
     }),
 };
 

@@ -106,11 +106,11 @@ describe("a port that requires client certificates", () => {
     expect(await query(service, kafka1(await kafka("operator", client, [])))).toBe("you sent srvr");
   });
 
-  test.each<{ who: string; shown: () => Promise<TlsClient>; says: RegExp }>([
+  test.each<{ who: string; shown: () => Promise<TlsClient>; message: RegExp }>([
     {
       who: "presents no certificate",
       shown: async () => ({ ca: (await kafka("operator", client, [])).ca }),
-      says: /^TLS: .*certificate/,
+      message: /^TLS: .*certificate/,
     },
     {
       who: "presents a certificate from another CA",
@@ -119,11 +119,11 @@ describe("a port that requires client certificates", () => {
         ca: (await kafka("operator", client, [])).ca,
       }),
       // Node's server closes the connection without an alert; a JVM server sends one.
-      says: /^$|^TLS: |ECONNRESET/,
+      message: /^$|^TLS: |ECONNRESET/,
     },
-  ])("rejects a client that $who", async ({ shown, says }) => {
+  ])("rejects a client that $who", async ({ shown, message }) => {
     const service = await secured(await kafka("kafka1", member, ["kafka1"]));
-    expect(await refusal(service, kafka1(await shown()))).toMatch(says);
+    expect(await refusal(service, kafka1(await shown()))).toMatch(message);
   });
 
   test("is never contacted in plain text, even if no client certificate was provided", async () => {
@@ -141,17 +141,17 @@ describe("the client", () => {
     {
       what: "another broker's certificate",
       own: () => kafka("kafka2", member, ["kafka2"]),
-      says: /not in the cert's altnames: DNS:kafka2/,
+      message: /not in the cert's altnames: DNS:kafka2/,
     },
-    { what: "an orderer's certificate", own: () => kafka("kafka1", client, ["kafka1"]), says: /purpose/ },
+    { what: "an orderer's certificate", own: () => kafka("kafka1", client, ["kafka1"]), message: /purpose/ },
     {
       what: "a certificate from another CA",
       own: () => zookeeper("kafka1", member, ["kafka1"]),
-      says: /unable to verify|self-signed/,
+      message: /unable to verify|self-signed/,
     },
-  ])("rejects $what from kafka1", async ({ own, says }) => {
+  ])("rejects $what from kafka1", async ({ own, message }) => {
     const service = await secured(await own());
-    expect(await refusal(service, kafka1(await kafka("operator", client, [])))).toMatch(says);
+    expect(await refusal(service, kafka1(await kafka("operator", client, [])))).toMatch(message);
   });
 
   test("reports a port that closes the connection without a TLS handshake", async () => {

@@ -16,7 +16,7 @@ let root: string;
 let filled: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "own-data-"));
-  filled = join(root, "var/lib/consortium/prod/filled");
+  filled = join(root, "var/lib/consortium/prod/volumes");
   // Docker stub: a volume exists if its directory exists.
   writeFileSync(
     join(root, "docker"),
@@ -111,7 +111,7 @@ test("the error names the server and volumes, and explains how to restore or acc
     "Services on m1 have lost their data; no container was created on the affected volumes.",
     "  prod-mysql-data is empty",
     expect.stringContaining("If there is a backup, restore it into the volume."),
-    "    To accept the data loss, run on m1: sudo touch /var/lib/consortium/prod/filled/prod-mysql-data.accept-empty",
+    "    To accept the data loss, run on m1: sudo touch /var/lib/consortium/prod/volumes/prod-mysql-data.accept-empty",
     "Then run pulumi up again.",
   ]);
 });

@@ -6,7 +6,7 @@ export interface Holder {
   /** The ID of the run. The gates of `pulumi up` are separate processes, so they all use the same fixed ID. */
   readonly id: string;
   /** The name of the consortium command, or `pulumi up`. */
-  readonly verb: string;
+  readonly command: string;
   readonly user: string;
   /** The machine on which the command runs. */
   readonly host: string;
@@ -106,7 +106,7 @@ export function parseHolder(json: string): Holder {
   const field = (name: string) => (typeof fields[name] === "string" ? fields[name] : "unknown");
   return {
     id: field("id"),
-    verb: field("verb"),
+    command: field("command"),
     user: field("user"),
     host: field("host"),
     time: field("time"),

@@ -161,13 +161,13 @@ test("the servers log the operator and quorums once per run", async () => {
   const events = (await readFile(file, "utf8")).trim().split("\n");
   expect(events.map((line) => JSON.parse(line))).toEqual([
     {
-      verb: "pulumi up",
+      command: "pulumi up",
       user: expect.any(String),
       host: expect.any(String),
       time: expect.any(String),
       quorums: "kafka",
     },
-    expect.objectContaining({ verb: "restart", quorums: "kafka zookeeper" }),
+    expect.objectContaining({ command: "restart", quorums: "kafka zookeeper" }),
   ]);
 });
 

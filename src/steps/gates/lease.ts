@@ -48,7 +48,7 @@ export function createUpLease(quorum: GateQuorum): Lease {
 }
 
 function holderOf(command: string, id: string): Holder {
-  return { id, verb: command, ...caller(), time: new Date().toISOString() };
+  return { id, command, ...caller(), time: new Date().toISOString() };
 }
 
 /**
@@ -132,6 +132,6 @@ async function releaseLease(lease: Lease, store: RecordStore): Promise<void> {
   await store.releaseLease(lease).catch(() => {});
 }
 
-function nameOf({ verb, user, host, time }: Holder): string {
-  return `${verb} by ${user}@${host} since ${time.replace(/\.\d+Z$/, "Z")}`;
+function nameOf({ command, user, host, time }: Holder): string {
+  return `${command} by ${user}@${host} since ${time.replace(/\.\d+Z$/, "Z")}`;
 }

@@ -9,7 +9,7 @@ export interface Migration {
   /** The operator who started it: `user@host`. */
   readonly by: string;
   /** The direction, e.g. `to raft` or `back`. */
-  readonly way: string;
+  readonly direction: string;
   /** The most recently started phase; `done` when all have finished. */
   readonly phase: string;
 }

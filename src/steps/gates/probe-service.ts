@@ -28,7 +28,7 @@ export async function probeService(
     const observed = { [name]: restarts };
     if (obstacle)
       return {
-        ...notReady(`its pod is not running: ${obstacle.says}`, observed),
+        ...notReady(`its pod is not running: ${obstacle.message}`, observed),
         ...timeoutForObstacles([obstacle]),
       };
     if (status === "exited" && isPod(server)) {

@@ -33,7 +33,7 @@ function kept(
     `k${id}`,
     { stamp, volumes: { [`prod-kafka${id}-data`]: state }, accepted },
   ]);
-  return { kept: new Map(servers), away: new Map() };
+  return { kept: new Map(servers), unreachable: new Map() };
 }
 
 const rules = { refill: "it copies its partitions." };
@@ -76,7 +76,7 @@ describe("data loss in a bootstrapped quorum", () => {
 });
 
 describe("a member that the quorum must readmit", () => {
-  const letIn = { refill: "it gets new keys.", afterLoss: "let in by the others" } as const;
+  const letIn = { refill: "it gets new keys.", afterLoss: "rejoin" } as const;
 
   test("may start empty only while a majority has its data, even if further losses are accepted", () => {
     const everyone = ["kafka1", "kafka2", "kafka3"];

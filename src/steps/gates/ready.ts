@@ -36,12 +36,12 @@ export const ready: Action<
       const { rules } = await loadQuorumProbe(quorum.kind);
       const names = quorum.members.map(({ name }) => name);
       if (isBootstrapping(found))
-        return { quorum: quorum.name, state: "being born", ...(rules.leaderLast ? { order: names } : {}) };
+        return { quorum: quorum.name, state: "bootstrapping", ...(rules.leaderLast ? { order: names } : {}) };
       refuseDataLoss(quorum, found, rules);
       if (rules.newMembersLast) requireAppendOnlyMembers(quorum, found);
       const joining = names.filter((name) => !recordedMembers(found).has(name));
       const leaving = [...recordedMembers(found)].filter((name) => !names.includes(name));
-      const alone = rules.afterLoss === "let in by the others" ? membersWithDataLoss(quorum, found) : [];
+      const alone = rules.afterLoss === "rejoin" ? membersWithDataLoss(quorum, found) : [];
       if (spec.scope === "creations")
         return {
           stopped: await withLease(createUpLease(quorum), connections, "pass on", () =>
@@ -55,7 +55,7 @@ export const ready: Action<
         if (found.provisional) refuseDataLoss(quorum, await readStoredState(quorum, connections), rules);
         return replacementOrder;
       });
-      return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };
+      return { quorum: quorum.name, state: "bootstrapped", ...(order ? { order } : {}) };
     }),
 };
 
@@ -259,7 +259,7 @@ export function refuseDataLoss(
   const size = quorum.members.length;
   const left = size - lost.length;
   const noMajority = left <= size / 2;
-  const blocked = afterLoss === "never starts empty" || (afterLoss === "let in by the others" && noMajority);
+  const blocked = afterLoss === "never starts empty" || (afterLoss === "rejoin" && noMajority);
   const refused = lost.filter(({ accepted }) => !accepted || blocked);
   if (refused.length === 0) return;
   const advice = (): string[] => {

@@ -101,11 +101,11 @@ test("a running container without checks is ready", async () => {
 });
 
 test.each([
-  { seen: { ...running, Status: "exited", Running: false, ExitCode: 1 }, says: "its container is exited" },
-  { seen: { ...running, Health: { Status: "starting" } }, says: "its health status is starting" },
-  { seen: { ...running, Health: { Status: "unhealthy" } }, says: "its health status is unhealthy" },
-])("no check is run while $says", async ({ seen, says }) => {
-  expect(await missing(seen, http("/service/alive"))).toEqual([says]);
+  { seen: { ...running, Status: "exited", Running: false, ExitCode: 1 }, message: "its container is exited" },
+  { seen: { ...running, Health: { Status: "starting" } }, message: "its health status is starting" },
+  { seen: { ...running, Health: { Status: "unhealthy" } }, message: "its health status is unhealthy" },
+])("no check is run while $message", async ({ seen, message }) => {
+  expect(await missing(seen, http("/service/alive"))).toEqual([message]);
 });
 
 test("the gate runs a health check that Docker has not run yet, and uses its result", async () => {

@@ -66,11 +66,11 @@ test("a service without its own checks must listen on its ports", async () => {
   expect(await missing(service({}))).toEqual([expect.stringContaining("port 6379: ")]);
 });
 
-test.each<{ one: PlannedService; says: string }>([
-  { one: plainService, says: "/_up responds on port 6379" },
-  { one: service({}), says: "port 6379 accepts connections" },
-  { one: service({ ports: [], ready: [], healthcheck: disabled }), says: "its container is running" },
-  { one: service({ ready: chainChecks }), says: "./console.sh getBlockNumber responds" },
+test.each<{ one: PlannedService; message: string }>([
+  { one: plainService, message: "/_up responds on port 6379" },
+  { one: service({}), message: "port 6379 accepts connections" },
+  { one: service({ ports: [], ready: [], healthcheck: disabled }), message: "its container is running" },
+  { one: service({ ready: chainChecks }), message: "./console.sh getBlockNumber responds" },
   {
     one: {
       ...bridgedService,
@@ -80,10 +80,11 @@ test.each<{ one: PlannedService; says: string }>([
         { kind: "inside", host: "10.0.0.21", port: 3306 },
       ],
     },
-    says: "its health check passes, /alive responds on port 8086, its container reaches port 3306 of its server",
+    message:
+      "its health check passes, /alive responds on port 8086, its container reaches port 3306 of its server",
   },
-])("the readiness conditions are described as: $says", ({ one, says }) => {
-  expect(describeReadiness(one)).toBe(says);
+])("the readiness conditions are described as: $message", ({ one, message }) => {
+  expect(describeReadiness(one)).toBe(message);
 });
 
 test("CouchDB is probed on its server's loopback address", async () => {

@@ -27,7 +27,7 @@ export function bootstrapMarkersIn({ kept }: StoredStateByServer): BootstrapMark
  */
 export function isBootstrapping(found: StoredStateByServer): boolean {
   if (bootstrapMarkersIn(found).length > 0) return false;
-  const [unreachable] = found.away;
+  const [unreachable] = found.unreachable;
   if (!unreachable) return true;
   const [server, cause] = unreachable;
   throw new SshError(

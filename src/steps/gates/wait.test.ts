@@ -32,19 +32,19 @@ async function wait(probe: (seconds: number) => ProbeResult, deadlineSeconds = 1
     end = text;
   });
   while (end === undefined) await vi.advanceTimersByTimeAsync(100);
-  return { end, seconds: Math.round((Date.now() - start) / 1000), looks: probes, said: output };
+  return { end, seconds: Math.round((Date.now() - start) / 1000), looks: probes, reported: output };
 }
 
 describe("waiting", () => {
   test("a wait whose first probe succeeds passes without a pause", async () => {
-    expect(await wait(() => healthyResult)).toEqual({ end: "passed", seconds: 0, looks: 1, said: [] });
+    expect(await wait(() => healthyResult)).toEqual({ end: "passed", seconds: 0, looks: 1, reported: [] });
   });
 
   test("a wait reports unmet conditions and passes soon after they hold", async () => {
     const waited = await wait((s) => (s < 3 ? { ...healthyResult, unmet: unmet("starts") } : healthyResult));
     expect(waited.end).toBe("passed");
     expect(waited.seconds).toBeLessThanOrEqual(4);
-    expect(waited.said).toEqual(["after 0 s: k1: starts"]);
+    expect(waited.reported).toEqual(["after 0 s: k1: starts"]);
   });
 
   test("a wait without progress fails at the deadline", async () => {

@@ -45,7 +45,7 @@ export const buildImage: Action<BuildImageSpec> = {
       if (version.code !== 0 && spec.optional) return { reference };
       if (version.code !== 0)
         throw new Error(
-          `${name} cannot be built, because no Docker Engine responds on ${builder.place}:\n${lastLines(version.stderr, 3)}\n` +
+          `${name} cannot be built, because no Docker Engine responds on ${builder.location}:\n${lastLines(version.stderr, 3)}\n` +
             "Start Docker there, or set build.server to a server of the stack",
         );
       if (build.repository !== undefined) await ensurePushed(builder, spec);
@@ -61,14 +61,14 @@ async function hasImage(docker: DockerCli, reference: string): Promise<boolean> 
 
 /** @throws Error with the command's last output unless it succeeded */
 function requireSuccess(
-  { place }: DockerCli,
+  { location }: DockerCli,
   what: string,
   { code, stdout, stderr }: ProcessResult,
   remedy = "",
 ): void {
   if (code !== 0)
     throw new Error(
-      `${what} failed on ${place} with exit status ${code}:\n${lastLines(stderr || stdout, 5)}\n${remedy}`.trim(),
+      `${what} failed on ${location} with exit status ${code}:\n${lastLines(stderr || stdout, 5)}\n${remedy}`.trim(),
     );
 }
 
@@ -113,13 +113,13 @@ async function ensureBuilt(
     "-",
   ];
   const started = Date.now();
-  logProgress(`${name}: building ${directory} on ${builder.place}`);
+  logProgress(`${name}: building ${directory} on ${builder.location}`);
   const log: string[] = [];
   const onLine = (line: string) => log.push(stripVTControlCharacters(line)) > logLines && log.shift();
   const { code } = await builder.run(words, { stdin: tarOf(files), onLine });
   if (code !== 0)
     throw new Error(
-      `the build of ${directory} failed on ${builder.place}:\n${lastLines(log.join("\n"), logLines)}`,
+      `the build of ${directory} failed on ${builder.location}:\n${lastLines(log.join("\n"), logLines)}`,
     );
   logProgress(`${name}: built in ${Math.round((Date.now() - started) / 1000)} s`);
 }

@@ -9,7 +9,7 @@ import { type Connection, commandLine } from "../../runtime/ssh/index.js";
 /** The `docker` command on this machine or on a server. */
 export interface DockerCli {
   /** `this machine` or `server NAME`. */
-  readonly place: string;
+  readonly location: string;
   run(words: readonly string[], options?: RunOptions): Promise<ProcessResult>;
   /** Runs `docker save` into a local file. */
   save(reference: string, file: string): Promise<ProcessResult>;
@@ -27,7 +27,7 @@ const timeoutSeconds = limits.transferSeconds;
 
 /** The local `docker`, with the operator's context, proxy settings and registry logins. */
 export const localDocker: DockerCli = {
-  place: "this machine",
+  location: "this machine",
   run: (words, options) =>
     tryRun(["docker", ...words], { ...options, env, timeoutSeconds, signal: currentScope()?.signal }),
   save: (reference, file) =>
@@ -42,7 +42,7 @@ export function remoteDocker(connection: Connection, server: string): DockerCli 
   const command = (words: readonly string[]) =>
     commandLine(["env", ...Object.entries(env).map((entry) => entry.join("=")), "docker", ...words]);
   return {
-    place: `server ${server}`,
+    location: `server ${server}`,
     run(words, { stdin, onLine } = {}) {
       const reader = () => {
         const lines = new Lines(/[\r\n]/);

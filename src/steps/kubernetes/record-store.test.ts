@@ -3,7 +3,7 @@ import { planAcquire, planRelease } from "./record-store.js";
 
 describe("lease", () => {
   const by = (user: string, now: number) => ({
-    holder: { id: user, verb: "restart", user, host: "pc", time: "noon" },
+    holder: { id: user, command: "restart", user, host: "pc", time: "noon" },
     seconds: 180,
     now,
   });

@@ -31,7 +31,7 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
     },
     readQuorumState: async (quorum) => ({
       kept: await readStoredStateInCluster(quorum, cluster),
-      away: new Map(),
+      unreachable: new Map(),
       provisional: true,
     }),
     writeBootstrapMarker: (quorum, marker) => writeMarkerInCluster(quorum, marker, cluster),

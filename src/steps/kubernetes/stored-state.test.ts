@@ -14,7 +14,13 @@ test.each([
   { title: "a recreated claim", claim: {}, is: "empty" },
   { title: "a claim that the init container found empty", claim: bound, exitCode: 3, is: "empty" },
   { title: "a claim whose loss is accepted", claim: bound, accepted: true, is: "empty" },
-  { title: "a claim refilled after an accepted loss", claim: bound, accepted: true, exitCode: 0, is: "data" },
+  {
+    title: "a claim rebuilt after an accepted loss",
+    claim: bound,
+    accepted: true,
+    exitCode: 0,
+    is: "data",
+  },
   { title: "a claim without its volume", claim: { ...bound, status: { phase: "Lost" } }, is: "absent" },
   { title: "a missing claim", is: "absent" },
 ])("$title is reported as $is", ({ claim, accepted, exitCode, is }) => {
@@ -23,6 +29,6 @@ test.each([
   } as V1Pod;
   const claims = claim ? [{ metadata: { name: "a-b" }, ...claim }] : [];
   expect(
-    volumesOf({ volumes: ["a.b"], container: "peer" }, accepted ? {} : { "filled.a-b": "yes" }, claims, pod),
+    volumesOf({ volumes: ["a.b"], container: "peer" }, accepted ? {} : { "volume.a-b": "yes" }, claims, pod),
   ).toEqual({ "a.b": is });
 });

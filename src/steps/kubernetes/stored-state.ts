@@ -15,7 +15,7 @@ import type { ClusterTarget } from "../../runtime/pod.js";
 import type { BootstrapMarker, StoredQuorumState } from "../gates/bootstrap-marker.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 
-const bootstrapKey = (quorum: string) => `formed.${quorum}`;
+const bootstrapKey = (quorum: string) => `bootstrapped.${quorum}`;
 const acceptedKey = (member: string) => `accepted.${member}`;
 
 /** Reads a quorum's stored state from its namespace, by pod. @throws Error when the records are missing */

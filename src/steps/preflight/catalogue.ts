@@ -17,7 +17,7 @@ export const checks = {
     passes:
       "if `servers.NAME.arch` specifies an Arm architecture version (such as `arm64-v8.2`), every CPU supports it",
   },
-  processors: { passes: "the server has at least `servers.NAME.cpus` CPUs" },
+  cpus: { passes: "the server has at least `servers.NAME.cpus` CPUs" },
   memory: { passes: "the server has at least `servers.NAME.memory`, with a 7 % tolerance for firmware" },
   "disk size": { passes: "Docker's data file system is at least `servers.NAME.disk`, with a 7 % tolerance" },
   "disk free": {

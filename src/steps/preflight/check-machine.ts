@@ -60,7 +60,7 @@ function checkArmLevel({ armLevel, server }: PreflightSpec, { arch, features }: 
 function checkCpus({ cpus, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {
   const desired = `${cpus} (services need ${needs.cpus}: ${rows.join(", ")})`;
   const remedy = `correct servers.${server.name}.cpus or use a bigger server`;
-  return passIf(facts.cpus >= cpus, "processors", String(facts.cpus), desired, remedy);
+  return passIf(facts.cpus >= cpus, "cpus", String(facts.cpus), desired, remedy);
 }
 
 function checkMemory({ memoryMiB, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {

@@ -13,7 +13,7 @@ interface Case {
   readonly link?: Partial<ConnectionFacts>;
   readonly spec?: Partial<PreflightSpec>;
   /** Returns the rows that did not pass, formatted as `verdict check: found`. */
-  readonly says: readonly string[];
+  readonly message: readonly string[];
 }
 
 function openRows(one: Case): string[] {
@@ -43,73 +43,73 @@ const clock = (aheadSeconds: number, uncertainSeconds = 0.01) => ({
 
 describe("machine", () => {
   test.each<Case>([
-    { title: "a server that matches the plan", says: [] },
-    { title: "Ubuntu", facts: { os: "ubuntu 24.04" }, says: [] },
-    { title: "Rocky Linux", facts: { os: "rocky 9.4" }, says: [] },
-    { title: "Kylin without systemd", facts: { os: "kylin V10", missing: ["systemd"] }, says: [] },
+    { title: "a server that matches the plan", message: [] },
+    { title: "Ubuntu", facts: { os: "ubuntu 24.04" }, message: [] },
+    { title: "Rocky Linux", facts: { os: "rocky 9.4" }, message: [] },
+    { title: "Kylin without systemd", facts: { os: "kylin V10", missing: ["systemd"] }, message: [] },
     {
       title: "Alpine",
       facts: { os: "alpine 3.20", missing: ["bash"] },
-      says: ["fail system: alpine 3.20 without bash"],
+      message: ["fail system: alpine 3.20 without bash"],
     },
     {
       title: "a date command without a usable result",
       link: clock(Number.NaN),
-      says: ["fail clock: unknown"],
+      message: ["fail clock: unknown"],
     },
-    { title: "another architecture", facts: { arch: "aarch64" }, says: ["fail architecture: aarch64"] },
+    { title: "another architecture", facts: { arch: "aarch64" }, message: ["fail architecture: aarch64"] },
     {
       title: "WeFe with its data in a real directory, on a disk of the required size",
       facts: { dataRoot: { named: "/data/docker", real: "/data/docker" } },
       spec: { vendorPackage: "wefe", needs: { cpus: 4, memoryMiB: 16_384, diskMiB: 307_200 } },
-      says: [],
+      message: [],
     },
     {
       title: "WeFe with a symbolic link in its data path",
       facts: { dataRoot: { named: "/data/docker", real: "/mnt/disk/docker" } },
       spec: { vendorPackage: "wefe" },
-      says: ["fail data-root: /data/docker resolves to /mnt/disk/docker"],
+      message: ["fail data-root: /data/docker resolves to /mnt/disk/docker"],
     },
     ...[
-      { os: "ubuntu 18.04", says: ["warn system for wefe-flow: ubuntu 18.04"] },
-      { os: "ubuntu 20.04", says: ["warn system for wefe-flow: ubuntu 20.04"] },
-      { os: "debian 12", says: ["warn system for wefe-flow: debian 12"] },
-      { os: "ubuntu 22.04", says: [] },
-      { os: "ubuntu 24.04", says: [] },
+      { os: "ubuntu 18.04", message: ["warn system for wefe-flow: ubuntu 18.04"] },
+      { os: "ubuntu 20.04", message: ["warn system for wefe-flow: ubuntu 20.04"] },
+      { os: "debian 12", message: ["warn system for wefe-flow: debian 12"] },
+      { os: "ubuntu 22.04", message: [] },
+      { os: "ubuntu 24.04", message: [] },
     ].map(
-      ({ os, says }): Case => ({
+      ({ os, message }): Case => ({
         title: `wefe-flow on ARM with ${os}`,
         facts: { arch: "aarch64", os },
         spec: { arch: "arm64", vendorPackage: "wefe", wefeFlow: true },
-        says,
+        message,
       }),
     ),
     {
       title: "a WeFe union on ARM, which does not run wefe-flow",
       facts: { arch: "aarch64", os: "ubuntu 20.04" },
       spec: { arch: "arm64", vendorPackage: "wefe" },
-      says: [],
+      message: [],
     },
     {
       title: "wefe-flow on x86_64 with an old system",
       facts: { os: "ubuntu 18.04" },
       spec: { vendorPackage: "wefe", wefeFlow: true },
-      says: [],
+      message: [],
     },
     {
       title: "macOS, which has no os-release and reports a different architecture name",
       facts: { arch: "arm64", os: "", kernel: "Darwin" },
       spec: { arch: "arm64" },
-      says: ["fail system: Darwin", "fail architecture: arm64"],
+      message: ["fail system: Darwin", "fail architecture: arm64"],
     },
-    { title: "a planned arm64 server", facts: { arch: "aarch64" }, spec: { arch: "arm64" }, says: [] },
-    { title: "fewer CPUs than declared", facts: { cpus: 2 }, says: ["fail processors: 2"] },
-    { title: "memory 7 % below nominal", facts: { memoryMiB: 15_238 }, says: [] },
-    { title: "memory over 7 % too small", facts: { memoryMiB: 15_237 }, says: ["fail memory: 14.9 GiB"] },
+    { title: "a planned arm64 server", facts: { arch: "aarch64" }, spec: { arch: "arm64" }, message: [] },
+    { title: "fewer CPUs than declared", facts: { cpus: 2 }, message: ["fail cpus: 2"] },
+    { title: "memory 7 % below nominal", facts: { memoryMiB: 15_238 }, message: [] },
+    { title: "memory over 7 % too small", facts: { memoryMiB: 15_237 }, message: ["fail memory: 14.9 GiB"] },
     {
       title: "a disk smaller than declared, with too little free space",
       facts: { disk: { totalMiB: 102_400, freeMiB: 51_200, path: "/var/lib/docker" } },
-      says: ["fail disk size: 100 GiB at /var/lib/docker", "fail disk free: 50 GiB"],
+      message: ["fail disk size: 100 GiB at /var/lib/docker", "fail disk free: 50 GiB"],
     },
     {
       title: "a disk with the stack's data and enough free space",
@@ -117,7 +117,7 @@ describe("machine", () => {
         disk: { totalMiB: 300_000, freeMiB: 60_000, path: "/" },
         volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "3f9a" } }],
       },
-      says: [],
+      message: [],
     },
     {
       title: "a disk with the stack's data and less than 15 % free",
@@ -125,7 +125,7 @@ describe("machine", () => {
         disk: { totalMiB: 300_000, freeMiB: 30_000, path: "/" },
         volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "3f9a" } }],
       },
-      says: ["warn disk free: 29.3 GiB (10 %)"],
+      message: ["warn disk free: 29.3 GiB (10 %)"],
     },
     {
       title: "a disk with the stack's data and less than 5 % free",
@@ -133,13 +133,13 @@ describe("machine", () => {
         disk: { totalMiB: 300_000, freeMiB: 3000, path: "/" },
         volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "3f9a" } }],
       },
-      says: ["fail disk free: 2.9 GiB (1 %)"],
+      message: ["fail disk free: 2.9 GiB (1 %)"],
     },
-    { title: "a clock 0.9 s ahead", link: clock(0.9), says: [] },
-    { title: "a clock 1.5 s ahead", link: clock(1.5), says: ["warn clock: 1.5 s ahead"] },
-    { title: "a clock 6 s behind", link: clock(-6), says: ["fail clock: 6.0 s behind"] },
-    { title: "a clock skew that a slow response explains", link: clock(5.5, 5), says: [] },
-  ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
+    { title: "a clock 0.9 s ahead", link: clock(0.9), message: [] },
+    { title: "a clock 1.5 s ahead", link: clock(1.5), message: ["warn clock: 1.5 s ahead"] },
+    { title: "a clock 6 s behind", link: clock(-6), message: ["fail clock: 6.0 s behind"] },
+    { title: "a clock skew that a slow response explains", link: clock(5.5, 5), message: [] },
+  ])("the preflight reports $message for $title", (one) => expect(openRows(one)).toEqual(one.message));
 });
 
 const level = (armLevel: "v8.0" | "v8.2") => ({ arch: "arm64", armLevel }) as const;
@@ -148,18 +148,18 @@ const neoverseN1 = { arch: "aarch64", features: [["fp", "asimd", "atomics", "fph
 
 describe("the Arm architecture version", () => {
   test.each<Case>([
-    { title: "v8.0, as declared", facts: cortexA72, spec: level("v8.0"), says: [] },
-    { title: "v8.2, as declared", facts: neoverseN1, spec: level("v8.2"), says: [] },
-    { title: "later than declared", facts: neoverseN1, spec: level("v8.0"), says: [] },
+    { title: "v8.0, as declared", facts: cortexA72, spec: level("v8.0"), message: [] },
+    { title: "v8.2, as declared", facts: neoverseN1, spec: level("v8.2"), message: [] },
+    { title: "later than declared", facts: neoverseN1, spec: level("v8.0"), message: [] },
     {
       title: "older than declared",
       facts: cortexA72,
       spec: level("v8.2"),
-      says: ["fail processor level: ARMv8.0"],
+      message: ["fail processor level: ARMv8.0"],
     },
-    { title: "not declared", facts: cortexA72, spec: { arch: "arm64" }, says: [] },
-    { title: "declared for an x86 CPU", spec: level("v8.2"), says: ["fail architecture: x86_64"] },
-  ])("causes the problems $says when it is $title", (one) => expect(openRows(one)).toEqual(one.says));
+    { title: "not declared", facts: cortexA72, spec: { arch: "arm64" }, message: [] },
+    { title: "declared for an x86 CPU", spec: level("v8.2"), message: ["fail architecture: x86_64"] },
+  ])("causes the problems $message when it is $title", (one) => expect(openRows(one)).toEqual(one.message));
 
   test("has a remedy that names the version to set", () => {
     const { remedy } =
@@ -174,47 +174,47 @@ const deploy = { user: "deploy", groups: ["deploy", "docker"] };
 
 describe("Docker and privileges", () => {
   test.each<Case>([
-    { title: "a user with sudo and the docker group", facts: deploy, says: [] },
+    { title: "a user with sudo and the docker group", facts: deploy, message: [] },
     {
       title: "a user without sudo or the docker group",
       facts: { user: "deploy", groups: ["deploy"], root: false },
       link: { dockerApi: "permission denied" },
-      says: ["fail sudo: denied for deploy"],
+      message: ["fail sudo: denied for deploy"],
     },
     {
       title: "a user with sudo, who will be added to the docker group",
       facts: { user: "deploy", groups: ["deploy"] },
       link: { dockerApi: "permission denied" },
-      says: [],
+      message: [],
     },
     {
       title: "a socket that belongs to root, so that the docker group would not help",
       facts: { ...deploy, socketGroup: "root" },
       link: { dockerApi: "permission denied" },
-      says: ["fail docker group: the socket belongs to the group root"],
+      message: ["fail docker group: the socket belongs to the group root"],
     },
     {
       title: "a login shell that prints a greeting",
       link: { preamble: "Welcome\n" },
-      says: ['fail login shell: prints "Welcome\\n"'],
+      message: ['fail login shell: prints "Welcome\\n"'],
     },
     {
       title: "disabled TCP forwarding",
       link: { tcpForwarding: "administratively prohibited" },
-      says: ["fail ssh TCP forwarding: administratively prohibited"],
+      message: ["fail ssh TCP forwarding: administratively prohibited"],
     },
     {
       title: "disabled socket forwarding",
       facts: { sshd: { allowstreamlocalforwarding: "no" } },
       link: { dockerApi: "open failed" },
-      says: ["fail ssh socket forwarding: no", "fail docker API: open failed"],
+      message: ["fail ssh socket forwarding: no", "fail docker API: open failed"],
     },
     {
       title: "an engine that is too old",
       facts: { engine: "19.03.15", running: "19.03.15" },
-      says: ["fail engine: 19.03.15, running"],
+      message: ["fail engine: 19.03.15, running"],
     },
-  ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
+  ])("the preflight reports $message for $title", (one) => expect(openRows(one)).toEqual(one.message));
 });
 
 const ours = { id: "c1", name: "prod-kafka1", state: "running", stack: "prod", network: "3f9a" };
@@ -225,48 +225,48 @@ describe("ports, names, data and reachability", () => {
     {
       title: "a port held by the service's own container",
       facts: { listeners: [broker], containers: [ours] },
-      says: [],
+      message: [],
     },
     {
       title: "a port held by a process",
       facts: { listeners: [{ address: "*", port: 9092, process: "java" }] },
-      says: ["fail port 9092: taken by java"],
+      message: ["fail port 9092: taken by java"],
     },
     {
       title: "a port held by an unmanaged container",
       facts: { listeners: [broker], containers: [{ ...ours, name: "other", stack: "", network: "" }] },
-      says: ["fail port 9092: taken by java in container other"],
+      message: ["fail port 9092: taken by java in container other"],
     },
     {
       title: "the same port on another address",
       facts: { listeners: [{ address: "127.0.0.1", port: 9092, process: "java" }] },
-      says: [],
+      message: [],
     },
-    { title: "this stack's ownership record", facts: { owner: "3f9a" }, says: [] },
+    { title: "this stack's ownership record", facts: { owner: "3f9a" }, message: [] },
     {
       title: "an ownership record from another Pulumi state",
       facts: { owner: "beef" },
-      says: ["fail claim: stack prod belongs to another state (network beef)"],
+      message: ["fail claim: stack prod belongs to another state (network beef)"],
     },
     {
       title: "an unmanaged container with a planned name",
       facts: { containers: [{ ...ours, stack: "", network: "" }] },
-      says: ["fail container prod-kafka1: exists and is not managed by this stack"],
+      message: ["fail container prod-kafka1: exists and is not managed by this stack"],
     },
     {
       title: "a container of another network",
       facts: { containers: [{ ...ours, network: "beef" }] },
-      says: ["fail container prod-kafka1: belongs to network beef"],
+      message: ["fail container prod-kafka1: belongs to network beef"],
     },
     {
       title: "a volume of another network",
       facts: { volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "beef" } }] },
-      says: ["fail volume prod-kafka1-data: holds data of network beef"],
+      message: ["fail volume prod-kafka1-data: holds data of network beef"],
     },
     {
       title: "an unlabelled volume with a planned name",
       facts: { volumes: [{ name: "prod-kafka1-data", labels: {} }] },
-      says: ["fail volume prod-kafka1-data: exists and is not managed by this stack"],
+      message: ["fail volume prod-kafka1-data: exists and is not managed by this stack"],
     },
     {
       title: "a volume created with another broker ID",
@@ -278,36 +278,36 @@ describe("ports, names, data and reachability", () => {
           },
         ],
       },
-      says: ["fail volume prod-kafka1-data: the data was created with broker.id 7"],
+      message: ["fail volume prod-kafka1-data: the data was created with broker.id 7"],
     },
     {
       title: "a server that is reachable but refuses the connection",
       facts: { reachability: { "zk1:2181": "refused" } },
-      says: [],
+      message: [],
     },
     {
       title: "a server that does not respond",
       facts: { reachability: { "zk1:2181": "timeout" } },
-      says: ["fail reach zk1: 2181: timeout"],
+      message: ["fail reach zk1: 2181: timeout"],
     },
     {
       title: "a server that was not tried",
       facts: { reachability: {} },
-      says: ["fail reach zk1: 2181: not tried"],
+      message: ["fail reach zk1: 2181: not tried"],
     },
     {
       title: "a port that firewalld rejects, beside an open one",
       spec: { dials: [{ name: "zk1", address: "10.0.1.11", ports: [{ port: 2181 }, { port: 2888 }] }] },
       facts: { reachability: { "zk1:2181": "open", "zk1:2888": "No route to host" } },
-      says: ["fail reach zk1: 2888: No route to host"],
+      message: ["fail reach zk1: 2888: No route to host"],
     },
     {
       title: "a blocked port that Docker will publish",
       spec: { dials: [{ name: "m1", address: "10.0.1.11", ports: [{ port: 8080, published: true }] }] },
       facts: { reachability: { "m1:8080": "timeout" } },
-      says: ["warn reach m1: 8080: timeout"],
+      message: ["warn reach m1: 8080: timeout"],
     },
-  ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
+  ])("the preflight reports $message for $title", (one) => expect(openRows(one)).toEqual(one.message));
 
   test("the port check warns when ss is not installed", () => {
     const ports = checkClaims(spec, without("listeners")).find(({ check }) => check === "port");
@@ -331,7 +331,7 @@ describe("bridge networks", () => {
     {
       title: "a free subnet",
       facts: { networks: [docker0], routes: [route("eth0", "0.0.0.0/0"), route("eth0", "10.0.1.0/24")] },
-      says: [],
+      message: [],
     },
     {
       title: "the stack's own network from an earlier run, and its route",
@@ -339,7 +339,7 @@ describe("bridge networks", () => {
         networks: [docker0, ownBridge],
         routes: [route("br-9c1f5a77d0b2", "172.30.0.0/16"), route("docker0", "172.17.0.0/16")],
       },
-      says: [],
+      message: [],
     },
     {
       title: "the stack's own network with its previous subnet",
@@ -347,7 +347,7 @@ describe("bridge networks", () => {
         networks: [{ ...ownBridge, subnets: ["172.30.0.0/15"] }],
         routes: [route("br-9c1f5a77d0b2", "172.30.0.0/15")],
       },
-      says: [],
+      message: [],
     },
     {
       title: "an overlapping Docker network and its route",
@@ -355,29 +355,29 @@ describe("bridge networks", () => {
         networks: [{ ...docker0, name: "other", device: "br-1", subnets: ["172.16.0.0/12"] }],
         routes: [route("br-1", "172.16.0.0/12")],
       },
-      says: ["fail docker network 172.30.0.0/16: overlaps Docker network other (172.16.0.0/12)"],
+      message: ["fail docker network 172.30.0.0/16: overlaps Docker network other (172.16.0.0/12)"],
     },
     {
       title: "a route into the subnet",
       facts: { routes: [route("tun0", "172.30.4.0/24")] },
-      says: ["fail docker network 172.30.0.0/16: overlaps the route to 172.30.4.0/24 via tun0"],
+      message: ["fail docker network 172.30.0.0/16: overlaps the route to 172.30.4.0/24 via tun0"],
     },
     {
       title: "an unmanaged network with a planned name",
       facts: { networks: [{ ...ownBridge, stack: "", network: "", subnets: ["10.9.0.0/16"] }] },
-      says: ["fail docker network prod-wefe: exists and is not managed by this stack"],
+      message: ["fail docker network prod-wefe: exists and is not managed by this stack"],
     },
     {
       title: "another state's network with a planned name",
       facts: { networks: [{ ...ownBridge, network: "beef", subnets: ["10.9.0.0/16"] }] },
-      says: ["fail docker network prod-wefe: belongs to network beef"],
+      message: ["fail docker network prod-wefe: belongs to network beef"],
     },
-  ])("the preflight reports $says for $title", (one) =>
-    expect(openRows({ ...one, spec: bridged })).toEqual(one.says),
+  ])("the preflight reports $message for $title", (one) =>
+    expect(openRows({ ...one, spec: bridged })).toEqual(one.message),
   );
 
   test("subnets are not checked for a stack without a bridge network", () => {
-    expect(openRows({ title: "", facts: { routes: [route("tun0", "172.30.4.0/24")] }, says: [] })).toEqual(
+    expect(openRows({ title: "", facts: { routes: [route("tun0", "172.30.4.0/24")] }, message: [] })).toEqual(
       [],
     );
   });
@@ -391,7 +391,7 @@ describe("bridge networks", () => {
         containers: [ours],
         published: [{ container: "c1", address: "10.0.1.21", port: 9092 }],
       },
-      says: [],
+      message: [],
     },
     {
       title: "a port published by an unmanaged container",
@@ -400,10 +400,10 @@ describe("bridge networks", () => {
         containers: [{ ...ours, name: "other", stack: "", network: "" }],
         published: [{ container: "c1", address: "10.0.1.21", port: 9092 }],
       },
-      says: ["fail port 9092: taken by docker-proxy"],
+      message: ["fail port 9092: taken by docker-proxy"],
     },
-  ])("the preflight reports $says for $title", (one) =>
-    expect(openRows({ ...one, spec: bridged })).toEqual(one.says),
+  ])("the preflight reports $message for $title", (one) =>
+    expect(openRows({ ...one, spec: bridged })).toEqual(one.message),
   );
 });
 
@@ -414,38 +414,38 @@ describe("before the first up, when the stack has no network yet", () => {
       .filter(({ verdict }) => verdict !== "pass")
       .map(({ check, subject, found }) => `${subject ? `${check} ${subject}` : check}: ${found}`);
 
-  test.each<{ title: string; known: Partial<Facts>; says: readonly string[] }>([
-    { title: "a server without an ownership record", known: {}, says: [] },
+  test.each<{ title: string; known: Partial<Facts>; message: readonly string[] }>([
+    { title: "a server without an ownership record", known: {}, message: [] },
     {
       title: "a server with an ownership record",
       known: { owner: "beef" },
-      says: ["claim: stack prod belongs to another state (network beef)"],
+      message: ["claim: stack prod belongs to another state (network beef)"],
     },
     {
       title: "a container of an existing network",
       known: { containers: [{ ...ours, network: "beef" }] },
-      says: ["container prod-kafka1: belongs to network beef"],
+      message: ["container prod-kafka1: belongs to network beef"],
     },
     {
       title: "an unlabelled volume with a planned name",
       known: { volumes: [{ name: "prod-kafka1-data", labels: {} }] },
-      says: ["volume prod-kafka1-data: exists and is not managed by this stack"],
+      message: ["volume prod-kafka1-data: exists and is not managed by this stack"],
     },
     {
       title: "a volume of an existing network",
       known: { volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "beef" } }] },
-      says: ["volume prod-kafka1-data: holds data of network beef"],
+      message: ["volume prod-kafka1-data: holds data of network beef"],
     },
     {
       title: "a port held by a container of the same name",
       known: { listeners: [broker], containers: [ours] },
-      says: [
+      message: [
         "port 9092: taken by java in container prod-kafka1",
         "container prod-kafka1: belongs to network 3f9a",
       ],
     },
-  ])("the preflight reports $says for $title", ({ known, says }) =>
-    expect(openRowsBefore(known)).toEqual(says),
+  ])("the preflight reports $message for $title", ({ known, message }) =>
+    expect(openRowsBefore(known)).toEqual(message),
   );
 
   test("an unlabelled volume does not count as the stack's data in the disk check", () => {
@@ -467,7 +467,7 @@ test("every passing check reports its found and wanted values", () => {
   expect(rows.map(({ check, verdict }) => `${verdict} ${check}`)).toEqual([
     "pass system",
     "pass architecture",
-    "pass processors",
+    "pass cpus",
     "pass memory",
     "pass disk size",
     "pass disk free",
@@ -484,5 +484,5 @@ test("every passing check reports its found and wanted values", () => {
     "pass volume",
     "pass reach",
   ]);
-  expect(rows.filter(({ found, wanted }) => found === "" || wanted === "")).toEqual([]);
+  expect(rows.filter(({ found, desired }) => found === "" || desired === "")).toEqual([]);
 });

@@ -10,7 +10,7 @@ export interface PreflightRow {
   readonly subject?: string;
   readonly verdict: Verdict;
   readonly found: string;
-  readonly wanted: string;
+  readonly desired: string;
   /** Empty when the check passed. */
   readonly remedy: string;
 }
@@ -23,17 +23,17 @@ export interface PreflightReport {
 
 /** Creates a passing row. */
 export function pass(check: CheckName, found: string, desired: string): PreflightRow {
-  return { check, verdict: "pass", found, wanted: desired, remedy: "" };
+  return { check, verdict: "pass", found, desired, remedy: "" };
 }
 
 /** Creates a warning row. The server may still be used. */
 export function warn(check: CheckName, found: string, desired: string, remedy: string): PreflightRow {
-  return { check, verdict: "warn", found, wanted: desired, remedy };
+  return { check, verdict: "warn", found, desired, remedy };
 }
 
 /** Creates a failing row, which prevents changes to any server. */
 export function fail(check: CheckName, found: string, desired: string, remedy: string): PreflightRow {
-  return { check, verdict: "fail", found, wanted: desired, remedy };
+  return { check, verdict: "fail", found, desired, remedy };
 }
 
 /** Creates a passing row if the condition holds, and otherwise a failing row with the remedy. */
@@ -93,7 +93,7 @@ export function reportCells(reports: readonly PreflightReport[]): ReportCells[] 
   return reports.flatMap(({ server, rows }) =>
     [...rows]
       .sort((a, b) => rank[a.verdict] - rank[b.verdict])
-      .map(({ check, subject, verdict, found, wanted, remedy }): ReportCells => {
+      .map(({ check, subject, verdict, found, desired: wanted, remedy }): ReportCells => {
         const name = subject === undefined ? check : `${check} ${subject}`;
         return [server, verdict, name, found, wanted, remedy];
       }),

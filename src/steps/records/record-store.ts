@@ -68,7 +68,7 @@ export class LeaseError extends Error {}
 export interface StoredStateByServer {
   readonly kept: ReadonlyMap<string, StoredQuorumState>;
   /** Unreachable servers, with the reason. */
-  readonly away: ReadonlyMap<string, SshError>;
+  readonly unreachable: ReadonlyMap<string, SshError>;
   /** The path of the hibernation record, if it is a file. */
   readonly hibernationFile?: string;
   /** Set if a volume's state is only assumed until its member has tried to start. */

@@ -131,7 +131,7 @@ async function readQuorumState(
         `${server}: the bootstrap marker of ${quorum.name} belongs to another network (${stamp.network}, expected ${quorum.network}). ` +
           `Use the Pulumi state that created that network, or remove that network from this server first. The data of two networks must not be mixed`,
       );
-  return { kept, away: unreachable, hibernationFile: hibernationFile(quorum.stack) };
+  return { kept, unreachable, hibernationFile: hibernationFile(quorum.stack) };
 }
 
 /** A server's output, or the reason for its failure. */
@@ -151,7 +151,7 @@ function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]):
     const own = replies.filter(({ server }) => members.some((member) => member.server.name === server));
     const failures = own.flatMap(({ failure }) => failure ?? []);
     const granted = own.length - failures.length;
-    const fewest = holder.verb === "start" ? 1 : own.length / 2;
+    const fewest = holder.command === "start" ? 1 : own.length / 2;
     if (granted > own.length / 2 || (granted >= fewest && failures.every(({ unreachable }) => unreachable)))
       continue;
     throw new LeaseError(

@@ -13,19 +13,19 @@ test.each([
 });
 
 test.each([
-  { output: "天冕科技\n", name: "天冕科技", says: undefined },
+  { output: "天冕科技\n", name: "天冕科技", message: undefined },
   // --raw prints it unescaped.
-  { output: "back\\slash\n", name: "back\\slash", says: undefined },
+  { output: "back\\slash\n", name: "back\\slash", message: undefined },
   {
     output: "gamma\n",
     name: "Gamma",
-    says: /stored the root organisation's name as "gamma" instead of "Gamma"/,
+    message: /stored the root organisation's name as "gamma" instead of "Gamma"/,
   },
-  { output: "????\n", name: "天冕科技", says: /as "\?\?\?\?" instead of/ },
-  { output: "", name: "Gamma", says: /has no row 1550292621900984333/ },
-])("reading back $output for the name $name yields the error $says", ({ output, name, says }) => {
-  if (says === undefined) expect(findNameMismatch(output, name)).toBeUndefined();
-  else expect(findNameMismatch(output, name)).toMatch(says);
+  { output: "????\n", name: "天冕科技", message: /as "\?\?\?\?" instead of/ },
+  { output: "", name: "Gamma", message: /has no row 1550292621900984333/ },
+])("reading back $output for the name $name yields the error $message", ({ output, name, message }) => {
+  if (message === undefined) expect(findNameMismatch(output, name)).toBeUndefined();
+  else expect(findNameMismatch(output, name)).toMatch(message);
 });
 
 test("the MySQL client uses --raw, so that backslashes are not escaped", () => {

@@ -10,7 +10,7 @@ export function warningDays(name: string, lifetime: Lifetime): number {
 
 /** Returns the instructions for renewing a certificate. @param name as in the stack output */
 export function renewalOf(name: string): string {
-  const own = networkTypes.map((kind) => kind.renewal?.(name)).find((way) => way !== undefined);
+  const own = networkTypes.map((kind) => kind.renewal?.(name)).find((strategy) => strategy !== undefined);
   return own ?? "run pulumi up to renew the certificate with the same key";
 }
 

@@ -24,7 +24,7 @@ const desired: Desired = {
   images: [{ server: "k1", reference: "10.0.0.1:5000/kafka@sha256:aaa", id: "sha256:aaa" }],
   volumes: [{ server: "k1", name: "prod-kafka1-data" }],
   bridges: [{ server: "k1", name: "prod-wefe", subnet: "172.30.0.0/16" }],
-  hosts: [{ server: "k1", script: "5c5c", formed: ["kafka"] }],
+  hosts: [{ server: "k1", script: "5c5c", bootstrapped: ["kafka"] }],
 };
 
 const kafka: ActualContainer = {
@@ -48,7 +48,7 @@ const valid: ActualServer = {
   scripts: { prepare: "5c5c" },
   stamped: [{ path: "/etc/docker/certs.d/r/ca.crt", stamp: "prepare", stamped: "ca01", now: "ca01" }],
   holds: { "docker.io": true },
-  formed: { kafka: "3f9a" },
+  bootstrapped: { kafka: "3f9a" },
   power: "awake",
 };
 
@@ -320,7 +320,7 @@ describe("on the host itself", () => {
     },
     {
       title: "the bootstrap marker is lost",
-      changed: { formed: {} },
+      changed: { bootstrapped: {} },
       drift: ["host", "bootstrap marker of kafka", "network 3f9a", "missing"],
     },
     {

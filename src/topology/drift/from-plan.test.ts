@@ -27,7 +27,7 @@ test("only public files are compared, because private keys exist only in the Pul
 test("the desired state from the plan includes volumes, but not images or markers", () => {
   expect(desired.volumes).toContainEqual({ server: "zk1", name: "prod-zookeeper1-data" });
   expect(desired.images).toEqual([]);
-  expect(desired.hosts).toContainEqual({ server: "k1", formed: [] });
+  expect(desired.hosts).toContainEqual({ server: "k1", bootstrapped: [] });
   expect(desired.network).toBeUndefined();
 });
 
@@ -72,6 +72,14 @@ test("a command with a password is neither compared nor printed, and a CPU weigh
     },
   ]);
   const server = { containers: Object.fromEntries(observed), files: {}, power: "awake" as const };
-  const nothing = { images: {}, volumes: {}, bridges: {}, scripts: {}, stamped: [], holds: {}, formed: {} };
+  const nothing = {
+    images: {},
+    volumes: {},
+    bridges: {},
+    scripts: {},
+    stamped: [],
+    holds: {},
+    bootstrapped: {},
+  };
   expect(containerDrift({ ...rest, containers: desired }, { m1: { ...nothing, ...server } })).toEqual([]);
 });

@@ -17,7 +17,7 @@ export function desiredByPlan(plan: Plan): Desired {
     images: [],
     volumes: plan.services.flatMap(({ server, volumes }) => volumes.map(({ name }) => ({ server, name }))),
     bridges: (plan.bridges ?? []).map(({ server, name, subnet }) => ({ server, name, subnet })),
-    hosts: plan.servers.map(({ name }) => ({ server: name, formed: [] })),
+    hosts: plan.servers.map(({ name }) => ({ server: name, bootstrapped: [] })),
   };
 }
 

@@ -90,10 +90,10 @@ function scriptDrift(
   }
   for (const [name] of Object.entries(found.holds).filter(([, held]) => !held))
     report(`package ${name}`, "held at its version", "not held", `run on ${server}: apt-mark hold ${name}`);
-  for (const quorum of host.formed) {
-    const marked = found.formed[quorum];
+  for (const quorum of host.bootstrapped) {
+    const marked = found.bootstrapped[quorum];
     if (network === undefined || marked === network) continue;
-    const remedy = `run pulumi up --replace '**::${quorum}-formed' to verify the quorum and rewrite the marker`;
+    const remedy = `run pulumi up --replace '**::${quorum}-healthy' to verify the quorum and rewrite the marker`;
     const observed = marked === undefined ? "missing" : `network ${marked}`;
     report(`bootstrap marker of ${quorum}`, `network ${network}`, observed, remedy);
   }

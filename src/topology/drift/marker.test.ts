@@ -17,7 +17,7 @@ test("a marker lists the script, its files by hash and the held packages", () =>
   );
 });
 
-test.each(["/var/lib/consortium/prod/stamps", "/tmp/it's here"])(
+test.each(["/var/lib/consortium/prod/markers", "/tmp/it's here"])(
   "the hash is extracted from a script by marker name (%s)",
   (folder) => {
     const script = `set -eu\n${writeMarkerCommands(folder, "engine", { script: "b".repeat(64) })}\n${writeMarkerCommands(folder, "prepare", { script: hash })}\n`;
@@ -30,7 +30,7 @@ test("a script from a release without markers has no hash", () =>
   expect(markerHashOf("set -eu\necho ready\n", "prepare")).toBeUndefined());
 
 test("each stack has its own marker directory", () =>
-  expect(markerDirectory("prod")).toBe("/var/lib/consortium/prod/stamps"));
+  expect(markerDirectory("prod")).toBe("/var/lib/consortium/prod/markers"));
 
 test("a text is hashed with SHA-256 and encoded in hex", () =>
   // printf PEM | sha256sum

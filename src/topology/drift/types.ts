@@ -75,7 +75,7 @@ export interface DesiredHost {
   /** Hash that the server preparation script writes to its marker file. Available only from the Pulumi state. */
   readonly script?: string;
   /** Quorums for which the server stores a bootstrap marker. */
-  readonly formed: readonly string[];
+  readonly bootstrapped: readonly string[];
 }
 
 /** The desired state of the servers. */
@@ -135,7 +135,7 @@ export interface ActualServer {
   /** Packages that a script held at their version, and whether they are still held. */
   readonly holds: Readonly<Record<string, boolean>>;
   /** The network ID in each bootstrap marker, by quorum. */
-  readonly formed: Readonly<Record<string, string>>;
+  readonly bootstrapped: Readonly<Record<string, string>>;
   /** In any state but `awake`, containers may have been stopped intentionally by `hibernate` or `migrate`. */
   readonly power: "awake" | "hibernated" | "migrating";
 }

@@ -202,7 +202,7 @@ test.each([
 
 const stored = (type: string, spec: object) => storedAction(type, { channel: "ch", ...spec });
 const deployed = [
-  stored("fabric:ChannelConfig", { wanted: { organizations: letters.map((mspId) => ({ mspId })) } }),
+  stored("fabric:ChannelConfig", { desired: { organizations: letters.map((mspId) => ({ mspId })) } }),
   stored("gate:SmokeTest", {
     organizations: letters.map((mspId) => ({ mspId, peers: [{ name: peer(mspId) }] })),
   }),
@@ -264,7 +264,7 @@ test("status counts a running chaincode that fails its call as down", () => {
   });
   expect(statusOf(plan, plan.services, observed).findings).toContainEqual({
     ...{ level: "bad", subject: "channel ch", alarm: "channel-unavailable" },
-    says: "is unavailable: the endorsement policy of cc cannot be met without cc-ch-p.a.io, p.c.io",
+    message: "is unavailable: the endorsement policy of cc cannot be met without cc-ch-p.a.io, p.c.io",
   });
   expect(statusOf(plan, plan.services.slice(0, 1), observed).channels).toEqual([]);
 });

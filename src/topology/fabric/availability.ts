@@ -83,17 +83,17 @@ function asDeployed(channel: string, planned: Endorsement, state: State): Endors
     appliedResources<Spec & { readonly channel: string }>(state, type).find(
       ({ spec }) => spec.channel === channel,
     )?.spec;
-  const wanted = specOf<{ readonly wanted: Genesis }>("fabric:ChannelConfig")?.wanted;
+  const desired = specOf<{ readonly desired: Genesis }>("fabric:ChannelConfig")?.desired;
   type Joined = { readonly mspId: string; readonly peers: readonly { readonly name: string }[] };
   const joined = specOf<{ readonly organizations: readonly Joined[] }>("gate:SmokeTest")?.organizations;
   const isStored = state.some(({ urn }) => urn?.endsWith(`:Channel::${channel}`));
-  if (!wanted || !joined)
+  if (!desired || !joined)
     return isStored || appliedResources(state, "gate:SmokeTest").length === 0 ? planned : undefined;
   const commits = commitsIn(state).filter((one) => one.channel === channel);
   return {
-    mspIds: [...wanted.organizations, ...(wanted.partners ?? [])].map(({ mspId }) => mspId),
+    mspIds: [...desired.organizations, ...(desired.partners ?? [])].map(({ mspId }) => mspId),
     peers: joined.flatMap(({ mspId, peers }) => peers.map(({ name }) => ({ name, mspId }))),
-    policies: wanted.agreement?.policies ?? {},
+    policies: desired.agreement?.policies ?? {},
     definitions: planned.definitions.flatMap(
       ({ name }) => commits.findLast(({ chaincode }) => chaincode.name === name)?.chaincode ?? [],
     ),

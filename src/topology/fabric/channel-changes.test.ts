@@ -15,7 +15,7 @@ const before: ChannelFacts = {
 };
 
 const revisions = nextRevisions({}, settingsOf(channelRoot(raftChannel)));
-const history = { wanted: raftChannel, applied: { revisions }, revisions };
+const history = { desired: raftChannel, applied: { revisions }, revisions };
 const admins = ["OrdererMSP", "Org1MSP", "Org5MSP", "Org7MSP"];
 const { ordering, organizations } = raftChannel;
 const faster = { ordering: { ...ordering, batch: { ...ordering.batch, timeoutMs: 500 } } };

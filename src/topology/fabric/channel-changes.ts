@@ -39,7 +39,7 @@ export function channelFacts({
 /** The stored state of a channel's earlier updates. */
 export interface ChannelHistory {
   /** The input of the last successful update. */
-  readonly wanted: Genesis;
+  readonly desired: Genesis;
   /** The result of the last successful update. */
   readonly applied: Applied;
   /** The revisions at the last attempted update. */
@@ -57,7 +57,7 @@ export function previewUpdate(
   kind: "system" | "application",
   admins: readonly string[],
 ): { readonly lines: string[]; readonly signers: string[] } {
-  const [before, desired] = [channelRoot(history.wanted, kind), channelRoot(now, kind)];
+  const [before, desired] = [channelRoot(history.desired, kind), channelRoot(now, kind)];
   const [was, written] = [settingsOf(before), settingsOf(desired)];
   const pending = pendingSettings(
     nextRevisions(history.revisions, managedSettings(now, kind)),

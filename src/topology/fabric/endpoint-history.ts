@@ -14,7 +14,7 @@ import type { Endpoint, EndpointHistory, EndpointRecord, PlanWithFabric } from "
 type State = readonly Partial<StoredResource>[];
 
 /** The input of a channel's last successful update. */
-type Update = { readonly wanted: Genesis; readonly orderers: readonly (Endpoint & { name: string })[] };
+type Update = { readonly desired: Genesis; readonly orderers: readonly (Endpoint & { name: string })[] };
 
 /** Name of the resource that stores the {@link EndpointRecord}. */
 export const endpointRecordName = "fabric-orderer-endpoints";
@@ -70,7 +70,7 @@ export function endpointChanges(plan: PlanWithFabric, state: readonly StoredReso
     findings.set(path, { path, rule: identityRule.id, severity: "error", message, found, allowed, remedy });
   const former = Object.keys(formerChannels(plan, state));
   for (const { spec } of appliedResources<Update>(state, "fabric:ChannelConfig")) {
-    const { consensus } = spec.wanted.ordering;
+    const { consensus } = spec.desired.ordering;
     if (usesBrokers(consensus)) continue;
     for (const { name, host: address } of spec.orderers) {
       const listed = consensus.consenters.some(({ host }) => host === name) ? name : address;
@@ -136,8 +136,8 @@ export function unappliedNames({ servers, networks }: PlanWithFabric, state: Sta
   if (!servers.some(({ hosts }) => hosts)) return [];
   const { endpoints } = networks.fabric.ordering;
   const isUnapplied = appliedResources<Update>(state, "fabric:ChannelConfig").some(
-    ({ spec: { wanted, orderers } }) => {
-      const { consensus } = wanted.ordering;
+    ({ spec: { desired, orderers } }) => {
+      const { consensus } = desired.ordering;
       const listed = usesBrokers(consensus) ? [] : consensus.consenters.map(({ host }) => host);
       return orderers.some(({ name }) => endpoints[name]?.host === name && !listed.includes(name));
     },

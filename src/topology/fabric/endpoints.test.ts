@@ -20,12 +20,12 @@ function check(changes: Changes, state: State = []) {
 }
 
 function planned(changes: Changes, state: State = []) {
-  const { good, findings } = check(changes, state);
-  if (!good || !hasFabric(good.plan)) throw new Error(JSON.stringify(findings));
+  const { valid, findings } = check(changes, state);
+  if (!valid || !hasFabric(valid.plan)) throw new Error(JSON.stringify(findings));
   return {
-    plan: good.plan,
-    fabric: good.plan.networks.fabric,
-    identities: plannedIdentities(good.settings, good.plan),
+    plan: valid.plan,
+    fabric: valid.plan.networks.fabric,
+    identities: plannedIdentities(valid.settings, valid.plan),
   };
 }
 
@@ -42,8 +42,8 @@ function deploy(...updates: readonly Changes[]): State {
       organizations: [{ endpoints: listed }],
       consensus: { type: consensus.type, consenters: Object.values(endpoints) },
     };
-    const wanted = { channel: "mychannel", ordering };
-    genesis ??= wanted;
+    const desired = { channel: "mychannel", ordering };
+    genesis ??= desired;
     for (const endpoint of listed) ever.add(endpoint);
     const orderers = plan.services
       .filter(({ role }) => role === "orderer")
@@ -54,14 +54,14 @@ function deploy(...updates: readonly Changes[]): State {
     state = [
       storedAction("index:Revision", { identities }),
       storedAction("fabric:GenesisBlock", { genesis }),
-      storedAction("fabric:ManagedSettings", { wanted }, { revisions }),
+      storedAction("fabric:ManagedSettings", { desired }, { revisions }),
       {
         urn: "x:Stash::fabric-orderer-endpoints",
         name: "",
         type: "",
         outputs: { input: nextEndpointRecord(plan, state) },
       },
-      storedAction("fabric:ChannelConfig", { channel: "mychannel", wanted, orderers }),
+      storedAction("fabric:ChannelConfig", { channel: "mychannel", desired, orderers }),
       ...plan.servers.map(({ name }) => ({ urn: name, name, type: "consortium:server:Server", outputs: {} })),
     ];
   }

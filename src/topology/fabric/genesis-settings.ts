@@ -7,7 +7,7 @@ import { hasFabric } from "./types.js";
 
 /** Changes to a running network must be compatible with its data. */
 export const genesisSettingsRule = {
-  id: "founded",
+  id: "genesis-setting",
   severity: "error",
   holds: "the genesis settings of a running network must not change",
   source: "project rule: the genesis block, ids and ledgers are created once",
@@ -33,21 +33,21 @@ interface MemberType {
   /** Matches the part of a member's recorded description that may change. */
   readonly free?: RegExp;
   /** The workaround for an unsupported change. */
-  readonly instead: string;
+  readonly alternative: string;
 }
 
 const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" | "peers", MemberType> = {
   zookeeper: {
     path: "fabric.ordering.zookeeper",
     what: "ZooKeeper server",
-    instead:
+    alternative:
       "to change the ensemble manually, use ZooKeeper 3.8's `reconfig` or a rolling restart with the new server list, and keep the original members in the stack file",
   },
   kafka: {
     path: "fabric.ordering.kafka",
     what: "broker",
     grows: true,
-    instead:
+    alternative:
       "partitions reference a broker by its id; to replace the broker's machine, use npx consortium forget",
   },
   orderers: {
@@ -55,14 +55,14 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
     what: "orderer",
     grows: true,
     shrinks: true,
-    instead: "an orderer cannot change servers; add one with another name, then remove the old one",
+    alternative: "an orderer cannot change servers; add one with another name, then remove the old one",
   },
   organizations: {
     path: "fabric.organizations",
     what: "organisation",
     grows: true,
     shrinks: true,
-    instead:
+    alternative:
       "the organisation's certificates depend on its MSP id and domain; add an organisation with another name instead",
   },
   peers: {
@@ -72,7 +72,7 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
     shrinks: true,
     // A peer rebuilds its state database from its blocks.
     free: /, state database .*$/,
-    instead: "a peer cannot change servers; add one with another name, then remove the old one",
+    alternative: "a peer cannot change servers; add one with another name, then remove the old one",
   },
 };
 
@@ -114,7 +114,7 @@ export function compareGenesisSettings(
   }
   for (const [field, kind] of Object.entries(memberTypes) as [keyof typeof memberTypes, MemberType][]) {
     const [was, is] = [recorded[field], desired[field]];
-    const { what, instead, free = /^$/ } = kind;
+    const { what, alternative, free = /^$/ } = kind;
     const article = /^[aeiou]/.test(what) ? "an" : "a";
     for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
       const path = `${kind.path}.${name}`;
@@ -127,7 +127,7 @@ export function compareGenesisSettings(
           `${what} ${name} of the running network is missing from the stack; its data would be orphaned`,
           "absent",
           before ?? "",
-          `restore ${name}; removing ${article} ${what} is not supported (${instead})`,
+          `restore ${name}; removing ${article} ${what} is not supported (${alternative})`,
         );
       } else if (before === undefined) {
         if (kind.grows) continue;
@@ -136,7 +136,7 @@ export function compareGenesisSettings(
           `adding ${article} ${what} to a running network is not supported`,
           name,
           Object.keys(was).join(", "),
-          `remove ${name}; ${instead}`,
+          `remove ${name}; ${alternative}`,
         );
       } else
         refuse(
@@ -144,7 +144,7 @@ export function compareGenesisSettings(
           `${what} ${name} is immutable in a running network`,
           now,
           before,
-          `restore ${before}; ${instead}`,
+          `restore ${before}; ${alternative}`,
         );
     }
   }
@@ -176,9 +176,9 @@ export function compareGenesisSettings(
 export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
   of: (plan) => (hasFabric(plan) ? genesisSettingsOf(plan) : undefined),
   compare: (recorded, desired) => compareGenesisSettings(currentGenesisSettings(recorded), desired),
-  assumeTransitions(firstDay, desired) {
-    const toRaft = kafkaToRaft(firstDay, desired, "");
-    const toBft = raftToBft({ ...firstDay, ...toRaft?.to }, desired, "");
+  assumeTransitions(initialValues, desired) {
+    const toRaft = kafkaToRaft(initialValues, desired, "");
+    const toBft = raftToBft({ ...initialValues, ...toRaft?.to }, desired, "");
     const transitions = [toRaft, toBft].filter((one) => one !== undefined);
     const commands = [toRaft && "npx consortium migrate raft", toBft && "npx consortium migrate bft"];
     const warning: Finding = {

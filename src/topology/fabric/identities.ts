@@ -24,13 +24,13 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
       traits: [`MSP ${mspId}`, `domain ${domain}`, formatPath(path)],
       within: [],
       reason: "the channels trust its CAs under its current name, MSP ID and domain",
-      instead: inTwoUpdates("organisation"),
+      alternative: inTwoUpdates("organisation"),
     },
     ...nodes.map((node) =>
       memberIdentity(plan, nodeName(node.name, domain), {
         path: formatPath(["fabric", ...node.path]),
         within: [`organisation ${name}`],
-        instead: inTwoUpdates(node.role),
+        alternative: inTwoUpdates(node.role),
         ports: { port: "grpc" },
         ...addressRule(fabric, plan, nodeName(node.name, domain)),
         reason:
@@ -46,7 +46,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         ports: { port: "client" },
         namedOnly: true,
         reason: "the running members connect to its current endpoint, and its server holds its data",
-        instead: "to replace the machine, give the new one the old address (docs/guides/teardown.md)",
+        alternative: "to replace the machine, give the new one the old address (docs/guides/teardown.md)",
       }),
     ),
   );
@@ -58,7 +58,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
       ? {
           ...one,
           swappable: true,
-          instead:
+          alternative:
             "to replace the orderer, swap it in a single update for one with a different name and a different server or port; swap only one orderer per update",
         }
       : one,
@@ -136,7 +136,7 @@ export function channelIdentities(channels: readonly PlannedChannel[]): PlannedI
       within: [],
       reason:
         "renaming it creates a permanent, empty channel and deletes the old channel's chaincode containers",
-      instead: inTwoUpdates("channel"),
+      alternative: inTwoUpdates("channel"),
     },
     ...chaincodes
       .filter(({ isNext }) => !isNext)
@@ -146,7 +146,7 @@ export function channelIdentities(channels: readonly PlannedChannel[]): PlannedI
         within: [],
         reason:
           "renaming it commits a permanent definition with an empty state and deletes the old chaincode's containers",
-        instead: inTwoUpdates("chaincode"),
+        alternative: inTwoUpdates("chaincode"),
       })),
   ]);
 }

@@ -18,7 +18,7 @@ const updated = (channel: string, organizations: object[], managed: string[], ge
       genesisHash,
       kind: "application",
       orderers: [],
-      wanted: { organizations, ordering: { organizations: [] } },
+      desired: { organizations, ordering: { organizations: [] } },
       managed: { organizations: managed },
     },
     {},

@@ -32,7 +32,7 @@ interface ChannelUpdate {
   readonly channel: string;
   readonly kind: "system" | "application";
   readonly genesisHash?: string;
-  readonly wanted: Genesis;
+  readonly desired: Genesis;
   readonly managed?: Partial<Managed>;
 }
 
@@ -61,15 +61,15 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
         members: { ...Object.fromEntries(unmanagedMembers(state, channel)), ...members },
       };
   // A step is newer than its record if the update stopped between the two.
-  for (const { channel, kind, wanted } of updatesIn(state)) {
+  for (const { channel, kind, desired } of updatesIn(state)) {
     if (kind === "system" || isPlanned(plan, channel)) continue;
     const genesisHash = recordedGenesisHash(state, channel);
-    const members = [...wanted.organizations, ...wanted.ordering.organizations].map(
+    const members = [...desired.organizations, ...desired.ordering.organizations].map(
       ({ mspId, caCertificate }) => [mspId, domainOf(summarize(caCertificate).name)],
     );
     channels[channel] = {
       ...(genesisHash === undefined ? {} : { genesisHash }),
-      ...(wanted.invited && { invited: true }),
+      ...(desired.invited && { invited: true }),
       members: Object.fromEntries([...unmanagedMembers(state, channel), ...members]),
     };
   }
@@ -80,7 +80,7 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
 export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
   return fabric.channels.flatMap(({ name, invitation }) => {
     const known =
-      updatesIn(state).find(({ channel }) => channel === name)?.wanted ??
+      updatesIn(state).find(({ channel }) => channel === name)?.desired ??
       statusIn(state).get(name) ??
       recordIn(state)[name];
     if (!known || Boolean(known.invited) === Boolean(invitation)) return [];
@@ -101,7 +101,7 @@ export function droppedPartners({ networks: { fabric } }: PlanWithFabric, state:
       const { revisions = {} } = result;
       const waiting = Object.keys(revisions).filter((name) => revisions[name] === "");
       const leaving = waiting.flatMap((name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? []);
-      const listed = (spec.wanted.partners ?? []).map(({ mspId }) => mspId);
+      const listed = (spec.desired.partners ?? []).map(({ mspId }) => mspId);
       const known = [
         "ACLs",
         "Capabilities",
@@ -199,7 +199,7 @@ export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly s
     // The CA database is written first, so a failed run may have left a removed CA in a channel.
     const leaving = updatesIn(state)
       .filter(({ channel, kind }) => kind !== "system" && !isPlanned(plan, channel))
-      .flatMap(({ wanted }) => [...wanted.organizations, ...wanted.ordering.organizations]);
+      .flatMap(({ desired }) => [...desired.organizations, ...desired.ordering.organizations]);
     return plan.networks.fabric.organizations.flatMap((organization) => {
       const { name, mspId } = organization;
       const kept = clientCasOf(organization).map((one) => summarize(one).key);
@@ -233,7 +233,7 @@ export function sharedOrdering(
   state: readonly Partial<StoredResource>[],
 ): string[] {
   const applied = appliedResources<ChannelUpdate>(state, "fabric:ChannelConfig").filter(
-    ({ spec: { wanted, managed } }) => {
+    ({ spec: { desired, managed } }) => {
       const members = Object.keys(managed?.revisions ?? {}).flatMap(
         (name) => /^MSP\/([^/]+)\//.exec(name)?.[1] ?? [],
       );
@@ -241,7 +241,7 @@ export function sharedOrdering(
         (name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? [],
       );
       const hasPartner = admitted.some((one) => !["ACLs", "Capabilities", ...members].includes(one));
-      return wanted.invited ? wanted.ordering.organizations.length > 0 : hasPartner;
+      return desired.invited ? desired.ordering.organizations.length > 0 : hasPartner;
     },
   );
   const planned = fabric.channels.filter(({ partners, addOrderers }) => partners ?? addOrderers);

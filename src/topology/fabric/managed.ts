@@ -27,11 +27,11 @@ export interface Applied extends Waiting {
 }
 
 /** Returns the settings of a channel that a stack manages. A partner manages everything in its own group. */
-export function managedSettings(wanted: Genesis, kind: "system" | "application"): Settings {
-  const foreign = (wanted.partners ?? []).flatMap(({ mspId }) => [`MSP/${mspId}/`, `Application/${mspId}/`]);
+export function managedSettings(desired: Genesis, kind: "system" | "application"): Settings {
+  const foreign = (desired.partners ?? []).flatMap(({ mspId }) => [`MSP/${mspId}/`, `Application/${mspId}/`]);
   return Object.fromEntries(
-    Object.entries(settingsOf(channelRoot(wanted, kind))).filter(([name, value]) =>
-      wanted.invited
+    Object.entries(settingsOf(channelRoot(desired, kind))).filter(([name, value]) =>
+      desired.invited
         ? value === "member" ||
           /^MSP\/|^\w+\/[^/]+\/Policies\/|^Orderer\/(Consenters|[^/]+\/Endpoints)\//.test(name)
         : !foreign.some((prefix) => name.startsWith(prefix)),

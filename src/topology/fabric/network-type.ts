@@ -32,16 +32,17 @@ import { publishedImage } from "./versions.js";
 /** Peer log messages about CouchDB failures (Fabric 2.4 to 3.1), with explanations. */
 const couchdbReasons: readonly KnownReason[] = [
   {
-    said: /unexpected format\. db info = \[CouchDB for state database\]/,
+    reported: /unexpected format\. db info = \[CouchDB for state database\]/,
     means:
       "the peer's CouchDB contains databases that the peer did not create. A peer needs a dedicated CouchDB that is empty at first start; running peer node upgrade-dbs does not help",
   },
   {
-    said: /Check the admin username and password|Status Code:401/,
+    reported: /Check the admin username and password|Status Code:401/,
     means: "CouchDB rejects the peer's password",
   },
   {
-    said: /unable to connect to CouchDB, check the hostname and port|error during commit to txmgr.*connection refused/,
+    reported:
+      /unable to connect to CouchDB, check the hostname and port|error during commit to txmgr.*connection refused/,
     means: "the peer's CouchDB did not respond",
   },
 ];
@@ -49,7 +50,7 @@ const couchdbReasons: readonly KnownReason[] = [
 /** Exit messages of chaincodes that do not start as a server (fabric-chaincode-go, shim/shim.go). */
 const chaincodeReasons: readonly KnownReason[] = [
   {
-    said: /flag 'peer\.address' must be set/,
+    reported: /flag 'peer\.address' must be set/,
     means:
       "the chaincode calls shim.Start, which connects to a peer. It must run as a server: use the contract API, or start a shim.ChaincodeServer with CHAINCODE_ID and CHAINCODE_SERVER_ADDRESS",
   },

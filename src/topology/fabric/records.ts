@@ -74,7 +74,7 @@ export function readFabricStatus(state: State) {
   );
   const quorums = state.flatMap(
     ({ urn = "" }) =>
-      /:fabric:(?:Orderers|Peers)\$consortium:gate:Healthy::(.+)-formed$/.exec(urn)?.[1] ?? [],
+      /:fabric:(?:Orderers|Peers)\$consortium:gate:Healthy::(.+)-healthy$/.exec(urn)?.[1] ?? [],
   );
   const channels = tested.map(({ spec }) => spec.channel);
   const chaincodes = tested.flatMap(({ spec }) =>

@@ -8,7 +8,7 @@ import type { ReservedEnv } from "../model/role-traits.js";
 const logLevel = {
   pattern: /^FABRIC_LOGGING_SPEC=/,
   reason: "the stack sets the log level",
-  instead: "the node's `logLevel`",
+  alternative: "the node's `logLevel`",
 };
 const configurationFile = {
   pattern:
@@ -21,7 +21,7 @@ const operations = {
 };
 const listens = {
   reason: "the stack assigns addresses and ports",
-  instead: "the node's `server` and `port`",
+  alternative: "the node's `server` and `port`",
 };
 const tls = "the gates and other nodes depend on the TLS settings and on certificates that the stack issues";
 const identity = "the node's identity and key files come from the stack's CA";
@@ -36,7 +36,7 @@ export const peerEnv: readonly ReservedEnv[] = [
   {
     pattern: /^CORE_PEER_GOSSIP_(EXTERNAL)?ENDPOINT=/,
     reason: "the peer's certificate and the channel's anchor peers must match the endpoint",
-    instead: "the node's `externalEndpoint`, or the addresses of its server",
+    alternative: "the node's `externalEndpoint`, or the addresses of its server",
   },
   {
     pattern: /^CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES=/,
@@ -45,7 +45,7 @@ export const peerEnv: readonly ReservedEnv[] = [
   {
     pattern: /^CORE_PEER_GOSSIP_BOOTSTRAP=/,
     reason: "the stack derives it from the anchor peers",
-    instead: "the organisation's `anchors`",
+    alternative: "the organisation's `anchors`",
   },
   {
     pattern: /^CORE_PEER_GOSSIP_(USELEADERELECTION|ORGLEADER|STATE_ENABLED|SKIPBLOCKVERIFICATION)=/,
@@ -53,13 +53,13 @@ export const peerEnv: readonly ReservedEnv[] = [
       "each peer must fetch and verify blocks by itself, so that it does not stall while another restarts",
   },
   { pattern: /^CORE_PEER_TLS(_|=)/, reason: tls },
-  { pattern: /^CORE_PEER_LOCALMSPID=/, reason: identity, instead: "the organisation's `mspId`" },
+  { pattern: /^CORE_PEER_LOCALMSPID=/, reason: identity, alternative: "the organisation's `mspId`" },
   { pattern: /^CORE_PEER_(ID=|MSPCONFIGPATH=|LOCALMSPTYPE=|BCCSP)/, reason: identity },
   { pattern: /^CORE_(PEER_FILESYSTEMPATH|LEDGER_SNAPSHOTS(_ROOTDIR)?)=/, reason: ledger },
   {
     pattern: /^CORE_LEDGER_STATE_(STATEDATABASE|COUCHDBCONFIG_(COUCHDBADDRESS|USERNAME|PASSWORD))=/,
     reason: "the stack runs the state database and rebuilds the state after a change",
-    instead: "the organisation's `stateDatabase`",
+    alternative: "the organisation's `stateDatabase`",
   },
   {
     pattern: /^CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED=/,
@@ -82,7 +82,7 @@ export const ordererEnv: readonly ReservedEnv[] = [
   operations,
   { pattern: /^ORDERER_GENERAL_(CLUSTER_)?LISTEN(ADDRESS|PORT)=/, ...listens },
   { pattern: /^ORDERER_GENERAL_(TLS|CLUSTER_(CLIENT|SERVER|ROOTCAS))/, reason: tls },
-  { pattern: /^ORDERER_GENERAL_LOCALMSPID=/, reason: identity, instead: "the organisation's `mspId`" },
+  { pattern: /^ORDERER_GENERAL_LOCALMSPID=/, reason: identity, alternative: "the organisation's `mspId`" },
   { pattern: /^ORDERER_GENERAL_(LOCALMSPDIR=|BCCSP)/, reason: identity },
   { pattern: /^ORDERER_(FILELEDGER|CONSENSUS_(WAL|SNAP)DIR=)/, reason: ledger },
   {
@@ -92,12 +92,12 @@ export const ordererEnv: readonly ReservedEnv[] = [
   {
     pattern: /^ORDERER_KAFKA_(TLS|SASLPLAIN)/,
     reason: "the orderer must connect in the way that the brokers require",
-    instead: "fabric.ordering.tls",
+    alternative: "fabric.ordering.tls",
   },
   {
     pattern: /^ORDERER_KAFKA_TOPIC/,
     reason: "too few replicas lose blocks",
-    instead: "fabric.ordering.replicas",
+    alternative: "fabric.ordering.replicas",
   },
 ];
 
@@ -107,7 +107,7 @@ export const javaServerEnv: readonly ReservedEnv[] = [
     pattern: /^(KAFKA_HEAP_OPTS|ZK_SERVER_HEAP)=|^\w*(JAVA|JVM)\w*=.*-Xm[sx]/s,
     validated: /JAVA|JVM/,
     reason: "the heap size follows the memory limit",
-    instead: "`memory`",
+    alternative: "`memory`",
   },
   {
     pattern: /^\w*JAVA\w*=.*-Dzookeeper\./s,
@@ -116,12 +116,12 @@ export const javaServerEnv: readonly ReservedEnv[] = [
   {
     pattern: /^(_JAVA_OPTIONS|CLASSPATH|JAVA_OPTS|\w*JVMFLAGS|JMX_?PORT|KAFKA_\w*OPTS)=/,
     reason: "the stack starts the JVM with its own command line",
-    instead: "JAVA_TOOL_OPTIONS",
+    alternative: "JAVA_TOOL_OPTIONS",
   },
   {
     pattern: /^KAFKA_/,
     reason: "the broker reads only the properties file that the stack writes",
-    instead: "fabric.ordering.kafkaProperties",
+    alternative: "fabric.ordering.kafkaProperties",
   },
   { pattern: /^ZOO_/, reason: "ZooKeeper reads only the configuration file that the stack writes" },
 ];

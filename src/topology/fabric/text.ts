@@ -29,7 +29,7 @@ export function fabricText(fabric: FabricPlan): NetworkText {
     ],
     afterPhases: fabric.channels.map(
       ({ name, invitation, chaincodes }) =>
-        `Channel ${name}: created ${invitation ? "by another owner" : "after `orderers-formed`"}, joined by each organisation's bootstrapped peers, then anchors${chaincodes.map((chaincode) => `, ${chaincode.name}`).join("")}, verified by \`${name}-smoke\`.\n`,
+        `Channel ${name}: created ${invitation ? "by another owner" : "after `orderers-healthy`"}, joined by each organisation's bootstrapped peers, then anchors${chaincodes.map((chaincode) => `, ${chaincode.name}`).join("")}, verified by \`${name}-smoke\`.\n`,
     ),
   };
 }

@@ -5,12 +5,12 @@ import { type FiscoInput, fourNodes, genesisRecordOf, planOf, settingsOf } from 
 
 const recordOf = (input: FiscoInput) => genesisRecordOf(planOf(settingsOf(input)).fisco);
 
-const founded = recordOf(fourNodes);
+const atGenesis = recordOf(fourNodes);
 const union = { node0: "u1", node1: "u2" };
 const bank = { node2: "b1", node3: "b2" };
 
 test("the record contains the genesis settings and each node's agency and server", () => {
-  const { nodes, ...rest } = founded;
+  const { nodes, ...rest } = atGenesis;
   expect(rest).toEqual({
     version: "2.9.1",
     chainId: 1,
@@ -67,10 +67,10 @@ describe("changes to a running chain", () => {
       refused: [],
     },
   ])("with $change, the refused settings are $refused", ({ to, refused }) => {
-    const findings = compareFiscoGenesis(founded, recordOf({ ...fourNodes, ...to }));
+    const findings = compareFiscoGenesis(atGenesis, recordOf({ ...fourNodes, ...to }));
     expect(findings.map(({ path }) => path)).toEqual(refused);
     for (const { remedy, rule } of findings) {
-      expect(rule).toBe("fisco-founded");
+      expect(rule).toBe("fisco-genesis-setting");
       expect(remedy).toMatch(/^revert to: /);
     }
   });
@@ -83,15 +83,15 @@ describe("changes to a running chain", () => {
         agencies: { ...fourNodes.agencies, bank: { nodes: { ...bank, node4: "b3" } } },
       }),
     );
-    expect(compareFiscoGenesis(founded, desiredFiscoGenesis(fisco)).map(({ path }) => path)).toEqual([
+    expect(compareFiscoGenesis(atGenesis, desiredFiscoGenesis(fisco)).map(({ path }) => path)).toEqual([
       "fisco.chainId",
     ]);
   });
 
   test("a node key lost from the state is reported", () => {
     const node0 = { agency: "union", server: "u1", id: "ab".repeat(64) };
-    const desired = { ...founded, nodes: { ...founded.nodes, node0 } };
-    expect(compareFiscoGenesis(founded, desired).map(({ path, remedy }) => [path, remedy])).toEqual([
+    const desired = { ...atGenesis, nodes: { ...atGenesis.nodes, node0 } };
+    expect(compareFiscoGenesis(atGenesis, desired).map(({ path, remedy }) => [path, remedy])).toEqual([
       [
         "fisco.agencies.union.nodes.node0",
         "restore the state from a backup, because a key cannot be generated again",

@@ -9,7 +9,7 @@ import { isAir } from "./release.js";
 
 /** Rejects changes that are incompatible with a running chain's data. */
 export const fiscoGenesisRule = {
-  id: "fisco-founded",
+  id: "fisco-genesis-setting",
   severity: "error",
   holds: "the genesis settings of a running chain must not change",
   source:

@@ -56,7 +56,7 @@ export function desiredFiscoGenesis(plan: FiscoPlan): DesiredFiscoGenesis {
  * @throws Error on a duplicate ID, which the chain would count as one node
  */
 export function withNodeIds(
-  { nodes, ...wanted }: DesiredFiscoGenesis,
+  { nodes, ...desired }: DesiredFiscoGenesis,
   ids: Readonly<Record<string, string>>,
 ): FiscoGenesisSettings {
   const withIds = Object.entries(nodes).map(([name, node]) => {
@@ -69,5 +69,5 @@ export function withNodeIds(
       );
     return [name, { ...node, id }];
   });
-  return { ...wanted, nodes: Object.fromEntries(withIds) };
+  return { ...desired, nodes: Object.fromEntries(withIds) };
 }

@@ -109,7 +109,7 @@ test("a new disk changes no file of any node", () => {
 
 test("a chain from a release without records keeps its files", () => {
   const { fisco, plan } = update([], initial, { version: "2.9.1" });
-  const old = [storedAction("fisco:GenesisRecord", { founding: genesisRecordOf(fisco) })];
+  const old = [storedAction("fisco:GenesisRecord", { genesisSettings: genesisRecordOf(fisco) })];
   expect(update(old, initial, { version: "2.9.1" })).toMatchObject({ record: { revision: 0 }, plan });
   const added = update(old, { ...initial, n0: "e" }, { version: "2.9.1" });
   expect(added.plan.services.slice(1)).toEqual(plan.services);

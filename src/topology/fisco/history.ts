@@ -78,12 +78,12 @@ type State = readonly StoredResource[];
 function storedRecord(state: State): ChainRecord | undefined {
   const [record] = appliedResources<ChainRecord>(state, "fisco:ChainRecord");
   if (record) return record.spec;
-  const [genesis] = appliedResources<{ readonly founding: FiscoGenesisSettings }>(
+  const [genesis] = appliedResources<{ readonly genesisSettings: FiscoGenesisSettings }>(
     state,
     "fisco:GenesisRecord",
   );
   if (!genesis) return undefined;
-  const { version, nodes } = genesis.spec.founding;
+  const { version, nodes } = genesis.spec.genesisSettings;
   const recorded = Object.entries(nodes).map(([name, { agency, server, weight = 1 }]) => [
     name,
     { agency, server, joined: 0, changed: 0, role: weight > 0 ? "sealer" : "free", weight },

@@ -100,7 +100,7 @@ export const fiscoNetworkType: NetworkType = {
   },
   reasons: [
     {
-      said: /The Genesis Data is inconsistent/,
+      reported: /The Genesis Data is inconsistent/,
       means: "its volume holds the ledger of a chain with another genesis block",
     },
   ],
@@ -134,7 +134,7 @@ function fiscoIdentities(plan: Plan): PlannedIdentity[] {
       traits: own.map(({ name }) => `agency of ${name}`),
       within: [],
       reason: "its CA has signed the certificates of its nodes",
-      instead: "to use different agencies, create a new chain",
+      alternative: "to use different agencies, create a new chain",
     },
     ...own.map(({ name }) =>
       memberIdentity(plan, name, {
@@ -144,7 +144,7 @@ function fiscoIdentities(plan: Plan): PlannedIdentity[] {
         movable: true,
         reason:
           "the chain knows it by the key of that name, and the running nodes connect to its current endpoint",
-        instead:
+        alternative:
           "to give a node another address, move it to another server; to replace a node, add the new one in one update and remove the old one in the next",
       }),
     ),

@@ -46,7 +46,7 @@ export type ArchiveLookup =
   /** The file exists but cannot be delivered. */
   | { readonly kind: "unusable"; readonly path: string; readonly problem: string; readonly remedy: string }
   /** `instead` is a compressed file with the same name, if one exists. */
-  | { readonly kind: "missing"; readonly path: string; readonly instead?: string };
+  | { readonly kind: "missing"; readonly path: string; readonly alternative?: string };
 
 /** A vendor's multi-image archive that the stack file lists. */
 export interface VendorArchive {

@@ -129,7 +129,7 @@ describe("findings", () => {
 
   test("an archive that exists only in compressed form is reported", () => {
     const archives = {
-      "fabric-peer": { kind: "missing", path: "images/fabric-peer.tar", instead: "fabric-peer.tgz" },
+      "fabric-peer": { kind: "missing", path: "images/fabric-peer.tar", alternative: "fabric-peer.tgz" },
     } as const;
     expect(resolve({ settings: { archives: "images", references: {} }, archives }).findings).toMatchObject([
       {

@@ -278,15 +278,15 @@ export function notFound(
       found: lookup.path,
       remedy: lookup.remedy,
     };
-  if (lookup?.instead !== undefined)
+  if (lookup?.alternative !== undefined)
     return {
       path: "images.archives",
       rule: "image-missing",
       severity: "error",
       message: `image ${name} exists only as a compressed archive`,
-      found: lookup.instead,
+      found: lookup.alternative,
       allowed: basename(lookup.path),
-      remedy: `unpack the archive with ${unpack(lookup.instead)} > ${basename(lookup.path)}, ${orReference}`,
+      remedy: `unpack the archive with ${unpack(lookup.alternative)} > ${basename(lookup.path)}, ${orReference}`,
     };
   const directory = settings.archives;
   return {

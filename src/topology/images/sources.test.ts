@@ -34,19 +34,19 @@ function check(changes: Record<string, unknown>, imageLock = lockOf({})) {
     stack: "test",
     directory: "/",
   });
-  const { findings, good } = checkStack({
+  const { findings, valid } = checkStack({
     ...loaded,
     settings: loaded.settings && { ...loaded.settings, imageLock },
   });
   const errors = findings
     .filter(({ severity }) => severity === "error")
     .map(({ path, rule }) => `${path} ${rule}`);
-  return { findings, errors, good, peer: good?.settings.images.references["fabric-peer"] };
+  return { findings, errors, valid, peer: valid?.settings.images.references["fabric-peer"] };
 }
 
 test("a stack without image settings uses the published images", () => {
-  const { good } = check({ "fabric.organizations.Org5.stateDatabase": "couchdb" });
-  expect({ ...good?.settings.images.references }).toEqual({
+  const { valid } = check({ "fabric.organizations.Org5.stateDatabase": "couchdb" });
+  expect({ ...valid?.settings.images.references }).toEqual({
     couchdb: "docker.io/library/couchdb:3.4.2",
     "fabric-kafka": "docker.io/apache/kafka:3.9.1",
     "fabric-orderer": "docker.io/hyperledger/fabric-orderer:2.5.16",
@@ -67,8 +67,8 @@ test.each([
   { version: "2.5.12", tag: "2.5.12", minor: "2.5" },
   { version: "3.1", tag: "3.1.5", minor: "3.1" },
 ])("version $version selects the tag $tag, and is planned as $minor", ({ version, tag, minor }) => {
-  const { peer, good } = check({ ...raft, "fabric.version": version });
-  expect([peer, good?.plan.networks.fabric?.version]).toEqual([
+  const { peer, valid } = check({ ...raft, "fabric.version": version });
+  expect([peer, valid?.plan.networks.fabric?.version]).toEqual([
     `docker.io/hyperledger/fabric-peer:${tag}`,
     minor,
   ]);
@@ -119,20 +119,20 @@ test.each([
 });
 
 test.each([
-  { tier: "trial", entry: {}, says: "images are not pinned by digest, so servers pull", blocks: [] },
-  { tier: "economy", entry: {}, says: "so pulumi up refuses the stack", blocks: ["error"] },
+  { tier: "trial", entry: {}, message: "images are not pinned by digest, so servers pull", blocks: [] },
+  { tier: "economy", entry: {}, message: "so pulumi up refuses the stack", blocks: ["error"] },
   {
     tier: "production",
     entry: { "fabric-peer": { requested: "2.4" } },
-    says: "have changed since they were pinned in images.lock",
+    message: "have changed since they were pinned in images.lock",
     blocks: ["error"],
   },
 ])(
   "unpinned images give one warning, and block a deployment outside the trial tier: $tier",
-  ({ tier, entry, says, blocks }) => {
+  ({ tier, entry, message, blocks }) => {
     const imageLock = lockOf(entry);
     expect(check({ tier }, imageLock).findings.filter(({ path }) => path.startsWith("images"))).toMatchObject(
-      [{ rule: "image-unpinned", severity: "warning", message: expect.stringContaining(says) }],
+      [{ rule: "image-unpinned", severity: "warning", message: expect.stringContaining(message) }],
     );
     const settings = { ...settingsWith({ tier, images: undefined, accept: ["image-unpinned"] }), imageLock };
     expect(lockFindings(settings).map(({ severity }) => severity)).toEqual(blocks);

@@ -19,8 +19,8 @@ export function checkedOnCluster(changes: Changes = {}): CheckedStack {
 
 /** Plans the reference network on a cluster. @throws Error with the findings if it is invalid */
 export function clusterPlan(changes: Changes = {}): ClusterPlan {
-  const { good, findings } = checkedOnCluster(changes);
-  if (good && hasCluster(good.plan)) return good.plan;
+  const { valid, findings } = checkedOnCluster(changes);
+  if (valid && hasCluster(valid.plan)) return valid.plan;
   throw new Error(JSON.stringify(findings));
 }
 

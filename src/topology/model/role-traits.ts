@@ -12,7 +12,7 @@ export interface ReservedEnv {
   /** Why not, as a clause that follows "because". */
   readonly reason: string;
   /** The setting that has the intended effect, if there is one. */
-  readonly instead?: string;
+  readonly alternative?: string;
 }
 
 /**

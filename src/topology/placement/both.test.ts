@@ -66,9 +66,9 @@ test.each([
   "test/snapshots/stacks/raft-orgs.yaml",
 ])("%s produces the same network on servers and on a cluster", (file) => {
   const { servers, cluster } = onBoth(file);
-  if (!servers.good || !cluster.good) throw new Error(JSON.stringify([servers.findings, cluster.findings]));
-  expect(networkOf(cluster.good.plan)).toEqual(networkOf(servers.good.plan));
-  expect(new Set(JSON.stringify(cluster.good.plan.services).match(/\d+\.\d+\.\d+\.\d+/g))).toEqual(
+  if (!servers.valid || !cluster.valid) throw new Error(JSON.stringify([servers.findings, cluster.findings]));
+  expect(networkOf(cluster.valid.plan)).toEqual(networkOf(servers.valid.plan));
+  expect(new Set(JSON.stringify(cluster.valid.plan.services).match(/\d+\.\d+\.\d+\.\d+/g))).toEqual(
     new Set(["0.0.0.0", "127.0.0.1"]),
   );
 });

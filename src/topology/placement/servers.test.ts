@@ -12,9 +12,9 @@ const errorsOf = (raw: object) =>
     .findings.filter(({ severity }) => severity === "error")
     .map(({ path, rule }) => `${path} ${rule}`);
 function planOf(raw: object) {
-  const { good, findings } = check(raw);
-  if (!good) throw new Error(JSON.stringify(findings));
-  return good.plan;
+  const { valid, findings } = check(raw);
+  if (!valid) throw new Error(JSON.stringify(findings));
+  return valid.plan;
 }
 
 const chain = (version: string, changes: Record<string, unknown>) =>

@@ -23,6 +23,6 @@ export function gateOf(plan: Plan, service: PlannedService): ServiceGate {
 
 /** Returns the gate name of a quorum or service. Any other name refers to a network step and is returned unchanged. */
 function gateNamed({ quorums, services }: Plan, name: string): string {
-  if (quorums.some((quorum) => quorum.name === name)) return `${name}-formed`;
+  if (quorums.some((quorum) => quorum.name === name)) return `${name}-healthy`;
   return services.some((service) => service.name === name) ? `${name}-ready` : name;
 }

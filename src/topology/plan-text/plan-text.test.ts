@@ -135,10 +135,10 @@ test("a service lists the gates of its phase, and a peer also lists its CouchDB"
   const gate = (name: string, service: string) =>
     new RegExp(`^ {2}${service}:$.*?^ {4}gate:\\n(( {6}[^\\n]*\\n)+)`, "ms").exec(files[name] ?? "")?.[1];
   expect(gate("k2.yaml", "kafka2")).toBe(
-    "      phase: kafka\n      quorum: kafka\n      after:\n        - zookeeper-formed\n      proof: kafka2-in-sync\n",
+    "      phase: kafka\n      quorum: kafka\n      after:\n        - zookeeper-healthy\n      proof: kafka2-in-sync\n",
   );
   expect(gate("p1.yaml", "peer0.org1.example.com")).toBe(
-    "      phase: peer\n      quorum: peers-Org1\n      after:\n        - orderers-formed\n        - couchdb-peer0.org1.example.com-ready\n      proof: peer0.org1.example.com-in-sync\n",
+    "      phase: peer\n      quorum: peers-Org1\n      after:\n        - orderers-healthy\n        - couchdb-peer0.org1.example.com-ready\n      proof: peer0.org1.example.com-in-sync\n",
   );
   expect(gate("zk1.yaml", "zookeeper1")).toBe(
     "      phase: zookeeper\n      quorum: zookeeper\n      after: preflight\n      proof: zookeeper1-in-sync\n",

@@ -44,7 +44,7 @@ export function whyDown(member: Member, health: Health): string {
   const response = health.members[member.name];
   if (response === undefined) return "was not probed";
   const { status, exitCode, outOfMemory, obstacle } = response.container;
-  if (obstacle) return `its pod is not running: ${obstacle.says}`;
+  if (obstacle) return `its pod is not running: ${obstacle.message}`;
   const memory = outOfMemory ? " (its memory limit was reached)" : "";
   const problem = response.problem === undefined ? "" : ` (${response.problem})`;
   if (status === "absent") return "its container is absent";

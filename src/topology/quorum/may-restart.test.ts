@@ -12,76 +12,88 @@ function verdict(size: number, health: Health, changing: string, minInSync?: num
 
 describe("ZooKeeper keeps a majority while one member is down", () => {
   test.each([
-    { now: "LFF", changing: "123", says: "ok" },
-    { now: "LFF", changing: "", says: "ok" },
-    { now: "LFx", changing: "3", says: "ok" },
-    { now: "xFL", changing: "123", says: "ok" },
-    { now: "LFx", changing: "1", says: "1 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
-    { now: "LFx", changing: "123", says: "1 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
+    { now: "LFF", changing: "123", message: "ok" },
+    { now: "LFF", changing: "", message: "ok" },
+    { now: "LFx", changing: "3", message: "ok" },
+    { now: "xFL", changing: "123", message: "ok" },
+    { now: "LFx", changing: "1", message: "1 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
+    {
+      now: "LFx",
+      changing: "123",
+      message: "1 cannot be stopped now: 1 of 3 would be left, a majority is 2",
+    },
     // The simulation does not recover a member on an unreachable server.
-    { now: "LF?", changing: "321", says: "2 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
-    { now: "LFs", changing: "2", says: "2 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
-    { now: "xxx", changing: "123", says: "ok" },
-    { now: "ssF", changing: "12", says: "ok" },
-    { now: "LFFFx", changing: "1234", says: "ok" },
-    { now: "LFFxx", changing: "45", says: "ok" },
-    { now: "LFFxx", changing: "1", says: "1 cannot be stopped now: 2 of 5 would be left, a majority is 3" },
-    { now: "S", changing: "1", says: "ok, interrupted" },
-    { now: "LF", changing: "12", says: "ok, interrupted" },
-    { now: "Lx", changing: "1", says: "1 cannot be stopped now: 0 of 2 would be left, a majority is 2" },
-  ])("replacing members $changing in state $now returns: $says", ({ now, changing, says }) => {
-    expect(verdict(now.length, ensemble(now), changing)).toBe(says);
+    {
+      now: "LF?",
+      changing: "321",
+      message: "2 cannot be stopped now: 1 of 3 would be left, a majority is 2",
+    },
+    { now: "LFs", changing: "2", message: "2 cannot be stopped now: 1 of 3 would be left, a majority is 2" },
+    { now: "xxx", changing: "123", message: "ok" },
+    { now: "ssF", changing: "12", message: "ok" },
+    { now: "LFFFx", changing: "1234", message: "ok" },
+    { now: "LFFxx", changing: "45", message: "ok" },
+    {
+      now: "LFFxx",
+      changing: "1",
+      message: "1 cannot be stopped now: 2 of 5 would be left, a majority is 3",
+    },
+    { now: "S", changing: "1", message: "ok, interrupted" },
+    { now: "LF", changing: "12", message: "ok, interrupted" },
+    { now: "Lx", changing: "1", message: "1 cannot be stopped now: 0 of 2 would be left, a majority is 2" },
+  ])("replacing members $changing in state $now returns: $message", ({ now, changing, message }) => {
+    expect(verdict(now.length, ensemble(now), changing)).toBe(message);
   });
 });
 
 describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded down", () => {
   test.each([
-    { now: "mmmm", changing: "1234", says: "ok" },
-    { now: "mmmx", changing: "4", says: "ok" },
+    { now: "mmmm", changing: "1234", message: "ok" },
+    { now: "mmmx", changing: "4", message: "ok" },
     {
       now: "mmmx",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
+      message: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
     {
       now: "mmms",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
+      message: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
-    { now: "mmmx", changing: "41", says: "ok" },
-    { now: "xxxx", changing: "1234", says: "ok" },
+    { now: "mmmx", changing: "41", message: "ok" },
+    { now: "xxxx", changing: "1234", message: "ok" },
     {
       now: "mmxx",
       changing: "1",
-      says: "1 cannot be stopped now: 1 of 4 sealers would be left, but 3 must agree on a block",
+      message: "1 cannot be stopped now: 1 of 4 sealers would be left, but 3 must agree on a block",
     },
-    { now: "mmxx", changing: "3412", says: "ok" },
-    { now: "mmmmmmx", changing: "1", says: "ok" },
+    { now: "mmxx", changing: "3412", message: "ok" },
+    { now: "mmmmmmx", changing: "1", message: "ok" },
     {
       now: "mmmmmxx",
       changing: "1",
-      says: "1 cannot be stopped now: 4 of 7 sealers would be left, but 5 must agree on a block",
+      message: "1 cannot be stopped now: 4 of 7 sealers would be left, but 5 must agree on a block",
     },
-    { now: "mm", changing: "12", says: "ok, interrupted" },
-    { now: "m", changing: "1", says: "ok, interrupted" },
+    { now: "mm", changing: "12", message: "ok, interrupted" },
+    { now: "m", changing: "1", message: "ok, interrupted" },
     // These chains have already halted, and only replacing a member can repair them.
-    { now: "mx", changing: "1", says: "ok" },
-    { now: "aa", changing: "12", says: "ok" },
-    { now: "mmaa", changing: "34", says: "ok" },
+    { now: "mx", changing: "1", message: "ok" },
+    { now: "aa", changing: "12", message: "ok" },
+    { now: "mmaa", changing: "34", message: "ok" },
     {
       now: "mmma",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
+      message: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
-    { now: "mmma", changing: "41", says: "ok" },
+    { now: "mmma", changing: "41", message: "ok" },
     {
       now: "mmmb",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
+      message: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
-    { now: "mmmb", changing: "4", says: "ok" },
-  ])("replacing members $changing in state $now returns: $says", ({ now, changing, says }) => {
-    expect(verdict(now.length, sealers(now, 20), changing)).toBe(says);
+    { now: "mmmb", changing: "4", message: "ok" },
+  ])("replacing members $changing in state $now returns: $message", ({ now, changing, message }) => {
+    expect(verdict(now.length, sealers(now, 20), changing)).toBe(message);
   });
 
   test.each([
@@ -104,22 +116,22 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
   });
 
   test.each([
-    { added: "connected", peers: ["5"], now: "mmmm", says: "ok" },
+    { added: "connected", peers: ["5"], now: "mmmm", message: "ok" },
     {
       added: "down",
       peers: [],
       now: "mmmm",
-      says: "1 cannot be stopped now: 3 of 5 sealers would be left, but 4 must agree on a block",
+      message: "1 cannot be stopped now: 3 of 5 sealers would be left, but 4 must agree on a block",
     },
     {
       added: "connected, or mistaken for the unresponsive member",
       peers: ["5"],
       now: "mmms",
-      says: "1 cannot be stopped now: 2 of 5 sealers would be left, but 4 must agree on a block",
+      message: "1 cannot be stopped now: 2 of 5 sealers would be left, but 4 must agree on a block",
     },
   ])(
-    "an added sealer counts only while it is connected: with $added in state $now, the check returns: $says",
-    ({ peers, now, says }) => {
+    "an added sealer counts only while it is connected: with $added in state $now, the check returns: $message",
+    ({ peers, now, message }) => {
       const own = ["1", "2", "3", "4"].filter((_, i) => now[i] === "m");
       const all = Object.fromEntries(
         own.map((name) => [
@@ -130,42 +142,42 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
           },
         ]),
       );
-      expect(verdict(4, sealers(now, 5, all), "1")).toBe(says);
+      expect(verdict(4, sealers(now, 5, all), "1")).toBe(message);
     },
   );
 });
 
 describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
   test.each([
-    { up: "1234", copies: ["ch: 123/123", "sys: 234/234"], changing: "1234", says: "ok" },
-    { up: "1234", copies: [], changing: "1234", says: "ok" },
-    { up: "", copies: [], changing: "1234", says: "ok" },
+    { up: "1234", copies: ["ch: 123/123", "sys: 234/234"], changing: "1234", message: "ok" },
+    { up: "1234", copies: [], changing: "1234", message: "ok" },
+    { up: "", copies: [], changing: "1234", message: "ok" },
     {
       up: "1234",
       copies: ["ch: 123/12"],
       changing: "4",
-      says: "4 cannot be stopped now: ch-0 is still being replicated to 3",
+      message: "4 cannot be stopped now: ch-0 is still being replicated to 3",
     },
-    { up: "123", copies: ["ch: 124/12"], changing: "4", says: "ok" },
-    { up: "123", copies: ["ch: 123/123"], changing: "1", says: "ok" },
+    { up: "123", copies: ["ch: 124/12"], changing: "4", message: "ok" },
+    { up: "123", copies: ["ch: 123/123"], changing: "1", message: "ok" },
     {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1",
-      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
+      message: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
     },
-    { up: "234", copies: ["ch: 124/24"], changing: "1234", says: "ok" },
+    { up: "234", copies: ["ch: 124/24"], changing: "1234", message: "ok" },
     {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1234",
-      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
+      message: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
     },
-    { up: "4", copies: [], changing: "4", says: "4 cannot be stopped now: no other broker is up" },
+    { up: "4", copies: [], changing: "4", message: "4 cannot be stopped now: no other broker is up" },
   ])(
-    "replacing $changing with brokers $up up and replicas $copies returns: $says",
-    ({ up, copies, changing, says }) => {
-      expect(verdict(4, brokers(4, up, ...copies), changing, 2)).toBe(says);
+    "replacing $changing with brokers $up up and replicas $copies returns: $message",
+    ({ up, copies, changing, message }) => {
+      expect(verdict(4, brokers(4, up, ...copies), changing, 2)).toBe(message);
     },
   );
 
@@ -200,31 +212,31 @@ function pick<T>(of: Readonly<Record<string, T>>, name: string): Record<string, 
 
 describe("a Kafka orderer or a peer may restart only while another one is up", () => {
   test.each([
-    { kind: "orderer" as const, now: [{ ch: 5 }, { ch: 5 }, { ch: 5 }], changing: "123", says: "ok" },
-    { kind: "orderer" as const, now: [{ ch: 5 }, undefined, undefined], changing: "23", says: "ok" },
+    { kind: "orderer" as const, now: [{ ch: 5 }, { ch: 5 }, { ch: 5 }], changing: "123", message: "ok" },
+    { kind: "orderer" as const, now: [{ ch: 5 }, undefined, undefined], changing: "23", message: "ok" },
     {
       kind: "orderer" as const,
       now: [{ ch: 5 }, undefined, undefined],
       changing: "123",
-      says: "1 cannot be stopped now: no other orderer is up",
+      message: "1 cannot be stopped now: no other orderer is up",
     },
-    { kind: "orderer" as const, now: [undefined, { ch: 5 }, undefined], changing: "123", says: "ok" },
-    { kind: "peer" as const, now: [{}, {}], changing: "12", says: "ok" },
-    { kind: "peer" as const, now: [{}], changing: "1", says: "ok, interrupted" },
+    { kind: "orderer" as const, now: [undefined, { ch: 5 }, undefined], changing: "123", message: "ok" },
+    { kind: "peer" as const, now: [{}, {}], changing: "12", message: "ok" },
+    { kind: "peer" as const, now: [{}], changing: "1", message: "ok, interrupted" },
     {
       kind: "orderer" as const,
       now: [{ ch: 5 }, "starting" as const],
       changing: "1",
-      says: "1 cannot be stopped now: no other orderer is up",
+      message: "1 cannot be stopped now: no other orderer is up",
     },
     {
       kind: "peer" as const,
       now: [{}, undefined],
       changing: "1",
-      says: "1 cannot be stopped now: no other peer is up",
+      message: "1 cannot be stopped now: no other peer is up",
     },
-  ])("replacing $kind $changing in state $now returns: $says", ({ kind, now, changing, says }) => {
-    expect(verdict(now.length, ledgers(kind, ...now), changing)).toBe(says);
+  ])("replacing $kind $changing in state $now returns: $message", ({ kind, now, changing, message }) => {
+    expect(verdict(now.length, ledgers(kind, ...now), changing)).toBe(message);
   });
 });
 
@@ -321,24 +333,24 @@ test.each([
     up: "1234",
     partition: "ch: 123/12",
     going: "3",
-    says: "ok",
+    message: "ok",
   },
   {
     title: "the other brokers may be restarted after a broker that never catches up",
     up: "1234",
     partition: "ch: 123/12",
     going: "312",
-    says: "ok",
+    message: "ok",
   },
   {
     title: "a killed broker does not count as in sync, even if it is still in the ISR",
     up: "124",
     partition: "ch: 123/123",
     going: "1",
-    says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
+    message: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
   },
-])("$title", ({ up, partition, going, says }) => {
-  expect(verdict(4, brokers(4, up, partition), going, 2)).toBe(says);
+])("$title", ({ up, partition, going, message }) => {
+  expect(verdict(4, brokers(4, up, partition), going, 2)).toBe(message);
 });
 
 test.each([

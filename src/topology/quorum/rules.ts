@@ -108,7 +108,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
    *   recreates it. A majority must still have their data, and no other member may change in that update. A backup
    *   cannot be used, because it lacks the acknowledgements that the member sent after the backup was taken.
    */
-  readonly afterLoss?: "never starts empty" | "let in by the others";
+  readonly afterLoss?: "never starts empty" | "rejoin";
   /** Set if an empty member reads its data from another quorum. Default: from the other members. */
   readonly refillsExternally?: true;
   /** Returns how many of `size` members may start with empty volumes even if the rest lack a quorum. Default: 0. */
@@ -163,7 +163,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
    */
   obstaclesToRemoval?(quorum: Quorum, name: string, health: Health<A>): readonly UnmetCondition[];
   /** Returns the impact of stopping services that the members depend on, such as chaincodes. */
-  lossWithoutGuests?(
+  lossWithoutDependants?(
     stopping: readonly PlannedService[],
     quorum: Quorum,
     health: Health<A>,

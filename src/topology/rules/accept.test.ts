@@ -18,18 +18,18 @@ const finding = (rule: string, severity: Finding["severity"]): Finding => ({
 });
 
 test.each([
-  { accepted: [], says: [] },
-  { accepted: ["kafka-plaintext"], says: [] },
+  { accepted: [], message: [] },
+  { accepted: ["kafka-plaintext"], message: [] },
   {
     accepted: ["id-twice"],
-    says: ["accept[0]: an error cannot be accepted: remove it and fix the error"],
+    message: ["accept[0]: an error cannot be accepted: remove it and fix the error"],
   },
   {
     accepted: ["kafka-plaintxt"],
-    says: ['accept[0]: not a warning ID: did you mean "kafka-plaintext"?'],
+    message: ['accept[0]: not a warning ID: did you mean "kafka-plaintext"?'],
   },
-  { accepted: ["single-zone", "zzz"], says: ["accept[1]: not a warning ID: remove the entry"] },
-])("accepting $accepted reports $says", ({ accepted, says }) => {
+  { accepted: ["single-zone", "zzz"], message: ["accept[1]: not a warning ID: remove the entry"] },
+])("accepting $accepted reports $message", ({ accepted, message: says }) => {
   const found = runRules([acceptRule(known)], accepted, ["accept"]);
   expect(found.map(({ path, message, remedy }) => `${path}: ${message}: ${remedy}`)).toEqual(says);
 });

@@ -89,39 +89,39 @@ describe("host entries", () => {
       service: "zookeeper1",
       name: "zookeeper3",
       address: undefined,
-      says: ["zookeeper1 cannot resolve zookeeper3: no host entry"],
+      message: ["zookeeper1 cannot resolve zookeeper3: no host entry"],
     },
     {
       service: "kafka1",
       name: "kafka4",
       address: undefined,
-      says: ["kafka1 cannot resolve kafka4: no host entry"],
+      message: ["kafka1 cannot resolve kafka4: no host entry"],
     },
     {
       service: "kafka1",
       name: "zookeeper1",
       address: "10.9.9.9",
-      says: ["kafka1 cannot resolve zookeeper1: 10.9.9.9"],
+      message: ["kafka1 cannot resolve zookeeper1: 10.9.9.9"],
     },
     {
       service: "orderer0.example.com",
       name: "kafka2",
       address: undefined,
-      says: ["orderer0.example.com cannot resolve kafka2: no host entry"],
+      message: ["orderer0.example.com cannot resolve kafka2: no host entry"],
     },
-    { service: "orderer0.example.com", name: "kafka2", address: "198.51.100.15", says: [] },
+    { service: "orderer0.example.com", name: "kafka2", address: "198.51.100.15", message: [] },
     // The entry is not needed, but it is still wrong.
     {
       service: "zookeeper1",
       name: "kafka1",
       address: "10.9.9.9",
-      says: ["zookeeper1 cannot resolve kafka1: 10.9.9.9"],
+      message: ["zookeeper1 cannot resolve kafka1: 10.9.9.9"],
     },
   ])(
-    "a host entry of $service that maps $name to $address produces the findings $says",
-    ({ service, name, address, says }) => {
+    "a host entry of $service that maps $name to $address produces the findings $message",
+    ({ service, name, address, message }) => {
       const found = runRules([hostEntries], entry(service, name, address));
-      expect(found.map((finding) => `${finding.message}: ${finding.found}`)).toEqual(says);
+      expect(found.map((finding) => `${finding.message}: ${finding.found}`)).toEqual(message);
     },
   );
 });

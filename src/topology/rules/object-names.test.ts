@@ -20,12 +20,12 @@ test.each(names.flatMap((name) => references.map((path) => ({ name, path }))))(
   "the undefined name $name is rejected at $path",
   ({ name, path }) => {
     const changes = { "images.archives": undefined, "images.references": {}, [path]: name };
-    const { findings, good } = checkStack(
+    const { findings, valid } = checkStack(
       loadStack(stackWith(changes), { stack: "test", directory: "/nowhere" }),
     );
     expect(findings.filter((finding) => finding.path.startsWith(path) && hasErrors([finding]))).toHaveLength(
       1,
     );
-    expect(good).toBeUndefined();
+    expect(valid).toBeUndefined();
   },
 );

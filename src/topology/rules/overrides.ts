@@ -49,11 +49,14 @@ function reservation(service: PlannedService, name: string, value: string) {
   );
   if (listed) return listed;
   if (value === secretPlaceholder && reservedEnv.some(({ validated }) => validated?.test(name)))
-    return { reason: "its options must be validated, and a secret cannot be", instead: "a plain value" };
+    return { reason: "its options must be validated, and a secret cannot be", alternative: "a plain value" };
   if (Object.hasOwn(service.secrets?.env ?? {}, name))
-    return { reason: "it holds a credential that the package's other services also use", instead: undefined };
+    return {
+      reason: "it holds a credential that the package's other services also use",
+      alternative: undefined,
+    };
   if (Object.hasOwn(service.env, name) && !packaged && !tunableEnv?.test(name))
-    return { reason: "the stack sets it to the value that the plan shows", instead: undefined };
+    return { reason: "the stack sets it to the value that the plan shows", alternative: undefined };
   return undefined;
 }
 
@@ -77,7 +80,7 @@ const overrideEnv: Rule<Overridden> = {
               message: `this variable is reserved, because ${reserved.reason}`,
               found: name,
               allowed: "variables that the stack does not manage",
-              remedy: `remove the variable${reserved.instead === undefined ? "" : `, and set ${reserved.instead} instead`}`,
+              remedy: `remove the variable${reserved.alternative === undefined ? "" : `, and set ${reserved.alternative} instead`}`,
             });
           if (value === secretPlaceholder || (!secretName.test(name) && redactCredentials(value) === value))
             return [];

@@ -1,5 +1,5 @@
 import type { LoadedSettings } from "../../config/load.js";
-import { notShown, secretPlaceholder } from "../../config/redact.js";
+import { secretPlaceholder, skippedChecks } from "../../config/redact.js";
 import { reserveFor } from "../../config/tiers.js";
 import { formatMiB } from "../../config/units.js";
 import type { Plan } from "../model/plan.js";
@@ -64,7 +64,7 @@ export const proxySecret: Rule<LoadedSettings> = {
       proxyCommand === secretPlaceholder || proxyPassword.test(proxyCommand)
         ? at([...path, "proxyCommand"], {
             message: "a proxy command cannot hold a secret, because it is stored and shown in plain text",
-            found: notShown,
+            found: skippedChecks,
             allowed: "a plain command without a password",
             remedy:
               "write the command in plain text, and let the program read the password from a file or an environment variable, such as ncat's NCAT_PROXY_AUTH",

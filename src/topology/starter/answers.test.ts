@@ -11,9 +11,9 @@ test("the value of --servers is read as a count or a list of addresses, and othe
 });
 
 test.each([
-  { text: "0", says: "0 servers; specify 1 to 200" },
-  { text: "10.0.1.11,10.0.1.11", says: "10.0.1.11: give each server's IP address once" },
-  { text: "10.0.1.11,k1.example.com", says: "k1.example.com: give each server's IP address once" },
-])("$text is refused: $says", ({ text, says }) => {
-  expect(() => parseServers(text)).toThrow(says);
+  { text: "0", message: "0 servers; specify 1 to 200" },
+  { text: "10.0.1.11,10.0.1.11", message: "10.0.1.11: give each server's IP address once" },
+  { text: "10.0.1.11,k1.example.com", message: "k1.example.com: give each server's IP address once" },
+])("$text is refused: $message", ({ text, message }) => {
+  expect(() => parseServers(text)).toThrow(message);
 });

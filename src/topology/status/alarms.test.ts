@@ -21,7 +21,7 @@ test.each<[Partial<ObservedServer>, ...string[]]>([
   [broker({ status: "restarting" }), "bad start-failed"],
   [broker({ restarts: 1, upSeconds: 5 }), "warn restarted"],
   [broker({ health: "unhealthy" }), "bad unhealthy"],
-  [broker({ status: "waiting", obstacle: { kind: "scheduling", says: "0/3 nodes" } }), "bad scheduling"],
+  [broker({ status: "waiting", obstacle: { kind: "scheduling", message: "0/3 nodes" } }), "bad scheduling"],
 ])("%j raises %s, with cause and action", (found, ...expected) => {
   const { findings, alarms } = statusOf(
     plan,

@@ -19,7 +19,7 @@ import {
 
 test("a network without problems is healthy", () => {
   const report = statusOf(plan, plan.services, healthyObservation());
-  expect(report.good).toBe(true);
+  expect(report.healthy).toBe(true);
   expect(report.findings).toEqual([]);
   expect(report.services).toHaveLength(16);
   expect(report.services[0]).toEqual({
@@ -28,7 +28,7 @@ test("a network without problems is healthy", () => {
     server: "zk1",
     state: "running",
     level: "good",
-    says: "running",
+    message: "running",
     restarts: 0,
     upSeconds: 4000,
     image: "fabric-zookeeper 0123456789ab",
@@ -38,24 +38,24 @@ test("a network without problems is healthy", () => {
 describe("servers", () => {
   test("an unreachable server is reported once, and its services have the state `unknown`", () => {
     const { k1, ...servers } = healthyServers();
-    const given = { servers, away: { k1: "10.0.0.14: cannot be reached" } };
+    const given = { servers, unreachable: { k1: "10.0.0.14: cannot be reached" } };
     expect(findings(given)).toEqual(["unknown k1: 10.0.0.14: cannot be reached"]);
     const report = statusOf(plan, plan.services, healthyObservation(given));
-    expect(report.good).toBe(false);
+    expect(report.healthy).toBe(false);
     expect(report.services.find(({ service }) => service === "kafka1")).toMatchObject({
       state: "unknown",
       level: "unknown",
-      says: "its server does not respond",
+      message: "its server does not respond",
     });
-    expect(report.notShown).toEqual(["data from k1 (no response)"]);
+    expect(report.skippedChecks).toEqual(["data from k1 (no response)"]);
   });
 
   test("a slow server is not reported as unreachable", () => {
     const { k1, ...servers } = healthyServers();
-    const given = { servers, away: { k1: "did not finish within 60 s" }, slow: ["k1"] };
+    const given = { servers, unreachable: { k1: "did not finish within 60 s" }, slow: ["k1"] };
     const report = statusOf(plan, plan.services, healthyObservation(given));
     expect(report.findings.map(({ alarm }) => alarm)).toEqual(["server-slow"]);
-    expect(report.services.find(({ service }) => service === "kafka1")?.says).toBe(
+    expect(report.services.find(({ service }) => service === "kafka1")?.message).toBe(
       "its server is too slow to inspect",
     );
   });
@@ -77,21 +77,22 @@ describe("containers", () => {
   test.each([
     {
       as: { status: "exited", exitCode: 137, outOfMemory: true as const },
-      says: "bad kafka1 on k1: exited, exit status 137 (its memory limit was reached)",
+      message: "bad kafka1 on k1: exited, exit status 137 (its memory limit was reached)",
     },
     {
       as: { status: "exited", exitCode: 2, startProblem: "no space left on device" },
-      says: "bad kafka1 on k1: exited, exit status 2; Docker cannot start the container: no space left on device; fix the cause, then run npx consortium start",
+      message:
+        "bad kafka1 on k1: exited, exit status 2; Docker cannot start the container: no space left on device; fix the cause, then run npx consortium start",
     },
-    { as: { status: "restarting", exitCode: 1 }, says: "bad kafka1 on k1: restarting, exit status 1" },
-    { as: { health: "unhealthy" }, says: "bad kafka1 on k1: Docker's health check fails" },
-    { as: { health: "starting" }, says: "warn kafka1 on k1: Docker's health check has not passed yet" },
-    { as: { restarts: 3, upSeconds: 12 }, says: "warn kafka1 on k1: Docker restarted it 12 s ago" },
-    { as: { restarts: 3, upSeconds: 600 }, says: undefined },
-    { as: { health: "healthy" }, says: undefined },
-  ])("a container with $as produces the finding $says", ({ as, says }) => {
+    { as: { status: "restarting", exitCode: 1 }, message: "bad kafka1 on k1: restarting, exit status 1" },
+    { as: { health: "unhealthy" }, message: "bad kafka1 on k1: Docker's health check fails" },
+    { as: { health: "starting" }, message: "warn kafka1 on k1: Docker's health check has not passed yet" },
+    { as: { restarts: 3, upSeconds: 12 }, message: "warn kafka1 on k1: Docker restarted it 12 s ago" },
+    { as: { restarts: 3, upSeconds: 600 }, message: undefined },
+    { as: { health: "healthy" }, message: undefined },
+  ])("a container with $as produces the finding $message", ({ as, message }) => {
     const servers = withServer("k1", { containers: [container("dev-kafka1", as)] });
-    expect(findings({ servers })).toEqual(says === undefined ? [] : [says]);
+    expect(findings({ servers })).toEqual(message === undefined ? [] : [message]);
   });
 
   test("an absent container is unhealthy", () => {
@@ -122,7 +123,7 @@ describe("ZooKeeper", () => {
       healthyObservation({ quorums: [quorum("zookeeper", ensemble("FLF"))] }),
     );
     expect(report.zookeeper).toEqual({ leader: "2", followers: ["1", "3"] });
-    expect(report.good).toBe(true);
+    expect(report.healthy).toBe(true);
   });
 
   test("an ensemble without a leader is unhealthy", () => {
@@ -183,12 +184,15 @@ describe("ledgers", () => {
   });
 
   test.each([
-    { bar: { mychannel: 8 }, says: [] },
-    { bar: { mychannel: 7 }, says: ["bad bar.org5.example.com: channel mychannel: height 7 of 8"] },
-    { bar: {}, says: ["bad bar.org5.example.com: has not joined channel mychannel; pulumi up joins it"] },
-  ])("with a target height of 8, a peer at heights $bar produces the findings $says", ({ bar, says }) => {
-    expect(findings({ quorums: [peers(bar)], heights: { mychannel: 8 } })).toEqual(says);
-  });
+    { bar: { mychannel: 8 }, message: [] },
+    { bar: { mychannel: 7 }, message: ["bad bar.org5.example.com: channel mychannel: height 7 of 8"] },
+    { bar: {}, message: ["bad bar.org5.example.com: has not joined channel mychannel; pulumi up joins it"] },
+  ])(
+    "with a target height of 8, a peer at heights $bar produces the findings $message",
+    ({ bar, message }) => {
+      expect(findings({ quorums: [peers(bar)], heights: { mychannel: 8 } })).toEqual(message);
+    },
+  );
 
   test("heights are grouped by channel and service", () => {
     const { heights } = statusOf(
@@ -216,7 +220,7 @@ test("an unresponsive CouchDB is unhealthy", () => {
   const servers = { p1: observedServer({ containers: [container("dev-couchdb-peer0.org1.example.com")] }) };
   const unanswered = { "couchdb-peer0.org1.example.com": "/_up answers 404" };
   expect(statusOf(withCouch, services, healthyObservation({ servers, unanswered })).services).toMatchObject([
-    { service: "couchdb-peer0.org1.example.com", level: "bad", says: "/_up answers 404" },
+    { service: "couchdb-peer0.org1.example.com", level: "bad", message: "/_up answers 404" },
   ]);
 });
 
@@ -224,50 +228,50 @@ test("a listening chaincode is healthy only if it responds to calls, not if that
   const service = "mycc-mychannel-peer0.org1.example.com";
   const services = plan.services.filter(({ name }) => name === service);
   const evaluated = (rest: Partial<Observation>) => {
-    const { good, services: rows, notShown } = statusOf(plan, services, healthyObservation(rest));
-    return { good, says: rows[0]?.says, notShown };
+    const { healthy, services: rows, skippedChecks } = statusOf(plan, services, healthyObservation(rest));
+    return { healthy, message: rows[0]?.message, skippedChecks };
   };
   const problem = "is not installed at peer0.org1.example.com";
-  expect(evaluated({ answered: [service] })).toEqual({ good: true, says: "ready", notShown: [] });
+  expect(evaluated({ answered: [service] })).toEqual({ healthy: true, message: "ready", skippedChecks: [] });
   expect(evaluated({ unanswered: { [service]: problem } })).toEqual({
-    good: false,
-    says: problem,
-    notShown: [],
+    healthy: false,
+    message: problem,
+    skippedChecks: [],
   });
-  expect(evaluated({ notAsked: ["whether it answers"] })).toEqual({
-    good: false,
-    says: "listening",
-    notShown: ["whether it answers"],
+  expect(evaluated({ failedQueries: ["whether it answers"] })).toEqual({
+    healthy: false,
+    message: "listening",
+    skippedChecks: ["whether it answers"],
   });
 });
 
 describe("a file system with data", () => {
   test.each([
-    { usedPercent: 84, says: [], good: true },
+    { usedPercent: 84, message: [], healthy: true },
     {
       usedPercent: 85,
-      says: ["warn k1: /data is 85 % full, 700 MiB free: free up space or expand the disk"],
-      good: true,
+      message: ["warn k1: /data is 85 % full, 700 MiB free: free up space or expand the disk"],
+      healthy: true,
     },
     {
       usedPercent: 94,
-      says: ["warn k1: /data is 94 % full, 700 MiB free: free up space or expand the disk"],
-      good: true,
+      message: ["warn k1: /data is 94 % full, 700 MiB free: free up space or expand the disk"],
+      healthy: true,
     },
     {
       usedPercent: 95,
-      says: ["bad k1: /data is 95 % full, 700 MiB free: free up space or expand the disk"],
-      good: false,
+      message: ["bad k1: /data is 95 % full, 700 MiB free: free up space or expand the disk"],
+      healthy: false,
     },
   ])(
-    "a file system that is $usedPercent % full produces the findings $says",
-    ({ usedPercent, says, good }) => {
+    "a file system that is $usedPercent % full produces the findings $message",
+    ({ usedPercent, message, healthy }) => {
       const disks = [
         { path: "/data", sizeKiB: 4_194_304, freeKiB: 716_800, usedPercent, volumes: ["dev-kafka1-data"] },
       ];
       const servers = withServer("k1", { disks });
-      expect(findings({ servers })).toEqual(says);
-      expect(statusOf(plan, plan.services, healthyObservation({ servers })).good).toBe(good);
+      expect(findings({ servers })).toEqual(message);
+      expect(statusOf(plan, plan.services, healthyObservation({ servers })).healthy).toBe(healthy);
     },
   );
 });
@@ -281,23 +285,23 @@ describe("certificates", () => {
     });
 
   test.each([
-    { notAfter: "2025-07-01T00:00:00.000Z", says: [] },
+    { notAfter: "2025-07-01T00:00:00.000Z", message: [] },
     {
       notAfter: "2025-06-30T23:00:00.000Z",
-      says: [
+      message: [
         "warn certificate peer0.org1.example.com tls: expires in 29 days, 2025-06-30T23:00:00.000Z; run pulumi up to renew the certificate with the same key",
       ],
     },
     {
       notAfter: "2025-05-31T00:00:00.000Z",
-      says: [
+      message: [
         "bad certificate peer0.org1.example.com tls: expired 2025-05-31T00:00:00.000Z; run pulumi up to renew the certificate with the same key",
       ],
     },
   ])(
-    "on 1 June, a certificate that is valid until $notAfter produces the findings $says",
-    ({ notAfter, says }) => {
-      expect(findings({ servers: at(notAfter) })).toEqual(says);
+    "on 1 June, a certificate that is valid until $notAfter produces the findings $message",
+    ({ notAfter, message }) => {
+      expect(findings({ servers: at(notAfter) })).toEqual(message);
     },
   );
 
@@ -329,20 +333,20 @@ describe("certificates", () => {
 
 test("without the stack outputs, the report lists what was not checked", () => {
   const { outputs: _, ...rest } = healthyObservation();
-  expect(statusOf(plan, plan.services, rest).notShown).toEqual([
+  expect(statusOf(plan, plan.services, rest).skippedChecks).toEqual([
     "user and CA certificates that are stored only in the stack outputs, because the outputs could not be read",
   ]);
 });
 
 test.each([
-  { status: "restarting", says: "restarting, exit status 1; it last exited because its disk is full" },
-  { status: "running", says: "Docker restarted it 5 s ago" },
-])("a known exit reason is shown only while the service is down: $status", ({ status, says }) => {
+  { status: "restarting", message: "restarting, exit status 1; it last exited because its disk is full" },
+  { status: "running", message: "Docker restarted it 5 s ago" },
+])("a known exit reason is shown only while the service is down: $status", ({ status, message }) => {
   const services = plan.services.filter(({ name }) => name === "kafka1");
   const containers = [container("dev-kafka1", { status, exitCode: 1, restarts: 3, upSeconds: 5 })];
   const observed = healthyObservation({
     servers: { k1: observedServer({ containers }) },
     exitReasons: { kafka1: "its disk is full" },
   });
-  expect(statusOf(plan, services, observed).findings.map((one) => one.says)).toEqual([says]);
+  expect(statusOf(plan, services, observed).findings.map((one) => one.message)).toEqual([message]);
 });

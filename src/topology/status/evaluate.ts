@@ -36,7 +36,7 @@ export function statusOf(
   const statuses = services.map((service) => serviceStatus(service, observed));
   const certificates = certificatesOf(plan, observed);
   const disks = disksOf(plan, observed);
-  const skipped = notShown(observed);
+  const skipped = skippedChecks(observed);
   const hibernated = hibernationOf(observed);
   // In a hibernated network, all quorums are expected to be down.
   const quorums = hibernated ? [] : observed.quorums;
@@ -46,7 +46,7 @@ export function statusOf(
   const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
   const channels = hibernated ? [] : channelStatuses(plan, quorums, statuses);
   const findings = [
-    ...Object.entries(observed.away).map(([server, reason]) =>
+    ...Object.entries(observed.unreachable).map(([server, reason]) =>
       finding("unknown", server, reason, observed.slow?.includes(server) ? "server-slow" : "unreachable"),
     ),
     ...enginesDown(observed),
@@ -70,7 +70,7 @@ export function statusOf(
   ];
   return {
     stack: plan.stack,
-    good: !hibernated && skipped.length === 0 && findings.every(({ level }) => level === "warn"),
+    healthy: !hibernated && skipped.length === 0 && findings.every(({ level }) => level === "warn"),
     ...(hibernated ? { hibernated } : {}),
     services: statuses,
     channels,
@@ -88,17 +88,17 @@ export function statusOf(
     alarms: Object.fromEntries(
       Object.entries(alarms).filter(([name]) => findings.some(({ alarm }) => alarm === name)),
     ),
-    notShown: skipped,
+    skippedChecks: skipped,
   };
 }
 
 function finding(
   level: StatusFinding["level"],
   subject: string,
-  says: string,
+  message: string,
   alarm?: string,
 ): StatusFinding {
-  return { level, subject, says, ...(alarm === undefined ? {} : { alarm }) };
+  return { level, subject, message, ...(alarm === undefined ? {} : { alarm }) };
 }
 
 function channelStatuses(
@@ -115,9 +115,9 @@ function channelStatuses(
     // The stack file may name a build that is not deployed. A member's probe lists what runs beside it.
     .filter(({ service, state }) => state !== "absent" || !contracts.includes(service))
     .filter(({ level }) => level === "bad" || level === "unknown")
-    .map(({ service, level, says }): [string, Fault] => [
+    .map(({ service, level, message }): [string, Fault] => [
       service,
-      { state: level === "bad" ? "down" : "unknown", reason: says },
+      { state: level === "bad" ? "down" : "unknown", reason: message },
     ]);
   return channels
     .filter((channel) => {
@@ -143,8 +143,8 @@ function unhealthyServiceFindings(
 ): StatusFinding[] {
   return statuses
     .filter(({ server }) => servers[server] !== undefined && servers[server].engineProblem === undefined)
-    .flatMap(({ service, server, level, says, alarm }) =>
-      level === "good" ? [] : finding(level, `${service} on ${server}`, says, alarm),
+    .flatMap(({ service, server, level, message, alarm }) =>
+      level === "good" ? [] : finding(level, `${service} on ${server}`, message, alarm),
     );
 }
 
@@ -173,14 +173,14 @@ export function toleranceFindings({ name: subject, quorum, health }: ObservedQuo
   if (isUnconfirmed(quorum, health))
     return [finding("unknown", subject, `${missing}: the quorum cannot be confirmed`, "quorum-unknown")];
   if (failures < 0)
-    return [{ level: "bad", subject, says: `${reason}: the quorum is lost`, alarm: "quorum-lost" }];
+    return [{ level: "bad", subject, message: `${reason}: the quorum is lost`, alarm: "quorum-lost" }];
   // A quorum that is too small to tolerate a failure is reported by `validate`.
   if (failures > 0 || unmetQuorumConditions(quorum, health).length === 0) return [];
   return [
     {
       level: "warn",
       subject,
-      says:
+      message:
         unobserved > 0
           ? `${missing}: one more failure may stop the quorum`
           : `${reason}: one more failure stops the quorum`,
@@ -216,8 +216,8 @@ function disksOf({ thresholds }: Plan, { servers }: Observation): DiskStatus[] {
 
 function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
   return disks.flatMap(({ server, path, usedPercent, freeKiB, level }) => {
-    const says = `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand the disk`;
-    return level === "good" ? [] : finding(level, server, says, "disk-full");
+    const message = `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand the disk`;
+    return level === "good" ? [] : finding(level, server, message, "disk-full");
   });
 }
 
@@ -257,24 +257,24 @@ function expiryFindings(certificates: readonly CertificateStatus[]): StatusFindi
 /** Reports containers with the stack's label that are not in the plan. Ignores temporary admin containers. */
 function unplannedContainerFindings({ services }: Plan, { servers }: Observation): StatusFinding[] {
   const planned = new Set(services.map(({ server, container }) => `${server} ${container}`));
-  const says = "has the stack's label but is not in the plan; see npx consortium drift";
+  const message = "has the stack's label but is not in the plan; see npx consortium drift";
   return Object.entries(servers).flatMap(([server, { containers }]) =>
     containers
       .filter(({ name, role }) => role !== "admin" && !planned.has(`${server} ${name}`))
-      .map(({ name }) => finding("warn", `${name} on ${server}`, says)),
+      .map(({ name }) => finding("warn", `${name} on ${server}`, message)),
   );
 }
 
-function notShown(observed: Observation): string[] {
-  const { outputs, away, notAsked = [] } = observed;
-  const unresponsive = [...Object.keys(away), ...enginesDown(observed).map(({ subject }) => subject)];
+function skippedChecks(observed: Observation): string[] {
+  const { outputs, unreachable, failedQueries = [] } = observed;
+  const unresponsive = [...Object.keys(unreachable), ...enginesDown(observed).map(({ subject }) => subject)];
   return [
     ...(outputs?.certificates
       ? []
       : [
           "user and CA certificates that are stored only in the stack outputs, because the outputs could not be read",
         ]),
-    ...notAsked,
+    ...failedQueries,
     ...(unresponsive.length === 0 ? [] : [`data from ${unresponsive.join(", ")} (no response)`]),
   ];
 }

@@ -31,11 +31,11 @@ describe("a hibernated network", () => {
       healthyObservation({ servers: hibernated(), quorums: [stopped] }),
     );
     expect(report.findings).toEqual([]);
-    expect(report).toMatchObject({ good: false, hibernated: sleep });
+    expect(report).toMatchObject({ healthy: false, hibernated: sleep });
     expect(report.zookeeper).toBeUndefined();
-    expect(new Set(report.services.map(({ says, level, state }) => `${says} ${level} ${state}`))).toEqual(
-      new Set(["hibernated good exited"]),
-    );
+    expect(
+      new Set(report.services.map(({ message, level, state }) => `${message} ${level} ${state}`)),
+    ).toEqual(new Set(["hibernated good exited"]));
   });
 
   test("absent containers, running containers and unreachable servers are still reported", () => {
@@ -48,7 +48,7 @@ describe("a hibernated network", () => {
           k2: { ...k2, containers: [] },
           p1: { ...p1, containers: p1.containers.map((one) => ({ ...one, status: "running" })) },
         },
-        away: { k1: "cannot be reached" },
+        unreachable: { k1: "cannot be reached" },
       }),
     ).toEqual([
       "unknown k1: cannot be reached",

@@ -34,7 +34,7 @@ export interface ObservedHibernation {
 /** The migration record (`npx consortium migrate`), stored on every server. */
 export interface ObservedMigration extends ObservedHibernation {
   /** The direction, e.g. `to raft` or `back`. */
-  readonly way: string;
+  readonly direction: string;
   /** The most recently started phase, or `done`. */
   readonly phase: string;
 }
@@ -78,7 +78,7 @@ export interface Observation {
   /** The state of each reachable server. Unreachable servers are listed in `away`. */
   readonly servers: Readonly<Record<string, ObservedServer>>;
   /** Unreachable servers, with the reason. */
-  readonly away: Readonly<Record<string, string>>;
+  readonly unreachable: Readonly<Record<string, string>>;
   /** The servers in `away` that were reached, but did not finish the login or the inspection in time. */
   readonly slow?: readonly string[];
   readonly quorums: readonly ObservedQuorum[];
@@ -91,7 +91,7 @@ export interface Observation {
   /** Services that responded to a client call. */
   readonly answered?: readonly string[];
   /** Checks that were skipped, each with the reason. */
-  readonly notAsked?: readonly string[];
+  readonly failedQueries?: readonly string[];
   /** The non-secret stack outputs. Absent if they could not be read. */
   readonly outputs?: PublicOutputs;
   readonly now: Date;

@@ -10,7 +10,7 @@ export interface StatusFinding {
   readonly level: Exclude<Level, "good">;
   /** Server, service, partition or certificate. */
   readonly subject: string;
-  readonly says: string;
+  readonly message: string;
   /** Name of the alarm that it raises. Absent if the finding includes its own remedy. */
   readonly alarm?: string;
 }
@@ -24,7 +24,7 @@ export interface ServiceStatus {
   readonly state: string;
   readonly level: Level;
   /** The service's quorum role (`leader`, `serving`), `ready`, `running`, `hibernated`, or its problem. */
-  readonly says: string;
+  readonly message: string;
   /** Name of the alarm that it raises. */
   readonly alarm?: string;
   readonly restarts?: number;
@@ -48,8 +48,8 @@ export interface DiskStatus extends Omit<ObservedDisk, "volumes"> {
 /** The status of a network. Each network type adds its own parts, such as `kafka`. */
 export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly stack: string;
-  /** Whether the network is healthy. False if it is hibernated or a check was skipped (`notShown`). */
-  readonly good: boolean;
+  /** Whether the network is healthy. False if it is hibernated or a check was skipped (`skippedChecks`). */
+  readonly healthy: boolean;
   /** When the network was hibernated, and by which user. Absent if the network is not hibernated. */
   readonly hibernated?: ObservedHibernation;
   readonly services: readonly ServiceStatus[];
@@ -71,5 +71,5 @@ export interface StatusReport extends Readonly<Record<string, unknown>> {
   /** Cause and action of the alarms that the findings raise. */
   readonly alarms: Alarms;
   /** Skipped checks, with the reason. */
-  readonly notShown: readonly string[];
+  readonly skippedChecks: readonly string[];
 }

@@ -20,7 +20,7 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
     ? "its server is too slow to inspect"
     : "its server does not respond";
   const verdict = unknown
-    ? { level: "unknown" as const, says: inspected ? "Docker does not respond" : silent }
+    ? { level: "unknown" as const, message: inspected ? "Docker does not respond" : silent }
     : evaluateService(service, container, observed);
   const reason = verdict.level === "bad" ? observed.exitReasons?.[name] : undefined;
   return {
@@ -29,29 +29,32 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
     server,
     state: unknown ? "unknown" : (container?.status ?? "absent"),
     ...verdict,
-    ...(reason === undefined ? {} : { says: `${verdict.says}; it last exited because ${reason}` }),
+    ...(reason === undefined ? {} : { message: `${verdict.message}; it last exited because ${reason}` }),
     ...(container ? { restarts: container.restarts } : {}),
     ...(container?.upSeconds === undefined ? {} : { upSeconds: container.upSeconds }),
     image: container ? `${shortImage(service.image)} ${shortId(container.image)}` : shortImage(service.image),
   };
 }
 
-type ServiceVerdict = Pick<ServiceStatus, "level" | "says"> & { readonly alarm?: CommonAlarm };
+type ServiceVerdict = Pick<ServiceStatus, "level" | "message"> & { readonly alarm?: CommonAlarm };
 
 function evaluateService(
   service: PlannedService,
   container: ObservedContainer | undefined,
   observed: Observation,
 ): ServiceVerdict {
-  if (!container) return { level: "bad", says: "its container is absent", alarm: "create-failed" };
+  if (!container) return { level: "bad", message: "its container is absent", alarm: "create-failed" };
   const isHibernated = hibernationOf(observed) !== undefined;
-  if (isHibernated && !runs(container)) return { level: "good", says: "hibernated" };
+  if (isHibernated && !runs(container)) return { level: "good", message: "hibernated" };
   if (isHibernated)
-    return { level: "bad", says: "is running although the network is hibernated; run npx consortium wake" };
+    return {
+      level: "bad",
+      message: "is running although the network is hibernated; run npx consortium wake",
+    };
   if (container.obstacle)
-    return { level: "bad", says: container.obstacle.says, alarm: container.obstacle.kind };
+    return { level: "bad", message: container.obstacle.message, alarm: container.obstacle.kind };
   if (container.status === "waiting")
-    return { level: "bad", says: "its pod is starting or terminating", alarm: "unhealthy" };
+    return { level: "bad", message: "its pod is starting or terminating", alarm: "unhealthy" };
   if (container.status !== "running") {
     const why = container.outOfMemory ? " (its memory limit was reached)" : "";
     const problem = container.startProblem;
@@ -67,7 +70,7 @@ function evaluateService(
         : `; Docker cannot start the container: ${problem}; fix the cause, then run npx consortium start`;
     return {
       level: "bad",
-      says: `${container.status}, exit status ${container.exitCode ?? 0}${why}${next}`,
+      message: `${container.status}, exit status ${container.exitCode ?? 0}${why}${next}`,
       alarm,
     };
   }
@@ -77,20 +80,20 @@ function evaluateService(
     return observed.quorums.some(
       ({ health }) => service.name in health.members && isUnobserved(service, health),
     )
-      ? { level: "unknown", says: notReadyReason }
-      : { level: "bad", says: notReadyReason, alarm: "unhealthy" };
+      ? { level: "unknown", message: notReadyReason }
+      : { level: "bad", message: notReadyReason, alarm: "unhealthy" };
   if (container.health === "unhealthy")
-    return { level: "bad", says: `${runner}'s health check fails`, alarm: "unhealthy" };
+    return { level: "bad", message: `${runner}'s health check fails`, alarm: "unhealthy" };
   // Docker may run its first health check long after the readiness check, so the readiness check takes precedence.
   if (container.health === "starting" && !service.ready?.length)
-    return { level: "warn", says: "Docker's health check has not passed yet" };
+    return { level: "warn", message: "Docker's health check has not passed yet" };
   if (container.restarts > 0 && (container.upSeconds ?? 0) < settledSeconds)
     return {
       level: "warn",
-      says: `${runner} restarted it ${container.upSeconds ?? 0} s ago`,
+      message: `${runner} restarted it ${container.upSeconds ?? 0} s ago`,
       alarm: "restarted",
     };
-  return { level: "good", says: partOf(service, observed) };
+  return { level: "good", message: partOf(service, observed) };
 }
 
 /** Checks whether the container is running, restarting or paused. */

@@ -47,7 +47,7 @@ export function healthyServers(): Record<string, ObservedServer> {
 export function healthyObservation(rest: Partial<Observation> = {}): Observation {
   return {
     servers: healthyServers(),
-    away: {},
+    unreachable: {},
     quorums: [],
     heights: {},
     unanswered: {},
@@ -60,7 +60,7 @@ export function healthyObservation(rest: Partial<Observation> = {}): Observation
 /** Returns the report's findings as `level subject: says`. */
 export function findings(given: Partial<Observation>): string[] {
   return statusOf(plan, plan.services, healthyObservation(given)).findings.map(
-    ({ level, subject, says }) => `${level} ${subject}: ${says}`,
+    ({ level, subject, message }) => `${level} ${subject}: ${message}`,
   );
 }
 

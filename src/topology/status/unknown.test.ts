@@ -20,11 +20,11 @@ test.each<QuorumRules>([raftRules, bftRules, ordererRules, brokerRules, zookeepe
       const members = Object.fromEntries([..."1234"].map((name) => [name, { ...result, heights: {} }]));
       const observed = {
         servers: {},
-        away: { k1: "no key file" },
+        unreachable: { k1: "no key file" },
         quorums: [quorum("q", { rules, members })],
       };
       const report = statusOf(plan, plan.services, healthyObservation(observed));
-      expect(report).toMatchObject({ good: false, quorums: [{ tolerates: null }] });
+      expect(report).toMatchObject({ healthy: false, quorums: [{ tolerates: null }] });
       expect(Object.keys(report.alarms)).toEqual(["quorum-unknown", "unreachable"]);
       expect(JSON.stringify(report)).not.toMatch(/"bad"|lost|recover-quorum|replace|forget/);
     }

@@ -62,10 +62,10 @@ export function changedSettingLines(before: unknown, after: unknown, path: Path 
   if (Array.isArray(before) && Array.isArray(after) && Math.max(was.length, is.length) > shownCharacters) {
     if (before.length === after.length)
       return before.flatMap((one, at) => changedSettingLines(one, after[at], [...path, at]));
-    const only = (verb: string, list: unknown[], other: unknown[]) => {
+    const only = (command: string, list: unknown[], other: unknown[]) => {
       const others = new Set(other.map(show));
       const own = list.map(show).filter((one) => !others.has(one));
-      return own.length > 0 ? [`${verb} ${own.join(", ")}`] : [];
+      return own.length > 0 ? [`${command} ${own.join(", ")}`] : [];
     };
     const changes = [...only("added", after, before), ...only("removed", before, after)];
     if (changes.length > 0) return [`${name}: ${changes.join("; ")}`];

@@ -112,7 +112,7 @@ export const wefeNetworkType: NetworkType = {
       traits: [`${side} on ${server}`],
       within: [`server ${server}`],
       reason: "it would start with empty databases",
-      instead: "if its server is lost, see docs/guides/teardown.md",
+      alternative: "if its server is lost, see docs/guides/teardown.md",
     })),
     ...(wefe && fisco ? registrationIdentity(settings, fisco) : []),
   ],
@@ -149,7 +149,7 @@ function registrationIdentity(
       traits: [],
       within: ["the union", `node ${node}`],
       reason: "it is registered under that node's ID, and exits if it connects to another node",
-      instead: `the union uses the first sealer or observer, by name, of the console's agency, and prefers those on ${server}. Keep that node's role and server and the console's agency, and give new nodes names that sort after it`,
+      alternative: `the union uses the first sealer or observer, by name, of the console's agency, and prefers those on ${server}. Keep that node's role and server and the console's agency, and give new nodes names that sort after it`,
     },
   ];
 }

@@ -19,7 +19,7 @@ export const dataSyncCaughtUp: CaughtUpCheck = {
 
 /** The union service's exit when the chain has its record and MongoDB does not. */
 export const registeredTwice: KnownReason = {
-  said: /registerUnionNode to blockchain failed[\s\S]{0,300}data already exists/,
+  reported: /registerUnionNode to blockchain failed[\s\S]{0,300}data already exists/,
   means:
     "the chain has the union service's registration, but MongoDB does not. It should recover once wefe-blockchain-data-sync has caught up; see docs/networks/wefe.md",
 };

@@ -21,9 +21,9 @@ const raw = {
   toy: { members: { one: { server: "a" }, two: { server: "b" } } },
 };
 
-const { good, findings } = checkStack(loadStack(raw, { stack: "toys", directory: process.cwd() }));
-if (!good) throw new Error(JSON.stringify(findings));
-const { plan } = good;
+const { valid, findings } = checkStack(loadStack(raw, { stack: "toys", directory: process.cwd() }));
+if (!valid) throw new Error(JSON.stringify(findings));
+const { plan } = valid;
 const registered = await runProgram("toys", raw);
 process.stdout.write(
   JSON.stringify({

@@ -71,7 +71,7 @@ test("every layer supports the new network type: rules, plan, sizes, flows, star
       "docker:index/container:Container toys-one",
       "docker:index/container:Container toys-two",
     ],
-    steps: ["toy-greeting", "toys-formed", "toys-ready"],
+    steps: ["toy-greeting", "toys-healthy", "toys-ready"],
   });
 }, 120_000);
 

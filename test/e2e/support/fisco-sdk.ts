@@ -87,20 +87,20 @@ export class FiscoSdk {
    * 2.x only. Queries group 1 from a console directory, which holds `conf/config.toml` and the certificates it references.
    * @param contract the contract to look up in the Contract Name Service (CNS)
    */
-  query(place: string, sdkCertificate: "rsa" | "ec", contract: string): Promise<ProcessResult> {
+  query(location: string, sdkCertificate: "rsa" | "ec", contract: string): Promise<ProcessResult> {
     const command = this.#java(javaOptions[sdkCertificate], "AskChain", "conf/config.toml", "1", contract);
-    return tryRun(command, { cwd: place, timeoutSeconds: 300 });
+    return tryRun(command, { cwd: location, timeoutSeconds: 300 });
   }
 
   /**
    * 3.x only. Deploys HelloWorld in the default group, and calls `get`, `set(text)` and `get`.
-   * @param place a directory with `config.toml` and the certificates it references
+   * @param location a directory with `config.toml` and the certificates it references
    * @throws Error with the SDK's output if it cannot connect or a transaction fails
    */
-  async useContract(place: string, text: string): Promise<z.infer<typeof greeting>> {
+  async useContract(location: string, text: string): Promise<z.infer<typeof greeting>> {
     const { abi, bytecode } = await compileHelloWorld();
     const command = this.#java([], "UseContract", "config.toml", abi, bytecode, text);
-    return greeting.parse(lastLine(await run(command, { cwd: place, timeoutSeconds: 300 })));
+    return greeting.parse(lastLine(await run(command, { cwd: location, timeoutSeconds: 300 })));
   }
 
   /** Encodes and signs transactions without a chain. */

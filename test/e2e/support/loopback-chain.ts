@@ -102,12 +102,12 @@ export class LoopbackChain {
   }
 
   /** Writes the console files of the `union` agency, with optional overrides. Returns the console's directory. */
-  console(instead: Partial<SdkFiles> = {}): string {
+  console(observed: Partial<SdkFiles> = {}): string {
     const folder = join(this.#folder, `console-${this.#consoles++}`);
     const service = this.#plan.services.find(({ role }) => role === "fisco-console");
     if (!service) throw new Error("the plan has no console");
     this.#write(service, "/console", folder);
-    for (const [name, text] of Object.entries(instead)) write(join(folder, "conf", name), text);
+    for (const [name, text] of Object.entries(observed)) write(join(folder, "conf", name), text);
     return folder;
   }
 

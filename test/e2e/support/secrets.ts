@@ -132,12 +132,12 @@ async function writeEvidence(
     ["pulumi config", () => stack.pulumi("config", "--stack", stack.name)],
   ];
   // Limit concurrency: sshd accepts ten simultaneous logins.
-  const steps = await inParallel(3, shown, async ([place, command], nth) => {
+  const steps = await inParallel(3, shown, async ([location, command], nth) => {
     const { stdout, stderr } = await command();
     const file = join(folder, `${nth}.txt`);
     // A command that printed only an error leaves an empty file, which is reported as not searched.
     await writeFile(file, stdout === "" ? "" : `${stdout}${stderr}`);
-    return searchStep(`printed: ${place}`, here, [file]);
+    return searchStep(`printed: ${location}`, here, [file]);
   });
   steps.push(searchStep("plan files of the stack", here, [join(folder, "plans")]));
   await mkdir(join(folder, "processes"));

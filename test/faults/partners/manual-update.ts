@@ -63,7 +63,7 @@ export class ManualClient {
     const refusal = await this.#client.update("trade", envelope);
     if (refusal) throw new Error(JSON.stringify(refusal));
     await pollUntil(new Deadline(60), "the update's block", async () =>
-      (await this.config()).number > number ? { done: true } : { instead: `block ${number}` },
+      (await this.config()).number > number ? { done: true } : { observed: `block ${number}` },
     );
   }
 }

@@ -200,18 +200,21 @@ export async function scanForKeys(
     ]),
   );
   const places = Object.entries(holdings).flatMap(([owner, texts]) =>
-    Object.entries(texts).map(([place, text]) => ({
+    Object.entries(texts).map(([location, text]) => ({
       owner,
-      place,
+      location,
       keys: [...keysIn(text)].filter((key) => !sample.has(key)),
     })),
   );
-  for (const { owner, place, keys } of places) {
-    findings.expect(keys.length > 0, `the scan found no key of ${owner} in ${place}, so it proves nothing`);
+  for (const { owner, location, keys } of places) {
+    findings.expect(
+      keys.length > 0,
+      `the scan found no key of ${owner} in ${location}, so it proves nothing`,
+    );
     for (const other of places.filter((one) => one.owner !== owner))
       findings.expect(
         !other.keys.some((key) => keys.includes(key)),
-        `${other.place} has a key from ${place}`,
+        `${other.location} has a key from ${location}`,
       );
   }
   let files = 0;
@@ -223,6 +226,6 @@ export async function scanForKeys(
       findings.expect(!hasPrivateKey(await readFile(path, "latin1")), `${path} has a private key`);
     }
   findings.note(
-    `keys: ${places.map(({ place, keys }) => `${keys.length} in ${place}`).join(", ")}; ${files} project files searched`,
+    `keys: ${places.map(({ location, keys }) => `${keys.length} in ${location}`).join(", ")}; ${files} project files searched`,
   );
 }

@@ -52,11 +52,11 @@ const move =
   ({ nodes }) =>
     Object.entries(nodes).flatMap(([name, node]) =>
       places
-        .filter((place) => place !== node[key])
+        .filter((location) => location !== node[key])
         .map(
-          (place): Candidate => [
-            `${name} to ${place ?? "data-root"}`,
-            { nodes: { ...nodes, [name]: { ...node, [key]: place, onMove } } },
+          (location): Candidate => [
+            `${name} to ${location ?? "data-root"}`,
+            { nodes: { ...nodes, [name]: { ...node, [key]: location, onMove } } },
           ],
         ),
     );

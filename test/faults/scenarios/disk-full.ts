@@ -31,7 +31,7 @@ export const diskFull: Scenario = {
       findings.expect(disk !== undefined, `status does not report the disk of ${host}`);
       const output = report.findings.find(({ level, subject }) => level === "bad" && subject.includes(host));
       findings.note(
-        `status after ${((Date.now() - begun) / 1000).toFixed(0)} s: ${output?.subject ?? "-"}: ${output?.says ?? "-"}`,
+        `status after ${((Date.now() - begun) / 1000).toFixed(0)} s: ${output?.subject ?? "-"}: ${output?.message ?? "-"}`,
       );
       await pause(Math.max(0, fullSeconds * 1000 - (Date.now() - begun)));
       const stopped = (await onHost(host, "docker ps -a --format '{{.Names}} {{.Status}}'"))

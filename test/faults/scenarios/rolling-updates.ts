@@ -76,14 +76,14 @@ export const raftOrderersRolled: Scenario = rollingUpdateScenario(
 );
 
 export const restartedByCommand: Scenario = {
-  name: "restarted-by-verb",
+  name: "restarted-by-command",
   title: "`npx consortium restart` restarts every service under load",
   holds: "nothing is lost, each quorum's leader restarts last, and the next update has no changes",
   starts: "network",
   testEnv: "kafka13",
   async run(stage) {
     const { testEnv, findings } = stage;
-    await underLoad("restarted-by-verb", stage, async () => {
+    await underLoad("restarted-by-command", stage, async () => {
       const begun = Date.now();
       const { order, restarted } = await testEnv.stack.consortium<RestartReport>("restart", "*", "--yes");
       findings.note(

@@ -9,7 +9,7 @@ export const shareTrade = (stack: FakeStack) =>
   stack.storeStep("fabric:ChannelConfig", {
     channel: "trade",
     orderers: [],
-    wanted: { ordering: { organizations: [], consensus: { type: "etcdraft" } }, organizations: [] },
+    desired: { ordering: { organizations: [], consensus: { type: "etcdraft" } }, organizations: [] },
     managed: { revisions: { "Application/PartnerMSP": 1 } },
   });
 

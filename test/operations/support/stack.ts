@@ -182,7 +182,7 @@ export class FakeStack {
   #recordStore(servers: readonly string[]): RecordStore {
     const holder = {
       id: "other",
-      verb: "restart",
+      command: "restart",
       user: "ann",
       host: "laptop",
       time: "2026-01-01T00:00:00Z",
@@ -198,7 +198,7 @@ export class FakeStack {
       signal: async () => {},
       readQuorumState: async () => ({
         kept: new Map(servers.map((server) => [server, { volumes: {}, accepted: [], ...this.quorumState }])),
-        away: new Map(),
+        unreachable: new Map(),
       }),
       replicas: ({ name }) =>
         servers.map((server) => ({

@@ -50,9 +50,9 @@ test.each([
   { file: "test/snapshots/stacks/raft-orgs.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "test/snapshots/stacks/bft.yaml", hosts: demo, services: 11, warnings: [] },
 ])("$file is valid, even on small lab hosts", ({ file, hosts, services, warnings }) => {
-  const { findings, good } = validateExample(file, hosts);
+  const { findings, valid } = validateExample(file, hosts);
   expect(findings.map(({ rule }) => rule)).toEqual(warnings);
-  expect(good?.plan.services).toHaveLength(services);
+  expect(valid?.plan.services).toHaveLength(services);
 });
 
 /** Validates only the WeFe stack files, without the contents of their packages. */
@@ -65,9 +65,9 @@ test.each([
   },
   { file: "Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"], warnings: [] },
 ])("$file is valid", ({ file, hosts, nodes, warnings }) => {
-  const { findings, good } = validateExample(file, hosts, { cpus: 16, memory: "64GiB", disk: "500GiB" });
+  const { findings, valid } = validateExample(file, hosts, { cpus: 16, memory: "64GiB", disk: "500GiB" });
   expect(findings.map(({ rule }) => rule)).toEqual(warnings);
-  expect(good?.plan.services.filter(({ role }) => role === "fisco-node").map(({ name }) => name)).toEqual(
+  expect(valid?.plan.services.filter(({ role }) => role === "fisco-node").map(({ name }) => name)).toEqual(
     nodes,
   );
 });
@@ -76,7 +76,7 @@ test("the Kafka demo and the 13-host lab stack run the same network as the produ
   const names = (file: string, hosts: readonly string[] | undefined) =>
     validateExample(file, hosts)
       // A chaincode service's name contains its port, which depends on the tier.
-      .good?.plan.services.map(({ name }) => name.replace(/^mycc-\d+-/, "mycc-"))
+      .valid?.plan.services.map(({ name }) => name.replace(/^mycc-\d+-/, "mycc-"))
       .filter((name) => name !== "registry");
   const production = names("Pulumi.prod.yaml", undefined);
   expect(names("Pulumi.kafka.yaml", kafkaDemo)).toEqual(production);

@@ -17,7 +17,7 @@ export interface ConsoleContext {
 const ids = z.array(z.string());
 
 /** Runs one command line and returns its output or error text. Returns undefined for `quit`. */
-export async function command(place: ConsoleContext, line: string): Promise<string | undefined> {
+export async function command(location: ConsoleContext, line: string): Promise<string | undefined> {
   const [name = "", ...args] = line.trim().split(/\s+/);
   try {
     switch (name) {
@@ -28,17 +28,17 @@ export async function command(place: ConsoleContext, line: string): Promise<stri
       case "exit":
         return undefined;
       case "getBlockNumber":
-        return `${Number(await place.client.rpc("getBlockNumber", []))}\n`;
+        return `${Number(await location.client.rpc("getBlockNumber", []))}\n`;
       case "getPbftView":
-        return `${Number(await place.client.rpc("getPbftView", []))}\n`;
+        return `${Number(await location.client.rpc("getPbftView", []))}\n`;
       case "getSealerList":
-        return list(ids.parse(await place.client.rpc("getSealerList", [])));
+        return list(ids.parse(await location.client.rpc("getSealerList", [])));
       case "getObserverList":
-        return list(ids.parse(await place.client.rpc("getObserverList", [])));
+        return list(ids.parse(await location.client.rpc("getObserverList", [])));
       case "deployByCNS":
-        return await deploy(place, args);
+        return await deploy(location, args);
       case "queryCNS":
-        return await query(place, args);
+        return await query(location, args);
       default:
         return `Undefined command: "${line.trim()}". Try "help".\n`;
     }

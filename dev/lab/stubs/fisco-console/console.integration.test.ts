@@ -50,7 +50,7 @@ test("queryCNS prints its table in the same format as the real console", () => {
   );
 });
 
-const place = mkdtempSync(join(tmpdir(), "stub-console-"));
+const location = mkdtempSync(join(tmpdir(), "stub-console-"));
 const children: ReturnType<typeof spawn>[] = [];
 let chain: TestChain;
 
@@ -59,25 +59,25 @@ beforeAll(async () => {
     ...nodeBundle,
     absWorkingDir: root,
     entryPoints: { node: "dev/lab/stubs/fisco/main.ts", console: "dev/lab/stubs/fisco-console/main.ts" },
-    outdir: place,
+    outdir: location,
     outExtension: { ".js": ".mjs" },
   });
-  chain = await writeChain(place, [[], [0]]);
+  chain = await writeChain(location, [[], [0]]);
   for (const { folder } of chain.nodes)
     children.push(
-      spawn(process.execPath, [join(place, "node.mjs"), "-c", "config.ini"], {
+      spawn(process.execPath, [join(location, "node.mjs"), "-c", "config.ini"], {
         cwd: folder,
         stdio: "inherit",
       }),
     );
-  cpSync(chain.sdk, join(place, "console", "conf"), { recursive: true });
+  cpSync(chain.sdk, join(location, "console", "conf"), { recursive: true });
   writeFileSync(
-    join(place, "console", "conf", "config.toml"),
+    join(location, "console", "conf", "config.toml"),
     toml(`127.0.0.1:${chain.nodes[1]?.ports.channel}`),
   );
-  mkdirSync(join(place, "console", "contracts", "solidity"), { recursive: true });
+  mkdirSync(join(location, "console", "contracts", "solidity"), { recursive: true });
   writeFileSync(
-    join(place, "console", "contracts", "solidity", "HelloWorld.sol"),
+    join(location, "console", "contracts", "solidity", "HelloWorld.sol"),
     "contract HelloWorld {}\n",
   );
 }, 60_000);
@@ -86,8 +86,8 @@ afterAll(() => {
 });
 
 function runConsole(args: [string, ...string[]], stdin?: string) {
-  return tryRun([process.execPath, join(place, "console.mjs"), ...args], {
-    cwd: join(place, "console"),
+  return tryRun([process.execPath, join(location, "console.mjs"), ...args], {
+    cwd: join(location, "console"),
     timeoutSeconds: 60,
     ...(stdin === undefined ? {} : { stdin }),
   });
@@ -123,7 +123,7 @@ test("a node exits with 0 on SIGTERM and fails to restart after a genesis change
   expect(await ended).toBe(0);
   const file = join(node.folder, "conf", "group.1.genesis");
   writeFileSync(file, readFileSync(file, "utf8").replace("max_trans_num=1000", "max_trans_num=2000"));
-  const again = await tryRun([process.execPath, join(place, "node.mjs"), "-c", "config.ini"], {
+  const again = await tryRun([process.execPath, join(location, "node.mjs"), "-c", "config.ini"], {
     cwd: node.folder,
     timeoutSeconds: 30,
   });

@@ -16,9 +16,9 @@ async function main([mode, ...args]: readonly string[]): Promise<void> {
   const folder = process.cwd();
   const group = mode === "interactive" ? Number(args[0] ?? "1") : 1;
   if (!Number.isInteger(group) || group < 1) throw new Error(`start.sh ${args[0]}: not a group`);
-  const place: ConsoleContext = { client: await connect(folder, group), folder, receiptSeconds };
+  const location: ConsoleContext = { client: await connect(folder, group), folder, receiptSeconds };
   if (mode === "once") {
-    process.stdout.write((await command(place, args.join(" "))) ?? "");
+    process.stdout.write((await command(location, args.join(" "))) ?? "");
   } else {
     console.log("=".repeat(92));
     console.log("Welcome to FISCO BCOS console(2.9.2-stand-in)!");
@@ -26,13 +26,13 @@ async function main([mode, ...args]: readonly string[]): Promise<void> {
     console.log("=".repeat(92));
     process.stdout.write(`[group:${group}]> `);
     for await (const line of createInterface({ input: process.stdin, crlfDelay: Number.POSITIVE_INFINITY })) {
-      const output = await command(place, line);
+      const output = await command(location, line);
       if (output === undefined) break;
       process.stdout.write(`${output}\n[group:${group}]> `);
     }
     console.log("");
   }
-  place.client.close();
+  location.client.close();
 }
 
 async function connect(folder: string, group: number): Promise<ChannelClient> {

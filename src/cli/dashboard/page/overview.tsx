@@ -8,7 +8,7 @@ type Network = ReturnType<Api["network"]>;
 
 /** Colour is never the only sign of a level. */
 const marks: Readonly<Record<Level, readonly [symbol: string, word: string]>> = {
-  good: ["●", "healthy"],
+  healthy: ["●", "healthy"],
   warn: ["▲", "warning"],
   unknown: ["?", "unknown"],
   bad: ["✕", "failure"],
@@ -21,11 +21,11 @@ export const Mark = ({ level }: { level: Level }) => (
 );
 
 /** Returns the level of a whole report, with its title. */
-export function verdictOf({ good, hibernated, findings }: StatusReport): readonly [Level, string] {
+export function verdictOf({ healthy, hibernated, findings }: StatusReport): readonly [Level, string] {
   if (findings.some(({ level }) => level === "bad")) return ["bad", "Unhealthy"];
   if (findings.some(({ level }) => level === "unknown")) return ["unknown", "Unknown"];
   if (hibernated) return ["warn", "Hibernated"];
-  if (!good) return ["warn", "Partly checked"];
+  if (!healthy) return ["warn", "Partly checked"];
   return findings.length > 0 ? ["warn", "Healthy, with warnings"] : ["good", "Healthy"];
 }
 
@@ -120,14 +120,14 @@ function QuorumTile(props: StatusReport["quorums"][number] & { services: readonl
   );
 }
 
-function Alarms({ findings, alarms, notShown, hibernated }: StatusReport) {
+function Alarms({ findings, alarms, skippedChecks, hibernated }: StatusReport) {
   const rows = findings
     .toSorted((a, b) => Number(b.level === "bad") - Number(a.level === "bad"))
-    .map(({ level, subject, says, alarm = "" }) => [
+    .map(({ level, subject, message, alarm = "" }) => [
       <Mark key="level" level={level} />,
       <code key="alarm">{alarm}</code>,
       subject,
-      says,
+      message,
       <span key="action" title={alarms[alarm]?.cause}>
         {alarms[alarm]?.action}
       </span>,
@@ -144,7 +144,7 @@ function Alarms({ findings, alarms, notShown, hibernated }: StatusReport) {
       ) : (
         <Empty>No alarms.</Empty>
       )}
-      {notShown.length > 0 && <p class="muted">Not checked: {notShown.join("; ")}.</p>}
+      {skippedChecks.length > 0 && <p class="muted">Not checked: {skippedChecks.join("; ")}.</p>}
     </>
   );
 }
@@ -163,13 +163,14 @@ function Topology({ services, owners }: { services: readonly ServiceStatus[]; ow
             {byName(groupedBy(own, ({ server }) => server)).map(([server, placed]) => (
               <div class={`server ${placed.some(({ level }) => level === "bad") ? "bad" : ""}`} key={server}>
                 <h4>{server}</h4>
-                {placed.map(({ service, role, level, says, image }) => (
+                {placed.map(({ service, role, level, message, image }) => (
                   <details key={service}>
                     <summary>
-                      <Mark level={level} /> {service} {says === "leader" && <span class="tag">leader</span>}
+                      <Mark level={level} /> {service}{" "}
+                      {message === "leader" && <span class="tag">leader</span>}
                     </summary>
                     <small>
-                      {role}: {says}
+                      {role}: {message}
                       <br />
                       {image}
                     </small>

@@ -41,7 +41,7 @@ function run(script: string) {
   return { status, stdout, stderr };
 }
 
-const copied = { way: "to raft" as const, stack: "prod", network: "3f9a", volumes: ["prod-o1-ledger"] };
+const copied = { direction: "to raft" as const, stack: "prod", network: "3f9a", volumes: ["prod-o1-ledger"] };
 const copy = "prod-o1-ledger-before-raft";
 
 test("a restore returns the volume to the backup and discards later data", () => {
@@ -71,7 +71,9 @@ test("nothing is restored while a backup is missing", () => {
   run(backupScript(copied));
   write("prod-o1-ledger", "new", "later");
   write("prod-k1-data", "log", "messages");
-  const { status } = run(restoreScript({ way: "to raft", volumes: ["prod-o1-ledger", "prod-k1-data"] }));
+  const { status } = run(
+    restoreScript({ direction: "to raft", volumes: ["prod-o1-ledger", "prod-k1-data"] }),
+  );
   expect(status).not.toBe(0);
   expect(existsSync(pathOf("prod-o1-ledger", "new"))).toBe(true);
 });

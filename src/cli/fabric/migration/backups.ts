@@ -8,14 +8,14 @@ export interface BackupSpec {
   /** Network ID, so that `npx consortium purge` removes the backups with the other volumes. */
   readonly network: string;
   /** Part of the backup name, so that backups of different migrations can coexist. */
-  readonly way: ForwardDirection;
+  readonly direction: ForwardDirection;
   /** Docker volume names. */
   readonly volumes: readonly string[];
 }
 
 /** Returns the name of a volume's backup. */
-function backupName(volume: string, way: ForwardDirection): string {
-  return `${volume}-before-${way.slice("to ".length)}`;
+function backupName(volume: string, direction: ForwardDirection): string {
+  return `${volume}-before-${direction.slice("to ".length)}`;
 }
 
 /**
@@ -42,7 +42,7 @@ function lockScript([first = ""]: readonly string[]): string {
 }
 
 /** Returns a script that backs up and verifies the volumes of stopped services. Replaces older backups. */
-export function backupScript({ stack, network, way, volumes }: BackupSpec): string {
+export function backupScript({ stack, network, direction, volumes }: BackupSpec): string {
   const labels = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`, `${labelKey.role}=copy`]
     .map((label) => `--label ${quote(label)}`)
     .join(" ");
@@ -51,7 +51,7 @@ export function backupScript({ stack, network, way, volumes }: BackupSpec): stri
     lockScript(volumes) +
     volumes
       .map((volume) => {
-        const [from, to] = [quote(volume), quote(backupName(volume, way))];
+        const [from, to] = [quote(volume), quote(backupName(volume, direction))];
         return `at ${from} >/dev/null\ndocker volume create ${labels} ${to} >/dev/null\ncopy ${from} ${to}\n`;
       })
       .join("")
@@ -59,18 +59,18 @@ export function backupScript({ stack, network, way, volumes }: BackupSpec): stri
 }
 
 /** Returns a script that restores and verifies the backups. It changes no volume unless all backups exist. */
-export function restoreScript({ way, volumes }: Pick<BackupSpec, "way" | "volumes">): string {
+export function restoreScript({ direction, volumes }: Pick<BackupSpec, "direction" | "volumes">): string {
   return (
     tools +
     lockScript(volumes) +
-    volumes.map((volume) => `at ${quote(backupName(volume, way))} >/dev/null\n`).join("") +
-    volumes.map((volume) => `copy ${quote(backupName(volume, way))} ${quote(volume)}\n`).join("")
+    volumes.map((volume) => `at ${quote(backupName(volume, direction))} >/dev/null\n`).join("") +
+    volumes.map((volume) => `copy ${quote(backupName(volume, direction))} ${quote(volume)}\n`).join("")
   );
 }
 
 /** Returns a script that removes any existing backups. */
-export function removeScript({ way, volumes }: Pick<BackupSpec, "way" | "volumes">): string {
-  return `docker volume rm --force ${volumes.map((volume) => quote(backupName(volume, way))).join(" ")} >/dev/null\n`;
+export function removeScript({ direction, volumes }: Pick<BackupSpec, "direction" | "volumes">): string {
+  return `docker volume rm --force ${volumes.map((volume) => quote(backupName(volume, direction))).join(" ")} >/dev/null\n`;
 }
 
 /** Returns a script that prints the KiB needed for the backups and the KiB free for Docker volumes. */

@@ -54,9 +54,9 @@ export async function changeChannels(
             orderers.map((orderer) => readChannelState(migration, orderer, channel)),
           );
           const instead = notSettled(observed, desired);
-          return instead === undefined ? { done: true } : { instead };
+          return instead === undefined ? { done: true } : { observed: instead };
         } catch (error) {
-          return { instead: shortReason(error) };
+          return { observed: shortReason(error) };
         }
       },
     );
@@ -100,7 +100,7 @@ export async function channelObstacles(
   const closed = stateChange(present, "maintenance")?.to;
   if (!closed) return [];
   const unfit =
-    migration.way === "to bft"
+    migration.direction === "to bft"
       ? bftMigrationBlockers(
           readChannelConfig(block),
           Object.values(migration.target.networks.fabric.ordering.endpoints).map(endpointText),

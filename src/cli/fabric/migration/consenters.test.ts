@@ -52,7 +52,7 @@ function changeWith(shownBy: (orderer: string) => string) {
     to: async ({ name }: { name: string }) => ({ run: () => run(name) }),
   } as unknown as Runtime;
   return consensusChange({
-    way: "to bft",
+    direction: "to bft",
     context: { plan, runtime } as unknown as CommandContext,
     target,
     network: "3f9a",

@@ -10,7 +10,7 @@ import { ordererConnections } from "../orderer-connections.js";
 
 /** The context of a consensus migration. */
 export interface Migration {
-  readonly way: ForwardDirection;
+  readonly direction: ForwardDirection;
   /** The context with the plan before the migration. */
   readonly context: CommandContext;
   /** The plan after the migration. */

@@ -111,9 +111,9 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
       throw new Error(
         `${ended.join(", ")} did not stop in time and had to be killed, so some data may not be on disk. Run the command again`,
       );
-    const { context, network, way } = migration;
+    const { context, network, direction } = migration;
     await runOnOrderingVolumes(migration, "backing up the volumes", (volumes) =>
-      backupScript({ stack: context.plan.stack, network, way, volumes }),
+      backupScript({ stack: context.plan.stack, network, direction, volumes }),
     );
   },
 
@@ -154,7 +154,7 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
           ({ peer, channel }) => (heights[peer]?.[channel] ?? 0) < (goal[channel] ?? 0),
         );
         const names = behind.map(({ peer, channel }) => `${peer} in ${channel}`);
-        return names.length === 0 ? { done: true } : { instead: `behind: ${names.join(", ")}` };
+        return names.length === 0 ? { done: true } : { observed: `behind: ${names.join(", ")}` };
       },
     );
   },
@@ -168,7 +168,7 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
   async restore(migration) {
     await stopOrdering(migration);
     await runOnOrderingVolumes(migration, "restoring the backups", (volumes) =>
-      restoreScript({ way: migration.way, volumes }),
+      restoreScript({ direction: migration.direction, volumes }),
     );
   },
 
@@ -178,7 +178,7 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
 /** Removes the backups, which are not needed after the migration. */
 export async function removeBackups(migration: Migration): Promise<void> {
   await runOnOrderingVolumes(migration, "removing the backups", (volumes) =>
-    removeScript({ way: migration.way, volumes }),
+    removeScript({ direction: migration.direction, volumes }),
   );
 }
 

@@ -27,15 +27,21 @@ export interface RecoveryRun {
   readonly recovery: Recovery;
   readonly quorum: PlannedQuorum;
   readonly context: CommandContext;
-  readonly place: StackRef;
+  readonly stackRef: StackRef;
 }
 
 const up = ["up", "--yes", "--skip-preview", "--refresh"];
 
 /** Plans the recovery. If the quorum works, the plan stops no orderer and only finishes an interrupted recovery. */
-export async function planRecovery({ recovery, quorum, context, place }: RecoveryRun): Promise<Assessment> {
-  const network = networkOf(await readCurrentState(place, context.plan));
-  if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
+export async function planRecovery({
+  recovery,
+  quorum,
+  context,
+  stackRef,
+}: RecoveryRun): Promise<Assessment> {
+  const network = networkOf(await readCurrentState(stackRef, context.plan));
+  if (network === undefined)
+    throw new UsageError(`stack ${stackRef.stack} has no network yet; run pulumi up`);
   const gate = { ...quorumWithClient(quorum, context), stack: recovery.stack, network };
   const kept = await readStoredState(gate, context.connections);
   try {
@@ -62,7 +68,7 @@ export async function recover(
   { rebuilt }: Assessment,
   withLease: WithLease,
 ): Promise<void> {
-  const { recovery, quorum, context, place } = run;
+  const { recovery, quorum, context, stackRef } = run;
   const waves = wavesOf(context.plan, quorum.members);
   if (rebuilt.length > 0) {
     await createVolumes(run);
@@ -76,7 +82,7 @@ export async function recover(
     });
   }
   logProgress("starting the orderers");
-  await streamPulumi(place, up);
+  await streamPulumi(stackRef, up);
   await waitUntilQuorumHealthy(quorumWithClient(quorum, context), context.runtime);
   await withVolumes(context.connections, "inspect", async (open) => {
     for (const orderer of recovery.orderers) await (await open(orderer))?.(`rm -f ${recoveryMarker}`);
@@ -84,7 +90,7 @@ export async function recover(
 }
 
 /** Runs `pulumi up` to prepare new servers and create missing volumes. It is expected to fail on an empty volume. */
-async function createVolumes({ recovery, context, place }: RecoveryRun): Promise<void> {
+async function createVolumes({ recovery, context, stackRef }: RecoveryRun): Promise<void> {
   const allExist = async () =>
     (await Promise.all(recovery.orderers.map((one) => volumeExists(one, context.connections)))).every(
       Boolean,
@@ -92,7 +98,7 @@ async function createVolumes({ recovery, context, place }: RecoveryRun): Promise
   if (await allExist()) return;
   logProgress("creating the missing volumes");
   const args = [...up, "--non-interactive", "--suppress-outputs"];
-  const failure = await runPulumi(args, place).then(() => "", messageOf);
+  const failure = await runPulumi(args, stackRef).then(() => "", messageOf);
   if (!(await allExist())) throw new Error(`the missing volumes were not created\n${failure}`);
 }
 

@@ -46,10 +46,13 @@ export class TestChannel {
 
   /** Runs the steps `managed` and `configure-channel` for a stack file with these edits. */
   async up(edits: Partial<Genesis> = {}, siblings: readonly string[] = []): Promise<this> {
-    const file = { kind: "application", wanted: { ...this.genesis, ...edits } } as const;
+    const file = { kind: "application", desired: { ...this.genesis, ...edits } } as const;
     const managed = mergeManaged(this.#managed, file);
     this.#managed = managed;
-    const orderers = this.#network.orderers.slice(0, file.wanted.ordering.organizations[0]?.endpoints.length);
+    const orderers = this.#network.orderers.slice(
+      0,
+      file.desired.ordering.organizations[0]?.endpoints.length,
+    );
     const { admins, nodes = [], ...secrets } = this.#network.secrets;
     const isOwn = ({ mspId }: { readonly mspId: string }) => this.own?.includes(mspId) ?? true;
     this.applied = await updateChannel(
@@ -93,7 +96,7 @@ export class TestChannel {
     return pollUntil(new Deadline(30), `configuration block ${atLeast}`, async () => {
       const block = await this.client().configBlock(this.name);
       const found = block instanceof Uint8Array ? configOf(block) : undefined;
-      return found && found.number >= atLeast ? { done: found } : { instead: "not yet" };
+      return found && found.number >= atLeast ? { done: found } : { observed: "not yet" };
     });
   }
 

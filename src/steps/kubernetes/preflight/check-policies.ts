@@ -93,9 +93,9 @@ export function checkQuotas({ quotas, dryRuns, classes }: ClusterFacts): Preflig
       const more = (needs[usageName(what)] ?? 0) - (own[usageName(what)] ?? 0);
       const needed = readQuantity(status?.used?.[what] ?? "0") + more;
       const exceeds = more > rounding && needed > readQuantity(hard) + rounding;
-      return exceeds ? [{ found: `${what} ${hard}`, wanted: `${what} ${amount(what, needed)}` }] : [];
+      return exceeds ? [{ found: `${what} ${hard}`, desired: `${what} ${amount(what, needed)}` }] : [];
     });
-    const all = (side: "found" | "wanted") => short.map((one) => one[side]).join(", ");
+    const all = (side: "found" | "desired") => short.map((one) => one[side]).join(", ");
     const remedy = /services\.(loadbalancers|nodeports)/.test(all("found"))
       ? "raise the quota, or expose fewer services with cluster.outside.roles or cluster.outside.type: TLSRoute"
       : "raise the quota, or reduce the size of the network";
@@ -103,7 +103,7 @@ export function checkQuotas({ quotas, dryRuns, classes }: ClusterFacts): Preflig
       metadata?.name ?? "",
       short.length === 0
         ? pass("quota", "sufficient", "enough capacity")
-        : fail("quota", all("found"), all("wanted"), remedy),
+        : fail("quota", all("found"), all("desired"), remedy),
     );
   });
 }

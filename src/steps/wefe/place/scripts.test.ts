@@ -114,7 +114,7 @@ test("removal deletes only the uploaded files and empty directories", async () =
   const run = () => tryRun(["sh", "-c", removeCommand(placement(), "r1", base)]);
   expect(await run()).toMatchObject({ code: 0, stderr: "" });
   expect(await readdir(join(placement().root, "board"))).toEqual(["logs"]);
-  expect(await readdir(join(base, "var/lib/consortium/t/stamps"))).toEqual([]);
+  expect(await readdir(join(base, "var/lib/consortium/t/markers"))).toEqual([]);
   expect(await run()).toMatchObject({ code: 0 });
 });
 

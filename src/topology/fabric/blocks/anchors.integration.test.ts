@@ -23,17 +23,17 @@ test("readChannelConfig returns organisations with their anchor peers", () => {
 });
 
 test.each([
-  { has: [peer0], wanted: [peer0], change: false },
-  { has: [peer0, peer1], wanted: [peer1, peer0], change: false },
-  { has: [], wanted: [], change: false },
-  { has: [], wanted: [peer0], change: true },
-  { has: [peer0], wanted: [peer1], change: true },
-  { has: [peer0], wanted: [], change: true },
+  { has: [peer0], desired: [peer0], change: false },
+  { has: [peer0, peer1], desired: [peer1, peer0], change: false },
+  { has: [], desired: [], change: false },
+  { has: [], desired: [peer0], change: true },
+  { has: [peer0], desired: [peer1], change: true },
+  { has: [peer0], desired: [], change: true },
 ])(
-  "changing from $has.length to $wanted.length anchor peers results in update=$change",
-  ({ has, wanted, change }) => {
+  "changing from $has.length to $desired.length anchor peers results in update=$change",
+  ({ has, desired, change }) => {
     const block = channelBlock(channelConfig({ Org1MSP: has, Org5MSP: [] }));
-    expect(anchorUpdate(block, "Org1MSP", wanted) !== undefined).toBe(change);
+    expect(anchorUpdate(block, "Org1MSP", desired) !== undefined).toBe(change);
   },
 );
 

@@ -43,19 +43,19 @@ test("signatures are valid and have a low S for any key", () => {
 });
 
 test.each([
-  { wrong: "another curve", identity: identityOn("P-384"), says: "not on the curve P-256" },
+  { wrong: "another curve", identity: identityOn("P-384"), message: "not on the curve P-256" },
   {
     wrong: "another identity's key",
     identity: { ...identityOn("P-256"), privateKey: identityOn("P-256").privateKey },
-    says: "does not belong to its certificate",
+    message: "does not belong to its certificate",
   },
   {
     wrong: "no certificate",
     identity: { ...identityOn("P-256"), certificate: "" },
-    says: "certificate of Org1MSP's signer: expected one PEM certificate, found 0",
+    message: "certificate of Org1MSP's signer: expected one PEM certificate, found 0",
   },
-])("signing with $wrong is rejected", ({ identity, says }) => {
-  expect(() => configSignature(update, identity, origin.nonce)).toThrow(says);
+])("signing with $wrong is rejected", ({ identity, message }) => {
+  expect(() => configSignature(update, identity, origin.nonce)).toThrow(message);
 });
 
 describe("compared with Fabric's tools", () => {

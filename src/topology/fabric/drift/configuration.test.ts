@@ -5,12 +5,12 @@ import { bftChannel, genesis, organization, raftChannel } from "../blocks/testin
 import { configDrift } from "./configuration.js";
 
 const managed = { organizations: [], consenters: [] };
-const drift = (present: ReturnType<typeof channelRoot>, wanted: Genesis) =>
+const drift = (present: ReturnType<typeof channelRoot>, desired: Genesis) =>
   configDrift(
     {
       channel: "c",
-      kind: wanted.ordering.consensus.type === "kafka" ? "system" : "application",
-      wanted,
+      kind: desired.ordering.consensus.type === "kafka" ? "system" : "application",
+      desired,
       managed,
     },
     present,

@@ -19,7 +19,7 @@ import type {} from "./channel.js";
 interface ManagedChannel {
   readonly channel: string;
   readonly kind: "system" | "application";
-  readonly wanted: Genesis;
+  readonly desired: Genesis;
   readonly managed: Omit<Managed, "revisions"> & Partial<Managed>;
 }
 
@@ -29,7 +29,7 @@ interface ManagedChannel {
  * a channel with other owners, only the groups of the stack's own organisations are searched for additions.
  */
 export function configDrift(
-  { channel, kind, wanted, managed }: ManagedChannel,
+  { channel, kind, desired: wanted, managed }: ManagedChannel,
   present: common.ConfigGroup,
 ): Omit<Drift, "server">[] {
   const partners = wanted.partners?.map(({ mspId }) => mspId) ?? [];

@@ -11,23 +11,23 @@ test.each([
     title: "a channel with Fabric 3 capabilities and the stack's own orderers can migrate",
     version: "3.1",
     orderers,
-    says: [],
+    message: [],
   },
   {
     title: "older capabilities must be raised first",
     version: "2.5",
     orderers,
-    says: ['its capabilities are older than V3_0: set version: "3.1" and run pulumi up first'],
+    message: ['its capabilities are older than V3_0: set version: "3.1" and run pulumi up first'],
   },
   {
     title: "the consenters must match the stack's orderers",
     version: "3.1",
     orderers: [...orderers.slice(1), "10.0.1.42:7050"],
-    says: [
+    message: [
       "it has consenters that are not in this stack: 10.0.1.31:7050",
       "these orderers are not its consenters: 10.0.1.42:7050; run pulumi up first",
     ],
   },
-] as const)("$title", ({ version, orderers: known, says }) => {
-  expect(bftMigrationBlockers(on(version), known)).toEqual(says);
+] as const)("$title", ({ version, orderers: known, message }) => {
+  expect(bftMigrationBlockers(on(version), known)).toEqual(message);
 });

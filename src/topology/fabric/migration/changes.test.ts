@@ -99,10 +99,10 @@ test("migration to BFT changes the consenters, block validation policy and type 
       .get("BlockValidation")
       ?.getPolicy()
       ?.serializeBinary();
-  const founded = channelRoot(bftChannel);
-  expect(blockValidation(bft)).toEqual(blockValidation(founded));
+  const atGenesis = channelRoot(bftChannel);
+  expect(blockValidation(bft)).toEqual(blockValidation(atGenesis));
   const open = applyChange(stateChange(bft, "normal"));
-  expect(nextChange(open, founded, () => true)).toBeUndefined();
+  expect(nextChange(open, atGenesis, () => true)).toBeUndefined();
 });
 
 test("Raft consenter certificates are read back unchanged", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { agreedRecord, type Phase, type Progress, recordOf, remainingPhases } from "./phases.js";
 
-const at = (way: Progress["way"], phase: Progress["phase"]): Progress => ({ way, phase });
+const at = (direction: Progress["direction"], phase: Progress["phase"]): Progress => ({ direction, phase });
 
 describe("to Raft", () => {
   test("a new migration runs every phase, and an interrupted one repeats its current phase", () => {
@@ -71,8 +71,12 @@ describe("the records of several servers", () => {
     text === "-"
       ? undefined
       : at(text.startsWith("back ") ? "back" : "to raft", text.split(" ").at(-1) as Phase);
-  const agreed = (way: Progress["way"], texts: readonly string[]) =>
-    agreedRecord("to raft", way, Object.fromEntries(texts.map((text, index) => [`s${index}`, read(text)])));
+  const agreed = (direction: Progress["direction"], texts: readonly string[]) =>
+    agreedRecord(
+      "to raft",
+      direction,
+      Object.fromEntries(texts.map((text, index) => [`s${index}`, read(text)])),
+    );
 
   test.each([
     { records: ["-", "-"], forward: "-", back: "-" },
@@ -107,8 +111,8 @@ describe("the records of several servers", () => {
     ["type", "type", "done"],
     ["bogus", "bogus", "bogus"],
   ])("the conflicting records %s, %s and %s are rejected", (...records) => {
-    for (const way of ["to raft", "back"] as const)
-      expect(agreed(way, records)).toEqual({ refused: expect.stringContaining("records disagree") });
+    for (const direction of ["to raft", "back"] as const)
+      expect(agreed(direction, records)).toEqual({ refused: expect.stringContaining("records disagree") });
   });
 
   test("a completed migration does not conflict with the next one", () => {

@@ -22,7 +22,7 @@ export type MigrationDirection = ForwardDirection | "back";
 
 /** The progress of a migration. */
 export interface Progress {
-  readonly way: MigrationDirection;
+  readonly direction: MigrationDirection;
   /** The last phase started, or `done` after the migration. A completed rollback leaves no record. */
   readonly phase: Phase | "done";
 }
@@ -32,23 +32,24 @@ export type RemainingPhases = { readonly phases: readonly Phase[] } | { readonly
 
 /** Returns the record, unless it belongs to a completed migration in another direction. */
 export function recordOf<Record extends Progress>(
-  way: ForwardDirection,
+  direction: ForwardDirection,
   found: Record | undefined,
 ): Record | undefined {
-  return found?.phase === "done" && found.way !== way ? undefined : found;
+  return found?.phase === "done" && found.direction !== direction ? undefined : found;
 }
 
 /** Returns the phases to run, given the progress of earlier runs. */
-export function remainingPhases(way: MigrationDirection, found: Progress | undefined): RemainingPhases {
-  if (way !== "back") {
-    if (!found) return { phases: migrationPhases[way] };
-    if (found.way === "back")
+export function remainingPhases(direction: MigrationDirection, found: Progress | undefined): RemainingPhases {
+  if (direction !== "back") {
+    if (!found) return { phases: migrationPhases[direction] };
+    if (found.direction === "back")
       return { refused: "a rollback is in progress; finish that first by running the command with --back" };
-    if (found.way !== way) return { refused: `a migration ${found.way} is in progress; finish that first` };
-    return { phases: phasesFrom(migrationPhases[way], found.phase) };
+    if (found.direction !== direction)
+      return { refused: `a migration ${found.direction} is in progress; finish that first` };
+    return { phases: phasesFrom(migrationPhases[direction], found.phase) };
   }
   if (!found) return { refused: "there is nothing to roll back: no migration was started" };
-  if (found.way === "back") return { phases: phasesFrom(rollbackPhases, found.phase) };
+  if (found.direction === "back") return { phases: phasesFrom(rollbackPhases, found.phase) };
   switch (found.phase) {
     // The backups may be incomplete, and nothing needs restoring yet.
     case "maintenance":
@@ -71,12 +72,12 @@ export function remainingPhases(way: MigrationDirection, found: Progress | undef
  * interruption leaves at most two consecutive states. Any other combination is refused, because a single server's
  * record must never cause old volumes to be restored or a phase to be skipped.
  * @param forward the forward migration that is being run or rolled back
- * @param way the requested direction
+ * @param direction the requested direction
  * @param records by server; undefined for one that has none
  */
 export function agreedRecord<Kept extends Progress>(
   forward: ForwardDirection,
-  way: MigrationDirection,
+  direction: MigrationDirection,
   records: Readonly<Record<string, Kept | undefined>>,
 ): { readonly record: Kept | undefined } | { readonly refused: string } {
   const all = Object.values(records).map((record) => recordOf(forward, record));
@@ -95,7 +96,8 @@ export function agreedRecord<Kept extends Progress>(
         return { record: votes > all.length / 2 ? earlier : later };
       }
       // Repeating any other phase is safe. The later record determines whether a rollback is still possible.
-      const startsRollback = earlier?.way !== "back" && (way === "back" || later?.way === "back");
+      const startsRollback =
+        earlier?.direction !== "back" && (direction === "back" || later?.direction === "back");
       return { record: startsRollback ? later : earlier };
     }
   }
@@ -107,32 +109,33 @@ export function agreedRecord<Kept extends Progress>(
   };
 }
 
-const stateOf = (record: Progress | undefined) => (record ? `${record.way}, ${record.phase}` : "no record");
+const stateOf = (record: Progress | undefined) =>
+  record ? `${record.direction}, ${record.phase}` : "no record";
 
-function isValid({ way, phase }: Progress): boolean {
+function isValid({ direction, phase }: Progress): boolean {
   const phases: readonly string[] =
-    way === "back"
+    direction === "back"
       ? rollbackPhases
-      : Object.hasOwn(migrationPhases, way)
-        ? [...migrationPhases[way], "done"]
+      : Object.hasOwn(migrationPhases, direction)
+        ? [...migrationPhases[direction], "done"]
         : [];
   return phases.includes(phase);
 }
 
 /** Returns the states that can be recorded directly after this one. */
 function successors(forward: ForwardDirection, record: Progress | undefined): string[] {
-  if (!record) return [stateOf({ way: forward, phase: migrationPhases[forward][0] })];
-  const { way, phase } = record;
-  const [, next] = phasesFrom(way === "back" ? rollbackPhases : migrationPhases[way], phase);
-  if (way === "back") return [stateOf(next && { way, phase: next })];
+  if (!record) return [stateOf({ direction: forward, phase: migrationPhases[forward][0] })];
+  const { direction, phase } = record;
+  const [, next] = phasesFrom(direction === "back" ? rollbackPhases : migrationPhases[direction], phase);
+  if (direction === "back") return [stateOf(next && { direction, phase: next })];
   const left = remainingPhases("back", record);
   const firstRollbackPhase = "phases" in left ? left.phases.slice(0, 1) : [];
   return [
-    stateOf({ way, phase: next ?? "done" }),
-    ...firstRollbackPhase.map((first) => stateOf({ way: "back", phase: first })),
+    stateOf({ direction, phase: next ?? "done" }),
+    ...firstRollbackPhase.map((first) => stateOf({ direction: "back", phase: first })),
   ];
 }
 
-function phasesFrom(way: readonly Phase[], phase: Progress["phase"]): readonly Phase[] {
-  return phase === "done" ? [] : way.slice(way.indexOf(phase));
+function phasesFrom(direction: readonly Phase[], phase: Progress["phase"]): readonly Phase[] {
+  return phase === "done" ? [] : direction.slice(direction.indexOf(phase));
 }

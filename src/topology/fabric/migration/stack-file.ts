@@ -15,15 +15,15 @@ const targets: Record<ForwardDirection, { readonly type: string; readonly withou
 type Written = Readonly<Record<string, unknown>>;
 
 /** Returns the ordering settings as they should be written after a migration. */
-export function orderingAfter(way: ForwardDirection, ordering: Written): Written {
-  const { type, without } = targets[way];
+export function orderingAfter(direction: ForwardDirection, ordering: Written): Written {
+  const { type, without } = targets[direction];
   const kept = Object.entries(ordering).filter(([key]) => !without.includes(key));
   return { ...Object.fromEntries(kept), type };
 }
 
 /** Returns line-by-line instructions for editing a stack file after a migration. @param text the stack file */
-export function linesToChange(way: ForwardDirection, text: string): string[] {
-  const target = targets[way];
+export function linesToChange(direction: ForwardDirection, text: string): string[] {
+  const target = targets[direction];
   const lines = new LineCounter();
   const ordering = parseDocument(text, { lineCounter: lines }).getIn(
     ["config", "consortium:fabric", "ordering"],

@@ -21,10 +21,10 @@ const initialSettings = genesisSettingsOf(fabricPlanOf(stack, "prod"));
 const at = "2027-03-01T09:00:00.000Z";
 
 /** Returns the findings for a stack file. Any transition to Raft is applied to the genesis settings first. */
-function refused(firstDay: typeof initialSettings, now: typeof initialSettings) {
-  const transition = kafkaToRaft(firstDay, now, at);
+function refused(initialValues: typeof initialSettings, now: typeof initialSettings) {
+  const transition = kafkaToRaft(initialValues, now, at);
   return fabricGenesisSettings
-    .compare({ firstDay, transitions: transition ? [transition] : [] }, now)
+    .compare({ initialValues, transitions: transition ? [transition] : [] }, now)
     .map(({ path, message }) => `${path}: ${message}`);
 }
 
@@ -49,7 +49,7 @@ test("editing the stack file cannot revert a network to Kafka", () => {
   const transition = kafkaToRaft(initialSettings, onRaft(), at);
   if (!transition) throw new Error("expected a transition to Raft");
   const [finding] = fabricGenesisSettings.compare(
-    { firstDay: initialSettings, transitions: [transition] },
+    { initialValues: initialSettings, transitions: [transition] },
     initialSettings,
   );
   expect(finding?.path).toBe("fabric.ordering.type");
@@ -61,9 +61,9 @@ test("a Raft network can migrate to BFT, even if it was created on Kafka", () =>
   const [first, second] = [kafkaToRaft(initialSettings, bft, at), raftToBft(raft, bft, at)];
   if (!first || !second) throw new Error("expected a transition to BFT");
   expect(
-    fabricGenesisSettings.compare({ firstDay: initialSettings, transitions: [first, second] }, bft),
+    fabricGenesisSettings.compare({ initialValues: initialSettings, transitions: [first, second] }, bft),
   ).toEqual([]);
-  expect(fabricGenesisSettings.compare({ firstDay: raft, transitions: [second] }, bft)).toEqual([]);
+  expect(fabricGenesisSettings.compare({ initialValues: raft, transitions: [second] }, bft)).toEqual([]);
   expect(kafkaToRaft(raft, bft, at)).toBeUndefined();
   expect(raftToBft(bft, bft, at)).toBeUndefined();
   expect(raftToBft(raft, raft, at)).toBeUndefined();

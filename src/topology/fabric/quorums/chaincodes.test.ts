@@ -60,9 +60,9 @@ test.each([
     env: { CHAINCODE_ID: "cc_1:a" },
   }));
   const health = { rules: peerRules, members: { 1: peer(["cc_1:a"]), 2: peer([second]) } };
-  expect(peerRules.lossWithoutGuests?.(stopping as unknown as PlannedService[], quorumOf(2), health)).toEqual(
-    losses,
-  );
+  expect(
+    peerRules.lossWithoutDependants?.(stopping as unknown as PlannedService[], quorumOf(2), health),
+  ).toEqual(losses);
 });
 
 const stopped: PeerResponse = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };

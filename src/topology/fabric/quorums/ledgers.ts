@@ -112,7 +112,7 @@ export const peerRules: QuorumRules<PeerResponse> = {
     ...missingBlocks(quorum, name, health),
     ...missingChaincodes(quorum, name, health),
   ],
-  lossWithoutGuests(stopping, { members }, health) {
+  lossWithoutDependants(stopping, { members }, health) {
     const up = members.filter((member) => isUp(member, health)).map(({ name }) => name);
     const stoppingPackageIdsAt = (peer: string) =>
       stopping.flatMap(({ belongsTo, env }) => (belongsTo === peer ? (env.CHAINCODE_ID ?? []) : []));

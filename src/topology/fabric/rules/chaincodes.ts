@@ -1,5 +1,5 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import { notShown, secretPlaceholder } from "../../../config/redact.js";
+import { secretPlaceholder, skippedChecks } from "../../../config/redact.js";
 import { unknownServerViolation } from "../../rules/not-known.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyChaincode, type FabricStack } from "./stack.js";
@@ -86,7 +86,7 @@ export const chaincodeBuild: Rule<FabricStack> = {
         ...secret.map((name) =>
           at([...base, "args", name], {
             message: "a build argument cannot hold a secret, because it is stored and shown in plain text",
-            found: notShown,
+            found: skippedChecks,
             allowed: "a plain value without a password",
             remedy:
               "remove the key, and put the credentials in a private base image, or vendor the dependencies",

@@ -79,7 +79,7 @@ export const nameReserved: Rule<FabricSettings> = {
 
 interface HostName extends Named {
   /** A suggested valid name. */
-  readonly instead: string;
+  readonly alternative: string;
 }
 
 /** ZooKeeper and Kafka use unqualified host names. Orderer and peer names include their organisation's domain. */
@@ -94,19 +94,19 @@ export const hostName: Rule<FabricSettings> = {
         Object.entries(members).map(([name, { id }]) => ({
           name,
           path: ["ordering", role, name],
-          instead: `${role}${id}`,
+          alternative: `${role}${id}`,
         })),
       ),
       ...everyOrganization(fabric).flatMap(namesBelow),
     ];
-    return names.flatMap(({ name, path, instead }) => {
+    return names.flatMap(({ name, path, alternative }) => {
       const reason = hostNameProblem(name);
       if (reason === undefined) return [];
       return at(path, {
         message: "this name would not resolve to the service",
         found: `${name}: ${reason}`,
         allowed: "a name that resolves only through the stack's host entries",
-        remedy: `choose another name, e.g. ${instead}`,
+        remedy: `choose another name, e.g. ${alternative}`,
       });
     });
   },
@@ -115,11 +115,11 @@ export const hostName: Rule<FabricSettings> = {
 /** Returns the names of an organisation's nodes, or only the domain if it makes all of them invalid. */
 function namesBelow({ domain, path, nodes }: WrittenOrganization): HostName[] {
   if (hostNameProblem(nodeName("node", domain)) !== undefined)
-    return [{ name: nodeName("node", domain), path: [...path, "domain"], instead: "org1.example.com" }];
+    return [{ name: nodeName("node", domain), path: [...path, "domain"], alternative: "org1.example.com" }];
   return nodes.map((node) => ({
     name: nodeName(node.name, domain),
     path: node.path,
-    instead: `node${node.name}`,
+    alternative: `node${node.name}`,
   }));
 }
 

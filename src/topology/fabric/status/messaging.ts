@@ -63,10 +63,10 @@ export function partitionsAtRisk({
   belowMinInSync,
   minInSync,
 }: KafkaStatus): StatusFinding[] {
-  const finding = (partitions: readonly string[], says: string): StatusFinding[] =>
+  const finding = (partitions: readonly string[], message: string): StatusFinding[] =>
     partitions.length === 0
       ? []
-      : [{ level: "bad", subject: "kafka", says: `${says}: ${partitions.join(", ")}` }];
+      : [{ level: "bad", subject: "kafka", message: `${message}: ${partitions.join(", ")}` }];
   return [
     ...finding(
       belowMinInSync,

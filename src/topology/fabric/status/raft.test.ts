@@ -33,47 +33,47 @@ function orderers(roles: string, height = 9): ObservedQuorum {
 
 function evaluateStatus(quorum: ObservedQuorum): {
   readonly line: readonly string[];
-  readonly says: readonly string[];
+  readonly message: readonly string[];
 } {
   const observed = healthyObservation({ quorums: [quorum], heights: { mychannel: 9 } });
   return {
     line: fabricStatus.lines(fabricStatus.parts(plan, observed)),
-    says: [...toleranceFindings(quorum), ...fabricStatus.findings(plan, observed, new Set())].map(
-      ({ level, subject, says }) => `${level} ${subject}: ${says}`,
+    message: [...toleranceFindings(quorum), ...fabricStatus.findings(plan, observed, new Set())].map(
+      ({ level, subject, message }) => `${level} ${subject}: ${message}`,
     ),
   };
 }
 
 test.each([
-  { roles: "FLF", line: "3 of 3 orderers; mychannel led by orderer1, connected to 3 of 3", says: [] },
+  { roles: "FLF", line: "3 of 3 orderers; mychannel led by orderer1, connected to 3 of 3", message: [] },
   {
     roles: "FL-",
     line: "2 of 3 orderers; mychannel led by orderer1, connected to 2 of 3",
-    says: ["warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum"],
+    message: ["warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum"],
   },
   {
     roles: "F--",
     line: "1 of 3 orderers; mychannel has no leader",
-    says: ["bad orderers: channel mychannel has no leader: the quorum is lost"],
+    message: ["bad orderers: channel mychannel has no leader: the quorum is lost"],
   },
   {
     roles: "---",
     line: "0 of 3 orderers; no channel",
-    says: ["bad orderers: 0 of 3 are up, and 2 must be: the quorum is lost"],
+    message: ["bad orderers: 0 of 3 are up, and 2 must be: the quorum is lost"],
   },
-])("prints $line for orderers in the roles $roles", ({ roles, line, says }) => {
-  expect(evaluateStatus(orderers(roles))).toEqual({ line: [`Raft: ${line}`], says });
+])("prints $line for orderers in the roles $roles", ({ roles, line, message }) => {
+  expect(evaluateStatus(orderers(roles))).toEqual({ line: [`Raft: ${line}`], message });
 });
 
 test("a lagging orderer is reported as behind, and one without the channel as a non-consenter", () => {
-  expect(evaluateStatus(orderers("LFF", 7)).says).toEqual([
+  expect(evaluateStatus(orderers("LFF", 7)).message).toEqual([
     "bad orderer1: channel mychannel: height 7 of 9",
     "bad orderer2: channel mychannel: height 7 of 9",
   ]);
   const quorum = orderers("LFF");
   const without = { ...quorum.health.members.orderer2, heights: {}, consents: {} } as RaftResponse;
   const health = { ...quorum.health, members: { ...quorum.health.members, orderer2: without } };
-  expect(evaluateStatus({ ...quorum, health }).says).toEqual([
+  expect(evaluateStatus({ ...quorum, health }).message).toEqual([
     "warn orderer2: is not a consenter of channel mychannel; npx consortium replace orderer2 adds it",
   ]);
 });

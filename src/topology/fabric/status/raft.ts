@@ -60,7 +60,7 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
       (health.rules.voteless?.(member, health) ?? []).map((channel) => ({
         level: "warn" as const,
         subject: member.name,
-        says: `is not a consenter of channel ${channel}; npx consortium replace ${member.name} adds it`,
+        message: `is not a consenter of channel ${channel}; npx consortium replace ${member.name} adds it`,
       })),
     );
 }

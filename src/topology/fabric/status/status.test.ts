@@ -26,24 +26,24 @@ describe("bft", () => {
   }
 
   test.each([
-    { roles: "FLFF", line: "4 of 4 orderers; mychannel led by orderer1", says: [] },
+    { roles: "FLFF", line: "4 of 4 orderers; mychannel led by orderer1", message: [] },
     {
       roles: "FLF-",
       line: "3 of 4 orderers; mychannel led by orderer1",
-      says: ["warn orderers: 3 of 4 are up, and 3 must be: one more failure stops the quorum"],
+      message: ["warn orderers: 3 of 4 are up, and 3 must be: one more failure stops the quorum"],
     },
     {
       roles: "FF--",
       line: "2 of 4 orderers",
-      says: ["bad orderers: 2 of 4 are up, and 3 must be: the quorum is lost"],
+      message: ["bad orderers: 2 of 4 are up, and 3 must be: the quorum is lost"],
     },
-    { roles: "L", line: "1 of 1 orderers; mychannel led by orderer0", says: [] },
-  ])("prints $line for orderers in the roles $roles", ({ roles, line, says }) => {
+    { roles: "L", line: "1 of 1 orderers; mychannel led by orderer0", message: [] },
+  ])("prints $line for orderers in the roles $roles", ({ roles, line, message }) => {
     const observed = healthyObservation({ quorums: [orderers(roles)], heights: { mychannel: 9 } });
     expect(fabricStatus.lines(fabricStatus.parts(plan, observed))).toEqual([`BFT: ${line}`]);
     expect(
-      observed.quorums.flatMap(toleranceFindings).map((one) => `${one.level} ${one.subject}: ${one.says}`),
-    ).toEqual(says);
+      observed.quorums.flatMap(toleranceFindings).map((one) => `${one.level} ${one.subject}: ${one.message}`),
+    ).toEqual(message);
   });
 });
 
@@ -60,14 +60,14 @@ describe("migration", () => {
   };
 
   /** Returns the status messages for servers with these records. */
-  const statusMessages = (file: keyof typeof plans, way: string, ...phases: readonly string[]) => {
+  const statusMessages = (file: keyof typeof plans, direction: string, ...phases: readonly string[]) => {
     const observed = { containers: [], disks: [], certificates: [] };
     const servers = phases.map((phase, nth) => [
       `s${nth}`,
-      { ...observed, migration: { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", way, phase } },
+      { ...observed, migration: { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", direction, phase } },
     ]);
     return migrationFindings(plans[file], healthyObservation({ servers: Object.fromEntries(servers) })).map(
-      ({ says }) => says,
+      ({ message }) => message,
     );
   };
 

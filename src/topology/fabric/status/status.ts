@@ -43,7 +43,7 @@ function ledgersBehind(plan: Plan, { quorums, heights: target }: ObservedQuorums
             ({ condition }): StatusFinding => ({
               level: "bad",
               subject: name,
-              says: condition,
+              message: condition,
               alarm: "ledger-behind",
             }),
           ),
@@ -63,7 +63,7 @@ function notJoined(
   return missing.map(({ name }) => ({
     level: "bad",
     subject: peer,
-    says: `has not joined channel ${name}; pulumi up joins it`,
+    message: `has not joined channel ${name}; pulumi up joins it`,
   }));
 }
 
@@ -177,20 +177,20 @@ export function migrationFindings(
   const type = networks.fabric?.ordering.consensus.type;
   const found = Object.entries(targets).find(([, target]) => target.type === type);
   if (!found) return [];
-  const [way, { from, to, command }] = found;
+  const [direction, { from, to, command }] = found;
   const records = Object.values(servers).flatMap(({ migration }) => migration ?? []);
   const begun = records.find(({ phase }) => phase !== "done");
   const subject = "ordering";
   if (begun) {
     const { phase, since, by } = begun;
     const [action, resume] =
-      begun.way === "back"
+      begun.direction === "back"
         ? [`rolling back from ${to} to ${from}`, `${command} --back`]
         : [`migrating from ${from} to ${to}`, command];
-    const says = `${action} since ${since} by ${by}, in phase ${phase}; resume with npx consortium ${resume}`;
-    return [{ level: "bad", subject, says }];
+    const message = `${action} since ${since} by ${by}, in phase ${phase}; resume with npx consortium ${resume}`;
+    return [{ level: "bad", subject, message }];
   }
-  if (!records.some((record) => record.way === way)) return [];
-  const says = `the network runs on ${to}, but the stack file specifies ${from}; npx consortium ${command} prints the required changes`;
-  return [{ level: "bad", subject, says }];
+  if (!records.some((record) => record.direction === direction)) return [];
+  const message = `the network runs on ${to}, but the stack file specifies ${from}; npx consortium ${command} prints the required changes`;
+  return [{ level: "bad", subject, message }];
 }

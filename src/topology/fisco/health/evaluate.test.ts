@@ -95,11 +95,11 @@ describe("the health of a chain", () => {
   });
 
   test.each([
-    { nodes: "mmmm", says: "healthy: 4 of 4 sealers active, 3 required" },
-    { nodes: "mmmx", says: "degraded but available: 3 of 4 sealers active, 3 required" },
-    { nodes: "mx", says: "quorum lost: 0 of 2 sealers active, 2 required; transactions cannot commit" },
-  ])("has the expected summary for node states $nodes", ({ nodes, says }) => {
-    expect(evaluate({ nodes }).summary).toBe(says);
+    { nodes: "mmmm", message: "healthy: 4 of 4 sealers active, 3 required" },
+    { nodes: "mmmx", message: "degraded but available: 3 of 4 sealers active, 3 required" },
+    { nodes: "mx", message: "quorum lost: 0 of 2 sealers active, 2 required; transactions cannot commit" },
+  ])("has the expected summary for node states $nodes", ({ nodes, message }) => {
+    expect(evaluate({ nodes }).summary).toBe(message);
   });
 
   test("includes no undeclared sealers if an unresponsive node's ID is unknown", () => {

@@ -95,15 +95,23 @@ test("a free 2.9 node reports its ID and peers, but no ledger", async () => {
 });
 
 describe("an invalid response is rejected", () => {
-  test.each<{ method: string; response: string; says: string }>([
+  test.each<{ method: string; response: string; message: string }>([
     {
       method: "getBlockNumber",
       response: "",
-      says: "getBlockNumber: not a JSON-RPC response: empty response",
+      message: "getBlockNumber: not a JSON-RPC response: empty response",
     },
-    { method: "getBlockNumber", response: "<html>", says: "getBlockNumber: not a JSON-RPC response: <html>" },
-    { method: "getBlockNumber", response: "{}", says: "getBlockNumber: not a JSON-RPC response: {}" },
-    { method: "getBlockNumber", response: '"0x1"', says: 'getBlockNumber: not a JSON-RPC response: "0x1"' },
+    {
+      method: "getBlockNumber",
+      response: "<html>",
+      message: "getBlockNumber: not a JSON-RPC response: <html>",
+    },
+    { method: "getBlockNumber", response: "{}", message: "getBlockNumber: not a JSON-RPC response: {}" },
+    {
+      method: "getBlockNumber",
+      response: '"0x1"',
+      message: 'getBlockNumber: not a JSON-RPC response: "0x1"',
+    },
     {
       method: "getBlockNumber",
       response: JSON.stringify({
@@ -111,7 +119,7 @@ describe("an invalid response is rejected", () => {
         jsonrpc: "2.0",
         error: { code: -40_001, data: null, message: "GroupID does not exist" },
       }),
-      says: "getBlockNumber: GroupID does not exist (-40001)",
+      message: "getBlockNumber: GroupID does not exist (-40001)",
     },
     {
       method: "getPbftView",
@@ -120,36 +128,36 @@ describe("an invalid response is rejected", () => {
         id: 1,
         jsonrpc: "2.0",
       }),
-      says: "getPbftView: RPC module initialization is incomplete (-40010)",
+      message: "getPbftView: RPC module initialization is incomplete (-40010)",
     },
-    { method: "getBlockNumber", response: reply(37), says: "getBlockNumber: result: Invalid input" },
+    { method: "getBlockNumber", response: reply(37), message: "getBlockNumber: result: Invalid input" },
     {
       method: "getBlockNumber",
       response: reply("37"),
-      says: "getBlockNumber: result: not a hexadecimal number",
+      message: "getBlockNumber: result: not a hexadecimal number",
     },
     {
       method: "getBlockNumber",
       response: reply("0x"),
-      says: "getBlockNumber: result: not a hexadecimal number",
+      message: "getBlockNumber: result: not a hexadecimal number",
     },
     {
       method: "getBlockNumber",
       response: reply("0xffffffffffffffff"),
-      says: "getBlockNumber: result: not a hexadecimal number",
+      message: "getBlockNumber: result: not a hexadecimal number",
     },
-    { method: "getSealerList", response: reply(["ab"]), says: "getSealerList: result.0: not a node id" },
-    { method: "getSealerList", response: reply({}), says: "getSealerList: result: Invalid input" },
-    { method: "getPeers", response: reply([{}]), says: "getPeers: result.0.NodeID: Invalid input" },
+    { method: "getSealerList", response: reply(["ab"]), message: "getSealerList: result.0: not a node id" },
+    { method: "getSealerList", response: reply({}), message: "getSealerList: result: Invalid input" },
+    { method: "getPeers", response: reply([{}]), message: "getPeers: result.0.NodeID: Invalid input" },
     {
       method: "getSyncStatus",
       response: reply({ nodeId: id, genesisHash: "1", isSyncing: false, blockNumber: 0 }),
-      says: "getSyncStatus: result.genesisHash: not a hash",
+      message: "getSyncStatus: result.genesisHash: not a hash",
     },
     // 3.x returns a string that contains JSON.
-    { method: "getSyncStatus", response: reply("{}"), says: "getSyncStatus: result: Invalid input" },
-  ])("when $method returns $response", async ({ method, response, says }) => {
-    await expect(stateWith({ [method]: response })).rejects.toThrow(says);
+    { method: "getSyncStatus", response: reply("{}"), message: "getSyncStatus: result: Invalid input" },
+  ])("when $method returns $response", async ({ method, response, message }) => {
+    await expect(stateWith({ [method]: response })).rejects.toThrow(message);
   });
 });
 
@@ -254,8 +262,8 @@ describe("a 3.x node", () => {
     ["getSyncStatus", failure(-32_000, "no such group"), "no such group (-32000)"],
     ["getObserverList", reply(["$(reboot)"]), "result.0: not a node id"],
     ["getObserverList", JSON.stringify({ result: [] }), "not a JSON-RPC response"],
-  ])("is rejected if %s returns %s", async (method, response, says) => {
-    await expect(nodeWith({ [method]: response }).state()).rejects.toThrow(`${method}: ${says}`);
+  ])("is rejected if %s returns %s", async (method, response, message) => {
+    await expect(nodeWith({ [method]: response }).state()).rejects.toThrow(`${method}: ${message}`);
   });
 
   test("returns a receipt only for a committed transaction, and rejects a malformed one", async () => {

@@ -134,7 +134,7 @@ test.each([
   ["1 1 1 1 ob", "waiting for shop: the node is catching up: height 9 of 20. Then run pulumi up"],
   ["1 1 1 1 1x", "is disconnected or behind; contact shop"],
   ["1 1 1 1 1", undefined],
-])("the founder's status of %s: %s", (words, says) => {
+])("the founder's status of %s: %s", (words, message) => {
   const node = {
     name: "shop/n1",
     agency: "shop",
@@ -146,6 +146,6 @@ test.each([
   } as const;
   const partners = [{ name: "shop", nodes: [node], request: {} as FiscoPartner["request"] }];
   expect(partnerFindings({ partners }, seenBy("1234", words))).toEqual(
-    says ? [{ level: "warn", subject: "shop/n1", says }] : [],
+    message ? [{ level: "warn", subject: "shop/n1", message }] : [],
   );
 });

@@ -35,8 +35,8 @@ test.each([
   ],
   ["1 1 1x 1x", "1 1 f f", "chain: the chain cannot commit transactions"],
   ["1s 1s", "1 o", "chain: no node reports block 0"],
-])("in state %s, with %s desired: %s", (now, desired, says) => {
-  expect(next(now, desired).slice(0, says.length)).toBe(says);
+])("in state %s, with %s desired: %s", (now, desired, message) => {
+  expect(next(now, desired).slice(0, message.length)).toBe(message);
 });
 
 test("a change waits until the previous one is in effect on every active sealer", () => {

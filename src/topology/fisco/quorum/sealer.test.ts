@@ -73,8 +73,8 @@ test.each([
   ["3 2 1 1", "1", "interrupted"],
   ["1 o", "2", "ok"],
   ["1 o", "1", "interrupted"],
-])("in state %s, restarting %s in turn gives: %s", (now, stopping, says) => {
-  expect(verdict(now, stopping)).toBe(says);
+])("in state %s, restarting %s in turn gives: %s", (now, stopping, message) => {
+  expect(verdict(now, stopping)).toBe(message);
 });
 
 test("a running sealer restarts without a warning if and only if more than two thirds of the weight remain", () => {

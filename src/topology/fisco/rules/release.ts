@@ -38,13 +38,13 @@ export const releaseSettings: Rule<FiscoStack> = {
     const reject = (path: Path, value: unknown, message: string, allowed: string, remedy: string) => {
       if (value !== undefined) found.push([path, { message, found: String(value), allowed, remedy }]);
     };
-    const absent = (path: Path, value: unknown, instead = "") =>
+    const absent = (path: Path, value: unknown, alternative = "") =>
       reject(
         path,
         value,
         `FISCO BCOS ${fisco.version} has no such setting`,
         "no value",
-        `remove it${instead}`,
+        `remove it${alternative}`,
       );
     for (const key of ["chainId", "groupId"] as const)
       if (typeof fisco[key] !== (air ? "string" : "number")) {

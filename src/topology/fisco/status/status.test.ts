@@ -52,16 +52,16 @@ describe("chain", () => {
 
   describe("a chain of four", () => {
     test.each([
-      { letters: "mmmm", state: "healthy", says: [] },
+      { letters: "mmmm", state: "healthy", message: [] },
       {
         letters: "mmmx",
         state: "degraded",
-        says: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
+        message: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
       },
       {
         letters: "ssxx",
         state: "quorum lost",
-        says: [
+        message: [
           "bad chain: quorum lost: 0 of 4 sealers active, 3 required; transactions cannot commit",
           "bad node0: is connected to too few sealers: weight 2 with its own, 3 required",
           "bad node0: is stalled at height 7 and view 40",
@@ -72,15 +72,17 @@ describe("chain", () => {
       {
         letters: "mmmu",
         state: "degraded",
-        says: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
+        message: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
       },
-    ])("is $state with node states $letters", ({ letters, state, says }) => {
+    ])("is $state with node states $letters", ({ letters, state, message }) => {
       const chain = evaluateChainStatus(fisco, { ...seen(letters), outputs: { nodeIds } });
       expect(chain?.state).toBe(state);
       // Services that are down have already been reported.
       const unreachable = new Set(names.filter((_, nth) => "qxu".includes(letters[nth] ?? "")));
       const findings = chain ? chainFindings(chain, unreachable) : [];
-      expect(findings.map(({ level, subject, says: text }) => `${level} ${subject}: ${text}`)).toEqual(says);
+      expect(findings.map(({ level, subject, message: text }) => `${level} ${subject}: ${text}`)).toEqual(
+        message,
+      );
     });
 
     test("reports a node with a different ID if the stack's outputs are available", () => {
@@ -98,7 +100,7 @@ describe("chain", () => {
       {
         level: "warn",
         subject: "chain",
-        says: "degraded but available: 3 of 4 sealers active, 3 required",
+        message: "degraded but available: 3 of 4 sealers active, 3 required",
       },
     ]);
   });

@@ -24,8 +24,8 @@ export const fiscoStatus: NetworkStatusRules = {
   findings({ networks: { fisco } }, observed, reported) {
     const chain = evaluateChainStatus(fisco, observed);
     if (fisco?.invitation === pending) {
-      const says = `waiting for the founder's invitation; send the file from npx consortium org export ${fisco.agencies[0]?.name}`;
-      return [{ level: "warn", subject: "chain", says }];
+      const message = `waiting for the founder's invitation; send the file from npx consortium org export ${fisco.agencies[0]?.name}`;
+      return [{ level: "warn", subject: "chain", message }];
     }
     const health = sealerHealthIn(observed);
     if (!fisco || !chain || !health) return [];
@@ -74,7 +74,7 @@ export function partnerFindings(fisco: Pick<FiscoPlan, "partners">, health: Seal
     const [is, desired] = [standingOf(consensus.chain, node.id), node].map(standingText);
     const waits = waiting.find(({ name }) => name === node.name);
     const isBlocked = waits && !(waits.synchronising && is === "free");
-    const says =
+    const message =
       is === desired
         ? node.role === "sealer" &&
           !consensus.active.has(node.id) &&
@@ -82,7 +82,7 @@ export function partnerFindings(fisco: Pick<FiscoPlan, "partners">, health: Seal
         : isBlocked
           ? `waiting for ${node.agency}: the node ${waits.reason}. Then run pulumi up`
           : `has the role ${is}, and is ready to become ${desired}; run pulumi up, or else npx consortium drift`;
-    return says ? [{ level: "warn", subject: node.name, says }] : [];
+    return message ? [{ level: "warn", subject: node.name, message }] : [];
   });
 }
 
@@ -91,9 +91,9 @@ export function chainFindings(chain: ChainHealth, reported: ReadonlySet<string>)
   const ofNodes = Object.entries(chain.nodes)
     .filter(([name]) => !reported.has(name))
     .flatMap(([name, { works, problems }]) =>
-      problems.map((says): StatusFinding => ({ level: works ? "warn" : "bad", subject: name, says })),
+      problems.map((message): StatusFinding => ({ level: works ? "warn" : "bad", subject: name, message })),
     );
   if (chain.state === "healthy") return ofNodes;
   const level = chain.state === "quorum lost" ? "bad" : "warn";
-  return [{ level, subject: "chain", says: chain.summary }, ...ofNodes];
+  return [{ level, subject: "chain", message: chain.summary }, ...ofNodes];
 }

@@ -206,7 +206,7 @@ export const alarmsRaised: Scenario = {
         waitForStatus(
           testEnv,
           `a healthy network without ${alarms}`,
-          (report) => report.good && !alarms.some((name) => name in report.alarms),
+          (report) => report.healthy && !alarms.some((name) => name in report.alarms),
         );
       findings.logProgress(title);
       await without();
@@ -216,8 +216,8 @@ export const alarmsRaised: Scenario = {
       ).finally(repair);
       await without();
       for (const name of alarms) {
-        const { subject, says = "" } = raised.findings.find(({ alarm }) => alarm === name) ?? {};
-        const row = [title, name, `${subject}: ${says.slice(0, 130)}`];
+        const { subject, message = "" } = raised.findings.find(({ alarm }) => alarm === name) ?? {};
+        const row = [title, name, `${subject}: ${message.slice(0, 130)}`];
         findings.logProgress(`  ${row.slice(1).join(" | ")}`);
         rows.push(row);
       }

@@ -64,7 +64,7 @@ const drained: Episode = {
       (await testEnv.stack.tryConsortium("status", "*foo27*")).stdout,
     ) as StatusReport;
     findings.expect(
-      services.some(({ role, says }) => role === "chaincode" && says === "ready"),
+      services.some(({ role, message }) => role === "chaincode" && message === "ready"),
       `Org5 cannot endorse during the second drain: ${JSON.stringify(services)}`,
     );
     await healCluster();

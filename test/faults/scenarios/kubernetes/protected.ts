@@ -49,14 +49,14 @@ const claimTerminating: Episode = {
     await testEnv.configure();
 
     const report = await waitForStatus(testEnv, "the alarm", ({ alarms }) => "claim-terminating" in alarms);
-    const says = report.findings.find(({ alarm }) => alarm === "claim-terminating")?.says ?? "";
-    const [, remedy = "false"] = /To keep the data, run: (.*) && pulumi up --refresh$/.exec(says) ?? [];
+    const message = report.findings.find(({ alarm }) => alarm === "claim-terminating")?.message ?? "";
+    const [, remedy = "false"] = /To keep the data, run: (.*) && pulumi up --refresh$/.exec(message) ?? [];
     const { code, stderr } = await tryRun([
       "sh",
       "-c",
       `PATH=${dirname(kubectlLine([])[0])}:$PATH; ${remedy}`,
     ]);
-    if (code !== 0) throw new Error(`${says}\n${stderr}`);
+    if (code !== 0) throw new Error(`${message}\n${stderr}`);
     await testEnv.up("--refresh");
     await waitForHealthyStatus(testEnv);
     findings.expect((await findVolumePath(peer)) === volume, "the peer has a different volume");

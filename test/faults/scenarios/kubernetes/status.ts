@@ -10,12 +10,12 @@ export function waitForStatus(
 ): Promise<StatusReport> {
   return pollUntil(new Deadline(360), what, async () => {
     const report = JSON.parse((await testEnv.stack.tryConsortium("status")).stdout) as StatusReport;
-    return holds(report) ? { done: report } : { instead: JSON.stringify(report.findings) };
+    return holds(report) ? { done: report } : { observed: JSON.stringify(report.findings) };
   });
 }
 
 /** Waits until all services are healthy. */
 export async function waitForHealthyStatus(testEnv: TestEnvironment): Promise<void> {
   await testEnv.waitUntilHealthy();
-  await waitForStatus(testEnv, "the network to be healthy", ({ good }) => good);
+  await waitForStatus(testEnv, "the network to be healthy", ({ healthy }) => healthy);
 }

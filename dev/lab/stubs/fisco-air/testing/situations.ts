@@ -92,7 +92,7 @@ class Recorder {
     if (output.includes("is running...")) return "runs";
     const phrases =
       /The Genesis Data is inconsistent with the initial Genesis Data|high than support maxVersion|open rocksDB failed|config\.genesis' not found!/;
-    return { exit, says: phrases.exec(output)?.[0] };
+    return { exit, message: phrases.exec(output)?.[0] };
   }
 }
 

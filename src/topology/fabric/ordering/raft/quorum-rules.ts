@@ -92,7 +92,7 @@ export const raftRules = consenterRules<ConsenterView>(
     backWhen: "it has caught up and is connected to each channel's leader",
     refill:
       "it gets new keys, leaves every channel's consenter set, replicates the blocks from the other orderers and rejoins as a new consenter.",
-    afterLoss: "let in by the others",
+    afterLoss: "rejoin",
     backup: "one member",
     recovery: (survivor) => `npx consortium recover-quorum --from ${survivor}`,
     ...participationRules(connections, "has no connection to a Raft leader"),

@@ -36,9 +36,9 @@ export function resolveExtends(
   const base = services.get(name);
   if (base === undefined)
     return cursor.refuse(`references a service that is not in ${from}`, "correct the name") ?? own;
-  const way = `${from} ${name}`;
-  if (above.includes(way)) return cursor.refuse("is circular", "remove one `extends`") ?? own;
-  const below = resolveExtends(service.withValue(base), servicesOf, [...above, way]);
+  const strategy = `${from} ${name}`;
+  if (above.includes(strategy)) return cursor.refuse("is circular", "remove one `extends`") ?? own;
+  const below = resolveExtends(service.withValue(base), servicesOf, [...above, strategy]);
   return below === undefined ? own : mergeMaps(below, own, "");
 }
 

@@ -134,22 +134,22 @@ describe("variables", () => {
   });
 
   test.each([
-    { keys: "environment: { DB_PASSWORD: Ab$Secret99 }", said: "a variable in DB_PASSWORD has no value" },
-    { keys: "environment: [DB_PASSWORD=Ab$Secret99]", said: "a variable in DB_PASSWORD has no value" },
-    { keys: "command: redis --requirepass Ab$Secret99", said: "a variable in command has no value" },
+    { keys: "environment: { DB_PASSWORD: Ab$Secret99 }", reported: "a variable in DB_PASSWORD has no value" },
+    { keys: "environment: [DB_PASSWORD=Ab$Secret99]", reported: "a variable in DB_PASSWORD has no value" },
+    { keys: "command: redis --requirepass Ab$Secret99", reported: "a variable in command has no value" },
     {
       keys: "command: [redis, --requirepass, Ab$Secret99]",
-      said: "a variable in --requirepass has no value",
+      reported: "a variable in --requirepass has no value",
     },
-    { keys: 'environment: { PW: "ab${Secret99!yz" }', said: "invalid variable after a dollar sign" },
-    { keys: "environment: { PW: !Secret99 }", said: "unsupported tag (!)" },
-    { keys: "environment: { PW: !Secret99!x }", said: "not valid YAML" },
-    { keys: "environment: { PW: *Secret99 }", said: "unresolved or circular alias (*)" },
-    { keys: "environment:\n  PW: |Secret99", said: "not valid YAML" },
-    { keys: 'environment: { PW: "a\\uSecret99" }', said: "not valid YAML" },
-  ])("a finding does not reveal a password: $keys", ({ keys, said }) => {
+    { keys: 'environment: { PW: "ab${Secret99!yz" }', reported: "invalid variable after a dollar sign" },
+    { keys: "environment: { PW: !Secret99 }", reported: "unsupported tag (!)" },
+    { keys: "environment: { PW: !Secret99!x }", reported: "not valid YAML" },
+    { keys: "environment: { PW: *Secret99 }", reported: "unresolved or circular alias (*)" },
+    { keys: "environment:\n  PW: |Secret99", reported: "not valid YAML" },
+    { keys: 'environment: { PW: "a\\uSecret99" }', reported: "not valid YAML" },
+  ])("a finding does not reveal a password: $keys", ({ keys, reported }) => {
     const findings = findingsOf(keys);
-    expect(findings.map(({ message }) => message)).toContain(said);
+    expect(findings.map(({ message }) => message)).toContain(reported);
     expect(JSON.stringify(findings)).not.toMatch(/Sec|99/);
   });
 

@@ -14,7 +14,7 @@ class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
 
   deployTo(target: DeploymentTarget): DeployedNetwork {
     for (const quorum of this.#plan.quorums.filter(({ kind }) => kind === "toy")) {
-      const { formed } = target.quorum("consortium:toy:Members", quorum, {
+      const { healthGate } = target.quorum("consortium:toy:Members", quorum, {
         material: new Map(),
         parent: this,
         after: [],
@@ -22,7 +22,7 @@ class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
       new ActionResource(
         "toy-greeting",
         { action: "toy:Greeting", spec: { name: quorum.name } },
-        { parent: this, dependsOn: [formed] },
+        { parent: this, dependsOn: [healthGate] },
       );
     }
     return { version: "1", endpoints: { toys: "10.0.0.1:7000" }, own: {} };
