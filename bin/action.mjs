@@ -4,5 +4,5 @@ import { load } from "./bundle.mjs";
 // Read before anything is loaded: if the Command's shell is killed, this process is reparented.
 const parent = process.ppid;
 
-const { runCommand } = await load("steps/main");
+const { runCommand } = await load("actions/main");
 runCommand(process.argv.at(-1), parent);

@@ -28,7 +28,7 @@ function fail(message) {
 
 /**
  * Loads an entry point.
- * @param {"index" | "cli/main" | "steps/main" | "provider/main"} program The source path, without `src/` and `.ts`.
+ * @param {"index" | "cli/main" | "actions/main" | "provider/main"} program The source path, without `src/` and `.ts`.
  */
 export async function load(program) {
   const [major, minor] = process.versions.node.split(".").map(Number);

@@ -2,14 +2,14 @@
 
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import type { ActionName, ResourceType, ResultOf, SecretsOf, SpecOf } from "../src/actions/registry.js";
+import { loadAction } from "../src/actions/registry.js";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { inScope, type Scope } from "../src/runtime/scope.js";
 import { messageOf } from "../src/runtime/ssh/errors.js";
 import { SshPool } from "../src/runtime/ssh/pool.js";
 import { actionCommand, appliedResource, type Waiting } from "../src/state/applied.js";
 import type { State } from "../src/state/records.js";
-import type { ActionName, ResourceType, ResultOf, SecretsOf, SpecOf } from "../src/steps/registry.js";
-import { loadAction } from "../src/steps/registry.js";
 import { resolvedValue } from "./outputs.js";
 import { earlierStepError } from "./run-error.js";
 

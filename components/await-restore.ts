@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import { blocksUpdates, restoreMarkerIn } from "../src/topology/model/restore-marker.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { ActionResource } from "./action.js";
 
 /**

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { TlsClient } from "../src/actions/tls-over.js";
 import type { PodTemplate } from "../src/runtime/kubernetes/volume.js";
 import type { HostOrPod } from "../src/runtime/pod.js";
-import type { TlsClient } from "../src/steps/tls-over.js";
 import type { PlannedQuorum } from "../src/topology/model/quorum.js";
 import type { PlannedService } from "../src/topology/model/service.js";
 import type { TlsFiles } from "../src/topology/monitoring/types.js";

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ResourceType } from "../src/actions/registry.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import { ConfigurationError } from "../src/config/load.js";
-import type { ResourceType } from "../src/steps/registry.js";
 import {
   currentGenesisSettings,
   type GenesisHistory,

@@ -1,8 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Finding } from "../src/config/findings.js";
 import type { NetworkKey } from "../src/config/networks.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import type { DeploymentTarget } from "./deployment-target.js";
 import type { Material, SecretEnv } from "./service/material.js";

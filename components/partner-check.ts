@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { partnerCheckName as name, partnerCheckSpec } from "../src/steps/partners.js";
+import { partnerCheckName as name, partnerCheckSpec } from "../src/actions/partners.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { commandOnDelete } from "./action.js";
 import { refuseReplacement } from "./previous-state.js";
 

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import resourceProto from "@pulumi/pulumi/proto/resource_pb.js";
 import structProto from "google-protobuf/google/protobuf/struct_pb.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import { runError } from "./run-error.js";
 
 type Response = { readonly outputs?: Readonly<Record<string, Pick<StoredResource, "type" | "outputs">>> };

@@ -1,14 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
+import { stepServer } from "../src/actions/gates/member.js";
+import { type RecordLocation, recordLocationOf } from "../src/actions/records/record-store.js";
 import { appliedResources, networkIdIn } from "../src/state/applied.js";
-import { stepServer } from "../src/steps/gates/member.js";
-import { type RecordLocation, recordLocationOf } from "../src/steps/records/record-store.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import { containerSpecV1 } from "../src/topology/container-spec.js";
 import type { DeploymentRecord } from "../src/topology/deployed.js";
+import { sha256 } from "../src/topology/formats/sha256.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { isMonitoringOnly } from "../src/topology/monitoring/roles.js";
-import { sha256 } from "../src/topology/sha256.js";
 import { ActionResource, lastRun, runCheck, setStateCheck } from "./action.js";
 import { withoutDependency } from "./outputs.js";
 import { earlierStepError, failRun } from "./run-error.js";

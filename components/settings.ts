@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
+import { valueAt } from "../src/config/errors/issues.js";
+import { secretPlaceholder } from "../src/config/errors/redact.js";
 import { type Finding, formatPath, type Path } from "../src/config/findings.js";
-import { valueAt } from "../src/config/issues.js";
 import { environment } from "../src/config/overrides.js";
-import { secretPlaceholder } from "../src/config/redact.js";
 import { type StackInput, stackSchema } from "../src/config/schema.js";
 import { metaOf, schemaAt, unwrap } from "../src/config/schema-walk.js";
 import { secretEnvName } from "../src/topology/overrides.js";

@@ -6,8 +6,8 @@ import { checkWithPackages } from "../src/artifacts/check.js";
 import { readImageById } from "../src/artifacts/images/archive.js";
 import { findArchives } from "../src/artifacts/images/find.js";
 import { type ImageIds, readImageIds } from "../src/artifacts/images/ids.js";
+import { valueAt } from "../src/config/errors/issues.js";
 import type { Finding } from "../src/config/findings.js";
-import { valueAt } from "../src/config/issues.js";
 import {
   ConfigurationError,
   type LoadedSettings,
@@ -17,8 +17,9 @@ import {
   throwOnErrors,
 } from "../src/config/load.js";
 import { locate } from "../src/config/servers.js";
-import { readYaml } from "../src/config/yaml-file.js";
+import { readYaml } from "../src/config/yaml/yaml-file.js";
 import { requireFormat, StatusError } from "../src/state/records.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import type { MirrorCa, Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
@@ -41,7 +42,6 @@ import { pulledSources, withoutLockedTags } from "../src/topology/images/sources
 import { type VendorImage, vendorImages } from "../src/topology/images/vendor-images.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { isBeforeStart, restoreMarkerIn } from "../src/topology/model/restore-marker.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { checkArchivedImages } from "../src/topology/rules/archived-images.js";

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ResourceType, SpecOf } from "../src/actions/registry.js";
 import { type RecordKind, readRecords, recordName, type State } from "../src/state/records.js";
-import type { ResourceType, SpecOf } from "../src/steps/registry.js";
 import type { ActionResource } from "./action.js";
 import { withoutDependency } from "./outputs.js";
 

@@ -4,8 +4,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { hasOwnParent } from "../src/state/component.js";
 import { appliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { changedSettingLines } from "../src/topology/summary/settings.js";
 import { type Changes, summaryText } from "../src/topology/summary/text.js";
 

@@ -6,11 +6,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { loadStack } from "../src/config/load.js";
-import { summarize } from "../src/topology/certificate-summary.js";
 import { enroll } from "../src/topology/fabric/pki/certificate.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
+import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
 import { stored, testCa } from "./support/test-ca.js";
 

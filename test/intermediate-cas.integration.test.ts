@@ -3,13 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, assert, expect, test } from "vitest";
 import { checkWithPackages } from "../src/artifacts/check.js";
+import { secretPlaceholder } from "../src/config/errors/redact.js";
 import { loadStack } from "../src/config/load.js";
-import { secretPlaceholder } from "../src/config/redact.js";
-import { certificatesIn } from "../src/topology/certificate-summary.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { checkIntermediateCas } from "../src/topology/fabric/pki/revocation.js";
 import { retiredCertificates } from "../src/topology/fabric/pki/rotation.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
+import { certificatesIn } from "../src/topology/formats/certificate-summary.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
 import { openSslRoot } from "./support/own-root.js";
 

@@ -10,7 +10,11 @@ import { TLSSocket } from "node:tls";
 import { afterAll, assert, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { debianFolder } from "../dev/lab/images/debian.js";
 import { readReceiverCa } from "../src/artifacts/ca-files.js";
-import { alertmanagerIn, notificationFindings, sendTestAlert } from "../src/cli/operations/notifications.js";
+import {
+  alertmanagerIn,
+  notificationFindings,
+  sendTestAlert,
+} from "../src/cli/operations/inspect/notifications.js";
 import { run } from "../src/runtime/process.js";
 import type { Runtime } from "../src/runtime/runtime.js";
 import { withAlertmanagerDefaults } from "../src/topology/monitoring/alertmanager.js";

@@ -9,11 +9,11 @@ import { listCertificates } from "../src/cli/fabric/certs-rotate.js";
 import { withSetting } from "../src/cli/operations/edit-stack-file.js";
 import type { Revocation } from "../src/config/fabric/certificates.js";
 import { storedAction } from "../src/state/testing.js";
-import { summarize } from "../src/topology/certificate-summary.js";
 import { unrecordedRevocations } from "../src/topology/fabric/drift/revocations.js";
 import { issueCrl } from "../src/topology/fabric/pki/crl.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
+import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { fabricPlanOf, referenceStack } from "../src/topology/testing/stack.js";
 import { stored, testCa } from "./support/test-ca.js";
 

@@ -1,15 +1,15 @@
 import { describe, expect, test, vi } from "vitest";
 import { pinnedConsenterKeys } from "../components/fabric/consenter-keys.js";
+import { heldVariable } from "../src/actions/gates/member.js";
 import { planRotation } from "../src/cli/fabric/certs-rotate.js";
 import type { CaRotation } from "../src/config/ca-rotation.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import { storedAction } from "../src/state/testing.js";
-import { heldVariable } from "../src/steps/gates/member.js";
 import { caGenerations, nextPhase } from "../src/topology/ca-rotation.js";
-import { summarize } from "../src/topology/certificate-summary.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import { retiredCertificates } from "../src/topology/fabric/pki/rotation.js";
-import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { fabricPlanOf, referenceStack } from "../src/topology/testing/stack.js";
 import { stored, testCa } from "./support/test-ca.js";
 

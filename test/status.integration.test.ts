@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
 import { checkoutPath } from "../src/cli/checkout.js";
 import { forgetServer, withoutReferences } from "../src/cli/operations/forget-state.js";
-import { holdsSecret, nameIn, resourcesOf, type StateExport } from "../src/cli/operations/state.js";
-import { sha256 } from "../src/topology/sha256.js";
+import { holdsSecret, nameIn, resourcesOf, type StateExport } from "../src/state/export.js";
+import { sha256 } from "../src/topology/formats/sha256.js";
 import { generatedNetwork } from "./support/simulated/network.js";
 import { SimulatedStack } from "./support/simulated/stack.js";
 

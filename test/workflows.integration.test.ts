@@ -9,9 +9,9 @@ import { checkoutPath } from "../src/cli/checkout.js";
 import { workflowFiles, writeFiles } from "../src/cli/operations/scaffold.js";
 import { tryRun } from "../src/runtime/process.js";
 
-const folder = checkoutPath("templates/github/workflows");
+const folder = checkoutPath("assets/templates/github/workflows");
 const workflows = readdirSync(folder);
-const files = [".github", "templates/github"].flatMap((top) =>
+const files = [".github", "assets/templates/github"].flatMap((top) =>
   readdirSync(checkoutPath(top), { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".yml"))
     .map((name) => join(top, name)),

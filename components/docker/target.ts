@@ -1,9 +1,9 @@
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/actions/partners.js";
+import { preflightSpec } from "../../src/actions/preflight/specs.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/steps/partners.js";
-import { preflightSpec } from "../../src/steps/preflight/specs.js";
 import { resticImage, savedServices } from "../../src/topology/backup.js";
 import { registryAddress } from "../../src/topology/images/registry.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";

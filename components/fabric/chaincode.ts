@@ -1,13 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { CommitSpec, SharedDefinition } from "../../src/steps/fabric/specs.js";
+import type { CommitSpec, SharedDefinition } from "../../src/actions/fabric/specs.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import {
   definitionChanges,
   desiredDefinition,
   type WrittenDefinition,
   withSequence,
-} from "../../src/topology/fabric/definition.js";
+} from "../../src/topology/fabric/chaincode/definition.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { Inputs } from "../action.js";
 import { type ActionResource, lastRun, reportWaiting } from "../action.js";
 import { reportTransactions } from "../summary.js";

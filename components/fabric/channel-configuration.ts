@@ -1,13 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ChannelOrderer } from "../../src/steps/fabric/specs.js";
-import { gateMember } from "../../src/steps/gates/member.js";
+import type { ChannelOrderer } from "../../src/actions/fabric/specs.js";
+import { gateMember } from "../../src/actions/gates/member.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { Genesis } from "../../src/topology/fabric/blocks/channel-groups.js";
-import { genesisHashIn, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
+import { genesisHashIn, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { Inputs } from "../action.js";
 import { ActionResource, lastRun, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { ResourceType, SpecOf } from "../../src/steps/registry.js";
+import type { ResourceType, SpecOf } from "../../src/actions/registry.js";
 import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { ActionArgs, Inputs } from "../action.js";

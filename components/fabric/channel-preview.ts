@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
+import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import { type Genesis, unknownCertificate } from "../../src/topology/fabric/blocks/index.js";
-import { type ChannelHistory, previewUpdate } from "../../src/topology/fabric/channel-changes.js";
+import { type ChannelHistory, previewUpdate } from "../../src/topology/fabric/history/channel-changes.js";
 import { reportTransactions } from "../summary.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {

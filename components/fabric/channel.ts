@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { AnchorsSpec } from "../../src/steps/fabric/specs.js";
+import type { AnchorsSpec } from "../../src/actions/fabric/specs.js";
 import { type AnchorRevisions, nextAnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { isShared } from "../../src/topology/fabric/partners.js";

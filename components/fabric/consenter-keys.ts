@@ -5,16 +5,16 @@
  */
 
 import * as pulumi from "@pulumi/pulumi";
+import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
+import { heldMembers } from "../../src/actions/gates/member.js";
 import { appliedResources } from "../../src/state/applied.js";
-import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
-import { heldMembers } from "../../src/steps/gates/member.js";
-import { summarize } from "../../src/topology/certificate-summary.js";
-import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
+import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasRaftLog, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
 import { issuedIn, type RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import { runCheck } from "../action.js";
 import type { DeploymentTarget, NewKey, QuorumOptions } from "../deployment-target.js";
 import { defined } from "../outputs.js";

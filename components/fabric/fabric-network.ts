@@ -1,12 +1,16 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { GenesisBlock } from "../../src/steps/fabric/first-block.js";
-import { ledgerVolumes } from "../../src/steps/fabric/ledger-volumes.js";
-import { watchedQuorum } from "../../src/steps/gates/member.js";
-import type { ResourceType } from "../../src/steps/registry.js";
-import { endpointRecordName, nextEndpointRecord } from "../../src/topology/fabric/endpoint-history.js";
-import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
-import { fabricGenesisSettings } from "../../src/topology/fabric/genesis-settings.js";
-import { formerChannels, formerChannelsName } from "../../src/topology/fabric/known-channels.js";
+import type { GenesisBlock } from "../../src/actions/fabric/channel/first-block.js";
+import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
+import type { ResourceType } from "../../src/actions/registry.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
+import {
+  endpointRecordName,
+  nextEndpointRecord,
+} from "../../src/topology/fabric/history/endpoint-history.js";
+import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
+import { fabricGenesisSettings } from "../../src/topology/fabric/history/genesis-settings.js";
+import { formerChannels, formerChannelsName } from "../../src/topology/fabric/history/known-channels.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
@@ -21,7 +25,6 @@ import {
 } from "../../src/topology/fabric/pki/issued.js";
 import { retiredCertificates, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { ActionResource, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { gateMember, watchedQuorum } from "../../src/steps/gates/member.js";
-import type { TlsClient } from "../../src/steps/tls-over.js";
-import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
+import { gateMember, watchedQuorum } from "../../src/actions/gates/member.js";
+import type { TlsClient } from "../../src/actions/tls-over.js";
+import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
 import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { stepServer, watchedQuorum } from "../../src/steps/gates/member.js";
-import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
+import { stepServer, watchedQuorum } from "../../src/actions/gates/member.js";
+import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
 import type { ForwardDirection } from "../../src/topology/fabric/migration/phases.js";
 import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/migration/transition.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";

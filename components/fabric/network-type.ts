@@ -1,4 +1,4 @@
-import { checkFormerChannels } from "../../src/topology/fabric/known-channels.js";
+import { checkFormerChannels } from "../../src/topology/fabric/history/known-channels.js";
 import { issuedIn } from "../../src/topology/fabric/pki/issued.js";
 import { checkIntermediateCas, reconcileRevocations } from "../../src/topology/fabric/pki/revocation.js";
 import { hasFabric } from "../../src/topology/fabric/types.js";

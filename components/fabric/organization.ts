@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { DiscoverySpec } from "../../src/steps/fabric/discovery.js";
-import { discoverySpec } from "../../src/steps/fabric/discovery.js";
+import type { DiscoverySpec } from "../../src/actions/fabric/probes/discovery.js";
+import { discoverySpec } from "../../src/actions/fabric/probes/discovery.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import { fabricAvailability, hasPendingRevocation } from "../../src/topology/fabric/availability.js";
 import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
 import { material } from "../../src/topology/fabric/material.js";
@@ -9,7 +10,6 @@ import { domainOf, type IdentityKey } from "../../src/topology/fabric/pki/issued
 import { casOf } from "../../src/topology/fabric/pki/rotation.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { secretEnvName } from "../../src/topology/overrides.js";
 import { addressesOf } from "../../src/topology/placement/addresses.js";
 import { sidecarsOf } from "../../src/topology/sidecars.js";

@@ -1,15 +1,15 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import type { State } from "../../src/state/records.js";
-import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
-import { channelFacts } from "../../src/topology/fabric/channel-changes.js";
-import { desiredDefinition, withSequence } from "../../src/topology/fabric/definition.js";
+import { desiredDefinition, withSequence } from "../../src/topology/fabric/chaincode/definition.js";
+import { channelFacts } from "../../src/topology/fabric/history/channel-changes.js";
 import {
   chaincodeRecord,
   chaincodeSubject,
   channelRecord,
   versionRecord,
-} from "../../src/topology/fabric/records.js";
-import { plannedFacts } from "../../src/topology/fabric/refusals.js";
+} from "../../src/topology/fabric/history/records.js";
+import { plannedFacts } from "../../src/topology/fabric/history/refusals.js";
 import type { FabricPlan, PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { ActionResource } from "../action.js";

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { watchedQuorum } from "../../src/steps/gates/member.js";
-import type { KnownChannel } from "../../src/topology/fabric/known-channels.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
+import type { KnownChannel } from "../../src/topology/fabric/history/known-channels.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import { caGenerations } from "../../src/topology/ca-rotation.js";
 import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
 import {
@@ -14,7 +15,6 @@ import { planMaterial } from "../../src/topology/fisco/material.js";
 import { isAir } from "../../src/topology/fisco/release.js";
 import { accountAddress } from "../../src/topology/fisco/transactions.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { type Material, requireMaterial } from "../service/material.js";
 import { trackedKey } from "../summary.js";
 

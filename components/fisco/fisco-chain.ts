@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { FiscoGenesisResult } from "../../src/steps/fisco/genesis-settings.js";
-import { summarize } from "../../src/topology/certificate-summary.js";
+import type { FiscoGenesisResult } from "../../src/actions/fisco/genesis-settings.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import { certificateId, holderOf } from "../../src/topology/fisco/certificates/planned.js";
 import { fiscoGenesisSettings } from "../../src/topology/fisco/genesis-changes.js";
 import {
@@ -20,8 +20,8 @@ import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import { pending } from "../../src/topology/fisco/partners/files.js";
 import { invitationOf } from "../../src/topology/fisco/partners/plan.js";
 import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
+import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { externalEndpoint } from "../../src/topology/placement/addresses.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";

@@ -1,7 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { SimulationSpec } from "../../src/steps/fisco/membership.js";
-import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
-import type { GateMember } from "../../src/steps/specs.js";
+import type { SimulationSpec } from "../../src/actions/fisco/membership.js";
+import { deadlineSeconds, gateMember, heldMembers } from "../../src/actions/gates/member.js";
+import type { GateMember } from "../../src/actions/specs.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import {
   appliedNodes,
   appliedRotation,
@@ -15,7 +16,6 @@ import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import { isShared, partnerNodes } from "../../src/topology/fisco/partners/plan.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { Inputs } from "../action.js";
 import { ActionResource, runAction, runCheck } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";

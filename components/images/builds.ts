@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { BuildImageSpec } from "../../src/actions/images/specs.js";
 import type { Host } from "../../src/runtime/host.js";
-import type { BuildImageSpec } from "../../src/steps/images/specs.js";
 import type { BuiltImage } from "../../src/topology/images/catalogue.js";
 import { ActionResource } from "../action.js";
 import { onlyAfter } from "../revision.js";

@@ -1,6 +1,6 @@
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
-import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/steps/images/specs.js";
+import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/actions/images/specs.js";
 import type { BuiltImage, ResolvedImage } from "../../src/topology/images/catalogue.js";
 import { imageResourceName } from "../../src/topology/images/delivery-name.js";
 import type { PlannedService } from "../../src/topology/model/service.js";

@@ -1,14 +1,14 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { serverOf } from "../../src/actions/gates/member.js";
+import { clusterCheckSpec } from "../../src/actions/kubernetes/preflight/spec.js";
+import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/actions/partners.js";
 import { endpoint } from "../../src/runtime/endpoint.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { resources } from "../../src/runtime/kubernetes/paths.js";
 import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
 import type { Pod } from "../../src/runtime/pod.js";
-import { serverOf } from "../../src/steps/gates/member.js";
-import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
-import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/steps/partners.js";
 import { resolvedImages } from "../../src/topology/kubernetes/images.js";
 import { clientKeys, monitorName, monitorSpecs } from "../../src/topology/kubernetes/monitors.js";
 import { type PlannedPod, podOf, podsOf } from "../../src/topology/kubernetes/pods.js";

@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
-import { summarize } from "../../src/topology/certificate-summary.js";
+import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import { runError } from "../run-error.js";
 import { trackedKey } from "../summary.js";

@@ -1,13 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ChannelOrder } from "../../src/actions/gates/availability.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
+import type { BootstrapGateSpec, ReadySpec } from "../../src/actions/specs.js";
 import { appliedResources } from "../../src/state/applied.js";
-import type { ChannelOrder } from "../../src/steps/gates/availability.js";
-import { watchedQuorum } from "../../src/steps/gates/member.js";
-import type { BootstrapGateSpec, ReadySpec } from "../../src/steps/specs.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import { affectedChannels } from "../../src/topology/availability/channels.js";
 import type { Channel } from "../../src/topology/model/channel.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { type ActionResource, runAction, runCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { withoutDependency } from "../outputs.js";

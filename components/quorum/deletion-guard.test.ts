@@ -2,8 +2,8 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, test, vi } from "vitest";
-import { deletionSocket, requestDeletion, runningProgram } from "../../src/steps/gates/deletion.js";
-import type { GateMember } from "../../src/steps/specs.js";
+import { deletionSocket, requestDeletion, runningProgram } from "../../src/actions/gates/deletion.js";
+import type { GateMember } from "../../src/actions/specs.js";
 import { serveDeletions } from "./deletion-guard.js";
 
 const member = { name: "orderer1" } as GateMember;

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
-import type { PartnerCheckSpec } from "../../src/steps/partners.js";
+import { deadlineSeconds, gateMember, heldMembers } from "../../src/actions/gates/member.js";
+import type { PartnerCheckSpec } from "../../src/actions/partners.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
 import { ActionResource, requireCurrentState, runAction, runCheck } from "../action.js";
 import type { QuorumOptions, RebuildDates } from "../deployment-target.js";

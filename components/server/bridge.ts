@@ -1,9 +1,9 @@
 import * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import { gatewayOf } from "../../src/topology/ipv4.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
+import { gatewayOf } from "../../src/topology/formats/ipv4.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "./server.js";
 

@@ -1,6 +1,6 @@
 import { dirname } from "node:path/posix";
+import { detectEngine, findEnginePackage, installationPaths } from "../../src/actions/server/engine.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
-import { detectEngine, findEnginePackage, installationPaths } from "../../src/steps/server/engine.js";
 import { oldestEngine } from "../../src/topology/engine-range.js";
 import type { DockerInstallation } from "../../src/topology/model/server.js";
 

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { removeScript } from "../../src/steps/teardown/remove-script.js";
+import { removeScript } from "../../src/actions/teardown/remove-script.js";
 import { markerHashOf } from "../../src/topology/drift/marker.js";
 import { prepareScript } from "./prepare-script.js";
 import { stubServer } from "./testing.js";

@@ -1,10 +1,10 @@
 import type * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
+import { stepServer } from "../../src/actions/gates/member.js";
+import type { PrepareServerSpec } from "../../src/actions/server/prepare.js";
 import type { Host } from "../../src/runtime/host.js";
 import { actionCommand } from "../../src/state/applied.js";
-import { stepServer } from "../../src/steps/gates/member.js";
-import type { PrepareServerSpec } from "../../src/steps/server/prepare.js";
 import type { MirrorCa } from "../../src/topology/context.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
 import { ActionResource, commandOnDelete, withStateCheck } from "../action.js";

@@ -1,11 +1,11 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
+import { stepServer } from "../../src/actions/gates/member.js";
+import type { TeardownSpec } from "../../src/actions/teardown/teardown.js";
 import type { Host, SshHost } from "../../src/runtime/host.js";
 import { commandSpecs } from "../../src/state/applied.js";
-import { stepServer } from "../../src/steps/gates/member.js";
-import type { TeardownSpec } from "../../src/steps/teardown/teardown.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { Plan } from "../../src/topology/model/plan.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { commandOnDelete } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { sha256 } from "../../src/topology/formats/sha256.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { secretEnvPrefix } from "../../src/topology/overrides.js";
-import { sha256 } from "../../src/topology/sha256.js";
 import { secretEnvSalt as saltName } from "../summary.js";
 
 /** Certificates, keys and genesis blocks, indexed by the names by which the plan refers to them. */

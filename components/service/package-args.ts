@@ -1,7 +1,7 @@
 import type * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
-import { capabilityNames } from "../../src/topology/docker-format.js";
-import { goDuration } from "../../src/topology/go-duration.js";
+import { capabilityNames } from "../../src/topology/formats/docker-format.js";
+import { goDuration } from "../../src/topology/formats/go-duration.js";
 import type {
   ContainerOptions,
   Healthcheck,

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { deadlineSeconds } from "../../src/steps/gates/member.js";
+import { deadlineSeconds } from "../../src/actions/gates/member.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { ActionResource } from "../action.js";
 import type { PreparedServer } from "../deployment-target.js";

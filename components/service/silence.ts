@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { Silences } from "../../src/steps/silences.js";
+import { Silences } from "../../src/actions/silences.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { monitoringPhase } from "../../src/topology/monitoring/roles.js";

@@ -1,8 +1,8 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import type { UploadText } from "../../src/actions/wefe/upload/specs.js";
 import { asHost } from "../../src/runtime/pod.js";
 import { actionCommand } from "../../src/state/applied.js";
-import type { UploadText } from "../../src/steps/wefe/place/specs.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/contracts.js";

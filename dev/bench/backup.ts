@@ -3,11 +3,11 @@
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
-import { resourcesOf } from "../../src/cli/operations/state.js";
+import type { ResticImageSpec } from "../../src/actions/backup.js";
 import { commandLine } from "../../src/runtime/ssh/index.js";
 import { volumeDirectory } from "../../src/runtime/volume-directory.js";
 import { appliedResources } from "../../src/state/applied.js";
-import type { ResticImageSpec } from "../../src/steps/backup.js";
+import { resourcesOf } from "../../src/state/export.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { Findings } from "../../test/faults/result.js";
 import { withBackups } from "../../test/faults/scenarios/backup-steps.js";

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { nameIn, revealSecrets, type StateResource } from "../../src/cli/operations/state.js";
+import { nameIn, revealSecrets, type StateResource } from "../../src/state/export.js";
 import { anchorUpdate, signedUpdate } from "../../src/topology/fabric/blocks/index.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 

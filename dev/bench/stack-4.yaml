@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../consortium.schema.json
-# The same network as stack-13.yaml on four lab hosts, several roles on each, placed as in Pulumi.kafka.yaml.
+# The same network as stack-13.yaml on four lab hosts, several roles on each, placed as in examples/Pulumi.kafka.yaml.
 config:
   consortium:tier: trial
   consortium:data: delete

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { run, tryRun } from "../../src/runtime/process.js";
-import { sha256 } from "../../src/topology/sha256.js";
+import { sha256 } from "../../src/topology/formats/sha256.js";
 import { docker, tryDocker } from "./docker.js";
 import { privilegeArguments } from "./privilege.js";
 

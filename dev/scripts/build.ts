@@ -6,7 +6,7 @@ import { bundlePrograms } from "./setup/programs-bundle.js";
 
 const dist = checkoutPath("dist");
 rmSync(dist, { recursive: true, force: true });
-execFileSync("node", ["node_modules/typescript7/bin/tsc", "-p", "tsconfig.build.json"], {
+execFileSync("node", ["node_modules/typescript7/bin/tsc", "-p", "dev/tsconfig.build.json"], {
   cwd: root,
   stdio: "inherit",
 });

@@ -2,6 +2,7 @@
  * Runs a local demo: set-up, lab hosts, one `pulumi up`, and a check that the network works.
  * `npm run demo -- down` removes everything again.
  */
+
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
@@ -14,7 +15,7 @@ import { currentLab } from "../lab/lab.js";
 import { stateFolder } from "../tools/environment.js";
 import { inspectPartners, partnersDown, partnersUp } from "./demo-partners.js";
 import { type DemoContext, findStack, removeSalt } from "./demo-stack.js";
-import { type Demo, demos } from "./demos.js";
+import { type Demo, demos, projectOf } from "./demos.js";
 
 interface Timed {
   readonly title: string;
@@ -27,12 +28,12 @@ const done: Timed[] = [];
 /** Runs a program attached to the terminal. If it fails, the demo stops and reports its exit status. */
 function show(
   argv: readonly [string, ...string[]],
-  env: Readonly<Record<string, string>> = {},
+  { checkout, env }: DemoContext = { checkout: checkoutPath(), env: {} },
 ): Promise<void> {
   const [program, ...args] = argv;
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
-      cwd: checkoutPath(),
+      cwd: checkout,
       env: { ...process.env, ...env },
       stdio: "inherit",
     });
@@ -62,9 +63,9 @@ function report(): void {
 const node = [process.execPath, "--import", "tsx"] as const;
 
 /** Returns the context for `pulumi`. Requires the lab's SSH key, which is created when the lab first starts. */
-async function demoContext(): Promise<DemoContext> {
+async function demoContext(stack: string): Promise<DemoContext> {
   await mkdir(stateFolder, { recursive: true });
-  return { checkout: checkoutPath(), env: await labEnvironment() };
+  return { checkout: projectOf(stack), env: await labEnvironment() };
 }
 
 async function up(name: string): Promise<void> {
@@ -77,33 +78,33 @@ async function up(name: string): Promise<void> {
   await timed(`lab: ${hosts.join(" ") || "a Kubernetes cluster"}`, () =>
     show([...node, "dev/lab/main.ts", ...created]),
   );
-  const context = await demoContext();
-  const { env } = context;
+  const context = await demoContext(stack);
   if (proof) {
     await timed("pulumi up: deploy the network", async () => {
       await findStack(stack, context);
-      await show(["pulumi", "stack", "select", "--create", stack], env);
+      await show(["pulumi", "stack", "select", "--create", stack], context);
       // The outputs include certificates and are meant for programs. `pulumi stack output` shows them.
-      await show(["pulumi", "up", "--yes", "--suppress-outputs", "--stack", stack], env);
+      await show(["pulumi", "up", "--yes", "--suppress-outputs", "--stack", stack], context);
     });
-    await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
+    await timed(proof.title, () =>
+      show([checkoutPath("consortium"), ...proof.args, "--stack", stack], context),
+    );
   } else await partnersUp(timed);
   report();
   console.log(
-    `\nInspect the network: ${proof ? 'eval "$(./consortium env)" && npx consortium status' : inspectPartners}`,
+    `\nInspect the network: ${proof ? `eval "$(./consortium env)" && ${stack === "dev" ? "" : "cd examples && "}npx consortium status` : inspectPartners}`,
   );
   console.log(`Remove the network:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
 }
 
 async function down(name: string): Promise<void> {
   const { stack, hosts, proof } = demoByName(name);
-  const context = await demoContext();
-  const { env } = context;
+  const context = await demoContext(stack);
   await timed("pulumi destroy", async () => {
     if (!proof) return partnersDown();
     if (!(await findStack(stack, context))) return console.log(`there is no stack ${stack}`);
-    await show(["pulumi", "destroy", "--yes", "--stack", stack], env);
-    await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], env);
+    await show(["pulumi", "destroy", "--yes", "--stack", stack], context);
+    await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], context);
     await removeSalt(stack, context);
   });
   if (hosts.length === 0)
@@ -114,8 +115,8 @@ async function down(name: string): Promise<void> {
     (demo) =>
       demo.stack !== stack && (demo.hosts[0] === undefined ? hasCluster : present.includes(demo.hosts[0])),
   );
-  if (other && (await findStack(other.stack, context)))
-    await show(["pulumi", "stack", "select", other.stack], env);
+  if (other && (await findStack(other.stack, await demoContext(other.stack))))
+    await show(["pulumi", "stack", "select", other.stack], await demoContext(other.stack));
   const own = present.filter((host) => hosts.includes(host));
   // If no other demo is running, also remove the lab's network and SSH agent, and stop the Docker engine.
   const which = hasCluster || own.length < present.length ? own : ["--engine"];

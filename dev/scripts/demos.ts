@@ -1,3 +1,4 @@
+import { checkoutPath } from "../../src/cli/checkout.js";
 import type { Purpose } from "./setup/prerequisites.js";
 
 /** A network that the demo deploys on local lab hosts. */
@@ -91,3 +92,6 @@ export const demos: Readonly<Record<string, Demo>> = {
     proof: { title: "status: union, member and chain", args: ["status"] },
   },
 };
+
+/** Returns the directory of the Pulumi project that has a demo's stack file. */
+export const projectOf = (stack: string) => (stack === "dev" ? checkoutPath() : checkoutPath("examples"));

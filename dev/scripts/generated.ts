@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import type { Command } from "commander";
+import { checks, checkTable, clusterChecks } from "../../src/actions/preflight/catalogue.js";
+import { vendorChecks } from "../../src/actions/wefe/check-vendor.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { createProgram } from "../../src/cli/program.js";
 import { stackFileJsonSchema } from "../../src/config/json-schema.js";
 import { configurationReference } from "../../src/config/reference.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { wefeTierTable } from "../../src/config/wefe/tier-table.js";
-import { checks, checkTable, clusterChecks } from "../../src/steps/preflight/catalogue.js";
-import { vendorChecks } from "../../src/steps/wefe/check-vendor.js";
 import { code, markdownTable } from "../../src/topology/plan-text/markdown.js";
 import { ruleGroups } from "../../src/topology/rules/index.js";
 import { rulesReference } from "../../src/topology/rules/reference.js";

@@ -4,7 +4,7 @@ import type { Command, Option } from "commander";
 import type { CaRotation } from "../config/ca-rotation.js";
 import type { NetworkKey } from "../config/networks.js";
 import type { RotationRefusal } from "../topology/ca-rotation.js";
-import type { CertificateSummary } from "../topology/certificate-summary.js";
+import type { CertificateSummary } from "../topology/formats/certificate-summary.js";
 import type { BlockRange, BlockSummary, DescribedBlock } from "../topology/model/ledger.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";

@@ -1,6 +1,7 @@
+import type { TlsClient } from "../actions/tls-over.js";
 import type { Runtime } from "../runtime/runtime.js";
 import type { OpenVolume } from "../runtime/volume.js";
-import type { TlsClient } from "../steps/tls-over.js";
+import type { StateExport } from "../state/export.js";
 import type { Drift } from "../topology/drift/types.js";
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
@@ -8,7 +9,6 @@ import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { StatusFinding } from "../topology/status/report.js";
 import type { StackRef } from "./operations/stack-ref.js";
-import type { StateExport } from "./operations/state.js";
 
 /** Client certificates for members of quorums that require one, by the kind of quorum. */
 export type QuorumClients = Readonly<Record<string, TlsClient>>;

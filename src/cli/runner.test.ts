@@ -5,11 +5,11 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { afterEach, assert, beforeEach, describe, expect, test, vi } from "vitest";
 import { issue } from "../../dev/lab/stubs/testing/certificates.js";
+import { newChain, storedNetwork } from "../actions/fabric/testing/stored-network.js";
+import { readRecordScript } from "../actions/records/server-record.js";
 import type { StackInput } from "../config/schema.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import { storedCommand } from "../state/testing.js";
-import { newChain, storedNetwork } from "../steps/fabric/testing/stored-network.js";
-import { readRecordScript } from "../steps/gates/server-record.js";
 import {
   channelRoot,
   configSignature,
@@ -84,8 +84,8 @@ vi.mock("../runtime/ssh/index.js", async (original) => {
     target.port === 1 ? Promise.reject(unreachable) : ssh.dial(target, ...rest);
   return { ...ssh, dial };
 });
-vi.mock("./operations/collect-status.js", async (original) => {
-  const { collectStatus } = await original<typeof import("./operations/collect-status.js")>();
+vi.mock("./operations/inspect/collect-status.js", async (original) => {
+  const { collectStatus } = await original<typeof import("./operations/inspect/collect-status.js")>();
   return {
     collectStatus: (...args: Parameters<typeof collectStatus>) =>
       stubs.healthy ? { findings: [] } : collectStatus(...args),
@@ -102,7 +102,7 @@ vi.mock("./fabric/caller.js", async (original) => ({
   ...(await original<object>()),
   asCaller: async () => ({ genesis: stubs.block, config: stubs.block, height: 1, committed: new Map() }),
 }));
-vi.mock("./operations/labelled.js", () => ({
+vi.mock("./operations/inspect/labelled.js", () => ({
   listLabelled: async (kind: string) =>
     kind === "volume" ? stubs.volumes.map((name) => ({ server: "k1", name, network: "3f9a" })) : [],
   removeLabelled: async (kind: string) => writes.push(`remove ${kind}`),

@@ -1,19 +1,19 @@
+import type { PreflightReport } from "../actions/preflight/report.js";
 import type { StackSettings } from "../config/schema.js";
 import type { ConnectionPool } from "../runtime/connection-pool.js";
 import type { ExecOptions, ExecResult } from "../runtime/ssh/index.js";
-import type { PreflightReport } from "../steps/preflight/report.js";
+import type { StateExport } from "../state/export.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { Observation } from "../topology/status/observed.js";
 import type { StatusFinding } from "../topology/status/report.js";
 import type { DropOperation, TargetDrift } from "./command-hooks.js";
-import type { ServerImages } from "./operations/images-read.js";
+import type { ServerImages } from "./operations/inspect/images-read.js";
+import type { InspectionSubject } from "./operations/inspect/server-inspection.js";
+import type { ServerStats, ServiceStats } from "./operations/inspect/stats-read.js";
+import type { StackVolume } from "./operations/inspect/volume-use.js";
 import type { PurgeDecision } from "./operations/purge-decision.js";
 import type { Replacement } from "./operations/replacement.js";
-import type { InspectionSubject } from "./operations/server-inspection.js";
 import type { StackRef } from "./operations/stack-ref.js";
-import type { StateExport } from "./operations/state.js";
-import type { ServerStats, ServiceStats } from "./operations/stats-read.js";
-import type { StackVolume } from "./operations/volume-use.js";
 
 /** The operations of the CLI that differ between servers and a cluster. An instance applies to one plan. */
 export interface TargetOperations {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { secretPlaceholder } from "./redact.js";
+import { secretPlaceholder } from "./errors/redact.js";
 import { hostKey, milliseconds } from "./server-schema.js";
 
 /** Every server holds a password that is derived from this one, and could try to guess it offline. */

@@ -1,5 +1,5 @@
 import { sanitize } from "../runtime/sanitize.js";
-import { closest } from "./closest.js";
+import { closest } from "./errors/closest.js";
 import { byName } from "./order.js";
 
 /** A configuration problem with its location and remedy. */

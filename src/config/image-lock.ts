@@ -3,7 +3,7 @@ import { stringify } from "yaml";
 import { z } from "zod";
 import type { Finding } from "./findings.js";
 import { taggedReference } from "./images-schema.js";
-import { readYaml } from "./yaml-file.js";
+import { readYaml } from "./yaml/yaml-file.js";
 
 const entry = z.strictObject({
   /** What the stack file asked for. The entry applies until this changes. */

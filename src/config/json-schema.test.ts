@@ -22,7 +22,7 @@ function invalidKeys(file: string): string[] {
 test.each([
   { file: "Pulumi.prod.yaml", keys: [] },
   { file: "Pulumi.dev.yaml", keys: [] },
-  { file: "Pulumi.kafka.yaml", keys: [] },
+  { file: "examples/Pulumi.kafka.yaml", keys: [] },
   { file: "test/snapshots/stacks/lab13.yaml", keys: [] },
   {
     file: "test/snapshots/stacks/bad.yaml",

@@ -1,3 +1,4 @@
+import { commonUnsupported, type UnsupportedFeature } from "./errors/unsupported.js";
 import { readChaincodeFiles } from "./fabric/chaincode-files.js";
 import { type FabricSettings, fabric } from "./fabric/schema.js";
 import { fabricTiers } from "./fabric/tiers.js";
@@ -7,7 +8,6 @@ import { fiscoTiers } from "./fisco/tiers.js";
 import { fiscoUnsupported } from "./fisco/unsupported.js";
 import type { FileProblems, ProjectFiles } from "./project-files.js";
 import type { TierRows } from "./tier-rows.js";
-import { commonUnsupported, type UnsupportedFeature } from "./unsupported.js";
 import { wefe } from "./wefe/schema.js";
 import { wefeUnsupported } from "./wefe/unsupported.js";
 

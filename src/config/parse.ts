@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { explainIssues, flattenIssues, valueAt } from "./errors/issues.js";
 import type { Finding, Path } from "./findings.js";
-import { explainIssues, flattenIssues, valueAt } from "./issues.js";
 import { unsupportedFeatures } from "./networks.js";
 import { isOptional, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk.js";
 

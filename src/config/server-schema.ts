@@ -3,7 +3,7 @@ import { z } from "zod";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { readPastedKey } from "../runtime/ssh/host-key.js";
 import { cpuTypes } from "./cpu-type.js";
-import { valueAt } from "./issues.js";
+import { valueAt } from "./errors/issues.js";
 import { parseSize, parseTime, sizePattern, timePattern } from "./units.js";
 
 /** A name used in host entries, container names and certificates: one DNS label in lower or upper case. */

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { Finding } from "./findings.js";
 import { type Parsed, parseAll } from "./parse.js";
 import { name, server } from "./server-schema.js";
-import { readYaml } from "./yaml-file.js";
+import { readYaml } from "./yaml/yaml-file.js";
 
 const serverMap = z.strictObject({ servers: z.record(name, server) });
 

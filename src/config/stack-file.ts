@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { secretPlaceholder } from "./errors/redact.js";
 import { type Finding, suggestion } from "./findings.js";
-import { secretPlaceholder } from "./redact.js";
 import { stackSchema } from "./schema.js";
 import { stackNameFindings, stackOfFile } from "./stack-name.js";
-import { parseYaml, readYaml } from "./yaml-file.js";
+import { parseYaml, readYaml } from "./yaml/yaml-file.js";
 
 const namespace = "consortium";
 

@@ -12,9 +12,9 @@ import providerRpc from "@pulumi/pulumi/proto/provider_grpc_pb.js";
 import proto from "@pulumi/pulumi/proto/provider_pb.js";
 import emptyProto from "google-protobuf/google/protobuf/empty_pb.js";
 import structProto, { type Struct } from "google-protobuf/google/protobuf/struct_pb.js";
+import { exitWithParent } from "../actions/parent.js";
 import { sanitizeLines } from "../runtime/sanitize.js";
 import { messageOf } from "../runtime/ssh/errors.js";
-import { exitWithParent } from "../steps/parent.js";
 import { type Properties, Resources } from "./resources.js";
 
 /** The engine's own message size limit. A proxy variable must not apply to its loopback address. */

@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, test, vi } from "vitest";
+import type { Action } from "../actions/action.js";
+import { actions } from "../actions/registry.js";
 import { sleep } from "../runtime/poll.js";
 import { logProgress, scopedCache } from "../runtime/scope.js";
-import type { Action } from "../steps/action.js";
-import { actions } from "../steps/registry.js";
 import { Resources } from "./resources.js";
 
 const urn = "urn:pulumi:prod::p::consortium:fabric:Channel$consortium:fabric:ChannelConfig::ch";

@@ -6,13 +6,13 @@
  */
 import { setMaxListeners } from "node:events";
 import { isDeepStrictEqual } from "node:util";
+import { loadAction } from "../actions/registry.js";
 import { scaled } from "../runtime/limits.js";
 import { sanitize, sanitizeLines } from "../runtime/sanitize.js";
 import { inScope, type Scope } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { SshPool } from "../runtime/ssh/pool.js";
 import { waitingIn } from "../state/applied.js";
-import { loadAction } from "../steps/registry.js";
 
 /** A resource's inputs or outputs in the engine's wire form. */
 export type Properties = Readonly<Record<string, unknown>>;

@@ -1,7 +1,8 @@
 /** Reads what the provider's resources and the Commands have applied. `forget` and `restore` delete such resources. */
-import { networkIdUrn } from "../topology/stored-names.js";
+
 import { ownResources } from "./component.js";
 import type { State } from "./records.js";
+import { networkIdUrn } from "./stored-names.js";
 
 /** A resource's last successful create or update. */
 export interface AppliedResource<Spec, Result> {

@@ -1,4 +1,4 @@
-import { hideAssumed } from "../config/assumed.js";
+import { hideAssumed } from "../config/errors/assumed.js";
 import { type Finding, hasErrors, sortFindings } from "../config/findings.js";
 import type { LoadedSettings, LoadedStack } from "../config/load.js";
 import { networkKeys } from "../config/networks.js";

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { containerDefaults } from "./container.js";
 import { containerSpecV1 } from "./container-spec.js";
+import { sha256 } from "./formats/sha256.js";
 import type { PlannedService } from "./model/service.js";
 import { planNetwork } from "./plan.js";
-import { sha256 } from "./sha256.js";
 import { bridgedService } from "./testing/bridged.js";
 import { referenceStack, settingsOf } from "./testing/stack.js";
 

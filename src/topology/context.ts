@@ -1,11 +1,11 @@
 import type { Tier } from "../config/enums.js";
 import type { StackSettings } from "../config/schema.js";
 import { limitsFor } from "../config/tiers.js";
+import { sha256 } from "./formats/sha256.js";
 import type { Limits, PlannedVolume } from "./model/service.js";
 import { volumeName } from "./names.js";
 import type { Placement } from "./placement/placement.js";
 import type { PortPlan } from "./ports.js";
-import { sha256 } from "./sha256.js";
 
 /** Vendor packages read from the local machine. Each network type that needs a package declares it here. */
 export interface Packages {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../config/load.js";
+import type { StoredResource } from "../state/stored-resource.js";
 import { storedAction } from "../state/testing.js";
 import { checkStack } from "./check.js";
 import { deployedIdentities, plannedIdentities, servingBuilds } from "./deployed.js";
+import { plannedFacts } from "./fabric/history/refusals.js";
 import { fabricNetworkType } from "./fabric/network-type.js";
-import { plannedFacts } from "./fabric/refusals.js";
 import { identityChanges } from "./identities.js";
-import type { StoredResource } from "./model/stored-resource.js";
 import { bigServer, stackWith } from "./rules/testing/stack.js";
 import { fabricPlanOf } from "./testing/stack.js";
 import { fixturePackage, wefeStack } from "./wefe/testing/stack.js";

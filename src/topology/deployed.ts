@@ -2,10 +2,10 @@ import type { Finding } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
 import { appliedResources } from "../state/applied.js";
 import type { State } from "../state/records.js";
+import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";
 import { type Identity, memberTrait, type PlannedIdentity, targetIdentities } from "./identities.js";
 import type { Plan } from "./model/plan.js";
-import type { StoredResource } from "./model/stored-resource.js";
 import { networkTypes } from "./networks.js";
 
 /** The record of the last update that passed preflight. It is stored in the state. */

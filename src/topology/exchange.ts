@@ -2,7 +2,7 @@
 import { type KeyLike, sign, verify } from "node:crypto";
 import { z } from "zod";
 import { networkAddress } from "../config/server-schema.js";
-import { sha256 } from "./sha256.js";
+import { sha256 } from "./formats/sha256.js";
 
 /** The size limit of an exchanged file. A configuration block with 100 organisations has about 1 MiB. */
 export const maxExchangedBytes = 8 * 1024 ** 2;

@@ -1,6 +1,6 @@
+import { secretPlaceholder } from "../config/errors/redact.js";
 import { formatPath, type Path } from "../config/findings.js";
 import type { OverrideSettings } from "../config/overrides.js";
-import { secretPlaceholder } from "../config/redact.js";
 import type { StackSettings } from "../config/schema.js";
 import { limitsOf, sharesPerCpu } from "./context.js";
 import type { Limits, PlannedService } from "./model/service.js";

@@ -18,10 +18,10 @@ const selectionPoints = {
   // Selects the TargetOperations.
   "src/cli/target.ts": 1,
   // Selects a service's server or pod, which determines the Runtime and the Platform.
-  "src/steps/gates/member.ts": 1,
+  "src/actions/gates/member.ts": 1,
   // These files select the RecordStore.
-  "src/steps/records/open.ts": 2,
-  "src/steps/records/record-store.ts": 1,
+  "src/actions/records/open.ts": 2,
+  "src/actions/records/record-store.ts": 1,
 };
 
 /** Branches that are not behind an interface yet. Remove entries; never add one. */
@@ -33,9 +33,9 @@ const branches = {
   // Rejects a cluster stack for commands that support only servers.
   "src/cli/operations/stack-ref.ts": 1,
   // An exited pod was scaled to zero, so waiting for it is pointless.
-  "src/steps/gates/probe-service.ts": 1,
+  "src/actions/gates/probe-service.ts": 1,
   // Only servers have volume markers for services outside a quorum.
-  "src/steps/gates/service-ready.ts": 1,
+  "src/actions/gates/service-ready.ts": 1,
 };
 
 /** References that are counted but do not branch on the deployment target. */
@@ -47,8 +47,8 @@ const otherReferences = {
   // The implementation for servers narrows the type of its argument.
   "src/cli/servers/operations.ts": 1,
   // So do the steps of FISCO BCOS, which runs only on servers.
-  "src/steps/fisco/move.ts": 3,
-  "src/steps/fisco/prepare.ts": 2,
+  "src/actions/fisco/move.ts": 3,
+  "src/actions/fisco/prepare.ts": 2,
 };
 
 /** Counts the uses of the functions that tell pods from servers, and the reads of a `cluster` property. */
@@ -108,10 +108,10 @@ test("generic code imports Kubernetes modules only in the listed places", () => 
     // Maps ClusterError to an exit status
     "src/cli/main.ts",
     // Probes the external addresses in the stack outputs, if there are any
-    "src/cli/operations/collect-status.ts",
+    "src/cli/operations/inspect/collect-status.ts",
     "src/cli/target.ts",
     // The registry of steps
-    "src/steps/main.ts",
-    "src/steps/records/open.ts",
+    "src/actions/main.ts",
+    "src/actions/records/open.ts",
   ]);
 });

@@ -18,7 +18,7 @@ const product = under(
   "topology",
   "artifacts",
   "runtime",
-  "steps",
+  "actions",
   "provider",
   "components",
   "cli",
@@ -48,7 +48,7 @@ describe("the layers", () => {
         path,
       );
     // Exception: the config layer reads the stack file and the files that it refers to.
-    const stackFile = ["stack-file", "yaml-file", "project-files"].map(
+    const stackFile = ["stack-file", "yaml/yaml-file", "project-files"].map(
       (file) => `src/config/${file}.ts → node:fs`,
     );
     expect(crossing(planned, effects).filter((arrow) => !stackFile.includes(arrow))).toEqual([]);
@@ -64,23 +64,23 @@ describe("the layers", () => {
   });
 
   test("topology, config, state and runtime do not import higher layers", () => {
-    expect(crossing(under("topology"), under("artifacts", "steps", "components", "cli"))).toEqual([]);
+    expect(crossing(under("topology"), under("artifacts", "actions", "components", "cli"))).toEqual([]);
     expect(
       crossing(
         under("config", "state", "runtime"),
-        under("topology", "artifacts", "steps", "components", "cli"),
+        under("topology", "artifacts", "actions", "components", "cli"),
       ),
     ).toEqual([]);
   });
 
   test("artifact readers do not import the runtime, higher layers or Pulumi", () => {
-    expect(crossing(under("artifacts"), under("runtime", "steps", "components", "cli"))).toEqual([]);
+    expect(crossing(under("artifacts"), under("runtime", "actions", "components", "cli"))).toEqual([]);
     expect(crossing(under("artifacts"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
   test("steps and the CLI do not import components, and steps do not import Pulumi", () => {
-    expect(crossing(under("steps", "provider", "cli"), under("components"))).toEqual([]);
-    expect(crossing(under("steps"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
+    expect(crossing(under("actions", "provider", "cli"), under("components"))).toEqual([]);
+    expect(crossing(under("actions"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
   test("production code does not import development tooling", () => {
@@ -99,9 +99,9 @@ describe("the layers", () => {
 
 describe("network types", () => {
   const kindOf = (path: string) => /(?:^|\/)(fabric|fisco|wefe)\//.exec(path)?.[1];
-  const registries = ["src/config", "src/topology", "src/artifacts", "src/steps", "components", "src/cli"]
+  const registries = ["src/config", "src/topology", "src/artifacts", "src/actions", "components", "src/cli"]
     .map((layer) => `${layer}/networks.ts`)
-    .concat("src/steps/probes.ts");
+    .concat("src/actions/probes.ts");
   const toKind = arrows.filter(({ from, to }) => product(from) && kindOf(to) !== undefined);
 
   test("are imported through one registry per layer", () => {

@@ -1,6 +1,6 @@
 import { driftText } from "../../src/cli/commands/drift.js";
-import { desiredFromState } from "../../src/cli/operations/drift-desired.js";
-import type { StateExport } from "../../src/cli/operations/state.js";
+import { desiredFromState } from "../../src/cli/operations/inspect/drift-desired.js";
+import type { StateExport } from "../../src/state/export.js";
 import { serverDrift } from "../../src/topology/drift/compare.js";
 import type { ActualServer, ContainerSettings, Desired } from "../../src/topology/drift/types.js";
 import { isSecret, type Registration, revealed } from "../resources/program.js";

@@ -8,7 +8,7 @@ import { renderFindingsAsJson } from "../../src/config/findings.js";
 import { ConfigurationError, loadStack } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { metaOf, schemaAt, unwrap } from "../../src/config/schema-walk.js";
-import { parseYaml } from "../../src/config/yaml-file.js";
+import { parseYaml } from "../../src/config/yaml/yaml-file.js";
 import { checkStack } from "../../src/topology/check.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 
@@ -42,9 +42,9 @@ function example(file: string): Record<string, unknown> {
 const examples = [
   "Pulumi.prod.yaml",
   "Pulumi.dev.yaml",
-  "Pulumi.fisco3.yaml",
-  "Pulumi.fisco4.yaml",
-  "Pulumi.wefe-prod.yaml",
+  "examples/Pulumi.fisco3.yaml",
+  "examples/Pulumi.fisco4.yaml",
+  "examples/Pulumi.wefe-prod.yaml",
 ].map(example);
 
 /** Returns the paths of all values, including maps and lists. */

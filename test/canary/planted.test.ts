@@ -26,9 +26,9 @@ function example(file: string, hosts: readonly string[]): Record<string, unknown
 
 describe.each([
   { file: "Pulumi.prod.yaml", hosts: [] },
-  { file: "Pulumi.fisco4.yaml", hosts: ["f1", "f2", "f3", "f4"] },
-  { file: "Pulumi.fisco3-prod.yaml", hosts: [] },
-  { file: "Pulumi.wefe-prod.yaml", hosts: [] },
+  { file: "examples/Pulumi.fisco4.yaml", hosts: ["f1", "f2", "f3", "f4"] },
+  { file: "examples/Pulumi.fisco3-prod.yaml", hosts: [] },
+  { file: "examples/Pulumi.wefe-prod.yaml", hosts: [] },
 ])("no planted secret of $file appears", ({ file, hosts }) => {
   const { raw, values } = withSecrets(stackSchema, example(file, hosts));
   const found = (text: string) => Object.keys(values).filter((path) => text.includes(values[path] ?? ""));

@@ -1,5 +1,5 @@
 /**
- * Deploys `Pulumi.wefe-demo.yaml` (a union with its chain, and one member) to two lab hosts, using the lab's fixture of
+ * Deploys `examples/Pulumi.wefe-demo.yaml` (a union with its chain, and one member) to two lab hosts, using the lab's fixture of
  * the vendor's package. Closed-source services are replaced by stubs that exit if a required file, name or service is
  * wrong. The tests depend on each other and run in order.
  */
@@ -74,7 +74,7 @@ beforeAll(async () => {
     settings: { m1: { engine: "current", user: "deploy" } },
     logProgress,
   });
-  stack = await LabStack.create("wefe-demo", "Pulumi.wefe-demo.yaml");
+  stack = await LabStack.create("wefe-demo", "examples/Pulumi.wefe-demo.yaml");
 });
 
 describe("the first up", () => {

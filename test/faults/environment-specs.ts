@@ -33,7 +33,7 @@ export interface EnvironmentSpec {
   prepare?(logProgress: (line: string) => void): Promise<Edit>;
 }
 
-const onKafka = { file: "Pulumi.kafka.yaml", hosts: ["b1", "b2", "b3", "b4"] };
+const onKafka = { file: "examples/Pulumi.kafka.yaml", hosts: ["b1", "b2", "b3", "b4"] };
 const onRaft = { file: "Pulumi.dev.yaml", hosts: ["s1", "s2", "s3", "s4"] };
 
 const onCluster = { hosts: [], missingPrerequisite: checkMicromamba };
@@ -67,7 +67,7 @@ const minimal: Edit = (config) => {
 
 const fisco: EnvironmentSpec = {
   stack: "faults-fisco",
-  file: "Pulumi.fisco3.yaml",
+  file: "examples/Pulumi.fisco3.yaml",
   network: "fisco",
   hosts: chainHosts,
   capacity: { cpus: 8, memory: "12GiB", disk: "200GiB" },
@@ -150,7 +150,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
   fiscoLosingHosts: fisco,
   fisco2: {
     stack: "fisco4",
-    file: "Pulumi.fisco4.yaml",
+    file: "examples/Pulumi.fisco4.yaml",
     hosts: ["f1", "f2", "f3", "f4"],
     // Each node requires 20 GiB, and one scenario puts two nodes on one host.
     capacity: { cpus: undefined, memory: undefined, disk: "60GiB" },
@@ -158,7 +158,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
   },
   wefe: {
     stack: "faults-wefe",
-    file: "Pulumi.wefe-demo.yaml",
+    file: "examples/Pulumi.wefe-demo.yaml",
     hosts: ["u1", "m1"],
     capacity: { cpus: 9, memory: "38GiB", disk: "310GiB" },
     prepare: (logProgress) => ensureWefePackage(logProgress).then(() => () => {}),
@@ -166,14 +166,14 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
   kubernetes: {
     ...onCluster,
     stack: "faults-k8s",
-    file: "Pulumi.kubernetes.yaml",
+    file: "examples/Pulumi.kubernetes.yaml",
     nodes: 3,
     prepare: withCouchdb,
   },
   kubernetesSmall: {
     ...onCluster,
     stack: "faults-k8s-small",
-    file: "Pulumi.kubernetes.yaml",
+    file: "examples/Pulumi.kubernetes.yaml",
     nodes: 1,
     prepare: async () => (config) => {
       minimal(config);

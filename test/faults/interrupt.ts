@@ -1,7 +1,7 @@
 import { appendFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
-import { actions } from "../../src/steps/registry.js";
+import { actions } from "../../src/actions/registry.js";
 import type { LabStack } from "../e2e/support/stack.js";
 
 /** The trigger and signal for interrupting a command. */

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
+import { OrdererClient } from "../../src/actions/fabric/orderer-client.js";
+import { observe } from "../../src/actions/gates/observe.js";
 import { ordererConnections } from "../../src/cli/fabric/orderer-connections.js";
 import { quorumWithClient } from "../../src/cli/operations/command-context.js";
-import { OrdererClient } from "../../src/steps/fabric/orderer-client.js";
-import { observe } from "../../src/steps/gates/observe.js";
 import {
   type ChannelConfig,
   configOf,

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
+import { valueAt } from "../../src/config/errors/issues.js";
+import { secretPlaceholder } from "../../src/config/errors/redact.js";
 import type { Finding, Path } from "../../src/config/findings.js";
-import { valueAt } from "../../src/config/issues.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
-import { secretPlaceholder } from "../../src/config/redact.js";
 import { checkStack } from "../../src/topology/check.js";
 
 const project = join(import.meta.dirname, "../..");
@@ -12,14 +12,14 @@ const project = join(import.meta.dirname, "../..");
 export type Raw = Readonly<Record<string, unknown>>;
 
 /** Every example stack. The inventory that its plan is generated from becomes its `servers`. */
-const committed = ["", "test/snapshots/stacks"].flatMap((folder) =>
+const committed = ["", "examples", "test/snapshots/stacks"].flatMap((folder) =>
   readdirSync(join(project, folder))
-    .filter((name) => (folder === "" ? /^Pulumi\..+\.yaml$/ : /(?<!^bad)\.yaml$/).test(name))
+    .filter((name) => (!folder.startsWith("test") ? /^Pulumi\..+\.yaml$/ : /(?<!^bad)\.yaml$/).test(name))
     .flatMap((name): { readonly stack: string; readonly raw: Raw }[] => {
-      const { stack, raw } = readStackFile(join(project, folder, name));
+      const { stack, raw, directory } = readStackFile(join(project, folder, name));
       const { inventory, ...rest } = raw;
       if (inventory === undefined) return [{ stack, raw }];
-      const file = join(project, "plans", `${stack}.inventory.yaml`);
+      const file = join(directory, "plans", `${stack}.inventory.yaml`);
       return existsSync(file)
         ? [{ stack, raw: { ...rest, servers: parse(readFileSync(file, "utf8")) } }]
         : [];

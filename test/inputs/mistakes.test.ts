@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
+import { valueAt } from "../../src/config/errors/issues.js";
+import { accepts, exampleOf } from "../../src/config/errors/remedies.js";
+import { schemaRules } from "../../src/config/errors/schema-rules.js";
 import { type Finding, formatPath } from "../../src/config/findings.js";
-import { valueAt } from "../../src/config/issues.js";
-import { accepts, exampleOf } from "../../src/config/remedies.js";
 import { stackSchema } from "../../src/config/schema.js";
-import { schemaRules } from "../../src/config/schema-rules.js";
 import { isOptional } from "../../src/config/schema-walk.js";
 import {
   applyRemedy,

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { valueAt } from "../../src/config/errors/issues.js";
 import { hasErrors } from "../../src/config/findings.js";
-import { valueAt } from "../../src/config/issues.js";
 import { firewallsOf } from "../../src/topology/firewall/openings.js";
 import { planFiles } from "../../src/topology/plan-text/plan-text.js";
 import { applyRemedy, examples, moved, pathsIn, type Raw, validate, withValue } from "./examples.js";

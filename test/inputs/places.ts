@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { valueAt } from "../../src/config/errors/issues.js";
 import type { Path } from "../../src/config/findings.js";
-import { valueAt } from "../../src/config/issues.js";
 import { assumeValid } from "../../src/config/parse.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { type Schema, schemaAt, unionVariants, unwrap } from "../../src/config/schema-walk.js";

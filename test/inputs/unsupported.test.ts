@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { valueAt } from "../../src/config/errors/issues.js";
 import { formatPath } from "../../src/config/findings.js";
-import { valueAt } from "../../src/config/issues.js";
 import { unsupportedFeatures } from "../../src/config/networks.js";
 import { applyRemedy, errorsOf, example, keysOf, withValue } from "./examples.js";
 import { places } from "./places.js";

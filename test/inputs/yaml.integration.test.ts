@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { parseYaml } from "../../src/config/yaml-file.js";
+import { parseYaml } from "../../src/config/yaml/yaml-file.js";
 
 /* The CLI and the real Pulumi CLI must read the same values from every stack file that the CLI accepts. */
 

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { startExporter } from "../../src/steps/exporter/exporter.js";
+import { startExporter } from "../../src/actions/exporter/exporter.js";
 import { signalName } from "../../src/topology/monitoring/signals.js";
 import type { ExporterConfig } from "../../src/topology/monitoring/types.js";
 import { certificate } from "./support/channels.js";

@@ -1,11 +1,11 @@
 import { expect, test, vi } from "vitest";
-import * as volumes from "../../src/runtime/volume.js";
 import {
   extended,
   newChain,
   type Stored,
   storedNetwork,
-} from "../../src/steps/fabric/testing/stored-network.js";
+} from "../../src/actions/fabric/testing/stored-network.js";
+import * as volumes from "../../src/runtime/volume.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 

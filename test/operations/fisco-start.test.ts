@@ -1,11 +1,11 @@
 import { beforeEach, expect, test, vi } from "vitest";
+import { fiscoPrepare, type PrepareSpec } from "../../src/actions/fisco/prepare.js";
+import * as sealer from "../../src/actions/fisco/sealer.js";
+import * as startCheck from "../../src/actions/fisco/start-check.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { ConnectionPool } from "../../src/runtime/connection-pool.js";
 import * as docker from "../../src/runtime/docker/runtime.js";
 import type { Connection } from "../../src/runtime/ssh/index.js";
-import { fiscoPrepare, type PrepareSpec } from "../../src/steps/fisco/prepare.js";
-import * as sealer from "../../src/steps/fisco/sealer.js";
-import * as startCheck from "../../src/steps/fisco/start-check.js";
-import { watchedQuorum } from "../../src/steps/gates/member.js";
 import type { FiscoNodeState } from "../../src/topology/fisco/health/readings.js";
 import { planNetwork } from "../../src/topology/plan.js";
 import { settingsOf } from "../../src/topology/testing/stack.js";

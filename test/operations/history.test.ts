@@ -11,7 +11,7 @@ import {
   verifySuccessor,
 } from "../../src/topology/fabric/blocks/index.js";
 import type { OrganizationGroup } from "../../src/topology/fabric/blocks/partners.js";
-import { policyOf } from "../../src/topology/fabric/blocks/policies.js";
+import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
 import { type Edit, forged, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
 import {
   type GroupEdit,

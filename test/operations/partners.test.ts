@@ -5,14 +5,14 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { issue } from "../../dev/lab/stubs/testing/certificates.js";
 import { writeSetting } from "../../src/cli/operations/edit-stack-file.js";
 import { seal } from "../../src/topology/exchange.js";
+import { openGroups } from "../../src/topology/fabric/blocks/changes/partner-warnings.js";
 import { channelRoot, configOf, policyAt, settingsOf } from "../../src/topology/fabric/blocks/index.js";
-import { openGroups } from "../../src/topology/fabric/blocks/partner-warnings.js";
 import {
   acceptAll,
   policyOf,
   signatureEnvelope,
   signaturePolicy,
-} from "../../src/topology/fabric/blocks/policies.js";
+} from "../../src/topology/fabric/blocks/policy/policies.js";
 import { asPartner, bundleText } from "../../src/topology/fabric/blocks/testing/bundles.js";
 import { forged, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
 import {
@@ -27,7 +27,7 @@ import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js
 import { outdatedParts } from "../../src/topology/fabric/bundle.js";
 import { configDrift } from "../../src/topology/fabric/drift/configuration.js";
 import { objectionsTo } from "../../src/topology/fabric/proposal-review.js";
-import { sha256 } from "../../src/topology/sha256.js";
+import { sha256 } from "../../src/topology/formats/sha256.js";
 import { administrators, certificate, firstBlock, ordererOrg, org1, partner } from "./support/channels.js";
 import { FakeStack } from "./support/stack.js";
 

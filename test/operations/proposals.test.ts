@@ -2,7 +2,12 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
-import { writeProposal } from "../../src/steps/fabric/proposals.js";
+import { writeProposal } from "../../src/actions/fabric/channel/proposals.js";
+import {
+  readProposal,
+  reviewProposal,
+  updateProposal,
+} from "../../src/topology/fabric/blocks/changes/proposal.js";
 import {
   configOf,
   configSignature,
@@ -11,8 +16,7 @@ import {
   updateEnvelope,
 } from "../../src/topology/fabric/blocks/index.js";
 import { consensusTypeIn, setConsensusType } from "../../src/topology/fabric/blocks/membership.js";
-import { policyOf } from "../../src/topology/fabric/blocks/policies.js";
-import { readProposal, reviewProposal, updateProposal } from "../../src/topology/fabric/blocks/proposal.js";
+import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
 import { type Edit, editMsp, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
 import { field, setPolicy, setValue } from "../../src/topology/fabric/blocks/testing/hostile.js";
 import { administrators, FakeChannels, firstBlock, ordererOrg, org1, partner } from "./support/channels.js";

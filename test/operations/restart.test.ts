@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import * as discovery from "../../src/steps/fabric/discovery.js";
+import * as discovery from "../../src/actions/fabric/probes/discovery.js";
 import { shortName } from "./support/effects.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";

@@ -2,12 +2,12 @@ import { createPublicKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
-import { ordererProbe } from "../../src/steps/fabric/ledger.js";
-import { Participation } from "../../src/steps/fabric/participation.js";
-import { publishCrls } from "../../src/steps/fabric/publish-crls.js";
-import { rotateConsenter } from "../../src/steps/fabric/rotate-consenter.js";
-import type { ChannelOrderer } from "../../src/steps/fabric/specs.js";
-import { watchedQuorum } from "../../src/steps/gates/member.js";
+import { Participation } from "../../src/actions/fabric/channel/participation.js";
+import { publishCrls } from "../../src/actions/fabric/channel/publish-crls.js";
+import { rotateConsenter } from "../../src/actions/fabric/channel/rotate-consenter.js";
+import { ordererProbe } from "../../src/actions/fabric/probes/ledger.js";
+import type { ChannelOrderer } from "../../src/actions/fabric/specs.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import {
   administrators,

@@ -1,7 +1,7 @@
 /** Generators for the differential test. Org1 is the organisation whose group changes. */
 import { common, msp } from "@hyperledger/fabric-protos";
 import fc from "fast-check";
-import type { LoopbackOrderers } from "../../src/steps/fabric/testing/loopback-orderers.js";
+import type { LoopbackOrderers } from "../../src/actions/fabric/testing/loopback-orderers.js";
 import {
   creatorOf,
   type SignatureTree,
@@ -12,7 +12,7 @@ import {
   implicitMeta,
   signatureEnvelope,
   signaturePolicy,
-} from "../../src/topology/fabric/blocks/policies.js";
+} from "../../src/topology/fabric/blocks/policy/policies.js";
 import {
   field,
   type GroupEdit,

@@ -6,9 +6,10 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { LoopbackOrderers } from "../../src/actions/fabric/testing/loopback-orderers.js";
 import { cachePath } from "../../src/cli/checkout.js";
-import { LoopbackOrderers } from "../../src/steps/fabric/testing/loopback-orderers.js";
-import { configDiff } from "../../src/topology/fabric/blocks/config-diff.js";
+import { configDiff } from "../../src/topology/fabric/blocks/changes/config-diff.js";
+import { reviewProposal, updateProposal } from "../../src/topology/fabric/blocks/changes/proposal.js";
 import { configEnvelope } from "../../src/topology/fabric/blocks/envelope.js";
 import {
   authorizeUpdate,
@@ -26,8 +27,7 @@ import {
 import { create, encode } from "../../src/topology/fabric/blocks/message.js";
 import { withCrls } from "../../src/topology/fabric/blocks/msp.js";
 import { removeOrganization } from "../../src/topology/fabric/blocks/partners.js";
-import { policyOf } from "../../src/topology/fabric/blocks/policies.js";
-import { reviewProposal, updateProposal } from "../../src/topology/fabric/blocks/proposal.js";
+import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
 import { asPartner } from "../../src/topology/fabric/blocks/testing/bundles.js";
 import { groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
 import { type GroupEdit, setPolicy } from "../../src/topology/fabric/blocks/testing/hostile.js";

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
 import { checkStack } from "../../src/topology/check.js";
-import { genesisSettingsOf } from "../../src/topology/fabric/genesis-record.js";
+import { genesisSettingsOf } from "../../src/topology/fabric/history/genesis-record.js";
 import { hasFabric } from "../../src/topology/fabric/types.js";
 import { type Registration, runProgram } from "./program.js";
 import { collectRejections } from "./rejections.js";

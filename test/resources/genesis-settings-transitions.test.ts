@@ -1,8 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test, vi } from "vitest";
 import { GenesisState } from "../../components/genesis-state.js";
-import { type FabricGenesisSettings, genesisSettingsOf } from "../../src/topology/fabric/genesis-record.js";
-import { fabricGenesisSettings } from "../../src/topology/fabric/genesis-settings.js";
+import {
+  type FabricGenesisSettings,
+  genesisSettingsOf,
+} from "../../src/topology/fabric/history/genesis-record.js";
+import { fabricGenesisSettings } from "../../src/topology/fabric/history/genesis-settings.js";
 import type { Transition } from "../../src/topology/genesis-settings.js";
 import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
 import { underMocks } from "./program.js";

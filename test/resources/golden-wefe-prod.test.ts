@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("Pulumi.wefe-prod.yaml matches plans/wefe-prod/resources.md and test/snapshots/wefe-prod.yaml", async () => {
-  const { resources, pins } = await generateGolden("Pulumi.wefe-prod.yaml");
-  await expect(resources).toMatchFileSnapshot("../../plans/wefe-prod/resources.md");
+test("examples/Pulumi.wefe-prod.yaml matches examples/plans/wefe-prod/resources.md and test/snapshots/wefe-prod.yaml", async () => {
+  const { resources, pins } = await generateGolden("examples/Pulumi.wefe-prod.yaml");
+  await expect(resources).toMatchFileSnapshot("../../examples/plans/wefe-prod/resources.md");
   expectPins("test/snapshots/wefe-prod.yaml", pins);
 }, 120_000);

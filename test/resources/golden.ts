@@ -7,10 +7,10 @@ import { packageTags } from "../../dev/lab/wefe-package/tags.js";
 import { writeManyImages, writeOciArchive } from "../../src/artifacts/images/testing/archives.js";
 import { imageLockText, type LockedImage } from "../../src/config/image-lock.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
+import { sha256 } from "../../src/topology/formats/sha256.js";
 import { digestOf } from "../../src/topology/images/manifest.js";
 import { pulledSources } from "../../src/topology/images/sources.js";
 import { byName } from "../../src/topology/names.js";
-import { sha256 } from "../../src/topology/sha256.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, runProgram } from "./program.js";
 
@@ -51,13 +51,18 @@ export async function generateGolden(file: string): Promise<Golden> {
 
 /** Writes the files that a stack file needs to a directory. `paths` are the names of that directory, for `pinsOf`. */
 export async function prepareExample(file: string, archives: string) {
-  const { stack, raw } = readStackFile(join(project, file));
-  const { settings } = loadStack(raw, { stack, directory: project });
+  const { stack, raw, directory } = readStackFile(join(project, file));
+  const { settings } = loadStack(raw, { stack, directory });
   const pulled = (settings ? pulledSources(settings) : []).map(({ name }) => name);
   for (const note of archived.filter((name) => !pulled.includes(name)))
     await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
   const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
-  const files = withFiles(stack, raw, archives, vendorPackage);
+  const files = withFiles(
+    relative(project, join(directory, "plans", `${stack}.inventory.yaml`)),
+    raw,
+    archives,
+    vendorPackage,
+  );
   const paths = [relative(project, archives), archives];
   return { stack, raw: withLock(stack, files, join(archives, "images.lock")), paths };
 }
@@ -78,7 +83,7 @@ async function writeWefeFixture(folder: string) {
 
 /** Returns the stack with lab-generated files replaced by files available in every clone. */
 function withFiles(
-  stack: string,
+  inventory: string,
   raw: Readonly<Record<string, unknown>>,
   archives: string,
   vendorPackage: object | undefined,
@@ -90,7 +95,7 @@ function withFiles(
     ...(wefe && vendorPackage
       ? { wefe: { ...wefe, package: { ...vendorPackage, ...packagePrivileges(wefe) } } }
       : {}),
-    ...(raw.inventory === undefined ? {} : { inventory: join("plans", `${stack}.inventory.yaml`) }),
+    ...(raw.inventory === undefined ? {} : { inventory }),
     ...(images.archives === undefined ? {} : { images: { ...images, archives } }),
   };
 }

@@ -3,7 +3,7 @@ import { generateKeyPairSync } from "node:crypto";
 import type * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
-import * as steps from "../../src/steps/registry.js";
+import * as steps from "../../src/actions/registry.js";
 import { onServers } from "../../src/topology/fisco/rules/testing/stack.js";
 import { stored } from "../support/test-ca.js";
 import { type Registration, runProgram } from "./program.js";

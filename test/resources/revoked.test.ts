@@ -1,6 +1,6 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import { summarize } from "../../src/topology/certificate-summary.js";
 import { issueCrl } from "../../src/topology/fabric/pki/crl.js";
+import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import { stored, testCa } from "../support/test-ca.js";
 import { maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";

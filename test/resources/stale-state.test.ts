@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import type { GateMember } from "../../src/steps/specs.js";
+import type { GateMember } from "../../src/actions/specs.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
@@ -30,7 +30,7 @@ vi.mock("../../components/revision.js", async (original) => ({
   ...(await original<object>()),
   planDigest: () => "0000000000000000",
 }));
-vi.mock("../../src/steps/registry.js", () => ({
+vi.mock("../../src/actions/registry.js", () => ({
   loadAction: async (name: string) => ({
     async run() {
       ran.push(name);

@@ -2,7 +2,7 @@ import "reflect-metadata";
 import { createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { Name } from "@peculiar/x509";
 import { createRequest, createSelfSigned, createSigned } from "../../dev/providers/tls/certificate.js";
-import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 
 const names = { dnsNames: [], ipAddresses: [], uris: [] };
 const terms = {

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { TlsClient } from "../../../src/steps/tls-over.js";
+import type { TlsClient } from "../../../src/actions/tls-over.js";
 import { material } from "../../../src/topology/fabric/material.js";
 import { exporter, operator } from "../../../src/topology/fabric/ordering/kafka/messaging.js";
 import type { MessagingCluster, PlannedCertificate } from "../../../src/topology/fabric/types.js";

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { TlsClient } from "../../../src/actions/tls-over.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
-import type { TlsClient } from "../../../src/steps/tls-over.js";
 import { type CaGenerations, caLabel } from "../../../src/topology/ca-rotation.js";
 import { certificateNames } from "../../../src/topology/fabric/certificate-names.js";
 import { material } from "../../../src/topology/fabric/material.js";

@@ -2,7 +2,7 @@ import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePath } from "../../../src/cli/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
-import { sha256 } from "../../../src/topology/sha256.js";
+import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { type Entry, folderEntries } from "./layer.js";
 
 /** A package available from apt. */

@@ -3,9 +3,9 @@ import { randomBytes } from "node:crypto";
 import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type Document, parseDocument } from "yaml";
+import { partnerOverride } from "../../../src/actions/partners.js";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
-import { partnerOverride } from "../../../src/steps/partners.js";
 import { labEnvironment } from "../environment.js";
 import { inventoryFile } from "../lab.js";
 

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { cachePath } from "../../../src/cli/checkout.js";
 import { lastLines, run, tryRun } from "../../../src/runtime/process.js";
 import { freePort } from "../../../src/runtime/ssh/test-sshd.js";
-import { sha256 } from "../../../src/topology/sha256.js";
+import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { machineRelease } from "../host-image.js";
 import { ensureIdentity } from "../identity.js";
 import { type InventoryServer, withoutComment } from "../inventory.js";

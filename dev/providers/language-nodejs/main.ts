@@ -1,5 +1,5 @@
 /** Entry point of `pulumi-language-nodejs`. The engine passes its address as the last argument and reads the port. */
-import { exitWithParent } from "../../../src/steps/parent.js";
+import { exitWithParent } from "../../../src/actions/parent.js";
 import { serveLanguageHost } from "./host.js";
 
 /** Replaced by the bundler with the version of @pulumi/pulumi. */

@@ -2,7 +2,7 @@ import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePath } from "../../../src/cli/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
-import { sha256 } from "../../../src/topology/sha256.js";
+import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { pulumiVersion, toolFolder } from "../../tools/go-tools.js";
 
 const release = `https://github.com/pulumi/pulumi/releases/download/v${pulumiVersion}`;

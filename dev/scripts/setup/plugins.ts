@@ -25,7 +25,7 @@ export async function ensurePlugins(
   const sources = [
     "dev/providers",
     "src/runtime",
-    "src/steps/parent.ts",
+    "src/actions/parent.ts",
     "src/topology/kubernetes/as-applied.ts",
     "package-lock.json",
   ];

@@ -66,7 +66,7 @@ export async function bundlePrograms(
     entryPoints: {
       index: "index.ts",
       "cli-main": "src/cli/main.ts",
-      "steps-main": "src/steps/main.ts",
+      "actions-main": "src/actions/main.ts",
       "provider-main": "src/provider/main.ts",
       ...others,
     },
@@ -80,7 +80,7 @@ export async function bundlePrograms(
   const exporter = await build({
     ...nodeBundle,
     absWorkingDir: root,
-    entryPoints: ["src/steps/exporter/main.ts"],
+    entryPoints: ["src/actions/exporter/main.ts"],
     outfile: join(outdir, "exporter.mjs"),
     minify: true,
     metafile: true,
@@ -117,7 +117,7 @@ export async function ensureProgramsBundle(): Promise<{
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
   // Tests on simulated hosts replace entries of the registry.
-  const forTests = { "steps-registry": "src/steps/registry.ts" };
+  const forTests = { "actions-registry": "src/actions/registry.ts" };
   const own = (await bundlePrograms(folder, forTests)).filter((path) => !path.startsWith("node_modules/"));
   await recordInputs([...own, "package-lock.json"]);
   await writeCacheKey("bundle", checksum);

@@ -1,4 +1,3 @@
-import { checkoutPath } from "../../../src/cli/checkout.js";
 import { readStackFile } from "../../../src/config/load.js";
 import { stackSchema } from "../../../src/config/schema.js";
 import { requiredImages } from "../../../src/topology/images/sources.js";
@@ -16,6 +15,7 @@ import {
   registryVersion,
 } from "../../tools/go-tools.js";
 import type { Demo } from "../demos.js";
+import { projectOf } from "../demos.js";
 import { ensurePassphrase } from "./passphrase.js";
 import { ensurePlugins, type PluginChoice } from "./plugins.js";
 import { ensureProgramsBundle } from "./programs-bundle.js";
@@ -120,7 +120,7 @@ export function demoSteps(demo: Demo, plugins: PluginChoice): Step[] {
 
 /** Returns the images of a demo's stack file, with the published images that may replace the lab's. */
 export function demoImages({ stack, images }: Demo) {
-  const settings = stackSchema.parse(readStackFile(checkoutPath(`Pulumi.${stack}.yaml`)).raw);
+  const settings = stackSchema.parse(readStackFile(`${projectOf(stack)}/Pulumi.${stack}.yaml`).raw);
   return requiredImages({ ...settings, servers: {} }).map(({ name, published }) => ({
     name,
     published: images === "published" || name === "registry" ? published?.image : undefined,

@@ -4,7 +4,7 @@ import { join, relative, resolve } from "node:path";
 import { manifests } from "../../config/fabric/chaincode-files.js";
 import { type ChaincodeSettings, definitionsIn } from "../../config/fabric/schema.js";
 import { type Finding, formatPath } from "../../config/findings.js";
-import { chaincodeImage, type IndexFile } from "../../topology/fabric/chaincode-build.js";
+import { chaincodeImage, type IndexFile } from "../../topology/fabric/chaincode/chaincode-build.js";
 import { byName } from "../../topology/names.js";
 import type { Violation } from "../../topology/rules/rule.js";
 import type { PackageReader } from "../reader.js";

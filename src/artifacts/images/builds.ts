@@ -1,12 +1,12 @@
 import { join, resolve } from "node:path";
 import { type Finding, formatPath } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
+import { sha256 } from "../../topology/formats/sha256.js";
 import type { BaseImage, ResolvedBuild } from "../../topology/images/build.js";
 import { loadedTag, notFound, shortId } from "../../topology/images/catalogue.js";
 import { requiredImages, withResolvedImages } from "../../topology/images/sources.js";
 import { sortedEntries } from "../../topology/names.js";
 import { hostOf } from "../../topology/plan.js";
-import { sha256 } from "../../topology/sha256.js";
 import { contextChecksum, readBuildContext } from "./build-context.js";
 import { findArchives } from "./find.js";
 

@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { type Header, pack } from "tar-stream";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { sha256 } from "../../topology/sha256.js";
+import { sha256 } from "../../topology/formats/sha256.js";
 import { digestCommand } from "../../topology/wefe/package/pins.js";
 import { fileDigest, readPackage } from "./read-package.js";
 

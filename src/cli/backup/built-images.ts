@@ -3,15 +3,15 @@
  * Each server gets back only its own copy, because servers may belong to different organisations.
  */
 
+import type { BuildImageSpec } from "../../actions/images/specs.js";
 import { limits } from "../../runtime/limits.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
 import { appliedResources } from "../../state/applied.js";
-import type { BuildImageSpec } from "../../steps/images/specs.js";
+import { resourcesOf } from "../../state/export.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { resourcesOf } from "../operations/state.js";
 import type { Manifest } from "./catalog.js";
 import { type JobSite, VolumeJob } from "./restic.js";
 

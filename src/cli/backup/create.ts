@@ -1,18 +1,19 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { observe } from "../../actions/gates/observe.js";
+import { refuseMigrating } from "../../actions/gates/ready.js";
+import { requireLease } from "../../actions/records/lease.js";
+import { openRecordStore } from "../../actions/records/open.js";
+import { recordLocationOf } from "../../actions/records/record-store.js";
+import { readStoredState, refuseHibernated } from "../../actions/records/stored-state.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { scaled } from "../../runtime/limits.js";
 import { poll } from "../../runtime/poll.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { requireLease } from "../../steps/gates/lease.js";
-import { observe } from "../../steps/gates/observe.js";
-import { refuseMigrating } from "../../steps/gates/ready.js";
-import { readStoredState, refuseHibernated } from "../../steps/gates/stored-state.js";
-import { openRecordStore } from "../../steps/records/open.js";
-import { recordLocationOf } from "../../steps/records/record-store.js";
+import { networkOf, resourcesOf, type StateExport, versionOf } from "../../state/export.js";
 import { channelsOf, servicesOf } from "../../topology/availability/channels.js";
 import {
   type BackupStage,
@@ -44,7 +45,6 @@ import { startWaves, stopWaves } from "../operations/power.js";
 import { planRestart, rollingRestart } from "../operations/rolling-restart.js";
 import { writeRecord } from "../operations/server-records.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";
 import { saveBuiltImages } from "./built-images.js";

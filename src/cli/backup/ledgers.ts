@@ -1,8 +1,9 @@
 /** The heights and block hashes by which a backup is ordered and a restore is verified. */
+
+import { deadlineSeconds } from "../../actions/gates/member.js";
+import { observe } from "../../actions/gates/observe.js";
+import { WaitError, waitUntil } from "../../actions/gates/wait.js";
 import { logProgress } from "../../runtime/scope.js";
-import { deadlineSeconds } from "../../steps/gates/member.js";
-import { observe } from "../../steps/gates/observe.js";
-import { WaitError, waitUntil } from "../../steps/gates/wait.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { heightsOf, laggingLedgers } from "../../topology/quorum/heights.js";
 import type { Heights } from "../../topology/quorum/rules.js";

@@ -13,6 +13,7 @@ import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../ru
 import { logProgress } from "../../runtime/scope.js";
 import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
+import type { StateExport } from "../../state/export.js";
 import { quorumOfService, repositoryOf, stackRepository } from "../../topology/backup.js";
 import type { PlannedService, PlannedVolume } from "../../topology/model/service.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
@@ -20,7 +21,6 @@ import { UsageError } from "../cli-command.js";
 import type { CommandContext } from "../operations/command-context.js";
 import { callBackend } from "../operations/pulumi.js";
 import type { StackRef } from "../operations/stack-ref.js";
-import type { StateExport } from "../operations/state.js";
 import { findProject, readSettings } from "../project.js";
 import { operationsOf } from "../target.js";
 import type { Job, JobPass } from "../target-operations.js";

@@ -1,11 +1,12 @@
 /** Restores services that lost their data into a network that still runs. */
 
+import { serverOf } from "../../actions/gates/member.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { serverOf } from "../../steps/gates/member.js";
+import { networkOf, resourcesOf, type StateExport, versionOf } from "../../state/export.js";
 import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { blocksUpdates, type RestoreMarker, restoreMarkerIn } from "../../topology/model/restore-marker.js";
@@ -13,7 +14,6 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { streamPulumi } from "../operations/pulumi.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { operationsOf } from "../target.js";
 import {
   compareBlocks,

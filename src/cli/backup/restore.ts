@@ -3,6 +3,7 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { networkOf, resourcesOf, type StateExport, versionOf } from "../../state/export.js";
 import { savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import {
@@ -14,12 +15,11 @@ import {
 import type { PlannedService } from "../../topology/model/service.js";
 import { groupedBy } from "../../topology/services-on.js";
 import { commandHooks } from "../networks.js";
-import { collectStatus } from "../operations/collect-status.js";
 import { acceptStaleState } from "../operations/current-state.js";
 import { saveStateBackup } from "../operations/forget-state.js";
+import { collectStatus } from "../operations/inspect/collect-status.js";
 import { attemptPulumi, streamPulumi } from "../operations/pulumi.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { listText } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { fail, pass, warn, withSubject } from "../../steps/preflight/report.js";
+import { fail, pass, warn, withSubject } from "../../actions/preflight/report.js";
 import { checkoutPath } from "../checkout.js";
 import { resolveStack } from "../operations/stack-ref.js";
 import { isNoStack, preflightDocument, preflightExitStatus, preflightText } from "./check.js";

@@ -1,4 +1,3 @@
-import { lastLines } from "../../runtime/process.js";
 import {
   columns,
   countReports,
@@ -6,13 +5,14 @@ import {
   reportCells,
   type Verdict,
   worst,
-} from "../../steps/preflight/report.js";
+} from "../../actions/preflight/report.js";
+import { lastLines } from "../../runtime/process.js";
+import { networkOf, type StateExport } from "../../state/export.js";
 import { type ExitStatus, UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import { callBackend } from "../operations/pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, type StateExport } from "../operations/state.js";
 import { joinLines } from "../output/output.js";
 import { type Paint, plain, type Style, table } from "../output/table.js";
 import { operationsOf } from "../target.js";

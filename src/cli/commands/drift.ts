@@ -1,5 +1,6 @@
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
+import { networkOf, outputsOf, type StateExport } from "../../state/export.js";
 import { certificateDrift } from "../../topology/drift/certificates.js";
 import { sortDrift } from "../../topology/drift/compare.js";
 import { byName } from "../../topology/names.js";
@@ -11,7 +12,6 @@ import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
 import { callBackend } from "../operations/pulumi.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, outputsOf, type StateExport } from "../operations/state.js";
 import { joinLines } from "../output/output.js";
 import { type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";

@@ -1,8 +1,8 @@
 import { z } from "zod";
+import { openRecordStore } from "../../actions/records/open.js";
+import { recordLocationOf } from "../../actions/records/record-store.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { logProgress } from "../../runtime/scope.js";
-import { openRecordStore } from "../../steps/records/open.js";
-import { recordLocationOf } from "../../steps/records/record-store.js";
 import { byName } from "../../topology/names.js";
 import type { CliCommand } from "../command.js";
 import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";

@@ -1,8 +1,8 @@
+import { serverOf } from "../../actions/gates/member.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { noLimit } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { UsageError } from "../cli-command.js";

@@ -1,4 +1,6 @@
 import { once } from "node:events";
+import type { SpecOf } from "../../actions/registry.js";
+import type { ReadySpec, ServiceReadySpec } from "../../actions/specs.js";
 import { isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
@@ -6,13 +8,11 @@ import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
 import { appliedResources, appliedSpecs } from "../../state/applied.js";
-import type { SpecOf } from "../../steps/registry.js";
-import type { ReadySpec, ServiceReadySpec } from "../../steps/specs.js";
+import { nameIn, resourcesOf, type StateExport } from "../../state/export.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { forgetServer, saveStateBackup, serversIn, teardownSpecIn } from "../operations/forget-state.js";
 import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
-import { nameIn, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 
 const details = `

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import { imagesScript, parseImages } from "../operations/images-read.js";
+import { imagesScript, parseImages } from "../operations/inspect/images-read.js";
 import { selectServices } from "../operations/selection.js";
 import { imageRows, imagesText } from "./images.js";
 

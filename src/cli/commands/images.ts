@@ -3,7 +3,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { exportImages } from "../images/export.js";
 import { pin } from "../images/pin.js";
-import type { ServerImage, ServerImages } from "../operations/images-read.js";
+import type { ServerImage, ServerImages } from "../operations/inspect/images-read.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadDeployedPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { InvalidArgumentError } from "commander";
+import { serverOf } from "../../actions/gates/member.js";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { LogLine, LogRange } from "../../runtime/docker/logs.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { traitsOf } from "../../topology/networks.js";

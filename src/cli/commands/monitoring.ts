@@ -11,7 +11,7 @@ import { scrapeConfig } from "../../topology/monitoring/plan.js";
 import type { TlsFiles } from "../../topology/monitoring/types.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand, ParentCommand } from "../command.js";
-import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../operations/notifications.js";
+import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../operations/inspect/notifications.js";
 import { loadPlan, readOutput } from "../operations/stack-ref.js";
 import { listText } from "../output/output.js";
 

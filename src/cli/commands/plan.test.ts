@@ -50,13 +50,18 @@ test("the committed plans are up to date, and none belongs to a removed stack", 
   const own = ["lab13", "raft-orgs", "bft"].map((stack) =>
     join(project, `test/snapshots/stacks/${stack}.yaml`),
   );
-  const reports = [...(await planReports([], {})), ...(await planReports(own, {}))];
+  const examples = readdirSync(join(project, "examples"))
+    .filter((name) => /^Pulumi\..+\.yaml$/.test(name))
+    .map((name) => join(project, "examples", name));
+  const reports = [...(await planReports([], {})), ...(await planReports([...own, ...examples], {}))];
   const differences = reports.flatMap(({ files }) => files.map(({ diff }) => diff)).join("");
   expect(
     differences,
-    "run npx consortium plan, and npx consortium plan test/snapshots/stacks/{lab13,raft-orgs,bft}.yaml",
+    "run npx consortium plan, and npx consortium plan test/snapshots/stacks/{lab13,raft-orgs,bft}.yaml examples/Pulumi.*.yaml",
   ).toBe("");
-  const folders = readdirSync(join(project, "plans"), { withFileTypes: true }).filter((e) => e.isDirectory());
+  const folders = ["plans", "examples/plans"]
+    .flatMap((plans) => readdirSync(join(project, plans), { withFileTypes: true }))
+    .filter((e) => e.isDirectory());
   expect(folders.map(({ name }) => name).sort()).toEqual(reports.map(({ stack }) => stack).sort());
 });
 
@@ -147,12 +152,12 @@ test("a stack with a missing package is skipped by default, and rejected if requ
   const output: string[] = [];
   vi.spyOn(process.stderr, "write").mockImplementation((text) => output.push(String(text)) > 0);
   writeFileSync(join(directory, "Pulumi.yaml"), "name: x\n");
-  cpSync(join(project, "Pulumi.wefe-prod.yaml"), join(directory, "Pulumi.wefe-prod.yaml"));
+  cpSync(join(project, "examples/Pulumi.wefe-prod.yaml"), join(directory, "Pulumi.wefe-prod.yaml"));
   const federation = join(directory, "Pulumi.wefe-prod.yaml");
   expect(plannable([production, federation])).toEqual([production]);
   expect(output).toEqual([
     expect.stringMatching(
-      /^Pulumi\.wefe-prod\.yaml: skipped, package not found: \.cache\/wefe-package\/.*package to that path\n$/,
+      /^Pulumi\.wefe-prod\.yaml: skipped, package not found: \.\.\/\.cache\/wefe-package\/.*package to that path\n$/,
     ),
   ]);
   await expect(run(federation)).rejects.toThrow("there is no such file or directory");

@@ -1,14 +1,14 @@
+import { partnerCheck, storedPartnerCheck } from "../../actions/partners.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { componentType, inComponent } from "../../state/component.js";
-import { partnerCheck, storedPartnerCheck } from "../../steps/partners.js";
-import { networkIdUrn } from "../../topology/stored-names.js";
+import { limitedTo, resourcesOf, type StateExport } from "../../state/export.js";
+import { networkIdUrn } from "../../state/stored-names.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { runPulumi } from "../operations/pulumi.js";
 import type { PurgeDecision } from "../operations/purge-decision.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { limitedTo, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 

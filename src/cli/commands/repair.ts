@@ -4,14 +4,6 @@ import { scaled } from "../../runtime/limits.js";
 import { logProgress } from "../../runtime/scope.js";
 import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { markerHashOf } from "../../topology/drift/marker.js";
-import { UsageError } from "../cli-command.js";
-import type { Change, CliCommand } from "../command.js";
-import { acceptStaleState, readCurrentState } from "../operations/current-state.js";
-import { type Labelled, listLabelled, removeLabelled } from "../operations/labelled.js";
-import { type Orphans, orphans, stuckImageDeletes } from "../operations/orphans.js";
-import { callBackend, runPulumi } from "../operations/pulumi.js";
-import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import {
   limitedTo,
   networkOf,
@@ -19,7 +11,15 @@ import {
   resourcesOf,
   type StateExport,
   withChanges,
-} from "../operations/state.js";
+} from "../../state/export.js";
+import { markerHashOf } from "../../topology/drift/marker.js";
+import { UsageError } from "../cli-command.js";
+import type { Change, CliCommand } from "../command.js";
+import { acceptStaleState, readCurrentState } from "../operations/current-state.js";
+import { type Labelled, listLabelled, removeLabelled } from "../operations/inspect/labelled.js";
+import { type Orphans, orphans, stuckImageDeletes } from "../operations/inspect/orphans.js";
+import { callBackend, runPulumi } from "../operations/pulumi.js";
+import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { joinLines, listText } from "../output/output.js";
 
 const details = `

@@ -1,10 +1,11 @@
+import { heldVariable } from "../../actions/gates/member.js";
+import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
+import { membersWithDataLoss, refuseDataLoss, refuseMigrating } from "../../actions/gates/ready.js";
+import { bootstrapMarkersIn, readStoredState, refuseHibernated } from "../../actions/records/stored-state.js";
 import { poll } from "../../runtime/poll.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { heldVariable } from "../../steps/gates/member.js";
-import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
-import { membersWithDataLoss, refuseDataLoss, refuseMigrating } from "../../steps/gates/ready.js";
-import { bootstrapMarkersIn, readStoredState, refuseHibernated } from "../../steps/gates/stored-state.js";
+import { networkOf } from "../../state/export.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { isBroken, isUp } from "../../topology/quorum/health.js";
@@ -21,7 +22,6 @@ import { prepareRebuild, waitUntilRebuilt } from "../operations/rebuild-member.j
 import { planReplacement, type Replacement } from "../operations/replacement.js";
 import { selectService } from "../operations/selection.js";
 import type { StackRef } from "../operations/stack-ref.js";
-import { networkOf } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 

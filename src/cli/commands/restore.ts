@@ -1,10 +1,11 @@
+import { setPartnerOverride } from "../../actions/partners.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
+import { networkOf, resourcesOf, type StateExport } from "../../state/export.js";
 import { requireFormat } from "../../state/records.js";
-import { setPartnerOverride } from "../../steps/partners.js";
 import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
 import { statusRefusals } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -40,11 +41,10 @@ import type { Change, CliCommand, Outcome } from "../command.js";
 import { commandHooks } from "../networks.js";
 import { stackToRepair } from "../operations/command-context.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
-import { withCurrentContainerIds } from "../operations/labelled.js";
+import { withCurrentContainerIds } from "../operations/inspect/labelled.js";
 import { partnerHeightOption, partnerHeightRefusals } from "../operations/partner-heights.js";
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText, onOneLine } from "../output/output.js";
 import { operationsOf } from "../target.js";
 

@@ -1,6 +1,6 @@
 import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
-import { collectStatus } from "../operations/collect-status.js";
+import { collectStatus } from "../operations/inspect/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadDeployedPlan, withSharedState } from "../operations/stack-ref.js";
 import { statusText } from "../output/status-text.js";

@@ -1,5 +1,5 @@
-import { observeOutages } from "../../steps/gates/availability.js";
-import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
+import { observeOutages } from "../../actions/gates/availability.js";
+import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
 import { outageText } from "../../topology/availability/evaluate.js";
 import { monitoringPhase } from "../../topology/monitoring/roles.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";

@@ -1,13 +1,18 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { logProgress } from "../../runtime/scope.js";
+import { networkOf } from "../../state/export.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import type { Change, CliCommand, Outcome, ParentCommand } from "../command.js";
-import { collectStatus } from "../operations/collect-status.js";
 import { readCurrentState } from "../operations/current-state.js";
+import { collectStatus } from "../operations/inspect/collect-status.js";
+import {
+  qualifiedName,
+  reasonsToKeepVolumes,
+  selectUnused,
+  volumeUse,
+} from "../operations/inspect/volume-use.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf } from "../operations/state.js";
-import { qualifiedName, reasonsToKeepVolumes, selectUnused, volumeUse } from "../operations/volume-use.js";
 import { joinLines, listText } from "../output/output.js";
 import { table } from "../output/table.js";
 import { operationsOf } from "../target.js";

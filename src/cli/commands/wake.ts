@@ -1,7 +1,7 @@
+import { WaitError, waitUntil } from "../../actions/gates/wait.js";
+import type { Hibernation } from "../../actions/records/hibernation.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { Hibernation } from "../../steps/gates/hibernation.js";
-import { WaitError, waitUntil } from "../../steps/gates/wait.js";
 import { compareHeights, type HeightComparison } from "../../topology/heights.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { wavesOf } from "../../topology/waves.js";

@@ -1,6 +1,6 @@
 import { UsageError } from "../cli-command.js";
 import { ledgerReaders } from "../networks.js";
-import { collectStatus } from "../operations/collect-status.js";
+import { collectStatus } from "../operations/inspect/collect-status.js";
 import { loadDeployedPlan, type StackRef, withSharedState } from "../operations/stack-ref.js";
 import { pageSize } from "./api.js";
 import type { DashboardSource } from "./server.js";

@@ -5,10 +5,10 @@ import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { appliedSpecs } from "../../state/applied.js";
+import { resourcesOf } from "../../state/export.js";
 import { InvalidFileError, isSealedBy } from "../../topology/exchange.js";
+import { configDiff } from "../../topology/fabric/blocks/changes/config-diff.js";
 import { applicationGroup } from "../../topology/fabric/blocks/channel-groups.js";
-import { configDiff } from "../../topology/fabric/blocks/config-diff.js";
-import { keyFingerprint, validateIdentity } from "../../topology/fabric/blocks/identity.js";
 import {
   configOf,
   type Genesis,
@@ -20,13 +20,13 @@ import {
 } from "../../topology/fabric/blocks/index.js";
 import { readMsp } from "../../topology/fabric/blocks/msp.js";
 import { partnerGroup } from "../../topology/fabric/blocks/partners.js";
-import { peerOrganizationPolicies } from "../../topology/fabric/blocks/policies.js";
+import { keyFingerprint, validateIdentity } from "../../topology/fabric/blocks/policy/identity.js";
+import { peerOrganizationPolicies } from "../../topology/fabric/blocks/policy/policies.js";
 import { readBundle, readInvitation } from "../../topology/fabric/bundle.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import type { FabricPlan, Partner, PlanWithFabric } from "../../topology/fabric/types.js";
 import { fromFile, projectPath, replacementLines } from "../operations/exchange.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { resourcesOf } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 import { selectNamed } from "./caller.js";
 import { channelClient } from "./channel-client.js";

@@ -1,9 +1,9 @@
 import { Option } from "commander";
+import type { OrganizationClient } from "../../actions/fabric/organization-client.js";
+import type { OperatedChannel, OperatedOrganization, Operations } from "../../actions/fabric/specs.js";
+import { type Target, targetsIn } from "../../actions/fabric/targets.js";
 import { scaled } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { OrganizationClient } from "../../steps/fabric/organization-client.js";
-import type { OperatedChannel, OperatedOrganization, Operations } from "../../steps/fabric/specs.js";
-import { type Target, targetsIn } from "../../steps/fabric/targets.js";
 import { UsageError } from "../cli-command.js";
 
 /** The options that select a channel, an identity and a peer. */
@@ -111,7 +111,7 @@ export async function asCaller<T>(
   work: (client: OrganizationClient, target: Target) => Promise<T>,
 ): Promise<T> {
   // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
-  const { asUser } = await import("../../steps/fabric/as-user.js");
+  const { asUser } = await import("../../actions/fabric/as-user.js");
   const probe = { channel: channel.name, chaincode: "qscc", function: "GetChainInfo", args: [channel.name] };
   return asUser({ operations, user, deadlineSeconds: scaled(60) }, organization, async (client) => {
     const problems: string[] = [];

@@ -1,7 +1,7 @@
-import { type CertificateSummary, summarize } from "../../topology/certificate-summary.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
 import { identitiesOf, mergeRevocations, organizationOf } from "../../topology/fabric/pki/revocation.js";
 import { cannotRekeyOrderer, cannotRotateCa, rotationOf } from "../../topology/fabric/pki/rotation.js";
+import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
 import { byName } from "../../topology/names.js";
 import { UsageError } from "../cli-command.js";
 import type { CertificateExtension } from "../command-extension.js";

@@ -2,8 +2,8 @@ import { isUtf8 } from "node:buffer";
 import { readFile } from "node:fs/promises";
 import { text } from "node:stream/consumers";
 import type { Command } from "commander";
-import type { RequestFailure } from "../../steps/fabric/organization-client.js";
-import { contentOf } from "../../topology/fabric/definition.js";
+import type { RequestFailure } from "../../actions/fabric/organization-client.js";
+import { contentOf } from "../../topology/fabric/chaincode/definition.js";
 import { byName } from "../../topology/names.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand, Outcome, ParentCommand } from "../command.js";
@@ -52,7 +52,7 @@ Exit status:
   json: "print the result as JSON [{channel, name, version, sequence, policy, collections}]",
   async run({ stackRef, options }) {
     const operations = await readOperations(stackRef);
-    const { queryAllCommitted } = await import("../../steps/fabric/lifecycle.js");
+    const { queryAllCommitted } = await import("../../actions/fabric/chaincode/lifecycle.js");
     const found = selectChannels(operations, options).map((channel) =>
       asCaller(selectCaller(operations, channel, options), async (client, target) =>
         [...(await queryAllCommitted(client, target, channel.name))]

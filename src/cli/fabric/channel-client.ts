@@ -1,7 +1,7 @@
+import { ChannelOrderers } from "../../actions/fabric/channel/channel-orderers.js";
+import { proposalsDirectory } from "../../actions/fabric/channel/proposals.js";
+import type { Operations } from "../../actions/fabric/specs.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { ChannelOrderers } from "../../steps/fabric/channel-orderers.js";
-import { proposalsDirectory } from "../../steps/fabric/proposals.js";
-import type { Operations } from "../../steps/fabric/specs.js";
 import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { projectPath } from "../operations/exchange.js";

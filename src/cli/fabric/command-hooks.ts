@@ -1,3 +1,13 @@
+import type { CalledChaincode } from "../../actions/fabric/chaincode/chaincode-probe.js";
+import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import type {
+  AnchorsSpec,
+  ApproveSpec,
+  ChannelSpec,
+  CommitSpec,
+  JoinSpec,
+} from "../../actions/fabric/specs.js";
+import { serverOf } from "../../actions/gates/member.js";
 import { httpGet } from "../../runtime/exchange.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -5,20 +15,11 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { appliedResources, appliedSpecs } from "../../state/applied.js";
-import type { CalledChaincode } from "../../steps/fabric/chaincode-probe.js";
-import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
-import type {
-  AnchorsSpec,
-  ApproveSpec,
-  ChannelSpec,
-  CommitSpec,
-  JoinSpec,
-} from "../../steps/fabric/specs.js";
-import { serverOf } from "../../steps/gates/member.js";
-import { desiredDefinition } from "../../topology/fabric/definition.js";
+import { resourcesOf, type StateExport } from "../../state/export.js";
+import { desiredDefinition } from "../../topology/fabric/chaincode/definition.js";
 import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
 import { parseEndpoint } from "../../topology/fabric/endpoints.js";
-import { sharedOrdering } from "../../topology/fabric/known-channels.js";
+import { sharedOrdering } from "../../topology/fabric/history/known-channels.js";
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
@@ -29,7 +30,6 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import type { CallResults, CommandHooks } from "../command-hooks.js";
 import type { StackRef } from "../operations/stack-ref.js";
-import { resourcesOf, type StateExport } from "../operations/state.js";
 import { onOneLine } from "../output/output.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
 import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
@@ -52,7 +52,9 @@ export const fabricCommandHooks: CommandHooks = {
     fabric ? unreplicatedData(fabric, name, running) : [],
   async watchDiscovery({ name, role }, plan, stack, runtime) {
     if (role !== "peer" || !hasFabric(plan)) return undefined;
-    const { discoverySpec, readListings, waitForDiscovery } = await import("../../steps/fabric/discovery.js");
+    const { discoverySpec, readListings, waitForDiscovery } = await import(
+      "../../actions/fabric/probes/discovery.js"
+    );
     const operations = await readOperations(stack, outputSeconds).catch(() => undefined);
     if (!operations)
       return void logProgress(
@@ -281,7 +283,7 @@ export async function probeChaincodes(
   running: Promise<readonly PlannedService[]>,
 ): Promise<CallResults> {
   // Loaded on demand, so that a stack without chaincodes does not load Fabric's protobuf modules.
-  const { callChaincodes } = await import("../../steps/fabric/chaincode-probe.js");
+  const { callChaincodes } = await import("../../actions/fabric/chaincode/chaincode-probe.js");
   const [reported, services] = await Promise.all([
     readOperations(stackRef, outputSeconds).catch(() => undefined),
     running,

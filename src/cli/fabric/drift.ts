@@ -1,17 +1,17 @@
+import { readConfigDrift } from "../../actions/fabric/channel/configure-channel.js";
+import { readChannels } from "../../actions/fabric/channel/read-channels.js";
+import type { ConfigureChannelSpec, Operations } from "../../actions/fabric/specs.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
 import { appliedSpecs } from "../../state/applied.js";
-import { readConfigDrift } from "../../steps/fabric/configure-channel.js";
-import { readChannels } from "../../steps/fabric/read-channels.js";
-import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
+import type { StateExport } from "../../state/export.js";
+import { resourcesOf } from "../../state/export.js";
 import {
   channelDrift,
   type DesiredChannel,
   type ObservedChannel,
 } from "../../topology/fabric/drift/channel.js";
 import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
-import type { StateExport } from "../operations/state.js";
-import { resourcesOf } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 
 /** Channel drift, and the organisations or channels that could not be queried. */

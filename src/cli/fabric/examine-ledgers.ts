@@ -1,10 +1,11 @@
+import { type LedgerVolumes, ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import { readNodes, type StoredNode } from "../../actions/fabric/ledger/stored-nodes.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import type { OpenVolume, ServiceVolume } from "../../runtime/volume.js";
-import { type LedgerVolumes, ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
-import { readNodes, type StoredNode } from "../../steps/fabric/stored-nodes.js";
+import { nameIn, resourcesOf, type StateExport } from "../../state/export.js";
+import { openGroups, oversizedGroups } from "../../topology/fabric/blocks/changes/partner-warnings.js";
 import { configOf, settingsOf } from "../../topology/fabric/blocks/index.js";
-import { openGroups, oversizedGroups } from "../../topology/fabric/blocks/partner-warnings.js";
 import { outdatedParts } from "../../topology/fabric/bundle.js";
 import { unrecordedRevocations } from "../../topology/fabric/drift/revocations.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
@@ -12,8 +13,7 @@ import { issuedIn } from "../../topology/fabric/pki/issued.js";
 import type { FabricPlan, PlanWithFabric } from "../../topology/fabric/types.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import type { RevocationCheck } from "../command-hooks.js";
-import { findForks } from "../operations/forks.js";
-import { nameIn, resourcesOf, type StateExport } from "../operations/state.js";
+import { findForks } from "../operations/inspect/forks.js";
 
 /**
  * Compares the block hashes of the selected nodes. Reads block files, because a forked node crashes on startup.

@@ -1,18 +1,19 @@
 /** Writes and accepts invitations to channels. */
 
+import { queryAllCommitted } from "../../actions/fabric/chaincode/lifecycle.js";
+import { queryPeerHeight } from "../../actions/fabric/peers.js";
+import type { JoinSpec } from "../../actions/fabric/specs.js";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { appliedSpecs } from "../../state/applied.js";
-import { queryAllCommitted } from "../../steps/fabric/lifecycle.js";
-import { queryPeerHeight } from "../../steps/fabric/peers.js";
-import type { JoinSpec } from "../../steps/fabric/specs.js";
+import { resourcesOf } from "../../state/export.js";
 import { InvalidFileError, isSealedBy, requireUnexpired, seal } from "../../topology/exchange.js";
-import { validateAll } from "../../topology/fabric/blocks/authorize.js";
+import { oversizedGroups } from "../../topology/fabric/blocks/changes/partner-warnings.js";
 import { unsupportedCapabilities } from "../../topology/fabric/blocks/channel-groups.js";
 import { configOf, type Identity } from "../../topology/fabric/blocks/index.js";
-import { oversizedGroups } from "../../topology/fabric/blocks/partner-warnings.js";
 import { irremovableOwners, organizationsIn } from "../../topology/fabric/blocks/partners.js";
+import { validateAll } from "../../topology/fabric/blocks/policy/authorize.js";
 import {
   type InvitationFile,
   invitationKind,
@@ -20,14 +21,14 @@ import {
   readBundle,
   readInvitation,
 } from "../../topology/fabric/bundle.js";
-import { definitionText } from "../../topology/fabric/definition.js";
+import { definitionText } from "../../topology/fabric/chaincode/definition.js";
 import { hostsOf } from "../../topology/fabric/endpoints.js";
 import { foreignMembers } from "../../topology/fabric/partners.js";
 import { declaredOrganizations, undeclaredIn } from "../../topology/fabric/proposal-review.js";
 import { invitationUsable } from "../../topology/fabric/rules/partners.js";
 import type { Invitation } from "../../topology/fabric/types.js";
+import { sha256 } from "../../topology/formats/sha256.js";
 import { runRules } from "../../topology/rules/rule.js";
-import { sha256 } from "../../topology/sha256.js";
 import { UsageError } from "../cli-command.js";
 import type { Outcome } from "../command.js";
 import { writeSetting } from "../operations/edit-stack-file.js";
@@ -41,7 +42,6 @@ import {
   sealedText,
 } from "../operations/exchange.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { resourcesOf } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { asCaller, selectCaller, selectNamed } from "./caller.js";
 import { readOperations } from "./operations.js";

@@ -77,7 +77,7 @@ async function fetchBlocks(
 ): Promise<DescribedBlock[]> {
   // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
   const { describeBlock } = await import("../../topology/fabric/blocks/describe.js");
-  const { payloadOf, queryPeerHeight, systemCall } = await import("../../steps/fabric/peers.js");
+  const { payloadOf, queryPeerHeight, systemCall } = await import("../../actions/fabric/peers.js");
   const channel = caller.channel.name;
   return asCaller(caller, async (client, target) => {
     const blocks: DescribedBlock[] = [];

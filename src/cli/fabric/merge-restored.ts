@@ -1,5 +1,5 @@
+import { nameIn, resourcesOf, type StateExport, withChanges } from "../../state/export.js";
 import { type CaDatabase, caDatabaseName } from "../../topology/fabric/pki/issued.js";
-import { nameIn, resourcesOf, type StateExport, withChanges } from "../operations/state.js";
 
 /**
  * Adds the certificates and revocations of the current state to the CA database of a backup. Revoked keys then stay

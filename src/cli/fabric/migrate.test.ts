@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import type { StateExport } from "../../state/export.js";
 import {
   type MigrationDirection,
   type Phase,
   type Progress,
   remainingPhases,
 } from "../../topology/fabric/migration/phases.js";
-import type { StateExport } from "../operations/state.js";
 import { runPhases, unprotectKafka } from "./migrate.js";
 
 describe("run phases", () => {

@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { Argument } from "commander";
+import { type MigrationRecord, migrationRecord } from "../../actions/fabric/channel/migration-record.js";
 import { caller } from "../../runtime/caller.js";
 import { logProgress } from "../../runtime/scope.js";
-import { type MigrationRecord, migrationRecord } from "../../steps/fabric/migration-record.js";
-import { unappliedNames } from "../../topology/fabric/endpoint-history.js";
+import { resourcesOf, type StateExport, withChanges } from "../../state/export.js";
+import { unappliedNames } from "../../topology/fabric/history/endpoint-history.js";
 import {
   agreedRecord,
   type ForwardDirection,
@@ -31,7 +32,6 @@ import {
   requireServerTarget,
   type StackRef,
 } from "../operations/stack-ref.js";
-import { resourcesOf, type StateExport, withChanges } from "../operations/state.js";
 import { listText } from "../output/output.js";
 import type { Migration } from "./migration/migration.js";
 import { readOperations } from "./operations.js";

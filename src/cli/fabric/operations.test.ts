@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Operations } from "../../steps/fabric/specs.js";
+import type { Operations } from "../../actions/fabric/specs.js";
 import { requireFabricOperations } from "./operations.js";
 
 const operations: Operations = {

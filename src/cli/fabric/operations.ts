@@ -1,4 +1,4 @@
-import type { Operations } from "../../steps/fabric/specs.js";
+import type { Operations } from "../../actions/fabric/specs.js";
 import { UsageError } from "../cli-command.js";
 import { loadWithLogins, readOutput, type StackRef } from "../operations/stack-ref.js";
 import { readSettings } from "../project.js";

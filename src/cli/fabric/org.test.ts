@@ -8,7 +8,7 @@ import { loadStack } from "../../config/load.js";
 import { storedAction } from "../../state/testing.js";
 import { bundleText, invitationText } from "../../topology/fabric/blocks/testing/bundles.js";
 import { organization, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
-import { droppedPartners, sharedOrdering } from "../../topology/fabric/known-channels.js";
+import { droppedPartners, sharedOrdering } from "../../topology/fabric/history/known-channels.js";
 import { nodeOUs } from "../../topology/fabric/material.js";
 import { connectionProfile } from "../../topology/fabric/profile.js";
 import { hasFabric } from "../../topology/fabric/types.js";

@@ -5,14 +5,15 @@ import { Option } from "commander";
 import { parse } from "yaml";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireDistinct, requireOwnHosts } from "../../artifacts/fabric/partners.js";
-import { certificatesIn } from "../../topology/certificate-summary.js";
+import { outputsOf } from "../../state/export.js";
 import { InvalidFileError, requireUnexpired, seal } from "../../topology/exchange.js";
 import type { PublicOrganization } from "../../topology/fabric/blocks/index.js";
 import type { Bundle } from "../../topology/fabric/bundle.js";
 import { endpointText, listedEndpoints, parseEndpoint } from "../../topology/fabric/endpoints.js";
 import { nodeOUs } from "../../topology/fabric/material.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
-import { sha256 } from "../../topology/sha256.js";
+import { certificatesIn } from "../../topology/formats/certificate-summary.js";
+import { sha256 } from "../../topology/formats/sha256.js";
 import { UsageError } from "../cli-command.js";
 import type { PartnerExtension } from "../command-extension.js";
 import { writeSetting } from "../operations/edit-stack-file.js";
@@ -25,7 +26,6 @@ import {
   sealedText,
 } from "../operations/exchange.js";
 import { exportState, loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
-import { outputsOf } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { selectNamed } from "./caller.js";
 import { readOperations } from "./operations.js";

@@ -3,18 +3,24 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { common } from "@hyperledger/fabric-protos";
-import { readExchangedFile } from "../../artifacts/exchanged-file.js";
-import { shortReason } from "../../runtime/exchange.js";
 import {
   proposalFile,
   proposalsDirectory,
   withStoredSignatures,
   writeProposal,
-} from "../../steps/fabric/proposals.js";
-import { serverOf } from "../../steps/gates/member.js";
-import { probeTls } from "../../steps/tls-over.js";
+} from "../../actions/fabric/channel/proposals.js";
+import { serverOf } from "../../actions/gates/member.js";
+import { probeTls } from "../../actions/tls-over.js";
+import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { shortReason } from "../../runtime/exchange.js";
 import { InvalidFileError } from "../../topology/exchange.js";
-import { configDiff } from "../../topology/fabric/blocks/config-diff.js";
+import { configDiff } from "../../topology/fabric/blocks/changes/config-diff.js";
+import {
+  readProposal,
+  reviewProposal,
+  type UpdateProposal,
+  updateProposal,
+} from "../../topology/fabric/blocks/changes/proposal.js";
 import {
   configOf,
   configSignature,
@@ -29,12 +35,6 @@ import {
   irremovableOwners,
   removeOrganization,
 } from "../../topology/fabric/blocks/partners.js";
-import {
-  readProposal,
-  reviewProposal,
-  type UpdateProposal,
-  updateProposal,
-} from "../../topology/fabric/blocks/proposal.js";
 import { parseEndpoint, refersTo } from "../../topology/fabric/endpoints.js";
 import { declaredOrganizations, objectionsTo } from "../../topology/fabric/proposal-review.js";
 import { UsageError } from "../cli-command.js";

@@ -1,8 +1,9 @@
+import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import { setPartnerOverride } from "../../actions/partners.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
-import { setPartnerOverride } from "../../steps/partners.js";
-import { sharedOrdering } from "../../topology/fabric/known-channels.js";
+import { resourcesOf } from "../../state/export.js";
+import { sharedOrdering } from "../../topology/fabric/history/known-channels.js";
 import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import type { Heights } from "../../topology/quorum/rules.js";
@@ -12,7 +13,6 @@ import { stackToRepair } from "../operations/command-context.js";
 import { partnerHeightOption, partnerHeightRefusals } from "../operations/partner-heights.js";
 import { requireDeployedSources } from "../operations/pending-builds.js";
 import { exportState } from "../operations/stack-ref.js";
-import { resourcesOf } from "../operations/state.js";
 
 const details = `
 Use this command when a majority of the Raft orderers have lost their data. It does the following:

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { OperatedOrganization } from "../../steps/fabric/specs.js";
+import type { OperatedOrganization } from "../../actions/fabric/specs.js";
 import { connectionProfile, withExternalEndpoints } from "../../topology/fabric/profile.js";
 import { sdkBundle } from "../../topology/fabric/sdk-bundle.js";
 import { hasFabric } from "../../topology/fabric/types.js";

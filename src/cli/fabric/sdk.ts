@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import type { Operations } from "../../steps/fabric/specs.js";
+import type { Operations } from "../../actions/fabric/specs.js";
 import type { ConnectionProfile } from "../../topology/fabric/profile.js";
 import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-bundle.js";
 import { UsageError } from "../cli-command.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { PeerReading } from "../../steps/fabric/verification.js";
+import type { PeerReading } from "../../actions/fabric/chaincode/verification.js";
 import { channelsVerdict } from "./verify.js";
 
 const reading = {

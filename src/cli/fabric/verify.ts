@@ -1,7 +1,7 @@
 import { Option } from "commander";
+import type { PeerReading } from "../../actions/fabric/chaincode/verification.js";
+import type { Call, OperatedChannel, Operations } from "../../actions/fabric/specs.js";
 import { Deadline, poll } from "../../runtime/poll.js";
-import type { Call, OperatedChannel, Operations } from "../../steps/fabric/specs.js";
-import type { PeerReading } from "../../steps/fabric/verification.js";
 import { UsageError } from "../cli-command.js";
 import type { Verdict, Verifier } from "../command-extension.js";
 import { joinLines } from "../output/output.js";
@@ -47,7 +47,7 @@ export const fabricVerifier: Verifier<{ readonly channel?: string; readonly chai
       );
     const run = async () => {
       // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
-      const { readChannel } = await import("../../steps/fabric/verification.js");
+      const { readChannel } = await import("../../actions/fabric/chaincode/verification.js");
       const session = { operations, deadlineSeconds: options.deadline };
       const reports: ChannelReport[] = [];
       for (const channel of channels) {

@@ -1,4 +1,5 @@
 import { logProgress } from "../../runtime/scope.js";
+import { networkOf, resourcesOf } from "../../state/export.js";
 import { phaseOutOfOrder } from "../../topology/ca-rotation.js";
 import { appliedKeys, appliedRotation, recordedCertificates } from "../../topology/fisco/history.js";
 import { isShared } from "../../topology/fisco/partners/plan.js";
@@ -8,7 +9,6 @@ import type { Change, Outcome } from "../command.js";
 import type { CertificateExtension } from "../command-extension.js";
 import { writeSetting } from "../operations/edit-stack-file.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf } from "../operations/state.js";
 import { loadChain } from "./load-chain.js";
 
 export const fiscoCertificates: CertificateExtension = {

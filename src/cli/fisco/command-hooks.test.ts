@@ -1,11 +1,11 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import type { StateExport } from "../../state/export.js";
 import { storedAction } from "../../state/testing.js";
 import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { planNetwork } from "../../topology/plan.js";
-import type { StateExport } from "../operations/state.js";
 import { fiscoCommandHooks } from "./command-hooks.js";
 
 /** A fake JSON-RPC connection to a node. @param chain one hex digit per block; the hash repeats that digit */

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
+import type { MembershipSpec } from "../../actions/fisco/membership.js";
+import { rpcOf } from "../../actions/fisco/sealer.js";
+import { watchedQuorum } from "../../actions/gates/member.js";
+import { observe } from "../../actions/gates/observe.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { appliedResources } from "../../state/applied.js";
-import type { MembershipSpec } from "../../steps/fisco/membership.js";
-import { rpcOf } from "../../steps/fisco/sealer.js";
-import { watchedQuorum } from "../../steps/gates/member.js";
-import { observe } from "../../steps/gates/observe.js";
+import { nameIn, resourcesOf } from "../../state/export.js";
 import { appliedKeys, appliedRotation, waitingNodes } from "../../topology/fisco/history.js";
 import { standingOf, standingText } from "../../topology/fisco/membership.js";
 import { restoreRefusal } from "../../topology/fisco/partners/changes.js";
@@ -15,8 +16,7 @@ import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import { nodeKind } from "../../topology/fisco/roles.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import type { CommandHooks } from "../command-hooks.js";
-import { findForks, type Replica } from "../operations/forks.js";
-import { nameIn, resourcesOf } from "../operations/state.js";
+import { findForks, type Replica } from "../operations/inspect/forks.js";
 
 declare module "../../topology/drift/types.js" {
   interface DriftKinds {

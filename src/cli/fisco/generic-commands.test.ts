@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, assert, expect, test } from "vitest";
-import { gateMember, serverOf } from "../../steps/gates/member.js";
-import { checkMachine } from "../../steps/preflight/check-machine.js";
-import { parseFacts } from "../../steps/preflight/facts.js";
-import { factsScript } from "../../steps/preflight/facts-script.js";
-import { preflightSpec } from "../../steps/preflight/specs.js";
-import { link } from "../../steps/preflight/testing.js";
+import { gateMember, serverOf } from "../../actions/gates/member.js";
+import { checkMachine } from "../../actions/preflight/check-machine.js";
+import { parseFacts } from "../../actions/preflight/facts.js";
+import { factsScript } from "../../actions/preflight/facts-script.js";
+import { preflightSpec } from "../../actions/preflight/specs.js";
+import { link } from "../../actions/preflight/testing.js";
 import { desiredByPlan } from "../../topology/drift/from-plan.js";
 import { firewallsOf } from "../../topology/firewall/openings.js";
 import { settingsOf } from "../../topology/fisco/testing/chain.js";
@@ -17,8 +17,8 @@ import { serverFile } from "../../topology/plan-text/server-file.js";
 import { wavesOf } from "../../topology/waves.js";
 import { logFilesNotice } from "../commands/logs.js";
 import { ledgersOf } from "../operations/hibernation.js";
+import { inspectionScript } from "../operations/inspect/server-inspection.js";
 import { selectServices } from "../operations/selection.js";
-import { inspectionScript } from "../operations/server-inspection.js";
 
 /* The generic commands on a 3.x chain whose observer has its ledger on another disk. */
 

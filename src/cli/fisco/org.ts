@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { ConfigurationError } from "../../config/load.js";
-import { isSameKey } from "../../topology/certificate-summary.js";
+import { resourcesOf, revealSecrets } from "../../state/export.js";
 import { InvalidFileError, isSealedBy, kindOf, requireUnexpired, seal } from "../../topology/exchange.js";
 import { requestedKey } from "../../topology/fisco/certificates/certificate.js";
 import { exchangedOutputs } from "../../topology/fisco/history.js";
@@ -18,7 +18,8 @@ import {
 } from "../../topology/fisco/partners/files.js";
 import { invitationOf } from "../../topology/fisco/partners/plan.js";
 import type { FiscoPlan, Invitation, JoinRequest } from "../../topology/fisco/types.js";
-import { sha256 } from "../../topology/sha256.js";
+import { isSameKey } from "../../topology/formats/certificate-summary.js";
+import { sha256 } from "../../topology/formats/sha256.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, Outcome } from "../command.js";
 import type { PartnerExtension } from "../command-extension.js";
@@ -32,7 +33,6 @@ import {
   replacementLines,
 } from "../operations/exchange.js";
 import { exportState, loadPlanAndSettings, type StackRef, withSharedState } from "../operations/stack-ref.js";
-import { resourcesOf, revealSecrets } from "../operations/state.js";
 import { joinLines } from "../output/output.js";
 import { table } from "../output/table.js";
 import { readSettings } from "../project.js";

@@ -1,3 +1,6 @@
+import { rpcOf } from "../../actions/fisco/sealer.js";
+import { submit } from "../../actions/fisco/submit.js";
+import { gateMember, serverOf } from "../../actions/gates/member.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
@@ -5,9 +8,6 @@ import { Deadline, poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { rpcOf } from "../../steps/fisco/sealer.js";
-import { submit } from "../../steps/fisco/submit.js";
-import { gateMember, serverOf } from "../../steps/gates/member.js";
 import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
 import { type ChainIdentity, hashCall } from "../../topology/fisco/transactions.js";
 import type { FiscoNode } from "../../topology/fisco/types.js";

@@ -15,10 +15,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { parse, stringify } from "yaml";
+import { serverIdentity } from "../../actions/images/testing/certificates.js";
+import { type Mirror, startMirror } from "../../actions/images/testing/mirror.js";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
-import { serverIdentity } from "../../steps/images/testing/certificates.js";
-import { type Mirror, startMirror } from "../../steps/images/testing/mirror.js";
 import { createProgram } from "../program.js";
 
 const login = { username: "reader", password: "canary-password" };

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { z } from "zod";
-import { secretPlaceholder } from "../../config/redact.js";
+import { secretPlaceholder } from "../../config/errors/redact.js";
 import type { ImageSettings } from "../../config/schema.js";
 import { tryRun } from "../../runtime/process.js";
 import { registryHost } from "../../topology/images/reference.js";

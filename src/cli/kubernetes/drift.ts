@@ -6,6 +6,7 @@ import { type ObjectHead, pathOfObject } from "../../runtime/kubernetes/paths.js
 import { stateIn } from "../../runtime/kubernetes/pod-state.js";
 import { findPod } from "../../runtime/kubernetes/pods.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
+import { networkOf, resourcesOf, revealSecrets, type StateExport } from "../../state/export.js";
 import { notFromThisState } from "../../topology/drift/host.js";
 import type { Drift } from "../../topology/drift/types.js";
 import { driftedPaths } from "../../topology/kubernetes/as-applied.js";
@@ -13,7 +14,6 @@ import { podsOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import { UsageError } from "../cli-command.js";
 import type { TargetDrift } from "../command-hooks.js";
-import { networkOf, resourcesOf, revealSecrets, type StateExport } from "../operations/state.js";
 import { listStackObjects } from "./labelled.js";
 
 /** Compares a cluster with the objects in a state whose secrets are in plain text. @throws ClusterError */

@@ -1,3 +1,4 @@
+import type { Hibernation } from "../../actions/records/hibernation.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { lastFailureEvent } from "../../runtime/kubernetes/events.js";
 import { type FoundPod, stateIn, statusIn } from "../../runtime/kubernetes/pod-state.js";
@@ -7,7 +8,6 @@ import { runInPod } from "../../runtime/kubernetes/streams.js";
 import type { Pod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import type { Hibernation } from "../../steps/gates/hibernation.js";
 import { catchUpSeconds } from "../../topology/kubernetes/containers.js";
 import type { PlannedCluster } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -19,7 +19,7 @@ import {
   parseInspection,
   showMemory,
   spaceFunction,
-} from "../operations/server-inspection.js";
+} from "../operations/inspect/server-inspection.js";
 
 /** Seconds after which an unready container counts as unhealthy. Until then, its readiness probe may not have run. */
 const probedSeconds = catchUpSeconds + 20;

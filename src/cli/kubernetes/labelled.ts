@@ -4,10 +4,10 @@ import { objectName } from "../../runtime/kubernetes/names.js";
 import { type ObjectKind, pathOf } from "../../runtime/kubernetes/paths.js";
 import { deleteAndWait } from "../../runtime/kubernetes/pods.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { resourcesOf, type StateExport } from "../../state/export.js";
 import { labelValue } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
-import type { Labelled } from "../operations/labelled.js";
-import { resourcesOf, type StateExport } from "../operations/state.js";
+import type { Labelled } from "../operations/inspect/labelled.js";
 import type { VolumeInventory } from "../target-operations.js";
 
 /** Lists the objects of these kinds that have the stack's label. @throws ClusterError */

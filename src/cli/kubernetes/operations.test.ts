@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Api } from "../../runtime/kubernetes/api.js";
+import type { StateResource } from "../../state/export.js";
 import { clusterPlan } from "../../topology/kubernetes/testing.js";
-import type { StateResource } from "../operations/state.js";
-import { volumeUse } from "../operations/volume-use.js";
+import { volumeUse } from "../operations/inspect/volume-use.js";
 import { clusterOperations } from "./operations.js";
 
 const context = "operations-test";

@@ -1,4 +1,9 @@
 import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
+import { waitUntil } from "../../actions/gates/wait.js";
+import { leaveNamespace } from "../../actions/kubernetes/namespace.js";
+import { checkCluster } from "../../actions/kubernetes/preflight/run.js";
+import { clusterCheckSpec } from "../../actions/kubernetes/preflight/spec.js";
+import { acceptInCluster } from "../../actions/kubernetes/stored-state.js";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import {
   describeTerminating,
@@ -14,11 +19,7 @@ import { deleteAndWait, findPod, helperMetadata, workloadPath } from "../../runt
 import { noRecords, readRecords } from "../../runtime/kubernetes/records.js";
 import type { Pod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { waitUntil } from "../../steps/gates/wait.js";
-import { leaveNamespace } from "../../steps/kubernetes/namespace.js";
-import { checkCluster } from "../../steps/kubernetes/preflight/run.js";
-import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
-import { acceptInCluster } from "../../steps/kubernetes/stored-state.js";
+import { networkOf, type StateExport } from "../../state/export.js";
 import { escapeDollars } from "../../topology/kubernetes/containers.js";
 import { configuredPodImages } from "../../topology/kubernetes/images.js";
 import { podOf, podsOf, volumeMiB } from "../../topology/kubernetes/pods.js";
@@ -27,10 +28,9 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { describeDeploymentTarget } from "../../topology/placement/addresses.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import { UsageError } from "../cli-command.js";
-import type { ServerImages } from "../operations/images-read.js";
+import type { ServerImages } from "../operations/inspect/images-read.js";
 import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
 import type { Replacement } from "../operations/replacement.js";
-import { networkOf, type StateExport } from "../operations/state.js";
 import { sizeText } from "../output/size.js";
 import { table } from "../output/table.js";
 import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";

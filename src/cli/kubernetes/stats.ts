@@ -4,7 +4,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { podOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { ServiceStats } from "../operations/stats-read.js";
+import type { ServiceStats } from "../operations/inspect/stats-read.js";
 
 /** Prints the container's cgroup (v1 or v2) counters twice, one second apart. */
 const script = `cd /sys/fs/cgroup

@@ -1,7 +1,8 @@
 /** What the servers store about backups. */
+
+import { openRecordStore } from "../../actions/records/open.js";
+import { type RecordType, recordLocationOf } from "../../actions/records/record-store.js";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
-import { openRecordStore } from "../../steps/records/open.js";
-import { type RecordType, recordLocationOf } from "../../steps/records/record-store.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";

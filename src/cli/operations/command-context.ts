@@ -1,16 +1,17 @@
+import type { WatchedChannels } from "../../actions/gates/availability.js";
+import { withClient } from "../../actions/gates/client-port.js";
+import { runContainerAction } from "../../actions/gates/container-action.js";
+import { serverOf, watchedQuorum } from "../../actions/gates/member.js";
+import { writeSignals } from "../../actions/monitoring.js";
+import { createCommandLease, withLease } from "../../actions/records/lease.js";
+import { Silences } from "../../actions/silences.js";
+import type { WatchedQuorum } from "../../actions/specs.js";
 import { throwOnErrors } from "../../config/load.js";
 import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
 import type { ContainerAction, Runtime } from "../../runtime/runtime.js";
 import { logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { WatchedChannels } from "../../steps/gates/availability.js";
-import { withClient } from "../../steps/gates/client-port.js";
-import { runContainerAction } from "../../steps/gates/container-action.js";
-import { createCommandLease, withLease } from "../../steps/gates/lease.js";
-import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
-import { writeSignals } from "../../steps/monitoring.js";
-import { Silences } from "../../steps/silences.js";
-import type { WatchedQuorum } from "../../steps/specs.js";
+import { limitedTo, resourcesOf } from "../../state/export.js";
 import { affectedChannels, channelsOf } from "../../topology/availability/channels.js";
 import { statusRefusals } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -22,7 +23,6 @@ import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
 import { listText } from "../output/output.js";
 import { exportState, type StackRef } from "./stack-ref.js";
-import { limitedTo, resourcesOf } from "./state.js";
 
 /** A stack's plan and the connections to its servers, for commands that start and stop services. */
 export interface CommandContext {

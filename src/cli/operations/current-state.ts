@@ -1,17 +1,17 @@
-import { messageOf } from "../../runtime/ssh/errors.js";
-import { appliedResources } from "../../state/applied.js";
-import { recordLocationOf } from "../../steps/records/record-store.js";
-import type { Revision } from "../../steps/revision.js";
+import { recordLocationOf } from "../../actions/records/record-store.js";
+import type { Revision } from "../../actions/revision.js";
 import {
   type RevisionSpec,
   requireCurrent,
   StaleStateError,
   withRevisionStores,
-} from "../../steps/revision.js";
+} from "../../actions/revision.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { appliedResources } from "../../state/applied.js";
+import { networkOf, resourcesOf, type StateExport } from "../../state/export.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { UsageError } from "../cli-command.js";
 import { exportState, plannedWithoutState, type StackRef } from "./stack-ref.js";
-import { networkOf, resourcesOf, type StateExport } from "./state.js";
 
 /**
  * Exports the stack's state and checks that it is current. Used by commands that make changes based on it.

@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { partnerCheckName } from "../../actions/partners.js";
+import type { TeardownSpec } from "../../actions/teardown/teardown.js";
 import type { Host } from "../../runtime/host.js";
 import { commandSpecs, deletesWith, runsAction } from "../../state/applied.js";
-import { partnerCheckName } from "../../steps/partners.js";
-import type { TeardownSpec } from "../../steps/teardown/teardown.js";
+import { nameIn, resourcesOf, type StateExport, type StateResource, serverOf } from "../../state/export.js";
 import type { StackRef } from "./stack-ref.js";
-import { nameIn, resourcesOf, type StateExport, type StateResource, serverOf } from "./state.js";
 
 /** The state without a server, and the removed resources. */
 export interface ForgetResult {

@@ -1,6 +1,6 @@
-import type { Hibernation, HibernationFound } from "../../steps/gates/hibernation.js";
-import { observe } from "../../steps/gates/observe.js";
-import type { RecordType } from "../../steps/records/record-store.js";
+import { observe } from "../../actions/gates/observe.js";
+import type { Hibernation, HibernationFound } from "../../actions/records/hibernation.js";
+import type { RecordType } from "../../actions/records/record-store.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";

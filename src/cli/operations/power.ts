@@ -1,9 +1,9 @@
+import { waitUntilUp } from "../../actions/gates/in-sync.js";
+import { serverOf } from "../../actions/gates/member.js";
+import { waitUntilServing } from "../../actions/gates/standalone-service.js";
+import { checkStart, prepareStart } from "../../actions/networks.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { waitUntilUp } from "../../steps/gates/in-sync.js";
-import { serverOf } from "../../steps/gates/member.js";
-import { waitUntilServing } from "../../steps/gates/standalone-service.js";
-import { checkStart, prepareStart } from "../../steps/networks.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import type { Wave } from "../../topology/waves.js";

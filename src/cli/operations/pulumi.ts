@@ -1,6 +1,6 @@
+import { partnerCheckName } from "../../actions/partners.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { componentType } from "../../state/component.js";
-import { partnerCheckName } from "../../steps/partners.js";
 import { lostServerVariable, monitoringType } from "../../topology/monitoring/roles.js";
 import { UsageError } from "../cli-command.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Labelled } from "./labelled.js";
+import type { Labelled } from "./inspect/labelled.js";
 import { decidePurge, type PurgeDecision } from "./purge-decision.js";
 
 function found(name: string, network: string | undefined, server = "s1"): Labelled {

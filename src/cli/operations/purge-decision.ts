@@ -1,5 +1,5 @@
-import type { Labelled } from "./labelled.js";
-import { nameIn, resourcesOf, type StateExport } from "./state.js";
+import { nameIn, resourcesOf, type StateExport } from "../../state/export.js";
+import type { Labelled } from "./inspect/labelled.js";
 
 /** The decision about a stack's data. */
 export type PurgeDecision =

@@ -1,6 +1,7 @@
+import { observe } from "../../actions/gates/observe.js";
+import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
 import { logProgress } from "../../runtime/scope.js";
-import { observe } from "../../steps/gates/observe.js";
-import { waitForQuorum } from "../../steps/gates/wait-for-quorum.js";
+import { nameIn, resourcesOf, type StateExport, withChanges } from "../../state/export.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { heightsOfOthers } from "../../topology/quorum/heights.js";
@@ -10,7 +11,6 @@ import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
 import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
 import { exportState, importState, type StackRef } from "./stack-ref.js";
-import { nameIn, resourcesOf, type StateExport, withChanges } from "./state.js";
 
 /** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
 export async function prepareRebuild(

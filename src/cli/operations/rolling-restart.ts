@@ -1,13 +1,13 @@
+import { observeChannels, waitUntilDispensable } from "../../actions/gates/availability.js";
+import { waitUntilRecovered } from "../../actions/gates/in-sync.js";
+import { serverOf } from "../../actions/gates/member.js";
+import { observe } from "../../actions/gates/observe.js";
+import { describeReadiness, waitUntilServing } from "../../actions/gates/standalone-service.js";
+import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
+import { checkStart, prepareStart } from "../../actions/networks.js";
+import type { WatchedQuorum } from "../../actions/specs.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { observeChannels, waitUntilDispensable } from "../../steps/gates/availability.js";
-import { waitUntilRecovered } from "../../steps/gates/in-sync.js";
-import { serverOf } from "../../steps/gates/member.js";
-import { observe } from "../../steps/gates/observe.js";
-import { describeReadiness, waitUntilServing } from "../../steps/gates/standalone-service.js";
-import { waitForQuorum } from "../../steps/gates/wait-for-quorum.js";
-import { checkStart, prepareStart } from "../../steps/networks.js";
-import type { WatchedQuorum } from "../../steps/specs.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import {
   faultyServices,

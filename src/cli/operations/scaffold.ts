@@ -76,9 +76,9 @@ export function workflowFiles(directory: string): NewFiles {
   const repository = dirname(nearest(folder, [".git"]) ?? join(folder, ".git"));
   if (repository !== folder)
     throw new UsageError(
-      `--github: the workflows need the project in the repository's root, ${repository}. Copy ${checkoutPath("templates", "github")} to .github/ and set working-directory in each job`,
+      `--github: the workflows need the project in the repository's root, ${repository}. Copy ${checkoutPath("assets/templates", "github")} to .github/ and set working-directory in each job`,
     );
-  const templates = checkoutPath("templates", "github");
+  const templates = checkoutPath("assets/templates", "github");
   return Object.fromEntries(
     readdirSync(templates, { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith(".yml"))

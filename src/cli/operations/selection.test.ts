@@ -89,7 +89,7 @@ test("the ordering service belongs to the ordering organisation", () => {
 });
 
 test("an agency's services are selected by its name", () => {
-  const { stack, directory, raw } = readStackFile(join(project, "Pulumi.fisco4.yaml"));
+  const { stack, directory, raw } = readStackFile(join(project, "examples/Pulumi.fisco4.yaml"));
   const inventory = join("plans", "fisco4.inventory.yaml");
   const { settings } = loadStack({ ...raw, inventory }, { stack, directory });
   if (!settings) throw new Error("no settings");

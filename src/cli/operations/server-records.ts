@@ -1,6 +1,6 @@
-import type { RecordFound } from "../../steps/gates/server-record.js";
-import { openRecordStore } from "../../steps/records/open.js";
-import { type RecordType, recordLocationOf } from "../../steps/records/record-store.js";
+import { openRecordStore } from "../../actions/records/open.js";
+import { type RecordType, recordLocationOf } from "../../actions/records/record-store.js";
+import type { RecordFound } from "../../actions/records/server-record.js";
 import { UsageError } from "../cli-command.js";
 import type { CommandContext } from "./command-context.js";
 

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { withDeployedPartners } from "../../actions/partners.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
 import { hasErrors } from "../../config/findings.js";
@@ -9,9 +10,9 @@ import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { logWarning } from "../../runtime/scope.js";
 import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
+import { outputsOf, resourcesOf, type StateExport } from "../../state/export.js";
 import { requireFormat, StatusError } from "../../state/records.js";
 import { appliedSettings } from "../../state/settings.js";
-import { withDeployedPartners } from "../../steps/partners.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import { networkHistory, servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -21,7 +22,6 @@ import { changedSettingLines, comparableSettings } from "../../topology/summary/
 import { UsageError } from "../cli-command.js";
 import { currentProject, findProject, readSettings } from "../project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
-import { outputsOf, resourcesOf, type StateExport } from "./state.js";
 
 /** A stack, its stack file and the project directory in which Pulumi runs. */
 export interface StackRef {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { componentType } from "../../state/component.js";
+import { limitedTo, networkOf, type StateResource } from "../../state/export.js";
 import { forgetServer } from "./forget-state.js";
 import { workloadsIn } from "./purge-decision.js";
 import { withNewKeys } from "./rebuild-member.js";
-import { limitedTo, networkOf, type StateResource } from "./state.js";
 
 /* The state of a user's program, whose resources have the same types as the network's, and similar names. */
 

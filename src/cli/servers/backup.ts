@@ -1,17 +1,17 @@
+import type { ResticImageSpec } from "../../actions/backup.js";
+import { teardown } from "../../actions/teardown/teardown.js";
 import { ConnectionPool, failFast, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { commandLine, quote, SshError } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { appliedResources } from "../../state/applied.js";
-import type { ResticImageSpec } from "../../steps/backup.js";
-import { teardown } from "../../steps/teardown/teardown.js";
+import { resourcesOf, type StateExport } from "../../state/export.js";
 import { jobDirectory } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { UsageError } from "../cli-command.js";
 import { forgetServer, teardownSpecIn } from "../operations/forget-state.js";
-import { resourcesOf, type StateExport } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 

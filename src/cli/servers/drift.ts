@@ -1,16 +1,16 @@
+import { parseProbe, probeScript } from "../../actions/drift/probe.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
-import { parseProbe, probeScript } from "../../steps/drift/probe.js";
+import { networkOf, type StateExport } from "../../state/export.js";
 import { serverDrift } from "../../topology/drift/compare.js";
 import { desiredByPlan } from "../../topology/drift/from-plan.js";
 import type { ActualServer, ActualServers, Desired } from "../../topology/drift/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import type { FailedQuery, TargetDrift } from "../command-hooks.js";
-import { desiredFromState } from "../operations/drift-desired.js";
-import { networkOf, type StateExport } from "../operations/state.js";
+import { desiredFromState } from "../operations/inspect/drift-desired.js";
 import { firstLine } from "../output/output.js";
 
 /** Compares the servers with the state, or with the plan if the state cannot be read or has no network. */

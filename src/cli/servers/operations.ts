@@ -1,12 +1,12 @@
-import { secretPlaceholder } from "../../config/redact.js";
+import { serverOf } from "../../actions/gates/member.js";
+import { acceptScript } from "../../actions/records/bootstrap-marker.js";
+import { secretPlaceholder } from "../../config/errors/redact.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
-import { acceptScript } from "../../steps/gates/bootstrap-marker.js";
-import { serverOf } from "../../steps/gates/member.js";
 import { resolveImages } from "../../topology/images/catalogue.js";
 import { neededImages } from "../../topology/images/needed.js";
 import { registryHost } from "../../topology/images/reference.js";
@@ -14,9 +14,9 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
-import { imagesScript, parseImages } from "../operations/images-read.js";
-import { inspectionScript, parseInspection } from "../operations/server-inspection.js";
-import { parseStats, statsScript } from "../operations/stats-read.js";
+import { imagesScript, parseImages } from "../operations/inspect/images-read.js";
+import { inspectionScript, parseInspection } from "../operations/inspect/server-inspection.js";
+import { parseStats, statsScript } from "../operations/inspect/stats-read.js";
 import { onOneLine } from "../output/output.js";
 import { serverSummary } from "../output/summary.js";
 import { dropSeconds, type TargetOperations } from "../target-operations.js";
@@ -44,8 +44,8 @@ export function serverOperations(plan: Plan): TargetOperations {
     summary: () => serverSummary(plan),
     async preflight(services, { images: settings }, network) {
       // These modules are loaded on demand, because only one command needs them.
-      const { runPreflight } = await import("../../steps/preflight/run.js");
-      const { preflightSpec } = await import("../../steps/preflight/specs.js");
+      const { runPreflight } = await import("../../actions/preflight/run.js");
+      const { preflightSpec } = await import("../../actions/preflight/specs.js");
       const { images } = resolveImages({ settings, needed: neededImages(plan), archives: {} });
       const { credentials, mirror, mirrorCaFile } = settings;
       const login =

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { buildBootstrapMarker } from "../../actions/records/bootstrap-marker.js";
+import type { GateQuorum } from "../../actions/specs.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import { buildBootstrapMarker } from "../../steps/gates/bootstrap-marker.js";
-import type { GateQuorum } from "../../steps/specs.js";
 import { removeMarkersScript } from "./volumes.js";
 
 test("deleting a volume removes only the markers that expect its data on this server", () => {

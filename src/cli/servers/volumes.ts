@@ -1,19 +1,19 @@
+import { removeScript } from "../../actions/teardown/remove-script.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import { removeScript } from "../../steps/teardown/remove-script.js";
+import { networkOf, resourcesOf, type StateExport, serverOf } from "../../state/export.js";
 import { sshTarget } from "../../topology/plan.js";
 import { UsageError } from "../cli-command.js";
 import { serversIn, teardownSpecIn } from "../operations/forget-state.js";
-import { type Labelled, listLabelled, removeLabelled } from "../operations/labelled.js";
-import { orphans } from "../operations/orphans.js";
+import { type Labelled, listLabelled, removeLabelled } from "../operations/inspect/labelled.js";
+import { orphans } from "../operations/inspect/orphans.js";
+import { qualifiedName } from "../operations/inspect/volume-use.js";
 import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
 import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, type StateExport, serverOf } from "../operations/state.js";
-import { qualifiedName } from "../operations/volume-use.js";
 import type { RetainedData, VolumeInventory } from "../target-operations.js";
 
 /** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */

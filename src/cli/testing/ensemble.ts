@@ -1,10 +1,10 @@
 import { Duplex, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
+import { readRecordScript, writeRecordScript } from "../../actions/records/server-record.js";
 import type { StackInput } from "../../config/schema.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection, ExecOptions, ExecResult } from "../../runtime/ssh/index.js";
-import { readRecordScript, writeRecordScript } from "../../steps/gates/server-record.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import type { CommandContext } from "../operations/command-context.js";

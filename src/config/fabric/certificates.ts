@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { timestamp } from "../ca-rotation.js";
-import { secretPlaceholder } from "../redact.js";
+import { secretPlaceholder } from "../errors/redact.js";
 import { milliseconds } from "../server-schema.js";
 
 /** Validity of leaf certificates. */

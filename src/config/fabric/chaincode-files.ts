@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { explainIssues } from "../errors/issues.js";
 import { type Finding, formatPath, type Path } from "../findings.js";
-import { explainIssues } from "../issues.js";
 import type { FileProblems, ProjectFiles } from "../project-files.js";
 import {
   type BuildType,

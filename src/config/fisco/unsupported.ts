@@ -1,4 +1,4 @@
-import type { UnsupportedFeature } from "../unsupported.js";
+import type { UnsupportedFeature } from "../errors/unsupported.js";
 
 const node = "fisco.agencies.*.nodes.*";
 

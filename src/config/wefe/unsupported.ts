@@ -1,4 +1,4 @@
-import type { UnsupportedFeature } from "../unsupported.js";
+import type { UnsupportedFeature } from "../errors/unsupported.js";
 
 /** Features of WeFe that a stack cannot have. */
 export const wefeUnsupported: readonly UnsupportedFeature[] = [

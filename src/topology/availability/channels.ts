@@ -1,7 +1,7 @@
+import type { StoredResource } from "../../state/stored-resource.js";
 import type { Channel } from "../model/channel.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
-import type { StoredResource } from "../model/stored-resource.js";
 import { networkTypes } from "../networks.js";
 
 /**

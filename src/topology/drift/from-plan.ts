@@ -1,8 +1,8 @@
-import { cpusText } from "../docker-format.js";
+import { cpusText } from "../formats/docker-format.js";
+import { sha256 } from "../formats/sha256.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
-import { sha256 } from "../sha256.js";
 import { bindText } from "./bind-text.js";
 import type { Desired, DesiredContainer } from "./types.js";
 

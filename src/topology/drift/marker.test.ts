@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sha256 } from "../sha256.js";
+import { sha256 } from "../formats/sha256.js";
 import { markerDirectory, markerHashOf, writeMarkerCommands } from "./marker.js";
 
 const hash = "a".repeat(64);

@@ -1,6 +1,6 @@
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import { sha256 } from "../sha256.js";
+import { sha256 } from "../formats/sha256.js";
 
 /** The marker that a script leaves on a server. Drift detection compares the server with it. */
 export interface ScriptMarker {

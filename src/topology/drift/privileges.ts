@@ -1,4 +1,4 @@
-import { capabilityNames } from "../docker-format.js";
+import { capabilityNames } from "../formats/docker-format.js";
 import { byName } from "../names.js";
 
 /** The host privileges of a container, from the state or from Docker. Absent fields were not requested. */

@@ -1,5 +1,5 @@
+import { sha256 } from "../formats/sha256.js";
 import { byName, sortedEntries } from "../names.js";
-import { sha256 } from "../sha256.js";
 import type { FabricContext } from "./context.js";
 import { endpointText } from "./endpoints.js";
 import type { OrdererMember } from "./ordering/orderer.js";

@@ -1,14 +1,14 @@
 /** Derives from a channel's policies which peers its applications need. */
 import { appliedResources } from "../../state/applied.js";
+import type { StoredResource } from "../../state/stored-resource.js";
 import { principalsOf, type SignatureTree, sufficientSigners } from "../availability/policy.js";
 import type { Channel, Requirement } from "../model/channel.js";
 import type { PlannedService } from "../model/service.js";
-import type { StoredResource } from "../model/stored-resource.js";
 import type { AvailabilityRules } from "../network-type.js";
 import { sidecarsOf } from "../sidecars.js";
 import type { Genesis } from "./blocks/index.js";
-import { parseImplicitMeta, parseSignaturePolicy } from "./blocks/policy-text.js";
-import { implicitGate, signerInRole } from "./blocks/satisfied.js";
+import { parseImplicitMeta, parseSignaturePolicy } from "./blocks/policy/policy-text.js";
+import { implicitGate, signerInRole } from "./blocks/policy/satisfied.js";
 import { kafkaQuorum } from "./ordering/kafka/brokers.js";
 import { ordererQuorum } from "./ordering/orderer.js";
 import { foreignMembers, isShared } from "./partners.js";

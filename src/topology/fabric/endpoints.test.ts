@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../../config/load.js";
+import type { StoredResource } from "../../state/stored-resource.js";
 import { storedAction } from "../../state/testing.js";
 import { checkStack } from "../check.js";
 import { containerSpecV1 } from "../container-spec.js";
 import { deployedIdentities, networkHistory, plannedIdentities } from "../deployed.js";
 import { identityChanges } from "../identities.js";
-import type { StoredResource } from "../model/stored-resource.js";
 import { stackWith } from "../rules/testing/stack.js";
-import { endpointChanges, nextEndpointRecord, unappliedNames } from "./endpoint-history.js";
 import { endpointText, listedEndpoints } from "./endpoints.js";
+import { endpointChanges, nextEndpointRecord, unappliedNames } from "./history/endpoint-history.js";
 import { hasFabric } from "./types.js";
 
 type Changes = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 import type { Waiting } from "../../state/applied.js";
-import { sha256 } from "../sha256.js";
+import { sha256 } from "../formats/sha256.js";
 import { channelRoot, type Genesis, type Scope, type Settings, settingsOf } from "./blocks/index.js";
 
 /**

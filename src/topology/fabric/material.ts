@@ -1,4 +1,4 @@
-import { certificatesIn } from "../certificate-summary.js";
+import { certificatesIn } from "../formats/certificate-summary.js";
 import type { PlannedFile } from "../model/service.js";
 import type { MessagingCluster } from "./types.js";
 

@@ -1,4 +1,4 @@
-import { valueAt } from "../../config/issues.js";
+import { valueAt } from "../../config/errors/issues.js";
 import type { OverrideSettings } from "../../config/overrides.js";
 import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
 import type { PlannedQuorum } from "../model/quorum.js";
@@ -7,7 +7,7 @@ import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import type { Override } from "../overrides.js";
 import { addressOverrides } from "./address-overrides.js";
 import type { FabricVersion } from "./blocks/channel-groups.js";
-import { chaincodeBridges, planChaincodeServices, planChannels } from "./chaincode.js";
+import { chaincodeBridges, planChaincodeServices, planChannels } from "./chaincode/chaincode.js";
 import type { FabricContext } from "./context.js";
 import { planCouchDB } from "./couchdb.js";
 import { foreignHosts, hostsFileEntries, planExternal } from "./endpoints.js";

@@ -1,19 +1,19 @@
 /** Decides whether a stack may sign another owner's proposal, or join its channel. */
 import { common } from "@hyperledger/fabric-protos";
-import { lockoutBy } from "./blocks/authorize.js";
+import { shown } from "./blocks/changes/config-diff.js";
+import { differenceText, groupDifferences } from "./blocks/changes/group-review.js";
+import type { UpdateProposal } from "./blocks/changes/proposal.js";
 import { type FabricVersion, unsupportedCapabilities } from "./blocks/channel-groups.js";
-import { shown } from "./blocks/config-diff.js";
 import { group } from "./blocks/group.js";
-import { differenceText, groupDifferences } from "./blocks/group-review.js";
 import { signaturesIn } from "./blocks/history.js";
-import { type Identity, keyFingerprint } from "./blocks/identity.js";
 import { consenterCertificates } from "./blocks/membership.js";
 import { create } from "./blocks/message.js";
 import { mspConfig, type PublicOrganization, readMsp, wrapMsp } from "./blocks/msp.js";
 import { counterpart, groupsIn, type OrganizationGroup, partnerGroup } from "./blocks/partners.js";
-import { ordererOrganizationPolicies } from "./blocks/policies.js";
-import type { UpdateProposal } from "./blocks/proposal.js";
-import { parseCertificate } from "./blocks/x509.js";
+import { lockoutBy } from "./blocks/policy/authorize.js";
+import { type Identity, keyFingerprint } from "./blocks/policy/identity.js";
+import { ordererOrganizationPolicies } from "./blocks/policy/policies.js";
+import { parseCertificate } from "./blocks/policy/x509.js";
 import { listedEndpoints } from "./endpoints.js";
 import type { FabricPlan, Partner } from "./types.js";
 

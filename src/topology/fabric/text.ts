@@ -1,5 +1,5 @@
 import { formatSize } from "../../config/units.js";
-import { fingerprintOf, summarize } from "../certificate-summary.js";
+import { fingerprintOf, summarize } from "../formats/certificate-summary.js";
 import type { NetworkText } from "../network-type.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
 import { hasSystemChannel, isByzantine, usesBrokers } from "./ordering/traits.js";

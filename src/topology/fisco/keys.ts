@@ -1,6 +1,6 @@
 import { createPrivateKey } from "node:crypto";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
-import { sha256 } from "../sha256.js";
+import { sha256 } from "../formats/sha256.js";
 
 /** A secp256k1 key of a node, an agency or the chain. */
 export interface ChainKey {

@@ -1,4 +1,4 @@
-import { sha256 } from "../sha256.js";
+import { sha256 } from "../formats/sha256.js";
 
 /**
  * Returns the resource name of an image, e.g. `mycc-1f0c3a9e`. Each reference gets its own resource. If the resource

@@ -1,4 +1,4 @@
-import { sha256 } from "../sha256.js";
+import { sha256 } from "../formats/sha256.js";
 
 /** Media types of a Docker image manifest (distribution spec, image manifest version 2 schema 2). */
 export const mediaTypes = {

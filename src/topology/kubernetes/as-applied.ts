@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubernetesObject } from "@kubernetes/client-node";
-import { valueAt } from "../../config/issues.js";
+import { valueAt } from "../../config/errors/issues.js";
 
 /**
  * Reduces a live object to the fields that were applied, so that fields added by the cluster do not count as drift.

@@ -1,4 +1,4 @@
-import type { StoredResource } from "./stored-resource.js";
+import type { StoredResource } from "../../state/stored-resource.js";
 
 /**
  * The type of a resource that `restore` adds to the state. The program does not register it, so a successful

@@ -4,11 +4,11 @@ import { loadStack, readStackFile } from "../../config/load.js";
 import { checkStack } from "../check.js";
 import type { Plan } from "../model/plan.js";
 
-const directory = join(import.meta.dirname, "../../..");
+const root = join(import.meta.dirname, "../../..");
 
 /** Validates a stack file as written, and with a cluster in place of its servers and registry. */
 function onBoth(file: string) {
-  const { stack, raw } = readStackFile(join(directory, file));
+  const { stack, raw, directory } = readStackFile(join(root, file));
   const { servers, inventory, ...rest } = raw;
   const { registry: _, ...images } = raw.images as Record<string, unknown>;
   const checked = (written: Record<string, unknown>) => checkStack(loadStack(written, { stack, directory }));
@@ -59,7 +59,7 @@ function networkOf({ services, quorums, networks }: Plan): unknown {
 
 test.each([
   "Pulumi.dev.yaml",
-  "Pulumi.kafka.yaml",
+  "examples/Pulumi.kafka.yaml",
   "Pulumi.prod.yaml",
   "test/snapshots/stacks/bft.yaml",
   "test/snapshots/stacks/lab13.yaml",
@@ -74,8 +74,8 @@ test.each([
 });
 
 test.each([
-  ["Pulumi.fisco4.yaml", ["fisco"]],
-  ["Pulumi.wefe-prod.yaml", ["fisco", "wefe"]],
+  ["examples/Pulumi.fisco4.yaml", ["fisco"]],
+  ["examples/Pulumi.wefe-prod.yaml", ["fisco", "wefe"]],
 ])("%s is rejected on a cluster, with one error for each network that requires servers", (file, paths) => {
   const errors = onBoth(file).cluster.findings.filter(({ severity }) => severity === "error");
   expect(errors.map(({ path, rule }) => [path, rule])).toEqual(paths.map((path) => [path, "servers-only"]));

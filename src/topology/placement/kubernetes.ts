@@ -1,9 +1,9 @@
 import type { ClusterSettings } from "../../config/cluster-schema.js";
 import { objectName } from "../../runtime/kubernetes/names.js";
+import { sha256 } from "../formats/sha256.js";
 import type { PlannedCluster } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { groupedBy } from "../services-on.js";
-import { sha256 } from "../sha256.js";
 import type { Placement } from "./placement.js";
 
 const loopback = "127.0.0.1";

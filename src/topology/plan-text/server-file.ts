@@ -4,6 +4,7 @@ import { formatMiB } from "../../config/units.js";
 import { endpoint } from "../../runtime/endpoint.js";
 import { containerDefaults } from "../container.js";
 import { bindText } from "../drift/bind-text.js";
+import { sha256 } from "../formats/sha256.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedServer } from "../model/server.js";
 import type {
@@ -17,7 +18,6 @@ import type {
 } from "../model/service.js";
 import { byName, sortedEntries } from "../names.js";
 import { traitsOf } from "../networks.js";
-import { sha256 } from "../sha256.js";
 import { gateOf } from "./gates.js";
 
 /** The input for rendering a plan. */

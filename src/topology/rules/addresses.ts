@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import type { LoadedSettings } from "../../config/load.js";
-import { type Network, overlaps, parseNetwork } from "../ipv4.js";
+import { type Network, overlaps, parseNetwork } from "../formats/ipv4.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";

@@ -1,7 +1,7 @@
-import { unlessAssumed } from "../../config/assumed.js";
+import { unlessAssumed } from "../../config/errors/assumed.js";
+import { schemaRules } from "../../config/errors/schema-rules.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { schemaRules } from "../../config/schema-rules.js";
 import { identityRule } from "../identities.js";
 import { imageRules } from "../images/catalogue.js";
 import type { Plan } from "../model/plan.js";

@@ -1,5 +1,5 @@
+import { secretPlaceholder } from "../../config/errors/redact.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { secretPlaceholder } from "../../config/redact.js";
 import { alertmanagerProblems } from "../monitoring/alertmanager.js";
 import type { Rule } from "./rule.js";
 

@@ -1,5 +1,5 @@
+import { secretPlaceholder } from "../../config/errors/redact.js";
 import { formatPath, redactCredentials, suggestion } from "../../config/findings.js";
-import { secretPlaceholder } from "../../config/redact.js";
 import type { StackSettings } from "../../config/schema.js";
 import { hasRow, limitsFor } from "../../config/tiers.js";
 import { formatMiB, formatSize } from "../../config/units.js";

@@ -1,4 +1,4 @@
-import { unlessAssumed } from "../../config/assumed.js";
+import { unlessAssumed } from "../../config/errors/assumed.js";
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
 import type { ImageBuild } from "../images/build.js";
 import { groupedBy } from "../services-on.js";

@@ -1,5 +1,5 @@
+import { secretPlaceholder, skippedChecks } from "../../config/errors/redact.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { secretPlaceholder, skippedChecks } from "../../config/redact.js";
 import { reserveFor } from "../../config/tiers.js";
 import { formatMiB } from "../../config/units.js";
 import type { Plan } from "../model/plan.js";

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
+import { exampleOf } from "../../config/errors/remedies.js";
 import type { Finding } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
-import { exampleOf } from "../../config/remedies.js";
 import { hostKey as hostKeySchema } from "../../config/server-schema.js";
 import { reserveFor } from "../../config/tiers.js";
 import { checkStack } from "../check.js";

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { safeParse } from "zod";
+import { secretPlaceholder } from "../../config/errors/redact.js";
 import { formatPath, type Path } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { secretPlaceholder } from "../../config/redact.js";
 import { stackSchema } from "../../config/schema.js";
 import { defaultOf, schemaAt } from "../../config/schema-walk.js";
-import { sha256 } from "../sha256.js";
+import { sha256 } from "../formats/sha256.js";
 
 const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === "object" && value !== null && !Array.isArray(value);

@@ -1,9 +1,9 @@
+import type { StoredResource } from "../../state/stored-resource.js";
 import { channelsOf } from "../availability/channels.js";
 import { outagesOfStopping } from "../availability/evaluate.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
-import type { StoredResource } from "../model/stored-resource.js";
 import { monitoringRoles } from "../monitoring/roles.js";
 import { networkTypes, quorumRulesOf } from "../networks.js";
 import { unavoidableOutage } from "../quorum/may-restart.js";

@@ -1,8 +1,8 @@
 import { posix } from "node:path";
 import type { Finding } from "../../config/findings.js";
+import { sha256 } from "../formats/sha256.js";
 import type { PlannedBind, PlannedService } from "../model/service.js";
 import { byName } from "../names.js";
-import { sha256 } from "../sha256.js";
 import { addressesFor, type FederationAddresses } from "./addresses.js";
 import { serviceFinding } from "./findings.js";
 import { entriesBelow, entryAt } from "./package/entries.js";

@@ -1,9 +1,9 @@
 import { formatSize } from "../../config/units.js";
+import { sha256 } from "../formats/sha256.js";
 import type { PlannedService } from "../model/service.js";
 import type { NetworkText } from "../network-type.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
 import { groupedBy } from "../services-on.js";
-import { sha256 } from "../sha256.js";
 import { contractsStep } from "./contracts.js";
 import { deployedSides } from "./needs.js";
 import { isPackageSecret } from "./secrets.js";

@@ -1,14 +1,14 @@
 /** Runs in a copy of the checkout with the toy network type added. Prints each layer's output for a toy stack. */
 
+import { loadQuorumProbe } from "../../../src/actions/probes.js";
+import { loadAction } from "../../../src/actions/registry.js";
 import { loadStack } from "../../../src/config/load.js";
-import { loadQuorumProbe } from "../../../src/steps/probes.js";
-import { loadAction } from "../../../src/steps/registry.js";
 import { checkStack } from "../../../src/topology/check.js";
 import { flowsOutput } from "../../../src/topology/flows.js";
+import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { quorumRulesOf } from "../../../src/topology/networks.js";
 import { networkPage } from "../../../src/topology/plan-text/network-page.js";
 import { ruleGroups } from "../../../src/topology/rules/index.js";
-import { sha256 } from "../../../src/topology/sha256.js";
 import { wavesOf } from "../../../src/topology/waves.js";
 import { runProgram } from "../../resources/program.js";
 

@@ -18,7 +18,7 @@ export const edits: Readonly<Record<string, readonly Edit[]>> = {
     ],
     ["fiscoNetworkType, wefeNetworkType]", "fiscoNetworkType, wefeNetworkType, toyKind]"],
   ],
-  "src/steps/networks.ts": [
+  "src/actions/networks.ts": [
     [
       'import { wefeActions } from "./wefe/index.js";\n',
       'import { wefeActions } from "./wefe/index.js";\nimport { toyActions } from "./toy/index.js";\n',
@@ -26,7 +26,7 @@ export const edits: Readonly<Record<string, readonly Edit[]>> = {
     ["fiscoActions, wefeActions]", "fiscoActions, wefeActions, toyActions]"],
     ["...wefeActions.actions }", "...wefeActions.actions, ...toyActions.actions }"],
   ],
-  "src/steps/probes.ts": [
+  "src/actions/probes.ts": [
     [
       "  ...fabricProbes,\n",
       '  ...fabricProbes,\n  toy: async () => (await import("./toy/index.js")).toyProbe,\n',

@@ -43,8 +43,8 @@ test("a new network type needs only its own modules and a few lines in five regi
   expect(changed).toEqual({
     "src/config/networks.ts": 4,
     "src/topology/networks.ts": 2,
-    "src/steps/networks.ts": 3,
-    "src/steps/probes.ts": 1,
+    "src/actions/networks.ts": 3,
+    "src/actions/probes.ts": 1,
     "components/networks.ts": 2,
   });
 });

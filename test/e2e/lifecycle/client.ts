@@ -1,4 +1,4 @@
-import type { Operations } from "../../../src/steps/fabric/specs.js";
+import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { type Destination, defaultTiming } from "../../support/load/client.js";
 import { FabricTarget } from "../../support/load/fabric.js";
 import { Load } from "../../support/load/load.js";

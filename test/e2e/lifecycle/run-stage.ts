@@ -1,8 +1,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { crc32 } from "node:zlib";
+import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { poll } from "../../../src/runtime/poll.js";
-import type { Operations } from "../../../src/steps/fabric/specs.js";
 import { Findings } from "../../faults/result.js";
 import { expectAccess } from "../../faults/scenarios/revoked.js";
 import { seededRandom } from "../../faults/seeded-random.js";

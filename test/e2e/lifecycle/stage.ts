@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import type { Owner } from "../../../dev/lab/partners/owner.js";
-import type { Operations } from "../../../src/steps/fabric/specs.js";
+import type { Operations } from "../../../src/actions/fabric/specs.js";
 import type { RaftStatus } from "../../../src/topology/fabric/status/raft.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import type { InterruptedRun, InterruptOptions } from "../../faults/interrupt.js";

@@ -1,5 +1,5 @@
+import { type Mirror, startMirror } from "../../../src/actions/images/testing/mirror.js";
 import { cachePath } from "../../../src/cli/checkout.js";
-import { type Mirror, startMirror } from "../../../src/steps/images/testing/mirror.js";
 import { resticImage } from "../../../src/topology/backup.js";
 import { publishedImage } from "../../../src/topology/fabric/versions.js";
 

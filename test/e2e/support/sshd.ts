@@ -6,7 +6,7 @@ import { checkoutPath } from "../../../src/cli/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import type { SshTarget } from "../../../src/runtime/ssh/target.js";
 import { freePort, sshdConfig } from "../../../src/runtime/ssh/test-sshd.js";
-import { sha256 } from "../../../src/topology/sha256.js";
+import { sha256 } from "../../../src/topology/formats/sha256.js";
 
 // The name is unique per checkout and worker, because leftover containers are removed by name.
 const name = `consortium-lab-sshd-${sha256(checkoutPath()).slice(0, 8)}-${process.env.VITEST_POOL_ID}`;

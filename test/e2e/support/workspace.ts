@@ -22,6 +22,7 @@ export async function createWorkspace(stack: string, stackFile: string): Promise
   // A running demo has added its own salt to the example.
   const settings = (await readFile(stackFile, "utf8"))
     .replace(/^encryptionsalt:.*\n/m, "")
+    .replaceAll(" ../.cache/", " .cache/")
     .replaceAll(".cache/lab/inventory.yaml", relative(root, inventoryFile));
   await writeFile(own, salt === undefined ? settings : `${salt}\n${settings}`);
   return folder;

@@ -28,7 +28,7 @@ export interface NodeSettings {
 /** A chain's nodes by name. A name is `node` followed by a number. */
 export type Nodes = Readonly<Record<string, NodeSettings>>;
 
-/** The nodes of Pulumi.fisco3.yaml. */
+/** The nodes of examples/Pulumi.fisco3.yaml. */
 export const initialNodes = {
   node0: { agency: "bank", server: "f1", role: "sealer" },
   node1: { agency: "bank", server: "f2", role: "sealer" },

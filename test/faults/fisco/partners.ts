@@ -250,7 +250,7 @@ export const fiscoPartners: Scenario = {
   starts: "network",
   testEnv: "fisco",
   run: (stage) =>
-    withSecondStack("faults-shop", "Pulumi.fisco3.yaml", async (agency) => {
+    withSecondStack("faults-shop", "examples/Pulumi.fisco3.yaml", async (agency) => {
       const { version } = (await stage.testEnv.chain()).plan;
       await agency.configure((config) => {
         config["consortium:inventory"] = relative(root, inventoryFile);

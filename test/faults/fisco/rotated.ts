@@ -1,5 +1,5 @@
+import type { TlsClient } from "../../../src/actions/tls-over.js";
 import type { ListedCertificate } from "../../../src/cli/command-extension.js";
-import type { TlsClient } from "../../../src/steps/tls-over.js";
 import { documented } from "../../support/guides.js";
 import { connectToChain } from "../../support/load/fisco.js";
 import { runEpisodes } from "../episodes.js";

@@ -1,12 +1,12 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fingerprintIn, type Owner } from "../../../dev/lab/partners/owner.js";
-import { writeProposal } from "../../../src/steps/fabric/proposals.js";
+import { writeProposal } from "../../../src/actions/fabric/channel/proposals.js";
 import { seal } from "../../../src/topology/exchange.js";
+import { updateProposal } from "../../../src/topology/fabric/blocks/changes/proposal.js";
 import { readMsp } from "../../../src/topology/fabric/blocks/msp.js";
 import { partnerGroup } from "../../../src/topology/fabric/blocks/partners.js";
-import { acceptAll, policyOf } from "../../../src/topology/fabric/blocks/policies.js";
-import { updateProposal } from "../../../src/topology/fabric/blocks/proposal.js";
+import { acceptAll, policyOf } from "../../../src/topology/fabric/blocks/policy/policies.js";
 import { bundleText } from "../../../src/topology/fabric/blocks/testing/bundles.js";
 import { type Edit, forged, groupAt } from "../../../src/topology/fabric/blocks/testing/edits.js";
 import {

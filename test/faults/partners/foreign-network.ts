@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { checkoutPath } from "../../../src/cli/checkout.js";
-import { configDiff } from "../../../src/topology/fabric/blocks/config-diff.js";
+import { configDiff } from "../../../src/topology/fabric/blocks/changes/config-diff.js";
 import { configOf, mspsOf } from "../../../src/topology/fabric/blocks/index.js";
 import type { Scenario } from "../scenario.js";
 import { auditor, CliOwner } from "./cli-owner.js";

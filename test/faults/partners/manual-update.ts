@@ -1,9 +1,9 @@
 /** Reads and changes the channel `trade` without any of a stack's checks. */
 import { randomBytes } from "node:crypto";
+import { OrdererClient } from "../../../src/actions/fabric/orderer-client.js";
+import type { DialledOrderer, Operations } from "../../../src/actions/fabric/specs.js";
+import { direct } from "../../../src/actions/fabric/testing/loopback-orderers.js";
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
-import { OrdererClient } from "../../../src/steps/fabric/orderer-client.js";
-import type { DialledOrderer, Operations } from "../../../src/steps/fabric/specs.js";
-import { direct } from "../../../src/steps/fabric/testing/loopback-orderers.js";
 import {
   configOf,
   configSignature,

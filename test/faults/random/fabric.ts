@@ -1,8 +1,8 @@
 import { X509Certificate } from "node:crypto";
 import { injectFault } from "../../../dev/lab/faults/index.js";
 import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
-import { nameIn, revealSecrets, type StateExport } from "../../../src/cli/operations/state.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import { nameIn, revealSecrets, type StateExport } from "../../../src/state/export.js";
 import { editMsp } from "../../../src/topology/fabric/blocks/testing/edits.js";
 import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
 import type { Configuration } from "../../e2e/support/stack.js";

@@ -1,4 +1,4 @@
-import type { Operations } from "../../../src/steps/fabric/specs.js";
+import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { readBlock } from "../../../src/topology/fabric/blocks/index.js";
 import type { Plan } from "../../../src/topology/model/plan.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";

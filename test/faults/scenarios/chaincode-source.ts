@@ -21,7 +21,7 @@ const withMycc =
 /** Writes the sample chaincode, with one piece of text replaced. */
 async function writeSource(text: string, replacement: string): Promise<void> {
   await rm(source, { recursive: true, force: true });
-  await cp(checkoutPath("images", "mycc"), source, { recursive: true });
+  await cp(checkoutPath("assets/images", "mycc"), source, { recursive: true });
   const main = await readFile(join(source, "main.go"), "utf8");
   await writeFile(join(source, "main.go"), main.replace(text, replacement));
 }

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { serverOf } from "../../../src/actions/gates/member.js";
 import { deletePodAndWait, findPod } from "../../../src/runtime/kubernetes/pods.js";
 import { isPod } from "../../../src/runtime/pod.js";
-import { serverOf } from "../../../src/steps/gates/member.js";
 import type { EnvironmentName } from "../environments.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";

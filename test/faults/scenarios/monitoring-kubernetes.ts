@@ -1,11 +1,11 @@
 import { writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { kubectl } from "../../../dev/lab/kubernetes/kubectl.js";
+import { serverOf } from "../../../src/actions/gates/member.js";
+import { tlsOver } from "../../../src/actions/tls-over.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
 import { httpGet } from "../../../src/runtime/exchange.js";
 import { poll } from "../../../src/runtime/poll.js";
-import { serverOf } from "../../../src/steps/gates/member.js";
-import { tlsOver } from "../../../src/steps/tls-over.js";
 import { importOnAllNodes, kubectlInNamespace } from "../cluster.js";
 import type { Scenario } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";

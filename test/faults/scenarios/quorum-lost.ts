@@ -1,6 +1,6 @@
 import { once } from "node:events";
+import { ledgerVolumes } from "../../../src/actions/fabric/ledger/ledger-volumes.js";
 import { withVolumes } from "../../../src/runtime/volume.js";
-import { ledgerVolumes } from "../../../src/steps/fabric/ledger-volumes.js";
 import { hasFabric } from "../../../src/topology/fabric/types.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { redefineChaincode } from "../edits.js";

@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { nameIn, revealSecrets, type StateExport } from "../../../src/cli/operations/state.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import { nameIn, revealSecrets, type StateExport } from "../../../src/state/export.js";
 import { changedContainers } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
 import { type Edit, organizationOf } from "../edits.js";

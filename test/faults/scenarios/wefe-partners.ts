@@ -22,7 +22,7 @@ export const wefePartners: Scenario = {
       Object.assign(Object(config)["consortium:wefe"], { members: {}, partners: { alpha: { address } } });
     });
     await testEnv.up();
-    await withSecondStack("faults-member", "Pulumi.wefe-demo.yaml", async (member) => {
+    await withSecondStack("faults-member", "examples/Pulumi.wefe-demo.yaml", async (member) => {
       await member.configure((config) => {
         config["consortium:inventory"] = relative(root, inventoryFile);
         delete config["consortium:images"]?.registry;

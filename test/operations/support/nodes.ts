@@ -1,11 +1,11 @@
 import { PassThrough } from "node:stream";
 import { vi } from "vitest";
+import * as fiscoStart from "../../../src/actions/fisco/start-check.js";
+import * as probes from "../../../src/actions/probes.js";
 import { ledgerReaders } from "../../../src/cli/networks.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as docker from "../../../src/runtime/docker/runtime.js";
 import type { ServiceHandle } from "../../../src/runtime/runtime.js";
-import * as fiscoStart from "../../../src/steps/fisco/start-check.js";
-import * as probes from "../../../src/steps/probes.js";
 import { observedChain } from "../../../src/topology/fisco/testing/health.js";
 import type { Plan } from "../../../src/topology/model/plan.js";
 import { type Effects, shortName } from "./effects.js";

@@ -3,17 +3,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
 import { stringify } from "yaml";
-import * as status from "../../../src/cli/operations/collect-status.js";
-import type { StateResource } from "../../../src/cli/operations/state.js";
+import type { StoredQuorumState } from "../../../src/actions/records/bootstrap-marker.js";
+import type { RecordStore } from "../../../src/actions/records/record-store.js";
+import * as records from "../../../src/actions/records/servers.js";
+import * as status from "../../../src/cli/operations/inspect/collect-status.js";
 import { createProgram } from "../../../src/cli/program.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
+import type { StateResource } from "../../../src/state/export.js";
 import { storedAction } from "../../../src/state/testing.js";
-import type { StoredQuorumState } from "../../../src/steps/gates/bootstrap-marker.js";
-import type { RecordStore } from "../../../src/steps/records/record-store.js";
-import * as records from "../../../src/steps/records/servers.js";
 import {
   blocksUpdates,
   restoreMarkerIn,

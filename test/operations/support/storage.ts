@@ -5,8 +5,8 @@ import * as servers from "../../../src/cli/servers/backup.js";
 import type { Job, JobPass, ProbedLocation } from "../../../src/cli/target-operations.js";
 import type { ProcessResult } from "../../../src/runtime/process.js";
 import * as volumes from "../../../src/runtime/volume.js";
+import { sha256 } from "../../../src/topology/formats/sha256.js";
 import type { Plan } from "../../../src/topology/model/plan.js";
-import { sha256 } from "../../../src/topology/sha256.js";
 import { type Effects, shortName } from "./effects.js";
 
 /** Returns the result of a successful process. */

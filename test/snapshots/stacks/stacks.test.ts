@@ -43,9 +43,9 @@ test.each(schemas)("$file references the schema $schema, which exists", ({ file,
 
 test.each([
   { file: "Pulumi.prod.yaml", hosts: undefined, services: 16, warnings: ["image-unpinned"] },
-  { file: "Pulumi.fisco3-prod.yaml", hosts: undefined, services: 8, warnings: ["image-unpinned"] },
+  { file: "examples/Pulumi.fisco3-prod.yaml", hosts: undefined, services: 8, warnings: ["image-unpinned"] },
   { file: "Pulumi.dev.yaml", hosts: demo, services: 10, warnings: [] },
-  { file: "Pulumi.kafka.yaml", hosts: kafkaDemo, services: 17, warnings: [] },
+  { file: "examples/Pulumi.kafka.yaml", hosts: kafkaDemo, services: 17, warnings: [] },
   { file: "test/snapshots/stacks/lab13.yaml", hosts: thirteen, services: 17, warnings: [] },
   { file: "test/snapshots/stacks/raft-orgs.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "test/snapshots/stacks/bft.yaml", hosts: demo, services: 11, warnings: [] },
@@ -58,12 +58,12 @@ test.each([
 /** Validates only the WeFe stack files, without the contents of their packages. */
 test.each([
   {
-    file: "Pulumi.wefe-prod.yaml",
+    file: "examples/Pulumi.wefe-prod.yaml",
     hosts: undefined,
     nodes: ["node0", "node1", "node2", "node3"],
     warnings: ["image-unpinned"],
   },
-  { file: "Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"], warnings: [] },
+  { file: "examples/Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"], warnings: [] },
 ])("$file is valid", ({ file, hosts, nodes, warnings }) => {
   const { findings, valid } = validateExample(file, hosts, { cpus: 16, memory: "64GiB", disk: "500GiB" });
   expect(findings.map(({ rule }) => rule)).toEqual(warnings);
@@ -79,6 +79,6 @@ test("the Kafka demo and the 13-host lab stack run the same network as the produ
       .valid?.plan.services.map(({ name }) => name.replace(/^mycc-\d+-/, "mycc-"))
       .filter((name) => name !== "registry");
   const production = names("Pulumi.prod.yaml", undefined);
-  expect(names("Pulumi.kafka.yaml", kafkaDemo)).toEqual(production);
+  expect(names("examples/Pulumi.kafka.yaml", kafkaDemo)).toEqual(production);
   expect(names("test/snapshots/stacks/lab13.yaml", thirteen)).toEqual(production);
 });

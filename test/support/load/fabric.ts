@@ -1,4 +1,4 @@
-import type { OperatedOrganization, Operations } from "../../../src/steps/fabric/specs.js";
+import type { OperatedOrganization, Operations } from "../../../src/actions/fabric/specs.js";
 import type { LedgerReading } from "./audit.js";
 import { type ClientTiming, type Destination, LoadClient } from "./client.js";
 import { GatewayPeer, type PeerEndpoint, peersOf } from "./gateway-peer.js";

@@ -1,6 +1,6 @@
 import { Agent, request } from "node:https";
+import type { TlsClient } from "../../../src/actions/tls-over.js";
 import { readBody, responseTo } from "../../../src/runtime/exchange.js";
-import type { TlsClient } from "../../../src/steps/tls-over.js";
 import { type NodeRpc, rpcAir } from "../../../src/topology/fisco/health/rpc.js";
 import type { FiscoNode } from "../../../src/topology/fisco/types.js";
 

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { keccak_256 } from "@noble/hashes/sha3.js";
+import type { TlsClient } from "../../../src/actions/tls-over.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
-import type { TlsClient } from "../../../src/steps/tls-over.js";
 import type { FiscoPlan } from "../../../src/topology/fisco/types.js";
 import type { LedgerReading } from "./audit.js";
 import { FiscoClient } from "./fisco-client.js";

@@ -2,7 +2,7 @@ import { createPrivateKey } from "node:crypto";
 import * as grpc from "@grpc/grpc-js";
 import { connect, type Gateway, hash, type Signer, signers } from "@hyperledger/fabric-gateway";
 import { discovery, gateway as gatewayProto, gossip, msp, peer } from "@hyperledger/fabric-protos";
-import type { FabricNode, OperatedOrganization } from "../../../src/steps/fabric/specs.js";
+import type { FabricNode, OperatedOrganization } from "../../../src/actions/fabric/specs.js";
 import { create, encode } from "../../../src/topology/fabric/blocks/message.js";
 
 /** The signing identity of an organisation's user. */

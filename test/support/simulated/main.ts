@@ -3,8 +3,8 @@
  * actions that need no server. The others are stubs that return a result of the real size.
  */
 import { appendFileSync } from "node:fs";
-import type { Action } from "../../../src/steps/action.js";
-import { sha256 } from "../../../src/topology/sha256.js";
+import type { Action } from "../../../src/actions/action.js";
+import { sha256 } from "../../../src/topology/formats/sha256.js";
 
 interface Spec {
   readonly servers: readonly { readonly server: { readonly name: string } }[];

@@ -9,12 +9,12 @@ import { fileEntry } from "../layer.js";
 export const mycc: LabImage = {
   name: "mycc",
   version: "1.0",
-  inputs: [checkoutPath("dev", "lab", "images", "mycc"), checkoutPath("images", "mycc")],
+  inputs: [checkoutPath("dev", "lab", "images", "mycc"), checkoutPath("assets/images", "mycc")],
   async content(onLine) {
     const program = cachePath("images", "parts", "mycc");
     await mkdir(cachePath("images", "parts"), { recursive: true });
     const args = ["-ldflags=-s -w -buildid=", "-o", program, "."];
-    await goBuild(checkoutPath("images", "mycc"), args, onLine);
+    await goBuild(checkoutPath("assets/images", "mycc"), args, onLine);
     return {
       config: {
         env: [],

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { OrdererClient } from "../../../steps/fabric/orderer-client.js";
+import { OrdererClient } from "../../../actions/fabric/orderer-client.js";
 import { channelRoot, genesisBlock } from "../../../topology/fabric/blocks/index.js";
 import { forged } from "../../../topology/fabric/blocks/testing/edits.js";
 import { origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";

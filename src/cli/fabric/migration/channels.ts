@@ -1,10 +1,10 @@
 import type { common } from "@hyperledger/fabric-protos";
+import { ChannelOrderers } from "../../../actions/fabric/channel/channel-orderers.js";
+import { OrdererClient } from "../../../actions/fabric/orderer-client.js";
+import type { ChannelOrderer } from "../../../actions/fabric/specs.js";
 import { shortReason } from "../../../runtime/exchange.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import { logProgress } from "../../../runtime/scope.js";
-import { ChannelOrderers } from "../../../steps/fabric/channel-orderers.js";
-import { OrdererClient } from "../../../steps/fabric/orderer-client.js";
-import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
 import {
   authorizeUpdate,
   type ChannelChange,

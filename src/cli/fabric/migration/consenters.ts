@@ -1,6 +1,6 @@
 import type { common } from "@hyperledger/fabric-protos";
-import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
-import { tlsOver } from "../../../steps/tls-over.js";
+import type { ChannelOrderer } from "../../../actions/fabric/specs.js";
+import { tlsOver } from "../../../actions/tls-over.js";
 import { type ChannelChange, type Consenter, commonName } from "../../../topology/fabric/blocks/index.js";
 import { listedEndpoints } from "../../../topology/fabric/endpoints.js";
 import {

@@ -1,5 +1,5 @@
-import type { ChannelOrderer, ConfigureChannelSecrets } from "../../../steps/fabric/specs.js";
-import { observe } from "../../../steps/gates/observe.js";
+import type { ChannelOrderer, ConfigureChannelSecrets } from "../../../actions/fabric/specs.js";
+import { observe } from "../../../actions/gates/observe.js";
 import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
 import { ordererQuorum } from "../../../topology/fabric/ordering/orderer.js";
 import type { PlanWithFabric } from "../../../topology/fabric/types.js";

@@ -1,7 +1,7 @@
+import { tlsExpiry } from "../../../actions/gates/client-port.js";
+import { gateMember, serverOf } from "../../../actions/gates/member.js";
 import { limits } from "../../../runtime/limits.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
-import { tlsExpiry } from "../../../steps/gates/client-port.js";
-import { gateMember, serverOf } from "../../../steps/gates/member.js";
 import { stateChange } from "../../../topology/fabric/migration/changes.js";
 import type { Phase } from "../../../topology/fabric/migration/phases.js";
 import { isShared } from "../../../topology/fabric/partners.js";

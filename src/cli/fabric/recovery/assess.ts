@@ -1,13 +1,13 @@
-import type { OpenVolume } from "../../../runtime/volume.js";
-import type { LedgerVolumes } from "../../../steps/fabric/ledger-volumes.js";
-import { staleQuorums } from "../../../steps/fabric/start-check.js";
+import type { LedgerVolumes } from "../../../actions/fabric/ledger/ledger-volumes.js";
+import { staleQuorums } from "../../../actions/fabric/ledger/start-check.js";
 import {
   findGap,
   hasEntry,
   readNodes,
   type StoredNode,
   stagingDirectory,
-} from "../../../steps/fabric/stored-nodes.js";
+} from "../../../actions/fabric/ledger/stored-nodes.js";
+import type { OpenVolume } from "../../../runtime/volume.js";
 import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
 import { isConsenter } from "../../../topology/fabric/endpoints.js";
 import { hasRaftLog } from "../../../topology/fabric/ordering/traits.js";

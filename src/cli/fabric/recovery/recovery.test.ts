@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import type { Runtime } from "../../../runtime/runtime.js";
-import type { VolumeShell } from "../../../runtime/volume.js";
-import { startRefusal } from "../../../steps/fabric/start-check.js";
+import { startRefusal } from "../../../actions/fabric/ledger/start-check.js";
 import {
   extended,
   newChain,
   type Stored,
   storedNetwork,
-} from "../../../steps/fabric/testing/stored-network.js";
+} from "../../../actions/fabric/testing/stored-network.js";
+import type { Runtime } from "../../../runtime/runtime.js";
+import type { VolumeShell } from "../../../runtime/volume.js";
 import { examineLedgers } from "../examine-ledgers.js";
 import { assess } from "./assess.js";
 import { cloneVolume } from "./run.js";

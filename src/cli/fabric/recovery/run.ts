@@ -1,13 +1,14 @@
+import { stagingDirectory } from "../../../actions/fabric/ledger/stored-nodes.js";
+import { waitUntilQuorumHealthy } from "../../../actions/gates/bootstrap.js";
+import { observe } from "../../../actions/gates/observe.js";
+import { refuseMigrating } from "../../../actions/gates/ready.js";
+import { requireLease } from "../../../actions/records/lease.js";
+import { readStoredState, refuseHibernated } from "../../../actions/records/stored-state.js";
 import { limits } from "../../../runtime/limits.js";
 import { logProgress } from "../../../runtime/scope.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
 import { type VolumeShell, volumeExists, withVolumes } from "../../../runtime/volume.js";
-import { stagingDirectory } from "../../../steps/fabric/stored-nodes.js";
-import { waitUntilQuorumHealthy } from "../../../steps/gates/bootstrap.js";
-import { requireLease } from "../../../steps/gates/lease.js";
-import { observe } from "../../../steps/gates/observe.js";
-import { refuseMigrating } from "../../../steps/gates/ready.js";
-import { readStoredState, refuseHibernated } from "../../../steps/gates/stored-state.js";
+import { networkOf } from "../../../state/export.js";
 import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
 import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
@@ -19,7 +20,6 @@ import { readCurrentState } from "../../operations/current-state.js";
 import { stopWaves } from "../../operations/power.js";
 import { runPulumi, streamPulumi } from "../../operations/pulumi.js";
 import type { StackRef } from "../../operations/stack-ref.js";
-import { networkOf } from "../../operations/state.js";
 import { type Assessment, assess, type Recovery, recoveryMarker } from "./assess.js";
 
 /** A recovery on a deployed stack. */

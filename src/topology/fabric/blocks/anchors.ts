@@ -1,10 +1,10 @@
 import { type common, peer } from "@hyperledger/fabric-protos";
 import { configOf } from "./block.js";
+import { configUpdate } from "./changes/update.js";
 import { admins, bytesOf, configValue } from "./group.js";
 import { create } from "./message.js";
 import { mspIdOf } from "./msp.js";
 import { type Anchor, anchorsOf } from "./read.js";
-import { configUpdate } from "./update.js";
 
 const key = "AnchorPeers";
 

@@ -1,5 +1,5 @@
 import { orderer } from "@hyperledger/fabric-protos";
-import { goDuration } from "../../go-duration.js";
+import { goDuration } from "../../formats/go-duration.js";
 import { create, type Message } from "./message.js";
 
 /** Block cutting parameters. */

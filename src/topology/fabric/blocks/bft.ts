@@ -1,13 +1,13 @@
 import { common, msp, orderer } from "@hyperledger/fabric-protos";
 import type { BftOrderingSettings } from "../../../config/fabric/ordering.js";
-import { goDuration } from "../../go-duration.js";
+import { goDuration } from "../../formats/go-duration.js";
 import { bftQuorum } from "../ordering/quorum-size.js";
 import type { Batch } from "./batch.js";
 import type { Consenter } from "./consenter.js";
 import type { GroupContent } from "./group.js";
 import { create, encode } from "./message.js";
 import { pemBytes } from "./msp.js";
-import { signaturePolicy } from "./policies.js";
+import { signaturePolicy } from "./policy/policies.js";
 
 /** A BFT consenter in a channel configuration. */
 export interface BftConsenter extends Consenter {

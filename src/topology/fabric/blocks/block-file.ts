@@ -1,5 +1,5 @@
 import { common } from "@hyperledger/fabric-protos";
-import { sha256 } from "../../sha256.js";
+import { sha256 } from "../../formats/sha256.js";
 import { create, encode } from "./message.js";
 
 /** A block as a node stores it. */

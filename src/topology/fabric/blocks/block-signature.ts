@@ -3,7 +3,7 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import { configOf, headerBytes } from "./block.js";
 import { bytesOf } from "./group.js";
 import { readMsp } from "./msp.js";
-import { parseCertificate } from "./x509.js";
+import { parseCertificate } from "./policy/x509.js";
 
 /**
  * Checks that a block's header was signed by an orderer of the given channel configuration. A peer cannot forge this

@@ -1,5 +1,5 @@
 import { common } from "@hyperledger/fabric-protos";
-import { sha256 } from "../../sha256.js";
+import { sha256 } from "../../formats/sha256.js";
 import { decode, groupsWithUnknownFields } from "./wire.js";
 
 /** Identity of a block: two blocks with the same hash are the same block of the same chain. */

@@ -13,7 +13,7 @@ import {
   ordererOrganizationPolicies,
   peerOrganizationPolicies,
   policyOf,
-} from "./policies.js";
+} from "./policy/policies.js";
 
 /** Fabric versions whose channels can be created. They differ in their capabilities. */
 export type FabricVersion = "2.4" | "2.5" | "3.1";

@@ -1,13 +1,13 @@
 import { orderer } from "@hyperledger/fabric-protos";
 import type { RaftOrderingSettings } from "../../../config/fabric/ordering.js";
-import { goDuration } from "../../go-duration.js";
+import { goDuration } from "../../formats/go-duration.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
 import type { Batch } from "./batch.js";
 import { type BftContent, bftGroupContent } from "./bft.js";
 import type { Consenter } from "./consenter.js";
 import type { GroupContent } from "./group.js";
 import { create, encode } from "./message.js";
-import { implicitMeta } from "./policies.js";
+import { implicitMeta } from "./policy/policies.js";
 
 /** Raft options. Sizes are in bytes, times in milliseconds. */
 export type RaftOptions = RaftOrderingSettings["options"];

@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import type { DescribedBlock, DescribedTransaction } from "../../model/ledger.js";
 import { lastConfigIn, readBlock } from "./block.js";
-import { commonName } from "./identity.js";
+import { commonName } from "./policy/identity.js";
 
 const nameIn = (names: object, code: number) =>
   Object.entries(names).find(([, value]) => value === code)?.[0] ?? String(code);

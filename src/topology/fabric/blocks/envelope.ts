@@ -1,6 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
-import { sha256 } from "../../sha256.js";
+import { sha256 } from "../../formats/sha256.js";
 import { create, encode, type Message } from "./message.js";
 
 /** The creation metadata of a message. The caller provides it, so that encoding is deterministic. */

@@ -1,14 +1,14 @@
 import { common } from "@hyperledger/fabric-protos";
 import type { Map as Members } from "google-protobuf";
 import { isSatisfied, type Signer } from "../../availability/policy.js";
-import { validateAll } from "./authorize.js";
 import { type ConfigBlock, configOf } from "./block.js";
 import { bytesOf, type ConfigElement, capabilitiesIn, memberOf } from "./group.js";
-import { certificateRole, verifySignature } from "./identity.js";
 import type { Message } from "./message.js";
 import { mspsOf } from "./msp.js";
 import { counterpart, groupsIn, type OrganizationGroup } from "./partners.js";
-import { policyAt, signersOf, unknownPolicyOf } from "./signers.js";
+import { validateAll } from "./policy/authorize.js";
+import { certificateRole, verifySignature } from "./policy/identity.js";
+import { policyAt, signersOf, unknownPolicyOf } from "./policy/signers.js";
 import { decode } from "./wire.js";
 
 /**

@@ -1,8 +1,11 @@
 export { isSatisfied, type Signer } from "../../availability/policy.js";
 export { anchorUpdate } from "./anchors.js";
-export { authorizeUpdate } from "./authorize.js";
 export type { Batch } from "./batch.js";
 export { configOf, hasValidDataHash, lastConfigIn, readBlock } from "./block.js";
+export type { Scope } from "./changes/merge.js";
+export { type ChannelChange, nextChange, organizationGroups, planChanges } from "./changes/next-change.js";
+export { configUpdate } from "./changes/update.js";
+export { withoutOrderer } from "./changes/without-orderer.js";
 export { channelRoot, type FabricVersion, type Genesis, type PolicyOverrides } from "./channel-groups.js";
 export { type ConsensusContent, consensusPart } from "./consensus.js";
 export type { Consenter } from "./consenter.js";
@@ -10,6 +13,9 @@ export { channelCreation } from "./creation.js";
 export { genesisBlock } from "./genesis.js";
 export { group } from "./group.js";
 export { verifySuccessor } from "./history.js";
+export { consensusTypeIn, consentersOf, membershipIn, setConsensusType } from "./membership.js";
+export { type ClientCas, mspsOf, type PublicOrganization } from "./msp.js";
+export { authorizeUpdate } from "./policy/authorize.js";
 export {
   commonName,
   crlsSignedBy,
@@ -17,22 +23,16 @@ export {
   serialsInCrl,
   unknownCertificate,
   unknownKey,
-} from "./identity.js";
-export { consensusTypeIn, consentersOf, membershipIn, setConsensusType } from "./membership.js";
-export type { Scope } from "./merge.js";
-export { type ClientCas, mspsOf, type PublicOrganization } from "./msp.js";
-export { type ChannelChange, nextChange, organizationGroups, planChanges } from "./next-change.js";
+} from "./policy/identity.js";
 export {
   parseImplicitMeta,
   parseSignaturePolicy,
   type SignatureTree,
-} from "./policy-text.js";
-export { type Anchor, type ChannelConfig, readChannelConfig } from "./read.js";
+} from "./policy/policy-text.js";
 export {
   minimalSigners,
   signerInRole,
-} from "./satisfied.js";
-export { changedSettings, consenterSetting, type Settings, settingsOf, withoutImplied } from "./settings.js";
+} from "./policy/satisfied.js";
 export {
   configSignature,
   creatorOf,
@@ -41,8 +41,11 @@ export {
   signedEnvelope,
   signedUpdate,
   updateEnvelope,
-} from "./signature.js";
-export { policyAt, signersOf } from "./signers.js";
+} from "./policy/signature.js";
+export { policyAt, signersOf } from "./policy/signers.js";
+export { crlLimits } from "./policy/x509.js";
+export { type Anchor, type ChannelConfig, readChannelConfig } from "./read.js";
+export { changedSettings, consenterSetting, type Settings, settingsOf, withoutImplied } from "./settings.js";
 export {
   type ChaincodeCall,
   endorsementsIn,
@@ -52,6 +55,3 @@ export {
   unexpectedLifecycleWrites,
   writtenBy,
 } from "./transaction.js";
-export { configUpdate } from "./update.js";
-export { withoutOrderer } from "./without-orderer.js";
-export { crlLimits } from "./x509.js";

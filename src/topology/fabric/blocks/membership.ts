@@ -2,9 +2,9 @@ import { common, orderer } from "@hyperledger/fabric-protos";
 import { hasRaftLog } from "../ordering/traits.js";
 import { signedByQuorum } from "./bft.js";
 import { configOf } from "./block.js";
+import { mergeFields, type Scope } from "./changes/merge.js";
 import { bytesOf } from "./group.js";
-import { type Identity, keyFingerprint } from "./identity.js";
-import { mergeFields, type Scope } from "./merge.js";
+import { type Identity, keyFingerprint } from "./policy/identity.js";
 
 /** Reads and changes the consenter set of a channel configuration. */
 export interface Membership {

@@ -1,8 +1,8 @@
 import { type common, msp } from "@hyperledger/fabric-protos";
-import { certificatesIn } from "../../certificate-summary.js";
-import { commonName, keyFingerprint, nodeUnits, revokedSerials } from "./identity.js";
-import { mergeList, type Scope } from "./merge.js";
+import { certificatesIn } from "../../formats/certificate-summary.js";
+import { mergeList, type Scope } from "./changes/merge.js";
 import { create } from "./message.js";
+import { commonName, keyFingerprint, nodeUnits, revokedSerials } from "./policy/identity.js";
 import { decode } from "./wire.js";
 
 /** The public material of an organisation, as stored in a channel configuration. */

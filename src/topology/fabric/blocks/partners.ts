@@ -1,14 +1,14 @@
 /** The parts of a channel configuration that belong to other owners. */
 import { type common, peer, msp as protos } from "@hyperledger/fabric-protos";
 import { admins, bytesOf, children, configValue, group } from "./group.js";
-import { crlsSignedBy, keyFingerprint } from "./identity.js";
 import { consenterCertificates, removeFromConsenterSet } from "./membership.js";
 import { create } from "./message.js";
 import { mspIdOf, mspsOf, pathSegment, readMsp, wrapMsp } from "./msp.js";
-import { ordererOrganizationPolicies, peerOrganizationPolicies, policyOf } from "./policies.js";
-import { minimalSigners, signerInRole } from "./satisfied.js";
-import { policyAt } from "./signers.js";
-import { probableCertificate } from "./x509.js";
+import { crlsSignedBy, keyFingerprint } from "./policy/identity.js";
+import { ordererOrganizationPolicies, peerOrganizationPolicies, policyOf } from "./policy/policies.js";
+import { minimalSigners, signerInRole } from "./policy/satisfied.js";
+import { policyAt } from "./policy/signers.js";
+import { probableCertificate } from "./policy/x509.js";
 
 /** An organisation of another owner, as it is admitted to a channel. Afterwards, only its owner changes it. */
 export interface PartnerOrganization {

@@ -1,12 +1,12 @@
 import { common, orderer, peer } from "@hyperledger/fabric-protos";
-import { sha256 } from "../../sha256.js";
+import { sha256 } from "../../formats/sha256.js";
+import { mergeFields, mergeList, type Scope } from "./changes/merge.js";
 import { admins, type ConfigElement } from "./group.js";
 import { consensusTypeIn, membershipIn } from "./membership.js";
-import { mergeFields, mergeList, type Scope } from "./merge.js";
 import { encode } from "./message.js";
 import { mergeMsp, mspSettings } from "./msp.js";
 import { keyedByMspId } from "./partners.js";
-import { policyText } from "./policies.js";
+import { policyText } from "./policy/policies.js";
 import { decode } from "./wire.js";
 
 /**

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { common, ledger, peer } from "@hyperledger/fabric-protos";
 import { type Origin, timestampOf } from "./envelope.js";
 import { create, encode } from "./message.js";
-import { headerOf, type SigningIdentity, signContent } from "./signature.js";
+import { headerOf, type SigningIdentity, signContent } from "./policy/signature.js";
 
 /** An invocation of a user chaincode or a system chaincode such as `qscc`. */
 export interface ChaincodeCall {

@@ -1,5 +1,5 @@
 import type { Drift } from "../../drift/types.js";
-import type { Definition } from "../definition.js";
+import type { Definition } from "../chaincode/definition.js";
 
 declare module "../../drift/types.js" {
   interface DriftKinds {

@@ -1,6 +1,6 @@
 import type { common } from "@hyperledger/fabric-protos";
 import type { Drift } from "../../drift/types.js";
-import { groupDifferences } from "../blocks/group-review.js";
+import { groupDifferences } from "../blocks/changes/group-review.js";
 import {
   changedSettings,
   channelRoot,

@@ -1,4 +1,4 @@
-import { summarize } from "../../certificate-summary.js";
+import { summarize } from "../../formats/certificate-summary.js";
 import { serialsInCrl } from "../blocks/index.js";
 import { clientCasOf, withRecordedCrls } from "../pki/client-cas.js";
 import type { CaDatabase } from "../pki/issued.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
-import { genesisSettingsOf } from "../genesis-record.js";
-import { fabricGenesisSettings } from "../genesis-settings.js";
+import { genesisSettingsOf } from "../history/genesis-record.js";
+import { fabricGenesisSettings } from "../history/genesis-settings.js";
 import { kafkaToRaft, raftToBft } from "./transition.js";
 
 const stack = referenceStack();

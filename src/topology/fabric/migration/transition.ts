@@ -1,5 +1,5 @@
 import type { Transition } from "../../genesis-settings.js";
-import type { FabricGenesisSettings } from "../genesis-record.js";
+import type { FabricGenesisSettings } from "../history/genesis-record.js";
 
 /** The genesis settings that determine whether a network changes its consensus. */
 type DesiredConsensus = Pick<FabricGenesisSettings, "consensus">;

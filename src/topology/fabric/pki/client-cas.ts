@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import { summarize } from "../../certificate-summary.js";
+import { summarize } from "../../formats/certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { type ClientCas, serialsInCrl } from "../blocks/index.js";
 import type { FabricPlan, PlannedOrganization } from "../types.js";

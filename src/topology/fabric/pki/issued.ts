@@ -1,8 +1,8 @@
 import type { CaRotation } from "../../../config/ca-rotation.js";
 import type { Revocation } from "../../../config/fabric/certificates.js";
 import { appliedResources } from "../../../state/applied.js";
-import { type CertificateSummary, fingerprintOf } from "../../certificate-summary.js";
-import type { StoredResource } from "../../model/stored-resource.js";
+import type { StoredResource } from "../../../state/stored-resource.js";
+import { type CertificateSummary, fingerprintOf } from "../../formats/certificate-summary.js";
 
 /** Name of the resource that holds the {@link CaDatabase}. */
 export const caDatabaseName = "fabric-ca-database";

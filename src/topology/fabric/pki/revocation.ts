@@ -1,6 +1,6 @@
 import type { Revocation } from "../../../config/fabric/certificates.js";
 import type { Finding, RuleDescription } from "../../../config/findings.js";
-import { type CertificateSummary, fingerprintOf, summarize } from "../../certificate-summary.js";
+import { type CertificateSummary, fingerprintOf, summarize } from "../../formats/certificate-summary.js";
 import type { Plan } from "../../model/plan.js";
 import type { PlannedService } from "../../model/service.js";
 import { type Rule, runRules } from "../../rules/rule.js";

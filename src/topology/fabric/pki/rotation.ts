@@ -9,7 +9,7 @@ import {
   phaseValues,
   resetTo,
 } from "../../ca-rotation.js";
-import { summarize } from "../../certificate-summary.js";
+import { summarize } from "../../formats/certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
 import type { FabricPlan, PlannedOrganization } from "../types.js";

@@ -1,4 +1,4 @@
-import { goDuration } from "../../go-duration.js";
+import { goDuration } from "../../formats/go-duration.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyOrganization } from "../organizations.js";
 import { domainOf } from "../pki/issued.js";

@@ -1,5 +1,5 @@
+import { secretPlaceholder, skippedChecks } from "../../../config/errors/redact.js";
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import { secretPlaceholder, skippedChecks } from "../../../config/redact.js";
 import { unknownServerViolation } from "../../rules/not-known.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyChaincode, type FabricStack } from "./stack.js";

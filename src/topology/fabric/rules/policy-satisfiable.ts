@@ -12,7 +12,7 @@ import {
   type Signer,
   signerInRole,
 } from "../blocks/index.js";
-import { peerOrganizationPolicies } from "../blocks/policies.js";
+import { peerOrganizationPolicies } from "../blocks/policy/policies.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";

@@ -1,4 +1,4 @@
-import { unlessAssumed } from "../../../config/assumed.js";
+import { unlessAssumed } from "../../../config/errors/assumed.js";
 import { type ChannelSettings, definitionsIn, type FabricSettings } from "../../../config/fabric/schema.js";
 import type { LoadedSettings } from "../../../config/load.js";
 import { defaultMspId } from "../../names.js";

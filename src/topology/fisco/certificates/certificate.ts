@@ -4,7 +4,7 @@ import { AsnConvert, OctetString } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { BasicConstraints, KeyUsage, KeyUsageFlags } from "@peculiar/asn1-x509";
 import { InvalidFileError } from "../../exchange.js";
-import { sha256 } from "../../sha256.js";
+import { sha256 } from "../../formats/sha256.js";
 import type { CertificateUse, SubjectName } from "../types.js";
 import type { Signer } from "./signer.js";
 

@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
-import { sha256 } from "../../sha256.js";
+import { sha256 } from "../../formats/sha256.js";
 import { type ChainKey, keyPem } from "../keys.js";
 
 /** A signing key for certificates. Signatures are deterministic. */

@@ -1,10 +1,10 @@
 import { createPublicKey, generateKeyPairSync, X509Certificate } from "node:crypto";
 import { describe, expect, test } from "vitest";
+import type { StoredResource } from "../../../state/stored-resource.js";
 import { storedAction, storedCommand } from "../../../state/testing.js";
 import type { Packages } from "../../context.js";
 import { type Sealed, seal } from "../../exchange.js";
 import { firewallsOf } from "../../firewall/openings.js";
-import type { StoredResource } from "../../model/stored-resource.js";
 import { planStack } from "../../plan.js";
 import { runRules } from "../../rules/rule.js";
 import { signingRequest } from "../certificates/certificate.js";

@@ -3,8 +3,8 @@ import { X509Certificate } from "node:crypto";
 import { z } from "zod";
 import { name, port } from "../../../config/server-schema.js";
 import { InvalidFileError, type Sealed, unseal } from "../../exchange.js";
+import { sha256 } from "../../formats/sha256.js";
 import { repeated } from "../../rules/rule.js";
-import { sha256 } from "../../sha256.js";
 import { requestedKey } from "../certificates/certificate.js";
 import type { Invitation, JoinRequest } from "../types.js";
 

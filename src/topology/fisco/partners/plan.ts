@@ -1,7 +1,7 @@
 /** The part of a chain's plan that comes from the files of other owners. */
 import { type Finding, formatPath, type RuleDescription } from "../../../config/findings.js";
-import { isSameKey } from "../../certificate-summary.js";
 import type { Sealed } from "../../exchange.js";
+import { isSameKey } from "../../formats/certificate-summary.js";
 import type { PlannedPartner } from "../../model/plan.js";
 import { sortedEntries } from "../../names.js";
 import type { Violation } from "../../rules/rule.js";

@@ -1,8 +1,8 @@
 import { generateKeyPairSync } from "node:crypto";
 import { type StackInput, type StackSettings, stackSchema } from "../../../config/schema.js";
+import { sha256 } from "../../formats/sha256.js";
 import { onServers } from "../../placement/servers.js";
 import { PortPlan } from "../../ports.js";
-import { sha256 } from "../../sha256.js";
 import { type KeySources, keyFrom } from "../certificates/issue.js";
 import { certificateId, planKeys } from "../certificates/planned.js";
 import { desiredFiscoGenesis, type FiscoGenesisSettings, withNodeIds } from "../genesis-record.js";

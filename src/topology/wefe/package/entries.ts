@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import type { Finding } from "../../../config/findings.js";
-import { sha256 } from "../../sha256.js";
+import { sha256 } from "../../formats/sha256.js";
 import { fileFinding } from "./findings.js";
 import type { PackageEntry, PackageFiles } from "./types.js";
 

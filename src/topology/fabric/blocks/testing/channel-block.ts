@@ -4,7 +4,7 @@ import { configEnvelope } from "../envelope.js";
 import { group } from "../group.js";
 import { type Anchor, genesisBlock } from "../index.js";
 import { mspConfig } from "../msp.js";
-import { peerOrganizationPolicies } from "../policies.js";
+import { peerOrganizationPolicies } from "../policy/policies.js";
 import { genesis, organization, origin } from "./network.js";
 
 /** Builds an application channel configuration with the given anchor peers, as orderers do on channel creation. */

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { cachePath } from "../../../../cli/checkout.js";
-import type { SigningIdentity } from "../signature.js";
+import type { SigningIdentity } from "../policy/signature.js";
 
 const folder = cachePath("tools", "bin");
 const tool = (name: string) => join(folder, name);

@@ -9,7 +9,7 @@ import { bytesOf } from "../group.js";
 import { type SigningIdentity, signContent } from "../index.js";
 import { create, encode } from "../message.js";
 import { readMsp, wrapMsp } from "../msp.js";
-import { signatureEnvelope, signaturePolicy } from "../policies.js";
+import { signatureEnvelope, signaturePolicy } from "../policy/policies.js";
 
 /** Changes an organisation's group in place. */
 export type GroupEdit = (group: common.ConfigGroup) => unknown;

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { sha256 } from "../../../sha256.js";
+import { sha256 } from "../../../formats/sha256.js";
 import { hasContent } from "../entries.js";
 import type { PackageFiles, VendorMount } from "../types.js";
 import type { Cursor } from "./cursor.js";

@@ -1,4 +1,4 @@
-import { gatewayOf } from "../../../ipv4.js";
+import { gatewayOf } from "../../../formats/ipv4.js";
 import type { VendorAttachment, VendorNetwork } from "../types.js";
 import type { Cursor } from "./cursor.js";
 

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { extract } from "tar-stream";
-import { sha256 } from "../../../sha256.js";
+import { sha256 } from "../../../formats/sha256.js";
 import { entryAt, type FoundEntry, listingDigest, validateEntries } from "../entries.js";
 import type { PackageEntry, PackageFiles } from "../types.js";
 

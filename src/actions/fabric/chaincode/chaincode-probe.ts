@@ -1,0 +1,86 @@
+import { scaled } from "../../../runtime/limits.js";
+import type { HostOrPod } from "../../../runtime/pod.js";
+import { asUser } from "../as-user.js";
+import type { RequestFailure } from "../organization-client.js";
+import { callOf } from "../peers.js";
+import type { Call, OperatedOrganization, Operations } from "../specs.js";
+import { targetsIn } from "../targets.js";
+
+/** A chaincode service and the peer through which it is called. */
+export interface CalledChaincode {
+  /** Name of the chaincode's service. */
+  readonly service: string;
+  readonly peer: string;
+  readonly channel: string;
+  readonly name: string;
+  /** A read-only call that must succeed. Without one, any response from the chaincode is accepted. */
+  readonly check?: Call;
+  /** Set if the definition's commit may be waiting for other owners. */
+  readonly mayWait?: boolean;
+}
+
+/** Timeout for one call. A chaincode responds in milliseconds. */
+const callSeconds = scaled(10);
+
+/**
+ * The default probe. The chaincode need not implement this function, because an error response also proves that it is
+ * running: Fabric forwards a call only to a committed, installed and ready chaincode.
+ */
+const defaultProbeCall: Call = { function: "isInitialized", args: [] };
+
+/**
+ * Calls chaincodes concurrently on an organisation's peers as one of its users. Submits no transaction.
+ * @param at one of the organisation's servers, through which its peers are reached
+ * @returns the problem of each service; undefined for a service that responds
+ */
+export async function callChaincodes(
+  operations: Operations,
+  organization: OperatedOrganization,
+  at: HostOrPod,
+  chaincodes: readonly CalledChaincode[],
+): Promise<ReadonlyMap<string, string | undefined>> {
+  const targets = targetsIn(organization);
+  const calls = { operations, deadlineSeconds: callSeconds };
+  const callAs = (user?: string) =>
+    asUser({ ...calls, user }, { ...organization, server: at }, async (client) => {
+      const observed = chaincodes.map(async (called) => {
+        const { service, peer, channel, name, check = defaultProbeCall } = called;
+        const target = targets.find(({ node }) => node.name === peer);
+        if (!target) return [];
+        const response = await client.query(target, callOf(channel, name, check), callSeconds);
+        if (called.mayWait && "failure" in response && response.failure === "no-definition") return [];
+        return [[service, "failure" in response ? problemOf(called, response) : undefined] as const];
+      });
+      return new Map((await Promise.all(observed)).flat());
+    });
+  const problems = await callAs();
+  // A user that was revoked outside the stack says nothing about the chaincode.
+  return [...problems.values()].some((one) => one?.includes("access denied: channel"))
+    ? callAs("Admin")
+    : problems;
+}
+
+/** Returns the problem that a rejected call indicates, or undefined if the rejection shows a working chaincode. */
+export function problemOf(
+  { peer, channel, check }: Pick<CalledChaincode, "peer" | "channel" | "check">,
+  { failure, reason }: RequestFailure,
+): string | undefined {
+  switch (failure) {
+    case "unreachable":
+      return `${peer} does not respond (${reason})`;
+    case "no-channel":
+      return `${peer} has not joined ${channel}`;
+    case "no-definition":
+      return `is not committed in ${channel}`;
+    case "not-initialized":
+      return "is not initialised: its init was never called";
+    case "chaincode-unreachable":
+      return /chaincode is not installed/.test(reason)
+        ? `is not installed at ${peer}`
+        : `does not respond to ${peer}`;
+    default:
+      if (/make sure the chaincode \S+ has been successfully defined/.test(reason))
+        return `cannot be called at ${peer}: ${reason}`;
+      return check && `fails its check ${check.function}: ${reason}`;
+  }
+}

@@ -1,0 +1,84 @@
+import { poll } from "../../../runtime/poll.js";
+import { readBlock } from "../../../topology/fabric/blocks/index.js";
+import { asUser, type Session } from "../as-user.js";
+import type { OrganizationClient } from "../organization-client.js";
+import { callOf, payloadOf, queryChaincodeWithRetry, queryPeerHeight, systemCall } from "../peers.js";
+import type { OperatedChannel, OperatedOrganization } from "../specs.js";
+import { type Target, targetsIn } from "../targets.js";
+
+/** The state of one peer in one channel. */
+export interface PeerReading {
+  readonly organization: string;
+  readonly peer: string;
+  readonly height: number;
+  /** The hash of the compared block. Absent if the peer did not receive that block in time. */
+  readonly hash?: string;
+  /** The response to each chaincode's `check`, by chaincode. */
+  readonly responses: Readonly<Record<string, string>>;
+}
+
+/** A peer with the client that queries it. */
+interface Connected {
+  readonly client: OrganizationClient;
+  readonly target: Target;
+}
+
+/** How often different responses are read again while blocks arrive. */
+const attempts = 20;
+
+/**
+ * Reads the hash of the highest block, and the response to each check, from every peer of a channel.
+ * @param members the channel's organisations, each with only the peers that joined it
+ */
+export function readChannel(
+  session: Session,
+  channel: OperatedChannel,
+  members: readonly OperatedOrganization[],
+): Promise<{ readonly block: number; readonly readings: PeerReading[] }> {
+  return withPeers(session, members, [], async (peers) => {
+    const heights = () => Promise.all(peers.map((one) => heightOf(one, channel.name)));
+    const block = Math.max(...(await heights())) - 1;
+    for (let attempt = 1; ; attempt += 1) {
+      const readings = await Promise.all(peers.map((one) => readPeer(one, channel, block)));
+      const differ = new Set(readings.map(({ responses }) => JSON.stringify(responses))).size > 1;
+      // Responses are comparable only if all peers stayed at one height.
+      const moved =
+        differ && new Set([...readings.map(({ height }) => height), ...(await heights())]).size > 1;
+      if (!moved || attempt === attempts || readings.some(({ hash }) => !hash)) return { block, readings };
+    }
+  });
+}
+
+function withPeers<T>(
+  session: Session,
+  [first, ...rest]: readonly OperatedOrganization[],
+  connected: readonly Connected[],
+  work: (peers: readonly Connected[]) => Promise<T>,
+): Promise<T> {
+  if (!first) return work(connected);
+  return asUser(session, first, (client) =>
+    withPeers(session, rest, [...connected, ...targetsIn(first).map((target) => ({ client, target }))], work),
+  );
+}
+
+async function heightOf({ client, target }: Connected, channel: string): Promise<number> {
+  return (await queryPeerHeight(client, target, channel)) ?? 0;
+}
+
+async function readPeer(peer: Connected, channel: OperatedChannel, block: number): Promise<PeerReading> {
+  const { client, target } = peer;
+  const height = await poll(
+    { pauseMs: 250, factor: 1.5, maxMs: 2000 },
+    () => heightOf(peer, channel.name),
+    (known) => known > block || client.deadline.left === 0,
+  );
+  const reading = { organization: client.adminContext.organization.name, peer: target.node.name, height };
+  if (height <= block || height === 0) return { ...reading, responses: {} };
+  const responses: Record<string, string> = {};
+  for (const { name, check } of channel.chaincodes)
+    if (check)
+      responses[name] = await queryChaincodeWithRetry(client, target, callOf(channel.name, name, check));
+  const call = systemCall("qscc", "GetBlockByNumber", [channel.name, String(block)], channel.name);
+  const bytes = payloadOf(client, target, `block ${block}`, await client.queryWithRetry(target, call));
+  return { ...reading, hash: readBlock(bytes).hash, responses };
+}

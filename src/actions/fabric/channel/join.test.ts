@@ -1,0 +1,51 @@
+import { common, peer } from "@hyperledger/fabric-protos";
+import { afterEach, expect, test, vi } from "vitest";
+import { Deadline } from "../../../runtime/poll.js";
+import { type ChaincodeCall, genesisBlock } from "../../../topology/fabric/blocks/index.js";
+import { origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+import { OrganizationClient } from "../organization-client.js";
+import type { JoinSpec, Secrets } from "../specs.js";
+import { join } from "./join.js";
+
+afterEach(() => vi.restoreAllMocks());
+
+/** Joins one peer with a deadline of 1 s. The callbacks return the peer's height and the orderers' height. */
+function joinPeer(height: () => number, orderedHeight: () => number) {
+  const client = {
+    deadline: new Deadline(1),
+    reader: () => ({ genesisBlock: async () => genesisBlock(raftChannel, origin) }),
+    orderedHeight: async () => orderedHeight(),
+    async queryWithRetry(_target: unknown, call: ChaincodeCall) {
+      if (call.function !== "GetChainInfo")
+        return { payload: new peer.ChannelQueryResponse().serializeBinary() };
+      const info = new common.BlockchainInfo();
+      info.setHeight(height());
+      return { payload: info.serializeBinary() };
+    },
+  } as unknown as OrganizationClient;
+  vi.spyOn(OrganizationClient, "use").mockImplementation((_place, _secrets, work) => work(client));
+  const spec = { adminContext: { organization: {} }, channel: "mychannel", peers: [{ name: "peer0" }] };
+  return join.run(spec as unknown as JoinSpec, {} as Secrets);
+}
+
+test("join waits for a peer to reach the orderers' height, and extends the deadline while it makes progress", async () => {
+  const heights = [1, 400, 400, 777];
+  expect(
+    await joinPeer(
+      () => heights.shift() ?? 0,
+      () => 777,
+    ),
+  ).toEqual({ heights: { peer0: 777 } });
+});
+
+test("join times out if the peer receives no blocks while the orderers' height rises", async () => {
+  let ordered = 777;
+  await expect(
+    joinPeer(
+      () => 5,
+      () => ordered++,
+    ),
+  ).rejects.toThrow(
+    "timed out after 1 s waiting for peer0 to reach height 777 of mychannel; last observed: height 5",
+  );
+});

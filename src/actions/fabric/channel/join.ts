@@ -1,0 +1,83 @@
+import { Deadline, pollUntil, sleep } from "../../../runtime/poll.js";
+import { logProgress } from "../../../runtime/scope.js";
+import { readBlock } from "../../../topology/fabric/blocks/index.js";
+import { joinAction } from "../chaincode/actions.js";
+import { adminAction, type OrganizationClient } from "../organization-client.js";
+import { joinedChannels, payloadOf, queryPeerHeight, systemCall } from "../peers.js";
+import type { JoinSpec } from "../specs.js";
+import { type Target, targetsIn } from "../targets.js";
+
+/** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
+export const join = adminAction(
+  async (client, { adminContext, channel, genesisHash, peers, invitation }: JoinSpec) => {
+    const block = invitation
+      ? Buffer.from(invitation.genesisBlock, "base64")
+      : await client.reader({ channel, genesisHash }).genesisBlock();
+    if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
+    const goal = invitation?.height ?? (await client.orderedHeight(channel));
+    const joined = targetsIn({ ...adminContext.organization, peers }).map(async (target) => {
+      const { name } = target.node;
+      // Until a peer has the block that admitted its organisation, it answers no query about the channel.
+      if (invitation && (await joinedChannels(client, target)).includes(channel))
+        await catchUp(client, target, channel, 1);
+      const ledger = await readPeerBlockHash(client, target, channel, 0);
+      const action = joinAction({ ledger, orderers: readBlock(block).hash });
+      if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
+      if (action.action === "join") await joinPeer(client, target, block);
+      const height = await catchUp(client, target, channel, goal);
+      // `channel accept` has reviewed this block, which so far was only its sender's claim.
+      const { number = 0, hash } = invitation?.block ?? {};
+      if (invitation && (await readPeerBlockHash(client, target, channel, number)) !== hash)
+        throw client.error(
+          `peer ${name}, channel ${channel}`,
+          `its block ${number} is not the invitation's, so others may be able to act in your organisation's name. Ask a member for a new invitation, and run npx consortium channel accept`,
+        );
+      return [name, height] as const;
+    });
+    return { heights: Object.fromEntries(await Promise.all(joined)) };
+  },
+);
+
+/** Waits for the peer to catch up, because later steps query it. Each new block resets the deadline. */
+async function catchUp(
+  client: OrganizationClient,
+  target: Target,
+  channel: string,
+  goal: number,
+): Promise<number> {
+  const what = `${target.node.name} to reach height ${goal} of ${channel}`;
+  for (let reached = 0; ; await sleep(1000)) {
+    reached = await pollUntil(new Deadline(client.deadline.seconds), what, async () => {
+      const height = (await queryPeerHeight(client, target, channel)) ?? 0;
+      return height > reached
+        ? { done: height }
+        : {
+            observed:
+              height > 0
+                ? `height ${height}`
+                : `it lacks the block that admitted its organisation; check that it reaches the orderers (${client.logsHint(target.node)}). If their CA or addresses have changed, accept a new invitation. FORBIDDEN in the log means that the admission was withdrawn`,
+          };
+    });
+    if (reached >= goal) return reached;
+    logProgress(`waiting for ${what}: height ${reached}`);
+  }
+}
+
+/** Returns the hash of one of the peer's blocks, or undefined when it has not joined. */
+async function readPeerBlockHash(
+  client: OrganizationClient,
+  target: Target,
+  channel: string,
+  number: number,
+): Promise<string | undefined> {
+  if (!(await joinedChannels(client, target)).includes(channel)) return undefined;
+  const call = systemCall("qscc", "GetBlockByNumber", [channel, String(number)], channel);
+  const response = await client.queryWithRetry(target, call);
+  return readBlock(payloadOf(client, target, `block ${number} of ${channel}`, response)).hash;
+}
+
+async function joinPeer(client: OrganizationClient, target: Target, block: Uint8Array): Promise<void> {
+  const response = await client.queryWithRetry(target, systemCall("cscc", "JoinChain", [block]));
+  if ("failure" in response && response.failure === "already") return;
+  payloadOf(client, target, "joining", response);
+}

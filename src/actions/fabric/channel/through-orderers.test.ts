@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { Deadline } from "../../../runtime/poll.js";
+import type { OrdererClient } from "../orderer-client.js";
+import { sendToAnyOrderer } from "./through-orderers.js";
+
+const refusal = { status: "BAD_REQUEST", info: "channel does not exist" };
+
+test.each([
+  { answers: ["accepts", "refuses", "refuses"], result: undefined, sent: 1 },
+  { answers: ["refuses", "unreachable", "accepts"], result: undefined, sent: 3 },
+  { answers: ["refuses", "refuses", "unreachable"], result: refusal, sent: 3 },
+  { answers: ["refuses"], result: refusal, sent: 1 },
+])("a rejection is final only after every orderer was tried: $answers", async ({ answers, result, sent }) => {
+  const orderers = answers.map((name) => ({ orderer: { name } }) as OrdererClient);
+  let count = 0;
+  const response = await sendToAnyOrderer(
+    orderers,
+    { deadline: new Deadline(30), what: "create the channel", first: 0 },
+    async ({ orderer }) => {
+      count += 1;
+      if (orderer.name === "unreachable") throw new Error("connection refused");
+      return orderer.name === "accepts" ? undefined : refusal;
+    },
+  );
+  expect([response, count]).toEqual([result, sent]);
+});

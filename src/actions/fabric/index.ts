@@ -1,0 +1,50 @@
+import { hasFabric } from "../../topology/fabric/types.js";
+import type { NetworkActions } from "../network-type.js";
+import { couchdbChecks } from "./probes/couchdb-checks.js";
+
+/** The actions of a Fabric network. */
+export const fabricActions = {
+  actions: {
+    "gate:CouchDB": async () => (await import("./probes/couchdb.js")).couchdbReady,
+    "fabric:KafkaAcls": async () => (await import("./kafka/kafka-acls.js")).kafkaAcls,
+    "fabric:KafkaPartitions": async () => (await import("./kafka/kafka-partitions.js")).kafkaPartitions,
+    // Records when the network was created. Pulumi stores the spec, which holds the genesis settings.
+    "fabric:GenesisRecord": async () => ({
+      run: async (_spec: object) => ({ at: new Date().toISOString() }),
+    }),
+    "gate:Migration": async () => (await import("./channel/migrated.js")).migrated,
+    "fabric:SystemChannelRemoval": async () =>
+      (await import("./channel/no-system-channel.js")).noSystemChannel,
+    "fabric:GenesisBlock": async () => (await import("./channel/first-block.js")).genesis,
+    "fabric:FetchedGenesisBlock": async () => (await import("./channel/first-block.js")).firstBlock,
+    "fabric:GenesisHash": async () => (await import("./channel/first-block.js")).genesisHash,
+    "fabric:ChannelCreation": async () => (await import("./channel/channel.js")).channel,
+    "fabric:ChannelConfig": async () => (await import("./channel/configure-channel.js")).configureChannel,
+    "fabric:Revocations": async () => (await import("./channel/publish-crls.js")).publishCrls,
+    "rotate-consenter": async () => (await import("./channel/rotate-consenter.js")).rotateConsenter,
+    "fabric:ManagedSettings": async () => (await import("./channel/managed.js")).managed,
+    versions: async () => (await import("./probes/versions.js")).versions,
+    "fabric:ChannelMembership": async () => (await import("./channel/join.js")).join,
+    "fabric:AnchorPeers": async () => (await import("./channel/anchors.js")).anchors,
+    "fabric:ChaincodePackage": async () => (await import("./chaincode/install.js")).installChaincode,
+    "fabric:ChaincodeApproval": async () => (await import("./chaincode/approve.js")).approveChaincode,
+    "fabric:ChaincodeDefinition": async () => (await import("./chaincode/commit.js")).commitChaincode,
+    "start-check": async () => (await import("./ledger/start-check.js")).startCheck,
+    "read-discovery": async () => (await import("./probes/discovery.js")).readDiscovery,
+    "await-discovery": async () => (await import("./probes/discovery.js")).awaitDiscovery,
+    "gate:SmokeTest": async () => (await import("./chaincode/smoke.js")).smoke,
+  },
+  async checkStart(plan, services, recorded) {
+    const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);
+    if (starting.length === 0 || !hasFabric(plan)) return;
+    const { ledgerVolumes } = await import("./ledger/ledger-volumes.js");
+    const { checkStart } = await import("./ledger/start-check.js");
+    await checkStart({
+      ...ledgerVolumes(plan),
+      starting,
+      recorded,
+      hasPartners: plan.partners !== undefined,
+    });
+  },
+  checks: { couchdb: couchdbChecks },
+} satisfies NetworkActions;

@@ -1,0 +1,40 @@
+import {
+  type BftResponse,
+  type BftView,
+  bftRules,
+} from "../../../topology/fabric/ordering/bft/quorum-rules.js";
+import { tlsExpiry } from "../../gates/client-port.js";
+import type { QuorumProbe } from "../../gates/observe-members.js";
+import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
+
+/**
+ * Parses an orderer's metrics and returns its view of each channel in which it is a consenter. The `consensus_BFT`
+ * metrics report the leader at the time of the last block, and the `consensus_smartbft` metrics the current leader.
+ */
+function readBftConsents(metrics: string): Record<string, BftView> {
+  const of = (name: string) => byLabel(metrics, `consensus_${name}`, "channel");
+  const [sizes, led, lastLeader] = [of("BFT_cluster_size"), of("BFT_is_leader"), of("BFT_leader_id")];
+  const [views, leaders] = [of("smartbft_view_number"), of("smartbft_view_leader_id")];
+  const [current, next] = [of("smartbft_viewchange_current_view"), of("smartbft_viewchange_next_view")];
+  return Object.fromEntries(
+    Object.entries(sizes)
+      .filter(([, size]) => size > 0)
+      .map(([channel]) => [
+        channel,
+        {
+          leads: led[channel] === 1 && lastLeader[channel] === leaders[channel],
+          view: views[channel] ?? 0,
+          requestsViewChange: (next[channel] ?? 0) > (current[channel] ?? 0),
+        },
+      ]),
+  );
+}
+
+/** Probes BFT orderers through their operations endpoint. */
+export const bftProbe: QuorumProbe<BftResponse> = {
+  rules: bftRules,
+  silent: unreachableResponse,
+  query: (service, member) =>
+    queryFabricNode(service, member, (metrics) => ({ consents: readBftConsents(metrics) })),
+  expiry: tlsExpiry,
+};

@@ -1,0 +1,135 @@
+import { httpGet, shortReason } from "../../../runtime/exchange.js";
+import type { ServiceHandle } from "../../../runtime/runtime.js";
+import {
+  type LedgerResponse,
+  type OrdererResponse,
+  ordererRules,
+  type PeerResponse,
+  peerRules,
+} from "../../../topology/fabric/quorums/ledgers.js";
+import { tlsExpiry } from "../../gates/client-port.js";
+import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
+import type { GateMember } from "../../specs.js";
+import { probeTls } from "../../tls-over.js";
+
+/**
+ * Returns an orderer's reachability, its block heights, and the channels that have not connected to Kafka yet. An
+ * orderer opens its port before its channels connect to Kafka, and rejects a channel's transactions until that channel
+ * is connected. Avoids `/healthz`, because on Kafka each such call writes to the topic. Never throws: an unresponsive
+ * orderer is reported as a finding.
+ */
+function queryOrderer(service: ServiceHandle, member: GateMember): Promise<MemberResponse<OrdererResponse>> {
+  return queryFabricNode(service, member, async (metrics) => {
+    const waiting = channelsNotConnected(metrics);
+    // These metrics are updated only once a minute, so also check the log since the last start.
+    const done = waiting.length === 0 ? [] : readStarted(await service.searchLog(started));
+    return { starting: waiting.filter((channel) => !done.includes(channel)) };
+  });
+}
+
+/**
+ * Returns a peer's readiness, block heights and gossip membership count. Readiness is tested with a TLS handshake,
+ * because a peer already listens, reports heights and responds to `/healthz` while it rebuilds its state database.
+ */
+export async function queryPeer(
+  service: ServiceHandle,
+  member: GateMember,
+): Promise<MemberResponse<PeerResponse>> {
+  try {
+    await probeTls(await service.dial(member.server.address, member.port), "h2");
+  } catch (error) {
+    return { ...unreachableResponse, problem: shortReason(error) };
+  }
+  return queryFabricNode(service, member, (metrics) => ({
+    peersKnown: byLabel(metrics, "gossip_membership_total_peers_known", "channel"),
+  }));
+}
+
+/** Checks that a node's client port accepts connections, and parses its heights and, with `read`, other metrics. Never throws. */
+export async function queryFabricNode<Read>(
+  service: ServiceHandle,
+  member: GateMember,
+  read: (metrics: string) => Read | Promise<Read>,
+): Promise<MemberResponse<LedgerResponse> | (Read & MemberResponse<LedgerResponse>)> {
+  if (!member.operations)
+    throw new Error(`${member.name} has no operations endpoint, which its gate requires`);
+  const { host, port } = member.operations;
+  try {
+    if (!member.quiet) (await service.dial(member.server.address, member.port)).destroy();
+    const { status, body } = await httpGet(await service.dial(host, port), host, "/metrics");
+    if (status !== 200) throw new Error(`/metrics returned ${status}; is the metrics provider prometheus?`);
+    return { serves: true, heights: readHeights(body), ...(await read(body)) };
+  } catch (error) {
+    return { ...unreachableResponse, problem: shortReason(error) };
+  }
+}
+
+/** Parses heights by channel from Prometheus text, e.g. `ledger_blockchain_height{channel="mychannel"} 5`. */
+export function readHeights(metrics: string): Record<string, number> {
+  return byLabel(metrics, "ledger_blockchain_height", "channel");
+}
+
+/**
+ * Returns the Kafka channels to which an orderer has sent nothing since it started. An orderer posts a CONNECT message
+ * as soon as it connects a channel to Kafka, and its metrics count messages per topic (named after the channel). The
+ * result is empty for other consensus types.
+ */
+export function channelsNotConnected(metrics: string): string[] {
+  const posted = byLabel(metrics, "consensus_kafka_records_per_request", "topic");
+  return Object.keys(byLabel(metrics, "consensus_kafka_last_offset_persisted", "channel")).filter(
+    // In metrics, the Kafka client replaces the dots in a topic name with underscores.
+    (channel) => !(channel.replaceAll(".", "_") in posted),
+  );
+}
+
+/** The message that an orderer logs when a channel has started. It is omitted at levels less verbose than info. */
+const started = "Start phase completed successfully";
+
+/** Parses the started channels from an orderer's log. */
+export function readStarted(log: string): string[] {
+  return [...log.matchAll(/\[channel: ([^\]]+)\] Start phase completed successfully/g)].flatMap(
+    ([, channel]) => channel ?? [],
+  );
+}
+
+/** Parses a metric's values from Prometheus text, keyed by one of its labels. */
+export function byLabel(metrics: string, name: string, label: string): Record<string, number> {
+  const lines = metrics.matchAll(new RegExp(`^${name}\\{(?:[^}]*,)?${label}="([^"]+)"[^}]*\\} (\\S+)`, "gm"));
+  const values: Record<string, number> = {};
+  for (const [, value, figure] of lines) if (value !== undefined) values[value] = Number(figure);
+  return values;
+}
+
+/** The probe result of an unreachable node. */
+export const unreachableResponse: MemberResponse<LedgerResponse> = { serves: false, heights: {} };
+
+/** Probes orderers through their operations endpoint. */
+export const ordererProbe: QuorumProbe<OrdererResponse> = {
+  rules: ordererRules,
+  silent: unreachableResponse,
+  query: queryOrderer,
+  expiry: tlsExpiry,
+};
+
+/** Probes peers through their operations endpoint. */
+export const peerProbe: QuorumProbe<PeerResponse> = {
+  rules: peerRules,
+  silent: unreachableResponse,
+  expiry: tlsExpiry,
+  // If the chaincodes cannot be listed, the peer's state is unknown. Throw instead of reporting the peer as down,
+  // because the quorum check allows a member that is down to be stopped.
+  async query(service, member) {
+    const response = await queryPeer(service, member);
+    // An exporter cannot list containers, and probes each chaincode itself.
+    if (!response.serves || member.quiet) return response;
+    const [containers, databases] = await Promise.all([
+      service.auxiliaryContainers("chaincode"),
+      service.auxiliaryContainers("couchdb"),
+    ]);
+    const chaincodes = containers.map(({ ready, env }) => ({
+      packageId: env.find((entry) => entry.startsWith("CHAINCODE_ID="))?.split("=")[1] ?? "",
+      ready: ready && databases.every((database) => database.ready),
+    }));
+    return { ...response, chaincodes };
+  },
+};

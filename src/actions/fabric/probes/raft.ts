@@ -1,0 +1,38 @@
+import {
+  type ConsenterView,
+  type RaftResponse,
+  raftRules,
+} from "../../../topology/fabric/ordering/raft/quorum-rules.js";
+import { tlsExpiry } from "../../gates/client-port.js";
+import type { QuorumProbe } from "../../gates/observe-members.js";
+import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
+
+/** Parses an orderer's metrics and returns its view of each channel in which it is currently a consenter. */
+export function readConsents(metrics: string): Record<string, ConsenterView> {
+  const of = (name: string) => byLabel(metrics, `consensus_etcdraft_${name}`, "channel");
+  const [leads, active, sizes] = [of("is_leader"), of("active_nodes"), of("cluster_size")];
+  // This counter is reset when the orderer starts, and is absent until the first leader change.
+  const leaders = of("leader_changes");
+  return Object.fromEntries(
+    Object.entries(sizes)
+      .filter(([, size]) => size > 0)
+      .map(([channel, size]) => [
+        channel,
+        {
+          leads: leads[channel] === 1,
+          hasSeenLeader: (leaders[channel] ?? 0) > 0,
+          active: active[channel] ?? 0,
+          size,
+        },
+      ]),
+  );
+}
+
+/** Probes Raft orderers through their operations endpoint. */
+export const raftProbe: QuorumProbe<RaftResponse> = {
+  rules: raftRules,
+  silent: unreachableResponse,
+  query: (service, member) =>
+    queryFabricNode(service, member, (metrics) => ({ consents: readConsents(metrics) })),
+  expiry: tlsExpiry,
+};

@@ -1,0 +1,130 @@
+import { execFileSync } from "node:child_process";
+import { generateKeyPairSync, randomBytes } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { common } from "@hyperledger/fabric-protos";
+import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
+import type { OpenVolume, ServiceVolume } from "../../../runtime/volume.js";
+import { headerBytes } from "../../../topology/fabric/blocks/block.js";
+import { type Genesis, genesisBlock } from "../../../topology/fabric/blocks/index.js";
+import { headerOf, signContent, signedEnvelope } from "../../../topology/fabric/blocks/policy/signature.js";
+import { bftChannel, genesis, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+import { sha256 } from "../../../topology/formats/sha256.js";
+
+const newKey = () => generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
+const ca = issue({ commonName: "ca", unit: "ca", kind: "ec", ca: true, key: newKey() });
+
+function identity(unit: string) {
+  const key = newKey();
+  const { pem } = issue({ commonName: unit, unit, kind: "ec", ca: false, key, issuer: ca });
+  return {
+    mspId: "OrdererMSP",
+    certificate: pem,
+    privateKey: String(key.export({ format: "pem", type: "pkcs8" })),
+  };
+}
+
+const signers = { orderer: identity("orderer"), peer: identity("peer") };
+const templates = { etcdraft: raftChannel, BFT: bftChannel, kafka: genesis };
+
+/** Returns a chain with only block 0 of `mychannel`. */
+export function newChain(type: keyof typeof templates): common.Block[] {
+  const { ordering, ...rest } = templates[type];
+  const organizations = ordering.organizations.map((one) => ({ ...one, caCertificate: ca.pem }));
+  const content: Genesis = { ...rest, channel: "mychannel", ordering: { ...ordering, organizations } };
+  return [common.Block.deserializeBinary(genesisBlock(content, origin))];
+}
+
+/** Appends blocks with one random transaction each. */
+export function extended(
+  chain: readonly common.Block[],
+  count: number,
+  { signer = "orderer", bytes = 100 }: { signer?: keyof typeof signers; bytes?: number } = {},
+): common.Block[] {
+  if (count === 0) return [...chain];
+  const content = { serializeBinary: () => randomBytes(bytes) };
+  const transaction = signedEnvelope("CONFIG_UPDATE", "mychannel", origin, signers.peer, content);
+  const [block, header, data] = [new common.Block(), new common.BlockHeader(), new common.BlockData()];
+  header.setNumber(chain.length);
+  header.setDataHash(Buffer.from(sha256(transaction), "hex"));
+  header.setPreviousHash(Buffer.from(sha256(headerBytes(chain.at(-1)?.getHeader() ?? header)), "hex"));
+  data.addData(transaction);
+  const [metadata, entry, signature] = [
+    new common.BlockMetadata(),
+    new common.Metadata(),
+    new common.MetadataSignature(),
+  ];
+  const signerHeader = headerOf(signers[signer], origin.nonce).serializeBinary();
+  signature.setSignatureHeader(signerHeader);
+  signature.setSignature(signContent(Buffer.concat([signerHeader, headerBytes(header)]), signers[signer]));
+  entry.addSignatures(signature);
+  metadata.addMetadata(entry.serializeBinary());
+  block.setHeader(header);
+  block.setData(data);
+  block.setMetadata(metadata);
+  return extended([...chain, block], count - 1, { signer, bytes });
+}
+
+const varint = (n: number): Buffer => Buffer.from(n < 128 ? [n] : [(n & 127) | 128, ...varint(n >> 7)]);
+const field = (bytes: Uint8Array = Buffer.alloc(0)) => Buffer.concat([varint(bytes.length), bytes]);
+const fields = (all: Uint8Array[] = []) =>
+  Buffer.concat([varint(all.length), ...all.map((one) => field(one))]);
+
+/** Encodes blocks in the format of Fabric's block files. */
+export function blockFile(blocks: readonly common.Block[]): Buffer {
+  const records = blocks.map((block) => [
+    varint(block.getHeader()?.getNumber() ?? 0),
+    field(block.getHeader()?.getDataHash_asU8()),
+    field(block.getHeader()?.getPreviousHash_asU8()),
+    fields(block.getData()?.getDataList_asU8()),
+    fields(block.getMetadata()?.getMetadataList_asU8()),
+  ]);
+  return Buffer.concat(records.map((parts) => field(Buffer.concat(parts))));
+}
+
+/** A node's blocks, or `lost` if the node has no volume, or `unreachable` if its server is down. */
+export type Stored = readonly common.Block[] | "lost" | "unreachable";
+
+/** Creates volumes as local directories: orderers `o0`…, peers `p0`…, and brokers `k0`…. */
+export function storedNetwork(
+  orderers: readonly Stored[],
+  peers: readonly Stored[],
+  brokers: readonly Stored[] = [],
+) {
+  const root = mkdtempSync(join(tmpdir(), "volumes-"));
+  const write = (path: string, content: Uint8Array | string) => {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), content);
+  };
+  const volumes = (prefix: string, nodes: readonly Stored[], chains: string) =>
+    nodes.map((blocks, index) => {
+      const name = `${prefix}${index}`;
+      if (typeof blocks !== "string") {
+        write(`${name}/${chains}/mychannel/blockfile_000000`, blockFile(blocks));
+        write(`${name}/etcdraft/wal/mychannel/0.wal`, blockFile(blocks));
+      }
+      return { name, path: blocks === "unreachable" ? "" : join(root, name) } as ServiceVolume;
+    });
+  const shellOf =
+    (name: string) =>
+    async (script: string, { stdin = "" }: { stdin?: unknown } = {}) =>
+      execFileSync("sh", ["-euc", `export LC_ALL=C; ${script}`], {
+        cwd: join(root, name),
+        input: stdin as string,
+        stdio: "pipe",
+        maxBuffer: 2 ** 27,
+      });
+  const open: OpenVolume = async ({ name, path }) => {
+    if (path === "") throw new Error("no route to host");
+    return existsSync(path) ? shellOf(name) : undefined;
+  };
+  const spec = {
+    stack: "prod",
+    orderers: volumes("o", orderers, "chains"),
+    peers: volumes("p", peers, "ledgersData/chains/chains"),
+    brokers: volumes("k", brokers, ""),
+    endpoints: { o0: "10.0.1.31:7050", o1: "10.0.1.32:7050", o2: "10.0.1.41:7050", o3: "10.0.1.33:7050" },
+  };
+  return { spec, open, write, shellOf };
+}

@@ -1,0 +1,154 @@
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { poll } from "../../runtime/poll.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { logWarning } from "../../runtime/scope.js";
+import {
+  type ChannelObservation,
+  faultyServices,
+  type Outage,
+  outagesOfStopping,
+  outageText,
+  quorumBatches,
+} from "../../topology/availability/evaluate.js";
+import type { Channel } from "../../topology/model/channel.js";
+import { isUp } from "../../topology/quorum/health.js";
+import type { Action } from "../action.js";
+import { createUpLease, withLease } from "../records/lease.js";
+import type { GateQuorum, WatchedQuorum } from "../specs.js";
+import { observe } from "./observe.js";
+import { confirmationMs } from "./observe-members.js";
+import { waitOrExplain } from "./wait-or-explain.js";
+
+/** Channels with the quorums of their nodes. */
+export interface WatchedChannels {
+  readonly channels: readonly Channel[];
+  readonly quorums: readonly WatchedQuorum[];
+}
+
+/** Probes the nodes of these channels once. */
+export async function observeChannels(
+  { quorums }: WatchedChannels,
+  runtime: Runtime,
+): Promise<ChannelObservation> {
+  const probes = quorums.map(async (quorum) => ({
+    name: quorum.name,
+    quorum,
+    health: await observe(quorum, runtime),
+  }));
+  return { quorums: await Promise.all(probes) };
+}
+
+const isAvoidable = ({ repairFirst }: Outage) => repairFirst.length > 0;
+
+/**
+ * Returns the outages that stopping these services would cause now. A running node that a channel needs counts as down
+ * only after it has failed every probe for {@link confirmationMs}.
+ */
+export async function observeOutages(
+  watched: WatchedChannels,
+  stopping: readonly string[],
+  runtime: Runtime,
+): Promise<Outage[]> {
+  const isUnconfirmed = (observed: ChannelObservation) => {
+    const repaired = stopping.filter((name) =>
+      observed.quorums.some(({ health }) => {
+        const { container, expired } = health.members[name] ?? {};
+        return container?.status === "running" && !expired && !isUp({ name }, health);
+      }),
+    );
+    return (
+      repaired.length > 0 &&
+      outagesOfStopping(watched.channels, stopping, { ...observed, repaired }).some(isAvoidable)
+    );
+  };
+  const observed = await poll(
+    { pauseMs: 1000 },
+    () => observeChannels(watched, runtime),
+    (found, elapsedMs) => elapsedMs > confirmationMs || !isUnconfirmed(found),
+  );
+  return outagesOfStopping(watched.channels, stopping, observed);
+}
+
+/** Long enough for a container that the same update creates, and for gossip to reconnect, which it tries every 25 s. */
+const repairSeconds = 45;
+
+/**
+ * Waits until stopping a service causes no avoidable outage.
+ * @returns a warning for each unavoidable one
+ * @throws Error with the services to repair
+ */
+export async function waitUntilDispensable(
+  watched: WatchedChannels,
+  service: string,
+  runtime: Runtime,
+): Promise<string[]> {
+  let outages: readonly Outage[] = [];
+  await waitOrExplain(
+    {
+      title: `the availability check failed, so ${service} was not stopped`,
+      goal: `the channels can tolerate stopping ${service}`,
+      again: "run the command again",
+      deadlineSeconds: repairSeconds,
+      watched: watched.quorums.flatMap(({ members }) => members),
+      async probe() {
+        outages = await observeOutages(watched, [service], runtime);
+        const refused = outages.filter(isAvoidable);
+        const faults = new Map(
+          refused.flatMap(({ repairFirst }) => repairFirst.map((one) => [one.service, one.reason])),
+        );
+        const unmet = [
+          ...refused.map((one) => ({ member: "refused", condition: outageText(one, service) })),
+          ...[...faults].map(([member, condition]) => ({ member, condition })),
+        ];
+        return { unmet, restarts: {} };
+      },
+    },
+    runtime,
+  );
+  return outages.map((one) => outageText(one, service));
+}
+
+/** A service that an update is about to stop. */
+export interface AvailabilityCheckSpec extends WatchedChannels {
+  readonly service: string;
+  /** The quorum that the service is a member of, or belongs to. */
+  readonly leased: GateQuorum;
+  /** Set if the update must proceed at the cost of an outage. */
+  readonly isUrgent: boolean;
+}
+
+/** Passes if the channels stay available without a service, or if no repair would keep them available. */
+export const availabilityCheck: Action<AvailabilityCheckSpec> = {
+  run: ({ service, leased, isUrgent, ...watched }) =>
+    withRuntime((runtime, connections) => {
+      const isMember = leased.members.some(({ name }) => name === service);
+      return withLease(createUpLease(leased), connections, isMember ? "pass on" : "give back", async () => {
+        const warnings = isUrgent
+          ? (await observeOutages(watched, [service], runtime)).map((one) =>
+              outageText({ ...one, repairFirst: [] }, service),
+            )
+          : await waitUntilDispensable(watched, service, runtime);
+        for (const warning of warnings) logWarning(warning);
+      });
+    }),
+};
+
+/** The order of an update across quorums. */
+export interface ChannelOrder {
+  /** Names of quorums. Those of one batch are updated together. */
+  readonly batches: readonly (readonly string[])[];
+  /** The services that do not work, and therefore wait for nothing. */
+  readonly faulty: readonly string[];
+}
+
+/** Returns the {@link ChannelOrder}. */
+export const channelOrder: Action<WatchedChannels, Record<string, never>, ChannelOrder> = {
+  run: (watched) =>
+    withRuntime(async (runtime): Promise<ChannelOrder> => {
+      const observed = await observeChannels(watched, runtime);
+      return {
+        batches: quorumBatches(watched.channels, observed),
+        faulty: [...faultyServices(watched.channels, observed)],
+      };
+    }),
+};

@@ -1,0 +1,95 @@
+import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { downMembers, isUp } from "../../topology/quorum/health.js";
+import { lossWithout, obstaclesToStopping } from "../../topology/quorum/may-restart.js";
+import type { Action } from "../action.js";
+import { createUpLease, withLease } from "../records/lease.js";
+import { isBootstrapping, readStoredState } from "../records/stored-state.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+import { type GateSecrets, withClient } from "./client-port.js";
+import { observe } from "./observe.js";
+import { waitForQuorum } from "./wait-for-quorum.js";
+
+/** A member that is about to be deleted. It is not in `quorum` if it was removed from the stack. */
+export interface QuorumCheckSpec {
+  readonly quorum: GateQuorum;
+  /** The member as last applied. */
+  readonly member: GateMember;
+  /** Set if the member might not be replaced after all. The check then releases the lease, as no later gate may run. */
+  readonly precaution?: true;
+}
+
+/** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
+export const quorumCheck: Action<QuorumCheckSpec, GateSecrets> = {
+  run: ({ member, precaution, ...spec }, secrets) =>
+    withRuntime(async (runtime, connections) => {
+      const planned = withClient(spec.quorum, secrets);
+      if (isBootstrapping(await readStoredState(planned, connections))) return;
+      await platformOf(member.server).requireDurableVolumes();
+      const replaced = planned.members.some(({ name }) => name === member.name);
+      const quorum = replaced ? await atOldEndpoint(planned, { ...member, ...secrets }, runtime) : planned;
+      await withLease(
+        createUpLease(planned),
+        connections,
+        replaced && !precaution ? "pass on" : "give back",
+        () => waitUntilStoppable(quorum, member.name, runtime, replaced ? [] : [{ ...member, ...secrets }]),
+      );
+    }),
+};
+
+/**
+ * Passes if the other members form a quorum without this one, even if it is down already. A member that restarts with a
+ * new key has no vote until they have accepted that key.
+ */
+export const rekeyCheck: Action<{ readonly quorum: GateQuorum; readonly member: string }, GateSecrets> = {
+  run: ({ member, ...spec }, secrets) =>
+    withRuntime((runtime) => {
+      const quorum = withClient(spec.quorum, secrets);
+      return waitForQuorum(
+        {
+          title: `${quorum.name}: ${member} did not get its new key`,
+          goal: `the other members of ${quorum.name} form a quorum`,
+          quorum,
+          stopping: [member],
+          evaluate(health) {
+            const loss = lossWithout(quorum, health, member);
+            const refused = loss.refused ?? loss.warnings[0];
+            return refused ? [{ member: "refused", condition: refused }, ...downMembers(quorum, health)] : [];
+          },
+          again: "start the other members with npx consortium start, and run pulumi up again",
+        },
+        runtime,
+      );
+    }),
+};
+
+/** Returns the quorum with a member's old endpoint if that is still up. A changed port or server is not in use yet. */
+async function atOldEndpoint(quorum: GateQuorum, old: GateMember, runtime: Runtime): Promise<GateQuorum> {
+  const health = await observe({ ...quorum, members: [old] }, runtime).catch(() => undefined);
+  if (!health || !isUp(old, health)) return quorum;
+  return { ...quorum, members: quorum.members.map((one) => (one.name === old.name ? old : one)) };
+}
+
+/**
+ * Waits until this member can be stopped without interrupting the quorum.
+ * @param removed members that were removed from the stack file but must still be probed
+ * @throws Error with the reason and the remedy
+ */
+export function waitUntilStoppable(
+  quorum: GateQuorum,
+  member: string,
+  runtime: Runtime,
+  removed: readonly GateMember[] = [],
+): Promise<void> {
+  return waitForQuorum(
+    {
+      title: `${quorum.name}: the quorum check failed, so ${member} was not stopped`,
+      goal: `${quorum.name} can tolerate stopping ${member}`,
+      quorum: { ...quorum, members: [...quorum.members, ...removed] },
+      stopping: [member],
+      evaluate: (health) => obstaclesToStopping(quorum, health, member),
+      again: 'run pulumi up again; see "Quorum check" in docs/internals/how-up-works.md',
+    },
+    runtime,
+  );
+}

@@ -1,0 +1,128 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { pathOf } from "../../runtime/kubernetes/paths.js";
+import { changeRecords, type Records, readRecords, recordIn } from "../../runtime/kubernetes/records.js";
+import type { ClusterTarget } from "../../runtime/pod.js";
+import { labelKey } from "../../runtime/stored-names.js";
+import { type AcquireResult, type Holder, parseHolder, parseJsonFields } from "../records/lease-scripts.js";
+import type { RecordReplica, RecordStore } from "../records/record-store.js";
+import { readStoredStateInCluster, writeMarkerInCluster } from "./stored-state.js";
+
+/** Returns a record store that is backed by a ConfigMap in the namespace. */
+export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
+  return {
+    async acquireLease({ quorums, holder }, seconds) {
+      const names = quorums.map(({ name }) => name);
+      let found: AcquireResult = { left: [] };
+      await changeRecords(cluster, (records) => {
+        const { taken, set } = planAcquire(records, names, { holder, seconds, now: Date.now() });
+        found = taken;
+        return set;
+      });
+      return [{ server: cluster.context, ...found }];
+    },
+    releaseLease({ quorums, holder }) {
+      const names = quorums.map(({ name }) => name);
+      return changeRecords(cluster, (records) => planRelease(records, names, holder));
+    },
+    async readEvents() {
+      const lines = (await readRecords(cluster))?.events?.split("\n") ?? [];
+      return { lines: lines.map((line) => ({ server: cluster.namespace, line })), errors: [] };
+    },
+    readQuorumState: async (quorum) => ({
+      kept: await readStoredStateInCluster(quorum, cluster),
+      unreachable: new Map(),
+      provisional: true,
+    }),
+    writeBootstrapMarker: (quorum, marker) => writeMarkerInCluster(quorum, marker, cluster),
+    async signal(values) {
+      const api = await connectApi(cluster);
+      const exporters = await api.list<KubernetesObject>(pathOf(cluster.namespace, "Pod"), {
+        [labelKey.role]: "exporter",
+      });
+      if (exporters.length === 0) return;
+      await changeRecords(cluster, () =>
+        Object.fromEntries(Object.entries(values).map(([key, one]) => [key, String(one)])),
+      );
+      // The kubelet refreshes a mounted ConfigMap about once a minute, and whenever the pod changes.
+      const metadata = { annotations: { "consortium.signalled": String(Date.now()) } };
+      for (const one of exporters)
+        await api.send("PATCH", pathOf(cluster.namespace, "Pod", one.metadata?.name), { metadata });
+    },
+    replicas: ({ name }) => [keyReplica(name, cluster)],
+  };
+}
+
+function keyReplica<Value>(key: string, cluster: ClusterTarget): RecordReplica<Value> {
+  return {
+    name: `namespace ${cluster.namespace}`,
+    async read() {
+      const records = await readRecords(cluster);
+      const record = recordIn<Value>(records, key);
+      return { ...(records?.network ? { network: records.network } : {}), ...(record ? { record } : {}) };
+    },
+    write: (value) => changeRecords(cluster, () => ({ [key]: value ? JSON.stringify(value) : undefined })),
+  };
+}
+
+interface Held {
+  /** Expiry in ms since 1970, by the holder's clock. */
+  readonly until: number;
+  readonly holder: Holder;
+}
+
+/** Number of events retained: about 150 KB of a ConfigMap's 1 MiB limit. */
+const maxEvents = 1000;
+
+const keyOf = (quorum: string) => `lease.${quorum}`;
+
+/** Parses a quorum's lease. A corrupt record counts as no lease. */
+function leaseIn(records: Records, quorum: string): Held | undefined {
+  const { until, holder } = parseJsonFields(records[keyOf(quorum)] ?? "");
+  return typeof until === "number" ? { until, holder: parseHolder(JSON.stringify(holder)) } : undefined;
+}
+
+/** Plans the atomic acquisition or renewal of these quorums' leases. @returns the outcome and the records to set */
+export function planAcquire(
+  records: Records,
+  quorums: readonly string[],
+  { holder, seconds, now }: { readonly holder: Holder; readonly seconds: number; readonly now: number },
+): { readonly taken: AcquireResult; readonly set: Records } {
+  const heldIn = (quorum: string) => leaseIn(records, quorum);
+  const fresh = quorums.filter((quorum) => heldIn(quorum)?.holder.id !== holder.id);
+  const others = fresh.flatMap((quorum) => heldIn(quorum) ?? []);
+  const held = others.find(({ until }) => until > now);
+  const until = now + seconds * 1000;
+  if (held) {
+    // Limit the remaining time to one lease duration, in case the holder's clock is wrong.
+    const tooLong = fresh.filter((quorum) => (heldIn(quorum)?.until ?? 0) > until);
+    return {
+      taken: {
+        held: { seconds: Math.ceil((Math.min(held.until, until) - now) / 1000), holder: held.holder },
+        left: [],
+      },
+      set: Object.fromEntries(
+        tooLong.map((quorum) => [keyOf(quorum), JSON.stringify({ ...heldIn(quorum), until })]),
+      ),
+    };
+  }
+  const { id, process, ...event } = holder;
+  const events = [
+    ...(records.events?.split("\n") ?? []),
+    JSON.stringify({ ...event, quorums: fresh.join(" ") }),
+  ];
+  const lease = JSON.stringify({ until, holder } satisfies Held);
+  return {
+    taken: { left: others.map((one) => one.holder) },
+    set: {
+      ...Object.fromEntries(quorums.map((quorum) => [keyOf(quorum), lease])),
+      ...(fresh.length > 0 ? { events: events.slice(-maxEvents).join("\n") } : {}),
+    },
+  };
+}
+
+/** Returns the records to set when a holder releases its leases. Other operators' leases are unchanged. */
+export function planRelease(records: Records, quorums: readonly string[], { id }: Holder): Records {
+  const own = quorums.filter((quorum) => leaseIn(records, quorum)?.holder.id === id).map(keyOf);
+  return Object.fromEntries(own.map((key) => [key, undefined]));
+}

@@ -1,0 +1,68 @@
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { specAnnotation } from "../../runtime/kubernetes/names.js";
+import { deletePodAndWait, findPod, scale } from "../../runtime/kubernetes/pods.js";
+import type { Pod } from "../../runtime/pod.js";
+import { logProgress } from "../../runtime/scope.js";
+import type { Action } from "../action.js";
+import { type GateSecrets, withClient } from "../gates/client-port.js";
+import { waitUntilStoppable } from "../gates/quorum-check.js";
+import { waitUntil } from "../gates/wait.js";
+import { createUpLease, withLease } from "../records/lease.js";
+import { isBootstrapping, readStoredState, refuseHibernated } from "../records/stored-state.js";
+import type { GateQuorum } from "../specs.js";
+
+/** A member whose StatefulSet was created or changed. */
+export interface ReplacePodSpec {
+  readonly quorum: GateQuorum;
+  readonly member: string;
+  readonly pod: Pod;
+  /** The spec hash that the member's pod must have in its annotation. */
+  readonly spec: string;
+  /** A unique ID of this change. It has the same purpose as the container ID on servers. */
+  readonly container: string;
+}
+
+/**
+ * Deletes a member's pod if its spec is outdated, so that the StatefulSet recreates it. The quorum is checked just
+ * before the deletion, because an update may be resumed hours after its `ready` gate passed.
+ */
+export const replacePod: Action<ReplacePodSpec, GateSecrets, { readonly container: string }> = {
+  run: ({ member, pod, spec, container, ...rest }, secrets, previous) =>
+    withRuntime(async (runtime, connections) => {
+      if (previous?.container === container) return { container };
+      const quorum = withClient(rest.quorum, secrets);
+      const kept = await readStoredState(quorum, connections);
+      refuseHibernated(quorum, kept);
+      await waitUntilObserved(pod, quorum.deadlineSeconds);
+      const { workload, pod: old } = await findPod(pod);
+      if (old && old.metadata?.annotations?.[specAnnotation] !== spec) {
+        if (isBootstrapping(kept)) await deletePodAndWait(pod, old);
+        else
+          await withLease(createUpLease(quorum), connections, "pass on", async () => {
+            await waitUntilStoppable(quorum, member, runtime);
+            await deletePodAndWait(pod, old);
+          });
+      }
+      if (workload?.spec?.replicas === 0) await scale(pod, 1);
+      return { container };
+    }),
+};
+
+/** Waits until the StatefulSet controller has observed the change. Until then, it would recreate the old pod. */
+function waitUntilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
+  return waitUntil({
+    deadlineSeconds,
+    logProgress: (line) => logProgress(`waiting ${line}`),
+    async probe() {
+      const { workload, pod: old } = await findPod(pod);
+      if (!workload) throw new Error(`StatefulSet ${pod.name} is missing. Run pulumi up --refresh`);
+      const observed = !old || workload.status?.observedGeneration === workload.metadata?.generation;
+      return {
+        unmet: observed
+          ? []
+          : [{ member: pod.name, condition: "the StatefulSet controller has not observed the change" }],
+        restarts: {},
+      };
+    },
+  });
+}

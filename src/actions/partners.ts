@@ -1,0 +1,64 @@
+import { commandSpecs } from "../state/applied.js";
+import type { StoredResource } from "../state/stored-resource.js";
+import type { Plan } from "../topology/model/plan.js";
+import type { Action } from "./action.js";
+
+/** The name of the check's resource and step. States store it. */
+export const partnerCheckName = "partner-check";
+
+/** An environment variable instead of a setting, because `pulumi destroy` does not read the stack file. */
+const overrideVariable = "CONSORTIUM_IGNORE_PARTNERS";
+
+/** Returns the assignment that skips the checks that protect other owners. It names the stack, so it affects no other. */
+export const partnerOverride = (stack: string) => `${overrideVariable}=${stack}`;
+
+/** Checks whether the operator has set {@link partnerOverride}. */
+export const hasPartnerOverride = (stack: string) => process.env[overrideVariable] === stack;
+
+/** Sets {@link partnerOverride} for this process and its children, in a command that has compared the partners' heights. */
+export function setPartnerOverride(stack: string): void {
+  process.env[overrideVariable] = stack;
+}
+
+/** The other owners of a stack's networks, as of its last update. */
+export interface PartnerCheckSpec {
+  readonly stack: string;
+  readonly partners: readonly string[];
+}
+
+/** Returns the input of the check, or undefined if the stack has no partners. */
+export function partnerCheckSpec({ stack, partners }: Plan): PartnerCheckSpec | undefined {
+  return partners && { stack, partners: partners.map(({ name }) => name) };
+}
+
+type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
+
+/** Returns the input of the check in a state, if it has one. */
+export function storedPartnerCheck(state: State): PartnerCheckSpec | undefined {
+  return commandSpecs<PartnerCheckSpec>(state, partnerCheckName)[0];
+}
+
+/** Keeps the deployed partners' names in a plan whose stack file has none, so that deleting them skips no start check. */
+export function withDeployedPartners(plan: Plan, state: State): Plan {
+  const names = storedPartnerCheck(state)?.partners ?? [];
+  if (plan.partners || names.length === 0) return plan;
+  return { ...plan, partners: names.map((name) => ({ name, sources: [], dials: [], endpoints: [] })) };
+}
+
+/**
+ * Runs first in `pulumi destroy`. It does not probe the network: even a stack whose nodes are not needed holds admin keys,
+ * without which the other owners may be unable to remove it.
+ */
+export const partnerCheck: Action<PartnerCheckSpec> = {
+  async run({ stack, partners }) {
+    if (partners.length === 0 || hasPartnerOverride(stack)) return;
+    throw new Error(
+      [
+        `stack ${stack} shares a network with ${partners.join(", ")}, and cannot be destroyed.`,
+        "Without its nodes, they may lose their quorum. Without its keys, they may be unable to change the network.",
+        'Next: leave the network first; see "Destroy a stack that has partners" in docs/guides/teardown.md.',
+        `If it has left, or all owners have agreed, run the command again with ${partnerOverride(stack)}`,
+      ].join("\n"),
+    );
+  },
+};

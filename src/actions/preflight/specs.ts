@@ -1,0 +1,82 @@
+import { dirname } from "node:path/posix";
+import { plannedV1 } from "../../topology/container-spec.js";
+import { sha256 } from "../../topology/formats/sha256.js";
+import type { ResolvedImage } from "../../topology/images/catalogue.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedServer } from "../../topology/model/server.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { needsOf } from "../../topology/needs.js";
+import { enginesOf, networkTypes } from "../../topology/networks.js";
+import { stepServer } from "../gates/member.js";
+import type { PreflightSpec } from "../specs.js";
+
+/**
+ * Builds the preflight spec of one server of a plan. `networkId` is undefined before the first `up`.
+ * @param mirrorCa `host[:port]` of the mirror whose CA the stack installs
+ */
+export function preflightSpec(
+  plan: Plan,
+  server: PlannedServer,
+  networkId: string | undefined,
+  images: readonly ResolvedImage[] = [],
+  mirrorCa?: string,
+): PreflightSpec {
+  const pulls = images
+    .filter(({ kind, servers }) => kind === "reference" && servers.includes(server.name))
+    .map(({ reference }) => reference);
+  const services = plan.services.filter((service) => service.server === server.name);
+  const bridges = (plan.bridges ?? [])
+    .filter((bridge) => bridge.server === server.name)
+    .map(({ name, subnet }) => ({ name, subnet }));
+  const registry = plan.services.find(({ role }) => role === "registry")?.ports[0];
+  return {
+    stack: plan.stack,
+    ...(networkId === undefined ? {} : { network: networkId }),
+    server: stepServer(server),
+    arch: server.arch,
+    cpus: server.cpus,
+    memoryMiB: server.memoryMiB,
+    diskMiB: server.diskMiB,
+    ...(server.dataRoot === undefined ? {} : { dataRoot: server.dataRoot }),
+    ...Object.assign({}, ...networkTypes.map((kind) => kind.preflight?.(plan, server.name))),
+    needs: server.needs,
+    rows: needsOf(plan, server.name).rows.map(({ name }) => name),
+    services: services.map(preflightService),
+    planned: sha256(JSON.stringify(services.map(plannedV1))).slice(0, 16),
+    dials: plan.servers
+      .filter(({ name }) => server.dials.includes(name))
+      .map(({ name, address }) => ({ name, address, ports: dialledPorts(plan, server.name, name) }))
+      .filter(({ ports }) => ports.length > 0),
+    ...(registry ? { registry: { address: registry.address, port: registry.port } } : {}),
+    ...(server.docker?.archive === undefined ? {} : { archive: server.docker.archive }),
+    ...(pulls.length === 0 ? {} : { pulls: [...new Set(pulls)], ...(mirrorCa ? { mirrorCa } : {}) }),
+    engine: enginesOf(plan),
+    ...(server.armLevel === undefined ? {} : { armLevel: server.armLevel }),
+    ...(bridges.length === 0 ? {} : { bridges }),
+  };
+}
+
+/** Returns the ports of server `to` that the firewall must open for server `from`. */
+function dialledPorts({ flows, services }: Plan, from: string, to: string) {
+  const ports = flows.filter((flow) => flow.to === to && flow.from.includes(from)).map(({ port }) => port);
+  const isPublished = (port: number) =>
+    services.some((one) => one.server === to && one.bridge && one.ports.some((own) => own.port === port));
+  return [...new Set(ports)]
+    .sort((a, b) => a - b)
+    .map((port) => (isPublished(port) ? { port, published: true as const } : { port }));
+}
+
+function preflightService({ name, container, ports, volumes }: PlannedService) {
+  const directories = volumes.flatMap(({ directory }) => (directory === undefined ? [] : dirname(directory)));
+  return {
+    name,
+    container,
+    ports: ports.map(({ name: what, address, listenAddress = address, port }) => ({
+      name: what,
+      address: listenAddress,
+      port,
+    })),
+    volumes: volumes.map(({ name: volume, frozen }) => ({ name: volume, frozen })),
+    ...(directories.length === 0 ? {} : { directories }),
+  };
+}

@@ -1,0 +1,92 @@
+import type { ServerOutput } from "../../runtime/connection-pool.js";
+import type { Host } from "../../runtime/host.js";
+import type { ClusterTarget } from "../../runtime/pod.js";
+import type { SshError } from "../../runtime/ssh/index.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
+import type { GateQuorum, WatchedQuorum } from "../specs.js";
+import type { BootstrapMarker, StoredQuorumState } from "./bootstrap-marker.js";
+import type { AcquireResult, Holder } from "./lease-scripts.js";
+import type { RecordFound, RecordName } from "./server-record.js";
+
+/** A network's records outside the Pulumi state: files on its servers, or one ConfigMap in its namespace. */
+export interface RecordStore {
+  /**
+   * Acquires or renews a lease for `seconds`. An acquisition is recorded in the event log; a renewal is not.
+   * @returns the response of each server or namespace. The lease is acquired only if none reports it as `held`.
+   * @throws LeaseError if too few servers granted it; ClusterError
+   */
+  acquireLease(lease: Lease, seconds: number): Promise<(AcquireResult & { readonly server: string })[]>;
+  /** Releases a lease, unless another operator holds it. */
+  releaseLease(lease: Lease): Promise<void>;
+  /** Reads the log of leases, one JSON object per line. @throws ClusterError */
+  readEvents(): Promise<ServerOutput>;
+  /** @throws Error when the records belong to another network, or a server rejects the login */
+  readQuorumState(quorum: GateQuorum): Promise<StoredStateByServer>;
+  /** @throws Error unless the bootstrap marker was written for every member */
+  writeBootstrapMarker(quorum: GateQuorum, marker: BootstrapMarker): Promise<void>;
+  /** Writes signals for monitoring, on each server that has an exporter. @throws Error if a server is unreachable */
+  signal(values: Readonly<Record<string, number>>): Promise<unknown>;
+  /** Returns the replicas of a network-wide record: one for each server, in order, or one for the namespace. */
+  replicas<Value>(record: RecordType): RecordReplica<Value>[];
+}
+
+/** A network-wide JSON record. */
+export interface RecordType {
+  readonly name: RecordName;
+  /** Timeout of one operation on a server. Default: that of any SSH command. */
+  readonly timeoutSeconds?: number;
+  /** Treat a file that is not valid JSON as absent. Default: reading it fails. */
+  readonly ignoreCorrupt?: true;
+}
+
+/** One server's or namespace's copy of a record. */
+export interface RecordReplica<Value> {
+  /** The server or namespace that stores this copy, for messages. */
+  readonly name: string;
+  read(): Promise<RecordFound<Value>>;
+  /** Writes the record atomically, or deletes it if `value` is undefined. */
+  write(value: Value | undefined): Promise<unknown>;
+}
+
+/**
+ * An exclusive lock on changing the members of some quorums. Without it, two operators who each stop one member could
+ * together stop a majority. It is stored on the members' servers or in their namespace, because that is the only
+ * storage that all operators share.
+ */
+export interface Lease {
+  readonly stack: string;
+  /** An optional quorum is leased on the servers that respond. Its holder counts the other members as down. */
+  readonly quorums: readonly (Pick<WatchedQuorum, "name" | "members"> & { readonly isOptional?: boolean })[];
+  readonly holder: Holder;
+}
+
+/** A lease was refused or lost. */
+export class LeaseError extends Error {}
+
+/** The stored state of a quorum, by server. */
+export interface StoredStateByServer {
+  readonly kept: ReadonlyMap<string, StoredQuorumState>;
+  /** Unreachable servers, with the reason. */
+  readonly unreachable: ReadonlyMap<string, SshError>;
+  /** The path of the hibernation record, if it is a file. */
+  readonly hibernationFile?: string;
+  /** Set if a volume's state is only assumed until its member has tried to start. */
+  readonly provisional?: true;
+}
+/** The location of a stack's records. It is part of step specs. */
+export interface RecordLocation {
+  readonly stack: string;
+  readonly servers: readonly Host[];
+  readonly cluster?: ClusterTarget | undefined;
+}
+
+/** Returns the location of a plan's records. */
+export function recordLocationOf(plan: Plan): RecordLocation {
+  const { stack, cluster } = plan;
+  return {
+    stack,
+    servers: plan.servers.filter(({ name }) => !isMonitoringOnly(plan, name)),
+    cluster: cluster?.target,
+  };
+}

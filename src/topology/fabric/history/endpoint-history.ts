@@ -1,0 +1,166 @@
+/** The orderer endpoints that a deployed network's channels have or once had, read from the Pulumi state. */
+
+import { isIP } from "node:net";
+import type { Finding } from "../../../config/findings.js";
+import { appliedResources } from "../../../state/applied.js";
+import type { StoredResource } from "../../../state/stored-resource.js";
+import { identityRule } from "../../identities.js";
+import type { Genesis } from "../blocks/index.js";
+import { endpointText, listedEndpoints } from "../endpoints.js";
+import { hasSystemChannel, usesBrokers } from "../ordering/traits.js";
+import type { Endpoint, EndpointHistory, EndpointRecord, PlanWithFabric } from "../types.js";
+import { formerChannels } from "./known-channels.js";
+
+type State = readonly Partial<StoredResource>[];
+
+/** The input of a channel's last successful update. */
+type Update = { readonly desired: Genesis; readonly orderers: readonly (Endpoint & { name: string })[] };
+
+/** Name of the resource that stores the {@link EndpointRecord}. */
+export const endpointRecordName = "fabric-orderer-endpoints";
+
+/** Returns the endpoint history of the network in a state. */
+export function endpointHistory(state: State): EndpointHistory {
+  const stored = state.find(({ urn }) => urn?.endsWith(`:Stash::${endpointRecordName}`));
+  const record = stored?.outputs?.input as EndpointRecord | undefined;
+  const genesis = appliedResources<{ readonly genesis: Genesis }>(state, "fabric:GenesisBlock").map(
+    ({
+      spec: {
+        genesis: { channel, ordering },
+      },
+    }) => ({
+      ...(hasSystemChannel(ordering.consensus) ? {} : { channel }),
+      endpoints: ordering.organizations.flatMap(({ endpoints }) => endpoints),
+    }),
+  );
+  return { listed: genesis.flatMap(({ endpoints }) => endpoints), ...record, genesis };
+}
+
+/** Returns the record that an update stores. */
+export function nextEndpointRecord(
+  { networks: { fabric }, servers }: PlanWithFabric,
+  state: State,
+): EndpointRecord {
+  const before = endpointHistory(state);
+  const form = servers.some(({ hosts }) => hosts) ? "names" : "addresses";
+  const listed = [...before.listed, ...listedEndpoints(fabric, Object.keys(fabric.ordering.endpoints))];
+  const switched = form === "names" && (before.switched || before.form === "addresses");
+  const external = [
+    ...(before.external ?? []),
+    ...Object.keys(fabric.ordering.endpoints)
+      .flatMap((name) => fabric.external?.[name] ?? [])
+      .map(endpointText),
+  ];
+  return {
+    form,
+    listed: [...new Set(listed)].sort(),
+    ...(external.length > 0 ? { external: [...new Set(external)].sort() } : {}),
+    ...(switched ? { switched } : {}),
+  };
+}
+
+/**
+ * Returns findings for consenters whose endpoint cannot change as planned. The only supported change replaces an IP
+ * address with the orderer's name, while the server keeps that address.
+ */
+export function endpointChanges(plan: PlanWithFabric, state: readonly StoredResource[]): Finding[] {
+  const { endpoints, inheritsAddresses } = plan.networks.fabric.ordering;
+  const findings = new Map<string, Finding>();
+  const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
+    findings.set(path, { path, rule: identityRule.id, severity: "error", message, found, allowed, remedy });
+  const former = Object.keys(formerChannels(plan, state));
+  for (const { spec } of appliedResources<Update>(state, "fabric:ChannelConfig")) {
+    const { consensus } = spec.desired.ordering;
+    if (usesBrokers(consensus)) continue;
+    for (const { name, host: address } of spec.orderers) {
+      const listed = consensus.consenters.some(({ host }) => host === name) ? name : address;
+      const planned = endpoints[name]?.host ?? listed;
+      const on = plan.services.find((one) => one.name === name)?.server;
+      const server = plan.servers.find((one) => one.name === on);
+      if (!server || planned === listed) continue;
+      const path = `servers.${server.name}.address`;
+      if (listed === name && isIP(planned))
+        refuse(
+          setting,
+          "channels cannot switch back to addresses",
+          "addresses",
+          "names",
+          "set endpoints: names",
+        );
+      else if (server.address !== address) {
+        // `identityChanges` reports a change from one IP address or DNS name to another.
+        if (planned !== name && listed !== name) continue;
+        const message = `the channels list ${name} as ${listed}, and cannot follow this address change`;
+        refuse(path, message, server.address, address, `restore ${address}; ${addressChangeRemedy}`);
+      } else if (former.length > 0)
+        refuse(
+          setting,
+          "the orderers also serve channels that are no longer in the stack file, and these would keep their addresses",
+          "names",
+          "addresses",
+          `add these channels to the stack file again until the switch is done: ${former.join(", ")}`,
+        );
+    }
+  }
+  if (isSwitchReverted(plan, state))
+    refuse(setting, "channels cannot switch back to addresses", "addresses", "names", "set endpoints: names");
+  return [...findings.values(), ...(inheritsAddresses ? [inherited] : [])];
+}
+
+/**
+ * Checks whether the plan removes the hosts file after all nodes of a channel got it. The channel may then list names
+ * although the state does not say so, because its update can fail after the change is committed.
+ */
+function isSwitchReverted(
+  { networks: { fabric }, servers, services }: PlanWithFabric,
+  state: readonly StoredResource[],
+) {
+  if (servers.some(({ hosts }) => hosts)) return false;
+  const orderers = Object.keys(fabric.ordering.endpoints);
+  return fabric.channels.some(({ peers }) => {
+    const mounted = services
+      .filter(({ name }) => orderers.includes(name) || peers.includes(name))
+      .flatMap(({ container }) =>
+        state.filter(({ type, name }) => type.endsWith(":Container") && name === container),
+      )
+      .map(({ outputs }) => JSON.stringify(outputs.volumes ?? []).includes('"/etc/hosts"'));
+    return mounted.length > 0 && mounted.every(Boolean);
+  });
+}
+
+/**
+ * Returns a reason if a migration would write names into channels whose orderers may not resolve them yet.
+ * @param target the plan after the migration
+ */
+export function unappliedNames({ servers, networks }: PlanWithFabric, state: State): string[] {
+  if (!servers.some(({ hosts }) => hosts)) return [];
+  const { endpoints } = networks.fabric.ordering;
+  const isUnapplied = appliedResources<Update>(state, "fabric:ChannelConfig").some(
+    ({ spec: { desired, orderers } }) => {
+      const { consensus } = desired.ordering;
+      const listed = usesBrokers(consensus) ? [] : consensus.consenters.map(({ host }) => host);
+      return orderers.some(({ name }) => endpoints[name]?.host === name && !listed.includes(name));
+    },
+  );
+  return isUnapplied
+    ? [
+        `the migration would list the orderers by name, but the channels have not switched to names. If you set ${setting}, run pulumi up first. Otherwise the state could not be read: run the command again`,
+      ]
+    : [];
+}
+
+const setting = "fabric.ordering.endpoints";
+
+/** The supported alternatives to changing the address of an orderer that the channels list by address. */
+export const addressChangeRemedy = `an IP address can change after an update with ${setting}: names. Otherwise, remove the server's orderers in the update that changes its address, and add new ones afterwards (docs/guides/addresses.md)`;
+
+const inherited: Finding = {
+  path: setting,
+  rule: "orderer-addresses",
+  severity: "warning",
+  message: "the channels list orderers by IP address, so the addresses of their servers cannot change",
+  found: "nothing",
+  allowed: "names or addresses",
+  remedy:
+    "set `names` to switch, or `addresses` to keep them; until then, npx consortium plan shows names (docs/guides/addresses.md)",
+};

@@ -1,0 +1,99 @@
+/** The status records of a Fabric network. */
+
+import { z } from "zod";
+import { appliedResources } from "../../../state/applied.js";
+import { readRecords, type State } from "../../../state/records.js";
+
+const names = z.array(z.string()).readonly();
+const version = z.string().regex(/^\d+\.\d+/);
+/** Set once an update without the subject has completed. The ledgers still have it. */
+const removed = z.literal(true).optional();
+
+const channelFacts = z.object({
+  /** MSP IDs of the stack's organisations in the channel. */
+  organizations: names,
+  /** MSP IDs of those that run its orderers. */
+  ordering: names,
+  /** `name:port` of its brokers, sorted by ID. Empty unless the channel uses Kafka. */
+  brokers: names,
+  version,
+  /** The consensus type. */
+  consensus: z.string(),
+  /** Set if the stack file replaces the default `Admins` policy. */
+  customAdmins: z.literal(true).optional(),
+  /** Set if another owner created it. */
+  invited: z.literal(true).optional(),
+});
+
+/** The properties that determine whether a channel's configuration can change. */
+export type ChannelFacts = Readonly<z.infer<typeof channelFacts>>;
+
+/** A channel as of its last successful update, by channel name. */
+export const channelRecord = {
+  name: "channel",
+  schema: z.strictObject({
+    applied: channelFacts
+      .extend({
+        kind: z.enum(["system", "application"]),
+        /** Hash of block 0. */
+        genesisHash: z.string().optional(),
+        /** Domains of its organisations, by MSP ID. */
+        members: z.record(z.string(), z.string()),
+      })
+      .optional(),
+    removed,
+  }),
+};
+
+/** A chaincode's last committed `Definition`, by {@link chaincodeSubject}. */
+export const chaincodeRecord = {
+  name: "chaincode",
+  schema: z.strictObject({
+    applied: z.object({ sequence: z.int(), content: z.string() }).optional(),
+    removed,
+  }),
+};
+
+export const chaincodeSubject = (channel: string, chaincode: string) => `${channel}/${chaincode}`;
+
+/**
+ * The highest Fabric version that the volumes of a quorum may have run, with its image IDs, by quorum name. It is stored
+ * before the first member starts with these images.
+ */
+export const versionRecord = {
+  name: "version",
+  schema: z.strictObject({ started: z.object({ version, images: names }).optional(), removed }),
+};
+
+/** Reads the status of a Fabric network. @throws StatusError if a record is invalid or missing */
+export function readFabricStatus(state: State) {
+  // These steps depend on the records of their subjects.
+  const tested = appliedResources<{ channel: string; chaincodes: { name: string }[] }>(
+    state,
+    "gate:SmokeTest",
+  );
+  const quorums = state.flatMap(
+    ({ urn = "" }) =>
+      /:fabric:(?:Orderers|Peers)\$consortium:gate:Healthy::(.+)-healthy$/.exec(urn)?.[1] ?? [],
+  );
+  const channels = tested.map(({ spec }) => spec.channel);
+  const chaincodes = tested.flatMap(({ spec }) =>
+    spec.chaincodes.map(({ name }) => chaincodeSubject(spec.channel, name)),
+  );
+  return {
+    channels: readRecords(state, channelRecord, channels),
+    chaincodes: readRecords(state, chaincodeRecord, chaincodes),
+    versions: readRecords(state, versionRecord, quorums),
+  };
+}
+
+export type FabricStatus = ReturnType<typeof readFabricStatus>;
+
+/** Returns what was applied for the subjects that are not removed. */
+export function deployedIn<Value>(
+  records: ReadonlyMap<string, { readonly applied?: Value | undefined; readonly removed?: true | undefined }>,
+): Map<string, Value> {
+  return new Map(
+    [...records].flatMap(([subject, one]) => (one.applied && !one.removed ? [[subject, one.applied]] : [])),
+  );
+}
