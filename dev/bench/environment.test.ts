@@ -31,9 +31,9 @@ test.each([
 ] as const)(
   "the stack file for $servers servers is valid on the hosts that the benchmark creates",
   ({ servers, capacity, services }) => {
-    const { findings, good } = evaluate(servers, capacity);
+    const { findings, valid } = evaluate(servers, capacity);
     expect(findings.map(({ rule }) => rule)).toEqual([]);
-    expect(good?.plan.services).toHaveLength(services);
+    expect(valid?.plan.services).toHaveLength(services);
   },
 );
 

@@ -263,7 +263,7 @@ function interruptMigration(phase: string): void {
     network: "3f9a",
     since: "2026-01-02T00:00:00.000Z",
     by: "anna@desk",
-    strategy: "to raft",
+    direction: "to raft",
     phase,
   };
   const reading = readRecordScript("migration", "dev");

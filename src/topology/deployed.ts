@@ -7,6 +7,7 @@ import type { Packages } from "./context.js";
 import { type Identity, memberTrait, type PlannedIdentity, targetIdentities } from "./identities.js";
 import type { Plan } from "./model/plan.js";
 import { networkTypes } from "./networks.js";
+import { sshTarget } from "./plan.js";
 
 /** The record of the last update that passed preflight. It is stored in the state. */
 export interface DeploymentRecord {
@@ -102,4 +103,28 @@ function bootstrappedMembers(state: readonly StoredResource[]): Identity[] {
         traits: [memberTrait(quorum, server.cluster ? undefined : server.name)],
       })),
   );
+}
+
+/** Returns a stored plan with the SSH targets or the kubeconfig context of the local settings. */
+export function withLocalAccess(stored: Plan, settings: LoadedSettings): Plan {
+  const { servers, services, quorums, cluster } = stored;
+  const target = cluster && {
+    ...cluster.target,
+    context: settings.cluster?.context ?? cluster.target.context,
+  };
+  return {
+    ...stored,
+    ...(cluster &&
+      target && {
+        cluster: { ...cluster, target, pods: cluster.pods.map((pod) => ({ ...pod, cluster: target })) },
+      }),
+    servers: servers.map((one) =>
+      one.name in settings.servers ? { ...one, ssh: sshTarget(settings, one.name) } : one,
+    ),
+    // Commands compare services by identity, which JSON does not keep.
+    quorums: quorums.map((one) => ({
+      ...one,
+      members: one.members.flatMap(({ name }) => services.filter((service) => service.name === name)),
+    })),
+  };
 }

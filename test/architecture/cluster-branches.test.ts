@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, "../..");
 
 /** The files of the CLI, the steps and the components that are not part of a Kubernetes implementation. */
 const generic = [...importsOf(root)].filter(
-  ([file]) => /^(src\/cli|src\/steps|components)\//.test(file) && !file.includes("/kubernetes/"),
+  ([file]) => /^(src\/cli|src\/actions|components)\//.test(file) && !file.includes("/kubernetes/"),
 );
 
 /** Files that select an implementation of an interface, with their number of references. */
@@ -49,6 +49,10 @@ const otherReferences = {
   // So do the steps of FISCO BCOS, which runs only on servers.
   "src/actions/fisco/move.ts": 3,
   "src/actions/fisco/prepare.ts": 2,
+  // And the inputs of other actions that run only on servers.
+  "components/monitoring/monitoring.ts": 1,
+  "components/service/data-guard.ts": 1,
+  "components/wefe/federation.ts": 3,
 };
 
 /** Counts the uses of the functions that tell pods from servers, and the reads of a `cluster` property. */
@@ -101,17 +105,19 @@ test("at most 5 branches on the deployment target remain outside an interface", 
 
 test("generic code imports Kubernetes modules only in the listed places", () => {
   const importers = generic.filter(([, targets]) => targets.some((to) => /[/@]kubernetes\b/.test(to)));
-  expect(importers.map(([file]) => file).sort()).toEqual([
-    // The type of a pod template
-    "components/deployment-target.ts",
-    "components/networks.ts",
-    // Maps ClusterError to an exit status
-    "src/cli/main.ts",
-    // Probes the external addresses in the stack outputs, if there are any
-    "src/cli/operations/inspect/collect-status.ts",
-    "src/cli/target.ts",
-    // The registry of steps
-    "src/actions/main.ts",
-    "src/actions/records/open.ts",
-  ]);
+  expect(importers.map(([file]) => file).sort()).toEqual(
+    [
+      // The type of a pod template
+      "components/deployment-target.ts",
+      "components/networks.ts",
+      // Maps ClusterError to an exit status
+      "src/cli/main.ts",
+      // Probes the external addresses in the stack outputs, if there are any
+      "src/cli/operations/inspect/collect-status.ts",
+      "src/cli/target.ts",
+      // The registry of steps
+      "src/actions/registry.ts",
+      "src/actions/records/open.ts",
+    ].sort(),
+  );
 });

@@ -62,7 +62,7 @@ function namesNetworkType(node: ts.Node): boolean {
 
 test("generic code mentions no network type in imports, identifiers, messages or help", () => {
   const exempt =
-    /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/(topology\/stored-names|steps\/probes)\.ts$/;
+    /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/(state\/stored-names|actions\/probes)\.ts$/;
   expect(violations(exempt, namesNetworkType)).toEqual([]);
 });
 

@@ -3,7 +3,7 @@ import { desiredFromState } from "../../src/cli/operations/inspect/drift-desired
 import type { StateExport } from "../../src/state/export.js";
 import { serverDrift } from "../../src/topology/drift/compare.js";
 import type { ActualServer, ContainerSettings, Desired } from "../../src/topology/drift/types.js";
-import { isSecret, type Registration, revealed } from "../resources/program.js";
+import { isSecret, mockOutputs, type Registration, revealed } from "../resources/program.js";
 
 /** Returns the text and JSON output of `npx consortium drift` when every setting of every container differs. */
 export function fullDriftReport(stack: string, registered: readonly Registration[]): string {
@@ -22,6 +22,7 @@ function stateOf(registered: readonly Registration[]): StateExport {
     urn: `urn:pulumi:test::consortium::${type}::${name}`,
     type,
     id: `${name}-id`,
+    outputs: exported(mockOutputs(type, name, inputs)) as Record<string, unknown>,
     inputs: exported(inputs) as Record<string, unknown>,
     ...(provider === undefined
       ? {}

@@ -156,7 +156,7 @@ describe("changing the stack file:", () => {
     for (const [nth, broker] of brokers.entries()) {
       const next = brokers[nth + 1];
       if (next === undefined) break;
-      const inSync = line(new RegExp(`Command ${broker}-in-sync updated`));
+      const inSync = line(new RegExp(`InSync ${broker}-in-sync updated`));
       expect(inSync).toBeGreaterThan(-1);
       expect(line(new RegExp(`Container e2e-${next} (deleting|replacing|creating)`))).toBeGreaterThan(inSync);
     }

@@ -6,6 +6,7 @@ import {
   storedNetwork,
 } from "../../src/actions/fabric/testing/stored-network.js";
 import * as volumes from "../../src/runtime/volume.js";
+import { storedCommand } from "../../src/state/testing.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 
@@ -30,7 +31,10 @@ function stoppedWith(blocks: Stored): FakeStack {
 }
 
 function withPartner(stack: FakeStack, confirmedStack: string): FakeStack {
-  stack.storeStep("partner-check", { stack: "dev", partners: ["Insurer"] });
+  stack.resources = [
+    ...stack.resources,
+    storedCommand("partner-check", { stack: "dev", partners: ["Insurer"] }),
+  ];
   vi.stubEnv("CONSORTIUM_IGNORE_PARTNERS", confirmedStack);
   return stack;
 }

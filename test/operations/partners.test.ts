@@ -116,7 +116,10 @@ describe.each<[string, GroupEdit, string]>([
     const first = firstBlock("joined");
     await stack.expectSuccess(invitation("forged.block", first));
     await stack.expectRefusal(invitation("real.block", block), name);
-    stack.storeStep("fabric:ChannelMembership", { channel: "joined", stackRef: { organization: org1.msp } });
+    stack.storeStep("fabric:ChannelMembership", {
+      channel: "joined",
+      adminContext: { organization: org1.msp },
+    });
     expect(await stack.expectSuccess(invitation("real.block", block))).toContain(`warning: ${name}`);
   });
 

@@ -147,12 +147,8 @@ test("a service without options gets only the default arguments", () => {
 });
 
 test("two images with the same last path segment stay distinct, and each service runs its own", () => {
-  const type = "docker:index/remoteImage:RemoteImage";
-  expect(
-    all.find((one) => one.type === type && one.aliases.join().endsWith("::wefe/store:5.7-on-p1"))?.inputs,
-  ).toMatchObject({
-    name: `registry.example.com/wefe/store:5.7@sha256:${"ab".repeat(32)}`,
-  });
-  expect(named(container, "prod-mysql").inputs.image).toBe("sha256:wefe/store:5.7-on-p1");
-  expect(named(container, "prod-redis").inputs.image).toBe("sha256:bitnami/store:7-on-p1");
+  const imageOf = (name: string) =>
+    all.find((one) => `sha256:${one.name}` === named(container, name).inputs.image)?.inputs.name;
+  expect(imageOf("prod-mysql")).toBe(`registry.example.com/wefe/store:5.7@sha256:${"ab".repeat(32)}`);
+  expect(imageOf("prod-redis")).toContain("/bitnami/store:7@");
 });

@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { beforeAll, describe, expect, test } from "vitest";
 import { withCouchdb } from "../../src/topology/testing/stack.js";
-import { maskSecrets, type Registration, runProgram } from "./program.js";
+import { isComponent, maskSecrets, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 const container = "docker:index/container:Container";
@@ -19,9 +19,7 @@ function ofType(type: string): Registration[] {
 }
 
 function named(name: string): Registration {
-  const found = all.filter(
-    (registration) => registration.name === name && !registration.type.startsWith("consortium:"),
-  );
+  const found = all.filter((registration) => registration.name === name && !isComponent(registration));
   if (found.length !== 1) throw new Error(`${found.length} resources named ${name}`);
   return found[0] as Registration;
 }
@@ -225,8 +223,10 @@ test("a step's command is the same on every machine", () => {
   for (const { name, inputs } of ofType(localCommand)) {
     expect([name, inputs.create ?? inputs.delete]).toEqual([
       name,
-      expect.stringMatching(/^node -e "import\('consortium\/step'\)" [a-z-]+$/),
+      expect.stringMatching(/^node -e "import\('consortium\/action'\)" [a-z-]+$/),
     ]);
+  }
+  for (const { inputs } of all.filter(({ type }) => /^(command|consortium):/.test(type))) {
     expect(JSON.stringify(inputs)).not.toContain(process.cwd());
     expect(JSON.stringify(inputs)).not.toContain(`"${homedir()}/`);
   }

@@ -155,7 +155,7 @@ describe("the private keys", () => {
 
   test("are marked as secret in every input, and are in no step's spec or command line", () => {
     for (const { name, type, inputs } of added.all) {
-      const { stdin: _, ...visible } = inputs;
+      const { stdin: _, secrets: _secrets, ...visible } = inputs;
       expect([name, found(maskSecrets(inputs))]).toEqual([name, []]);
       if (/^(command|consortium):/.test(type)) expect([name, found(visible)]).toEqual([name, []]);
     }

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from "vitest";
 import { planNetwork } from "../../src/topology/plan.js";
 import { gateOf } from "../../src/topology/plan-text/gates.js";
 import { settingsOf, withCouchdb } from "../../src/topology/testing/stack.js";
-import { type Registration, runProgram } from "./program.js";
+import { isComponent, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 const stack = withCouchdb(referencedStack());
@@ -13,7 +13,7 @@ beforeAll(async () => {
 }, 120_000);
 
 const findResource = (name: string) => {
-  const found = all.find((one) => one.name === name && !one.type.startsWith("consortium:"));
+  const found = all.find((one) => one.name === name && !isComponent(one));
   if (!found) throw new Error(`the program registers no ${name}`);
   return found;
 };

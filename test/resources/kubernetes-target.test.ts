@@ -69,8 +69,8 @@ test("no resource of a member changes before the previous member is in sync", ()
 });
 
 test("the preflight dry-runs exactly the objects that the program creates", () => {
-  const { stdin } = registered.find(({ name }) => name === "preflight")?.inputs ?? {};
-  const { objects } = JSON.parse(Object(stdin).value) as { objects: Manifest[] };
+  const { secrets } = registered.find(({ name }) => name === "preflight")?.inputs ?? {};
+  const { objects } = JSON.parse(Object(secrets).value) as { objects: Manifest[] };
   // The hash and the provider's annotations are added later.
   const text = (kind: string | undefined, { metadata, spec }: Record<string, unknown>) =>
     stringify(

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { StackInput } from "../../src/config/schema.js";
 import type { ReferenceStack } from "../../src/topology/testing/stack.js";
-import { isSecret, type Registration, runProgram } from "./program.js";
+import { isComponent, isSecret, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 let all: Registration[] = [];
@@ -15,7 +15,7 @@ function withTls(stack: ReferenceStack): StackInput {
 }
 
 const named = (name: string): Registration => {
-  const [found] = all.filter((one) => one.name === name && !one.type.startsWith("consortium:"));
+  const [found] = all.filter((one) => one.name === name && !isComponent(one));
   if (!found) throw new Error(`no resource ${name}`);
   return found;
 };
@@ -70,11 +70,11 @@ describe("a gate", () => {
     { gate: "kafka-healthy", keys: ["KEY of messaging-kafka-operator-key"] },
     { gate: "orderers-healthy", keys: [] },
     { gate: "peers-Org1-ready", keys: [] },
-  ])("named $gate receives the keys $keys only on stdin, marked as secret", ({ gate, keys }) => {
-    const { stdin, ...rest } = named(gate).inputs;
+  ])("named $gate receives the keys $keys only in its secrets, marked as secret", ({ gate, keys }) => {
+    const { secrets, ...rest } = named(gate).inputs;
     expect(keysIn(rest)).toEqual([]);
-    expect(keysIn(stdin ?? "")).toEqual(keys);
-    if (keys.length > 0) expect(isSecret(stdin)).toBe(true);
+    expect(keysIn(secrets ?? "")).toEqual(keys);
+    if (keys.length > 0) expect(isSecret(secrets)).toBe(true);
   });
 
   test("has a non-secret spec that marks the port as requiring client certificates", () => {

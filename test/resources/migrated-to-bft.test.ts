@@ -31,5 +31,5 @@ test("a network migrated from Raft accepts a BFT stack file, without a system ch
   expect(names).toContain("fabric-transition-1");
   expect(names).not.toContain("fabric-no-system-channel");
   const firstBlock = registered.find(({ name }) => name === "mychannel-genesis");
-  expect(firstBlock?.inputs.create).toMatch(/ genesis$/);
+  expect(firstBlock?.type).toBe("consortium:fabric:GenesisBlock");
 }, 120_000);

@@ -32,7 +32,7 @@ test("a network migrated from Kafka accepts a Raft stack file and retains the tr
   expect(names).toContain("fabric-no-system-channel");
   expect(names).toContain("mychannel-config");
   const firstBlock = registered.find(({ name }) => name === "mychannel-genesis");
-  expect(firstBlock?.inputs.create).toMatch(/ first-block$/);
+  expect(firstBlock?.type).toBe("consortium:fabric:FetchedGenesisBlock");
   // A protected resource would prevent all of its dependencies from being destroyed.
   expect(firstBlock).toMatchObject({
     protect: false,

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { stringify } from "yaml";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import { byName } from "../../src/topology/names.js";
-import { type Registration, revealed } from "./program.js";
+import { isComponent, type Registration, revealed } from "./program.js";
 
 const project = resolve(import.meta.dirname, "../..");
 
@@ -29,7 +29,7 @@ export function expectPins(file: string, pins: string): void {
  */
 export function pinsOf(registered: readonly Registration[], temporary: readonly string[]): string {
   const created = registered.filter(
-    ({ type }) => !type.startsWith("consortium:") && !type.startsWith("pulumi:pulumi"),
+    ({ type, inputs }) => !isComponent({ type, inputs }) && !type.startsWith("pulumi:pulumi"),
   );
   const types = [...new Set(created.map(({ type }) => type))].sort(byName);
   const pins = types.map((type) => {

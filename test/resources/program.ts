@@ -214,3 +214,7 @@ export function maskSecrets(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, maskSecrets(inner)]));
 }
+
+/** Checks whether a resource is one of the package's components, and not a resource of its provider. */
+export const isComponent = ({ type, inputs }: Pick<Registration, "type" | "inputs">) =>
+  type.startsWith("consortium:") && inputs.spec === undefined;

@@ -16,7 +16,7 @@ export async function expectRestoreGate(
   const ofType = (pattern: RegExp) => all.filter(({ type }) => pattern.test(type));
   const [volumes, workloads] = [ofType(types.volume), ofType(types.workload)];
   const gate = all.find(({ name }) => name === "restore");
-  expect(gate?.inputs.create).toMatch(/ await-restore$/);
+  expect(gate?.type).toBe("consortium:gate:Restore");
   expect(Math.min(volumes.length, workloads.length)).toBeGreaterThanOrEqual(13);
   expect(gate?.dependsOn).toEqual(expect.arrayContaining(volumes.map(({ name }) => name)));
   // The loop also visits the names that it adds.

@@ -35,8 +35,8 @@ beforeAll(async () => {
     {
       "Org1-ca-key": { privateKeyPem: ca.key },
       "Org1-ca-cert": { certPem: ca.certificate },
-      "mychannel-genesis-hash": { stdout: '{"hash":"cc"}' },
-      "system-channel-genesis-hash": { stdout: '{"hash":"dd"}' },
+      "mychannel-genesis-hash": { result: { hash: "cc" } },
+      "system-channel-genesis-hash": { result: { hash: "dd" } },
     },
   );
 }, 120_000);

@@ -67,7 +67,7 @@ test("each server pulls the image for its own architecture, under the same name"
     ["u1", "amd64.tar"],
     ["m1", "arm64.tar"],
   ] as const) {
-    const image = all.find(({ aliases }) => aliases.join().endsWith(`::${nginx}-on-${server}`));
+    const image = all.find(({ name }) => name.startsWith("nginx-1.22-") && name.endsWith(`-on-${server}`));
     expect(image?.provider).toBe(`${server}-docker`);
     expect(image?.inputs.name).toBe(`10.0.0.1:5000/wefe-fixture/nginx-1.22@${await digestIn(archive)}`);
   }
@@ -76,8 +76,10 @@ test("each server pulls the image for its own architecture, under the same name"
 
 test("each container runs its server's image", () => {
   const container = "docker:index/container:Container";
-  expect(named(container, "test-union-wefe-manager-website")?.inputs.image).toBe(`sha256:${nginx}-on-u1`);
-  expect(named(container, "test-alpha-iam-web")?.inputs.image).toBe(`sha256:${nginx}-on-m1`);
+  expect(named(container, "test-union-wefe-manager-website")?.inputs.image).toMatch(
+    /^sha256:nginx-1.22-\w+-on-u1$/,
+  );
+  expect(named(container, "test-alpha-iam-web")?.inputs.image).toMatch(/^sha256:nginx-1.22-\w+-on-m1$/);
 });
 
 test("both archives are pushed to the registry, each image under its own digest", async () => {

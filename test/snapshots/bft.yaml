@@ -1,69 +1,91 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: dd50cefed18ee5fa
-  bar.org5.example.com-quorum-check: 0c5b59ca7889dcf3
-  fabric-genesis: 0af7cb3ac3b607d6
-  fabric-teardown: f278ceadda45c125
-  foo27.org5.example.com-in-sync: 5300e2f148f1d39f
-  foo27.org5.example.com-quorum-check: c61e229bd3b7a0ee
-  images-push: 43ab528e4b7c3f39
-  images-registry-ready: 1e15444a9c0f02f1
-  mycc-23664-mychannel-bar.org5.example.com-ready: 0adbb662f74bac1d
-  mycc-23664-mychannel-foo27.org5.example.com-ready: abc9ad2a6dc99bae
-  mycc-23664-mychannel-peer0.org1.example.com-ready: ae5de8acff915e15
-  mychannel-anchors-Org1: 79a2aab695f36a67
-  mychannel-anchors-Org5: c6ee265fd3835d5d
-  mychannel-config: 9c7cfc2b69c4f27c
-  mychannel-genesis: fbf486093cd3190a
-  mychannel-genesis-hash: 294dd6552458a368
-  mychannel-join-Org1: 472ef158e0f24de8
-  mychannel-join-Org5: c8cddb11ecaa1fde
-  mychannel-managed: 10d500d529678674
-  mychannel-mycc-approve-Org1: 7e01743f14688b4f
-  mychannel-mycc-approve-Org5: 189cbaa73a4789db
-  mychannel-mycc-commit: beab799b05fdc67a
-  mychannel-mycc-install-Org1: 75848ded1dbd0f53
-  mychannel-mycc-install-Org5: be24b08f267825ad
-  mychannel-smoke: f9423d7cd0c71e0a
-  orderer0.example.com-in-sync: 47bfd033be019d65
-  orderer0.example.com-quorum-check: 8ed8959582f3a76c
-  orderer1.example.com-in-sync: cd2b4b7050c5e2f7
-  orderer1.example.com-quorum-check: 4b41086a7f749dd1
-  orderer2.example.com-in-sync: e4962b8f4f8c8ff1
-  orderer2.example.com-quorum-check: a51d46d56bea83cb
-  orderer3.example.com-in-sync: e6f5640d365aceb1
-  orderer3.example.com-quorum-check: 3258939630e2a668
-  orderers-healthy: 1e9beb7eb69e3bab
-  orderers-ready: ce62de644ec37018
-  peer0.org1.example.com-in-sync: 256412866a1d0a2f
-  peer0.org1.example.com-quorum-check: 24df649e8afaaba4
-  peers-Org1-healthy: bf0a3580a614bf22
-  peers-Org1-ready: 806c44733df2f40c
-  peers-Org5-healthy: b4537e89162b2117
-  peers-Org5-ready: 0834fed5c6ffba61
-  preflight: 55164f5fdf663d7f
-  revision: e298ec1b3cc1c058
-  revision-publish: dd868c812ad1448f
-  s1-hosts: e42c78b23eec25c1
-  s1-prepare: 0096402ffeea2467
-  s2-hosts: 947b0ef3a6615eae
-  s2-prepare: 771a91b2e5a130fd
-  s3-hosts: 36e1184d0f13dd03
-  s3-prepare: 99f166b11e4504e9
-  s4-hosts: 43db940c81ddbf56
-  s4-load-images: 9a8dc009daf5aef5
-  s4-prepare: dfa035e8dbf1b926
+  bar.org5.example.com-quorum-check: c68d215c89c2c17f
+  fabric-teardown: 296b294dddbcabed
+  foo27.org5.example.com-quorum-check: 88533cfd929f022e
+  orderer0.example.com-quorum-check: 60f8ae5e29836ab4
+  orderer1.example.com-quorum-check: 786753441bf2cd14
+  orderer2.example.com-quorum-check: ef964d04cc55fc3e
+  orderer3.example.com-quorum-check: 7088199c0a8ba93b
+  peer0.org1.example.com-quorum-check: cd5c3faf59572936
+  s1-prepare: 2bb16e349526fd7e
+  s2-prepare: f86121ff28855e32
+  s3-prepare: b2a090782a0e2ab7
+  s4-prepare: 5ac45ba88cfc6d1c
+consortium:fabric:AnchorPeers:
+  mychannel-anchors-Org1: 8d38bf9ecdbb162f
+  mychannel-anchors-Org5: 90788962e350d32d
+consortium:fabric:ChaincodeApproval:
+  mychannel-mycc-approve-Org1: bcbfe30363d8b4cc
+  mychannel-mycc-approve-Org5: 6c674b2ee8c9182d
+consortium:fabric:ChaincodeDefinition:
+  mychannel-mycc-commit: 46ca1d1ab2ce48dc
+consortium:fabric:ChaincodePackage:
+  mychannel-mycc-install-Org1: 5570e4e7ed0e8cb2
+  mychannel-mycc-install-Org5: c223db2ad31d5428
+consortium:fabric:ChannelConfig:
+  mychannel-config: 8fe294fd85b05234
+consortium:fabric:ChannelMembership:
+  mychannel-join-Org1: 78b578e2762ac9cf
+  mychannel-join-Org5: b6693de8af4618b3
+consortium:fabric:GenesisBlock:
+  mychannel-genesis: b8cb5a3e9da3aa56
+consortium:fabric:GenesisHash:
+  mychannel-genesis-hash: 5745cac13bf4c026
+consortium:fabric:GenesisRecord:
+  fabric-genesis: fc3546226cb10c69
+consortium:fabric:ManagedSettings:
+  mychannel-managed: 564ba0ffe9d34f7a
+consortium:gate:Healthy:
+  orderers-healthy: 93af6aa285147026
+  peers-Org1-healthy: b047bc59f96805e1
+  peers-Org5-healthy: 9cc210e232e2e108
+consortium:gate:InSync:
+  bar.org5.example.com-in-sync: 59b7cad628f11a38
+  foo27.org5.example.com-in-sync: 37df4c771bc9f60c
+  orderer0.example.com-in-sync: ddece4a22fcb5487
+  orderer1.example.com-in-sync: a32cfce5519b6364
+  orderer2.example.com-in-sync: 6eda39ee4845b8ab
+  orderer3.example.com-in-sync: e3bf40d831ebd6cb
+  peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
+consortium:gate:Preflight:
+  preflight: 815f6c9064d1be1d
+consortium:gate:Ready:
+  orderers-ready: 2549dac5dad6937f
+  peers-Org1-ready: c8c005ef623c0f6f
+  peers-Org5-ready: f3a23accb5eacf7c
+consortium:gate:Registry:
+  images-registry-ready: 8daf8f7e6acac977
+consortium:gate:Service:
+  mycc-23664-mychannel-bar.org5.example.com-ready: 0f1ef0fc964168ad
+  mycc-23664-mychannel-foo27.org5.example.com-ready: d90540c64bcc11e3
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 526ec37dccd4b067
+consortium:gate:SmokeTest:
+  mychannel-smoke: 0dad7b056d3909a4
+consortium:images:Load:
+  s4-load-images: 11f1ad5beb9706f7
+consortium:images:Push:
+  images-push: 0ab903c18c6a3711
+consortium:index:PublishedRevision:
+  revision-publish: 7433cdfa7a331f8e
+consortium:index:Revision:
+  revision: f02201e949ec4ed9
+consortium:server:HostsFile:
+  s1-hosts: bdbc70a2751fe512
+  s2-hosts: 6880620608241c4f
+  s3-hosts: f930ed465a4869a7
+  s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: b562f7dded2b677e spec 95c75a0caa04ce7a
-  bft-foo27.org5.example.com: 499de2b3a0986e52 spec 1a74e2af7d6f2c49
-  bft-mycc-23664-mychannel-bar.org5.example.com: 4d6a28dd46b0a410 spec 09827d363b739d4d
-  bft-mycc-23664-mychannel-foo27.org5.example.com: d6b2349eb0564f35 spec c56aac45ab740a89
-  bft-mycc-23664-mychannel-peer0.org1.example.com: 9fd6af96c2e4f7ea spec be6a93ec9948b1b3
-  bft-orderer0.example.com: 638abbad7e90684b spec 82b292bf8b06c511
-  bft-orderer1.example.com: a4fb8539d9a3533a spec 5f4d3935f765ccfd
-  bft-orderer2.example.com: 902b48f033ab23e2 spec 24a8b4edd547dba7
-  bft-orderer3.example.com: 775d4755f92e8419 spec 47562aded63185cc
-  bft-peer0.org1.example.com: 16771d8049c52953 spec 2ca9cd872a6cec7c
-  bft-registry: d9a70541ecac86db spec 10518544e3558ddf
+  bft-bar.org5.example.com: 81b9e349cd38cf33 spec addcbb1bbb62a368
+  bft-foo27.org5.example.com: 0d57592c92ea57bb spec 277d853c7715adcf
+  bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
+  bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
+  bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
+  bft-orderer0.example.com: 5e718d378e7576d5 spec b3b5347c4c5eab46
+  bft-orderer1.example.com: 79a034ceca45055a spec be80515765cd362d
+  bft-orderer2.example.com: 897d4415f3f3b68e spec 05fc63ddc03f30d5
+  bft-orderer3.example.com: 9e1995b0e5620ff5 spec 819d95764e4c8a2d
+  bft-peer0.org1.example.com: 7593660620bbe665 spec 3d9c26a772763059
+  bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461
   bft-chaincode-on-s3: 2c622b328c02e461
@@ -94,10 +116,10 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 949b5346afb9f980
   mychannel-channel-status: 14dd6835cbb5dfa3
   mychannel/mycc-chaincode-status: dfa17a3cace60253
-  orderers-version-status: d382bd067628a76c
-  peers-Org1-version-status: 5b7cf9002934ba7d
-  peers-Org5-version-status: 372e68b978ffc310
-  status-format: 29d1372a56187d16
+  orderers-version-status: e556df73144e76a2
+  peers-Org1-version-status: 26b4ac09c4ae5a52
+  peers-Org5-version-status: e034faee5c5a15c3
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

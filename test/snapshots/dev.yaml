@@ -1,66 +1,88 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: fbb0042d9a0d7cb9
-  bar.org5.example.com-quorum-check: 590a57bc8685b025
-  fabric-genesis: e572fc60e0f8eaa8
-  fabric-teardown: 2a022d899a6cc479
-  foo27.org5.example.com-in-sync: 885d430108460537
-  foo27.org5.example.com-quorum-check: 0837872dddcbded0
-  images-push: da6a4438142f88c4
-  images-registry-ready: 1c9402a4ed4ba55c
-  mycc-23664-mychannel-bar.org5.example.com-ready: 1d31fcf6507a6714
-  mycc-23664-mychannel-foo27.org5.example.com-ready: c05ee0f89d9ac600
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 253085bb4d8e0bf7
-  mychannel-anchors-Org1: c848cafb7f03aea3
-  mychannel-anchors-Org5: ec036095f6df4580
-  mychannel-config: fb86b8f2aa703e6e
-  mychannel-genesis: ac764917840f4326
-  mychannel-genesis-hash: 78c25da2bdbbafb2
-  mychannel-join-Org1: 7ba1670767ed798e
-  mychannel-join-Org5: 23ad4fd74568369f
-  mychannel-managed: 073a27e165572ca7
-  mychannel-mycc-approve-Org1: da4430c01e1cdd79
-  mychannel-mycc-approve-Org5: 9ffbf2cd64d7febc
-  mychannel-mycc-commit: 520003cbaadf94dd
-  mychannel-mycc-install-Org1: 72df0a7e900ac2b3
-  mychannel-mycc-install-Org5: 5f86314d9a865e2e
-  mychannel-smoke: 749fa6cbea72d103
-  orderer0.example.com-in-sync: c0a9fe6b1e3fd8f4
-  orderer0.example.com-quorum-check: 78db8c1ec3b90981
-  orderer1.example.com-in-sync: 575ae9bdc0b355c7
-  orderer1.example.com-quorum-check: f2fdb396f808d5a6
-  orderer2.example.com-in-sync: eb1b6e459a59459f
-  orderer2.example.com-quorum-check: e003015a602a66dd
-  orderers-healthy: c1f6d657a83800bd
-  orderers-ready: 6e85d2b7f76e7cd4
-  peer0.org1.example.com-in-sync: 5c64d5874d75e0aa
-  peer0.org1.example.com-quorum-check: c2e6cf6a3d3decfb
-  peers-Org1-healthy: 6566d29c205a686f
-  peers-Org1-ready: 77b033c5a4d0cf79
-  peers-Org5-healthy: c69169c90854756d
-  peers-Org5-ready: 48e4ab86adc221ee
-  preflight: 6c64a8a83f1add81
-  revision: e67ac829bd4c1ad4
-  revision-publish: 4ecc47127fe884c9
-  s1-hosts: aca5e7792788be67
-  s1-load-images: 5d2205728ec07232
-  s1-prepare: bc41ebe69a6e3408
-  s2-hosts: 30c52a33259650ed
-  s2-prepare: 20df1d13c5aa8d78
-  s3-hosts: 4d2575f44e29893c
-  s3-prepare: 33fcb8a891e27d7e
-  s4-hosts: 1fe0356160ed01c0
-  s4-prepare: 7beadd07b227ec53
+  bar.org5.example.com-quorum-check: 4c6206997cc796d6
+  fabric-teardown: f34323f0de33b69b
+  foo27.org5.example.com-quorum-check: 0c360f680c6e8e57
+  orderer0.example.com-quorum-check: e4a79a3f4d9a2ea3
+  orderer1.example.com-quorum-check: 9cb1be783748c8c5
+  orderer2.example.com-quorum-check: b9dafbfea725b0b2
+  peer0.org1.example.com-quorum-check: 59703b3190bec9b4
+  s1-prepare: 95769baa6c23fab4
+  s2-prepare: 3f8c85aa2ffdac92
+  s3-prepare: 7cf06ad35d0292ba
+  s4-prepare: 17fba13f633d68c5
+consortium:fabric:AnchorPeers:
+  mychannel-anchors-Org1: 2a2227de74068c15
+  mychannel-anchors-Org5: 2f96182910639ba6
+consortium:fabric:ChaincodeApproval:
+  mychannel-mycc-approve-Org1: def109f1514dd534
+  mychannel-mycc-approve-Org5: 9a1653b99f2db3e1
+consortium:fabric:ChaincodeDefinition:
+  mychannel-mycc-commit: cf8f32bf6dabe09a
+consortium:fabric:ChaincodePackage:
+  mychannel-mycc-install-Org1: 57c446f899b7d852
+  mychannel-mycc-install-Org5: a7d1ae9d3daf1596
+consortium:fabric:ChannelConfig:
+  mychannel-config: 3af790fafd1f5057
+consortium:fabric:ChannelMembership:
+  mychannel-join-Org1: 92c553371d0fbcd8
+  mychannel-join-Org5: 31f67d5581da809f
+consortium:fabric:GenesisBlock:
+  mychannel-genesis: fa67c5e3fca84c9d
+consortium:fabric:GenesisHash:
+  mychannel-genesis-hash: 74e70e189380a74b
+consortium:fabric:GenesisRecord:
+  fabric-genesis: d984dca25e3a273c
+consortium:fabric:ManagedSettings:
+  mychannel-managed: 86fb006c2afcb255
+consortium:gate:Healthy:
+  orderers-healthy: 75701edeca837bda
+  peers-Org1-healthy: c8f2ce60699e859b
+  peers-Org5-healthy: 0d62d05230727e34
+consortium:gate:InSync:
+  bar.org5.example.com-in-sync: e8ac34b7aa1dfccd
+  foo27.org5.example.com-in-sync: 72148dd30e1b2872
+  orderer0.example.com-in-sync: 39f2477f58f21c47
+  orderer1.example.com-in-sync: 9ce12fd57812eb9b
+  orderer2.example.com-in-sync: e04213af6814b4c3
+  peer0.org1.example.com-in-sync: 514e7002170aa5e3
+consortium:gate:Preflight:
+  preflight: 86a1f8668a17df57
+consortium:gate:Ready:
+  orderers-ready: dc20712a82f7869b
+  peers-Org1-ready: b2f6cb7819f716df
+  peers-Org5-ready: a4b3ebfcfb1515cd
+consortium:gate:Registry:
+  images-registry-ready: 6a85ef0cac3bbaec
+consortium:gate:Service:
+  mycc-23664-mychannel-bar.org5.example.com-ready: cf8d39491e170934
+  mycc-23664-mychannel-foo27.org5.example.com-ready: a1fc8b1b02dd9227
+  mycc-23664-mychannel-peer0.org1.example.com-ready: d065d7f38e230810
+consortium:gate:SmokeTest:
+  mychannel-smoke: c2871d6bc6653357
+consortium:images:Load:
+  s1-load-images: 97910ca3584fdbd9
+consortium:images:Push:
+  images-push: 94f0f6161fd3e88e
+consortium:index:PublishedRevision:
+  revision-publish: e27adef6cdafa36e
+consortium:index:Revision:
+  revision: 55510feb932a3df9
+consortium:server:HostsFile:
+  s1-hosts: e167a411803656a7
+  s2-hosts: 70b69bae8741eb20
+  s3-hosts: fb6f9e72dc7132a1
+  s4-hosts: ef3d15a791a58d35
 docker:index/container:Container:
-  dev-bar.org5.example.com: 2030515eb454824b spec 5754a4844ce9064f
-  dev-foo27.org5.example.com: b3fc381175cd5e7f spec 540327db12a1aa42
-  dev-mycc-23664-mychannel-bar.org5.example.com: bef16dec56c1ba32 spec 12d046165f70c104
-  dev-mycc-23664-mychannel-foo27.org5.example.com: 7d250979d8848929 spec e8e20500257cc57b
-  dev-mycc-23664-mychannel-peer0.org1.example.com: cd33dc3370a0049d spec d61d3906989b8d14
-  dev-orderer0.example.com: 242afec441a23cee spec a8ec7ca6139fe5d0
-  dev-orderer1.example.com: 0365d74f033b2f7c spec 92e0a840a35afb83
-  dev-orderer2.example.com: 503e94e6a8b5f245 spec b9d602a126b43b80
-  dev-peer0.org1.example.com: 2e14b0595e382bba spec 9e9739264035d4b1
-  dev-registry: 463df2032afdd5cc spec bb631728a4c51bdf
+  dev-bar.org5.example.com: d648ba5a432cec78 spec 4ce0dce3cfa567dc
+  dev-foo27.org5.example.com: b1009520b919b863 spec fddbfd8460ce9d0a
+  dev-mycc-23664-mychannel-bar.org5.example.com: c422ddaea6d4f9e4 spec 24cb23911b867b5a
+  dev-mycc-23664-mychannel-foo27.org5.example.com: 8e1e17dcb115be3b spec d2ffdd514a18d367
+  dev-mycc-23664-mychannel-peer0.org1.example.com: a8d1282c345a6d31 spec 1efc4ea07b756ead
+  dev-orderer0.example.com: 833a787131846fcc spec 0184da8da77e25cc
+  dev-orderer1.example.com: c95012499b5fe1ee spec fde12671829d9f9d
+  dev-orderer2.example.com: bd13e4c78d127338 spec c5528e33a9e101fb
+  dev-peer0.org1.example.com: 37f8b8fd510900b4 spec 8b7077279d69ff9e
+  dev-registry: a3bf7acea3e3ff4e spec b9d8a181f90f7624
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff
   dev-chaincode-on-s3: 64de3d4c8fdc52ff
@@ -89,10 +111,10 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 1e15e31d886747ed
   mychannel-channel-status: a9a465794ec10b06
   mychannel/mycc-chaincode-status: dfa17a3cace60253
-  orderers-version-status: 51e3f73a06c5331b
-  peers-Org1-version-status: b45ac4787d470cdd
-  peers-Org5-version-status: 7e38d14c8de571f8
-  status-format: 29d1372a56187d16
+  orderers-version-status: a710c7327d432f46
+  peers-Org1-version-status: b6a147f1e87e7272
+  peers-Org5-version-status: ebfddb13dacc4563
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

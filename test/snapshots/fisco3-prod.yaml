@@ -1,46 +1,55 @@
 command:local:Command:
-  a1-prepare: bb5711ea81158fd9
-  a2-prepare: 780f2f3f078b419b
-  auditor0-in-sync: a6356302c4d79e96
-  auditor0-quorum-check: 28fe3387ef77a33d
-  auditor1-in-sync: 58d997dae3a42fe7
-  auditor1-quorum-check: fdc05fd7e1294294
-  b1-prepare: f8fc06046ad42a79
-  b2-prepare: da32439d975132a8
-  bank0-in-sync: 96329e7974318f62
-  bank0-quorum-check: 2e552629e081f683
-  bank1-in-sync: 8cb3ea48be259074
-  bank1-quorum-check: 3416c237dcdadc9c
-  c1-prepare: b6df3c14861e645b
-  c2-prepare: 477456c62d03db6f
-  d1-prepare: ecfd6e65d726a7d2
-  d2-prepare: 38e79c927747a022
-  exchange0-in-sync: 08c337c7c845458a
-  exchange0-quorum-check: 6d79970f121e2d6f
-  exchange1-in-sync: e07bcdb442679abe
-  exchange1-quorum-check: a875d6172f70c81c
-  fisco-healthy: d13c78ba5232ae7c
-  fisco-genesis: a6bf2ed4ce62b96e
-  fisco-membership: ef92781cdc4aa5dd
-  fisco-ready: 8618f703074f5a06
-  fisco-record: b2dc449249c1690c
-  insurer0-in-sync: 75a92214bc40793d
-  insurer0-quorum-check: 7b4e0ae253af21ed
-  insurer1-in-sync: 888677916f02d6db
-  insurer1-quorum-check: 348ee11582ed0668
-  network-teardown: 07aa59142056c600
-  preflight: 22652d449b2f3841
-  revision: 2d017f38087a628c
-  revision-publish: e0c2db940fbffdee
+  a1-prepare: 1308b130f246230e
+  a2-prepare: 51dd7cc90f68861c
+  auditor0-quorum-check: 0def166a93920042
+  auditor1-quorum-check: 2d9b2c4c75256dae
+  b1-prepare: d113507d9c5f4980
+  b2-prepare: 2cccd5bd8afe6c14
+  bank0-quorum-check: d26689e3e96bc329
+  bank1-quorum-check: 87d7df65eeed3b28
+  c1-prepare: d4ca7e5197b5a833
+  c2-prepare: 8a6bba94144c1fef
+  d1-prepare: 02cf72436bec9040
+  d2-prepare: 80919fc87128ca55
+  exchange0-quorum-check: 3d333480f32b3a35
+  exchange1-quorum-check: 044835bcffdbf408
+  insurer0-quorum-check: 17e2c657b17e0b74
+  insurer1-quorum-check: c7dadd0c585f7a35
+  network-teardown: 8c57ad5fbbef3a24
+consortium:fisco:ChainRecord:
+  fisco-record: 39ea5fac7a1eea62
+consortium:fisco:ConsensusMembership:
+  fisco-membership: 4f3111341b310809
+consortium:fisco:GenesisRecord:
+  fisco-genesis: 57825c5b5ef93ce8
+consortium:gate:Healthy:
+  fisco-healthy: 0516e1f85cf3945d
+consortium:gate:InSync:
+  auditor0-in-sync: 28a8fa4e3fda2288
+  auditor1-in-sync: 154b4bf88f89e040
+  bank0-in-sync: 5b5fa9e20e9a9df0
+  bank1-in-sync: 952879a5da07facc
+  exchange0-in-sync: 5095a4ddc15908d2
+  exchange1-in-sync: 97129aab3a0937cc
+  insurer0-in-sync: b213de37334e8656
+  insurer1-in-sync: 0a77c04db41e3c6e
+consortium:gate:Preflight:
+  preflight: dd90ddcb94218219
+consortium:gate:Ready:
+  fisco-ready: d92cd7d40624f82c
+consortium:index:PublishedRevision:
+  revision-publish: 6cce9760e2fb4bc5
+consortium:index:Revision:
+  revision: e755ccbd3587cc54
 docker:index/container:Container:
-  fisco3-prod-auditor0: cd3bb5b0db87e7c4 spec 792f16220cd12f38
-  fisco3-prod-auditor1: afd05827215dfbb3 spec 04a12f04ec0ebb6c
-  fisco3-prod-bank0: 00180c430ee0e95a spec f6b6cdb663ba542a
-  fisco3-prod-bank1: 33617d6d60572107 spec d9d4a166a04109b6
-  fisco3-prod-exchange0: d8fa404a06fc2b54 spec 1fb6143f9a1bd84b
-  fisco3-prod-exchange1: 88c6bde4694fff0c spec c907d6ef5d631f95
-  fisco3-prod-insurer0: f27b0f7193330d66 spec 402c85db1f3c3239
-  fisco3-prod-insurer1: 2284ed49fe5e118f spec e732bec748a5b89c
+  fisco3-prod-auditor0: 94919fb1fdbf1240 spec 847d51d1cf14f418
+  fisco3-prod-auditor1: befaf32118b73c98 spec f25567b223f5761b
+  fisco3-prod-bank0: 9d974358a1a6fe32 spec 498f8b61f3009e82
+  fisco3-prod-bank1: 0731ed92e06013a3 spec 8710645c4d88828b
+  fisco3-prod-exchange0: a505f7a5ba460183 spec 20c0d4e7669a2a5b
+  fisco3-prod-exchange1: 9ec9b70193ea3594 spec 6e65b9ad6d779560
+  fisco3-prod-insurer0: 52272e097e25fbe1 spec c8e8df8289dab928
+  fisco3-prod-insurer1: f5affbfe517915f4 spec 9506f92524a7c918
 docker:index/remoteImage:RemoteImage:
   fiscobcos-2c188c1b-on-a1: e3231dc58bf93f5e
   fiscobcos-2c188c1b-on-a2: e3231dc58bf93f5e
@@ -68,7 +77,7 @@ docker:index/volume:Volume:
   fisco3-prod-insurer1-data: 0e62b75eefe3bea0
   fisco3-prod-insurer1-log: 289d7cecc4dab1df
 pulumi:index:Stash:
-  status-format: 29d1372a56187d16
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   a1-docker: 33b86695b3826419
   a2-docker: 2612e09eeb037ba3

@@ -1,37 +1,49 @@
 command:local:Command:
-  a1-load-images: 71efef37a2095474
-  a1-prepare: 4dbf8f4935f52e22
-  a2-prepare: 823f8a8a28eff593
-  a3-prepare: aa193babb1ffb23f
-  a4-prepare: c50725b056237a62
-  fisco-healthy: acc5e486bbe5bff0
-  fisco-genesis: 87bbfbdc91247811
-  fisco-membership: 1e7a62aca11aaba0
-  fisco-ready: 66df92994d862367
-  fisco-record: b6e91dd45edb872e
-  images-push: 12f2bc11c7efa077
-  images-registry-ready: 3b9075c1127bfefb
-  network-teardown: 87d78b273c49462d
-  node0-in-sync: 7aea26941651a06b
-  node0-quorum-check: 2b5393580c747cec
-  node1-in-sync: 15ea13dacbb6ed0c
-  node1-quorum-check: 3d90b18c37348f5c
-  node2-in-sync: ed66f69f234039fa
-  node2-quorum-check: fcd8eb66f69726f6
-  node3-in-sync: a31331927dee76ce
-  node3-quorum-check: 5e2bbb42f6ef76c1
-  node4-in-sync: 13c10ff2b00711f7
-  node4-quorum-check: c664308d2ab7161a
-  preflight: f7fcb1f09b308960
-  revision: 0c380cd87d888871
-  revision-publish: a939cc5f95b2c3d2
+  a1-prepare: 3ea8be6a2c3857bc
+  a2-prepare: dc81853fac4b4f2c
+  a3-prepare: 1e4fd01df3798dd6
+  a4-prepare: 3c678488cbbb7597
+  network-teardown: 8db6373ff12bc72b
+  node0-quorum-check: 632fa8958554d5a0
+  node1-quorum-check: 51dfec62494743fc
+  node2-quorum-check: fda5572b8d4d07e1
+  node3-quorum-check: 9305372923e4fd02
+  node4-quorum-check: 7030597b982b2900
+consortium:fisco:ChainRecord:
+  fisco-record: e63c5d98dd741cf7
+consortium:fisco:ConsensusMembership:
+  fisco-membership: 3a275aca6c7213aa
+consortium:fisco:GenesisRecord:
+  fisco-genesis: 3b86e85ef72252eb
+consortium:gate:Healthy:
+  fisco-healthy: 8a0e69f3e7ab9c20
+consortium:gate:InSync:
+  node0-in-sync: fa8da634627cd161
+  node1-in-sync: 5b1a848db3530303
+  node2-in-sync: a1688d3d9bd2169a
+  node3-in-sync: 6e07636521251f1e
+  node4-in-sync: 37a06bdc001449f7
+consortium:gate:Preflight:
+  preflight: a57e19c7d3eb34d3
+consortium:gate:Ready:
+  fisco-ready: 404befa3ad8c4461
+consortium:gate:Registry:
+  images-registry-ready: aa36f258cc226894
+consortium:images:Load:
+  a1-load-images: 6f0280c83d10031b
+consortium:images:Push:
+  images-push: 2c3f092770a53365
+consortium:index:PublishedRevision:
+  revision-publish: 9224033ead1f4dda
+consortium:index:Revision:
+  revision: 11aac864138ef5e8
 docker:index/container:Container:
-  fisco3-node0: 3d90d7e0d7d70de0 spec 1c75ffb37f3dd495
-  fisco3-node1: 0505649fe49da6bd spec 5897f66bec8bf4cc
-  fisco3-node2: f48f05cc7fb11ec3 spec b652e6c2439fc816
-  fisco3-node3: 52dcbd8f845926d5 spec 7d37437aa817619d
-  fisco3-node4: 714f30644077138c spec 272294b311cd5bb6
-  fisco3-registry: cc110cd83ee28ef6 spec 57622ce08d690f77
+  fisco3-node0: c64cdabae9397570 spec 580afa31016125f6
+  fisco3-node1: 52f50c1542a29945 spec 41f20d5b40e53809
+  fisco3-node2: 7448b2433664a9ca spec 0ce5ea351666b57e
+  fisco3-node3: f9e52f1c0fbfac69 spec 082cc64d979cc0fa
+  fisco3-node4: 9e27f0b2f141616e spec 5d83c7614469a710
+  fisco3-registry: 6d5c2b651900bd52 spec f25544e9c593a1d2
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-air-ee026edd-on-a1: 4ae54f077c4a1cd3
   fisco-bcos-air-ee026edd-on-a2: 4ae54f077c4a1cd3
@@ -51,7 +63,7 @@ docker:index/volume:Volume:
   fisco3-node4-log: 867bd451aff324e8
   fisco3-registry-data: 242022c069fe7419
 pulumi:index:Stash:
-  status-format: 29d1372a56187d16
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   a1-docker: dbcffcf32ed42be4
   a2-docker: 3a6edf68e65f29f4

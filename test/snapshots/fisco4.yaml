@@ -1,36 +1,49 @@
 command:local:Command:
-  f1-load-images: 709ffaa1a0aa27a8
-  f1-prepare: 94aa8723b4f86eb2
-  f2-prepare: 3f29af50248c3ecb
-  f3-prepare: f68b7fab5d8ba2aa
-  f4-prepare: dc65d4ca6f28f1b3
-  fisco-console-ready: e69c99cf49d898e3
-  fisco-healthy: 87069a8a687064d0
-  fisco-genesis: 04c3883155da384e
-  fisco-membership: c4e853f3455e9762
-  fisco-ready: 8c71216f4a507e4e
-  fisco-record: b203131c16b8db40
-  images-push: 4de526eb47f3dbce
-  images-registry-ready: fdc784f48a9f2650
-  network-teardown: 8c3f584b58bf1b30
-  node0-in-sync: cf7e05210bc0b5f9
-  node0-quorum-check: a2a5cfa5c2f84b74
-  node1-in-sync: 4cd8ac412b4e2c89
-  node1-quorum-check: 50555b795761900f
-  node2-in-sync: 14db25b1c8a41514
-  node2-quorum-check: b9f1ae6d8860bdc9
-  node3-in-sync: d07892cce11325ee
-  node3-quorum-check: 9f9ed6941a6b6bb2
-  preflight: bcb2879edc4a7415
-  revision: 26fd09ec209c8e46
-  revision-publish: b7432c6b0d1c7c79
+  f1-prepare: 27f1e263eee01160
+  f2-prepare: f2ddd75ff05af60d
+  f3-prepare: 94c9b6f1667f64b2
+  f4-prepare: 9052ea7ee4cab127
+  network-teardown: 8a2963152d638a06
+  node0-quorum-check: e800c758ee1220bd
+  node1-quorum-check: 5bf439ce0fdc5221
+  node2-quorum-check: d016f19d380af335
+  node3-quorum-check: aed0efa2a1a9e4de
+consortium:fisco:ChainRecord:
+  fisco-record: d0ca4619d2425eab
+consortium:fisco:ConsensusMembership:
+  fisco-membership: 208e61d71315e481
+consortium:fisco:GenesisRecord:
+  fisco-genesis: 660261cd150f4d73
+consortium:gate:Healthy:
+  fisco-healthy: 340545c592e986de
+consortium:gate:InSync:
+  node0-in-sync: 984fc22bc668efee
+  node1-in-sync: 0e0209fb0775fcee
+  node2-in-sync: 59cd0e6860a5fdb2
+  node3-in-sync: 2cb116b079a72fa8
+consortium:gate:Preflight:
+  preflight: 380eb6d76a304119
+consortium:gate:Ready:
+  fisco-ready: dd165c5bc846d9c3
+consortium:gate:Registry:
+  images-registry-ready: f09e5971a8cb820a
+consortium:gate:Service:
+  fisco-console-ready: ef099206444cbfd7
+consortium:images:Load:
+  f1-load-images: 310126d9852042f6
+consortium:images:Push:
+  images-push: d2c30921aeb146e3
+consortium:index:PublishedRevision:
+  revision-publish: 059bd07a078871fa
+consortium:index:Revision:
+  revision: 7803f2a48386436d
 docker:index/container:Container:
-  fisco4-fisco-console: 844a7226414d966d spec bbfa1607dd2b8774
-  fisco4-node0: 0ef381e66542e9d0 spec 2361dba2436cf944
-  fisco4-node1: 1bc83da218fe15fd spec 5d3f475ecdc34632
-  fisco4-node2: 009e916b499ec89e spec 188ca2e531554150
-  fisco4-node3: 273856e9654ca980 spec 15e4c3e4cf10df90
-  fisco4-registry: 33b89d28fc3a75d2 spec 9fda0faf3ee35504
+  fisco4-fisco-console: 4697966c986621a5 spec 89d0b81baaa9ba1d
+  fisco4-node0: 228e7b3eac31f009 spec 2dfc430f554faf4c
+  fisco4-node1: 50499ab7f123dde1 spec ae2d75ac69f3d5b9
+  fisco4-node2: e9ed754392f7397c spec 09faf9be4b43e900
+  fisco4-node3: b0dd00f38ae41280 spec 430004fa30849459
+  fisco4-registry: 8ca657a059284bd0 spec 66eeec16fdbbec8b
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-9f6b26a0-on-f1: cf75f76284a271f2
   fisco-bcos-9f6b26a0-on-f2: cf75f76284a271f2
@@ -50,7 +63,7 @@ docker:index/volume:Volume:
   fisco4-node3-log: a7806fb6d5fee0b8
   fisco4-registry-data: 41b98ab69b065030
 pulumi:index:Stash:
-  status-format: 29d1372a56187d16
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   f1-docker: fefeb91250a720cb
   f2-docker: d2ba8ff47c5e09eb

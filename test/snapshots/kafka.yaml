@@ -1,90 +1,111 @@
 command:local:Command:
-  b1-load-images: 9c5de27b475da335
-  b1-prepare: 46279034c3471f80
-  b2-prepare: ed3fa3d62851ac6d
-  b3-prepare: d20bbd9a1305ddd5
-  b4-prepare: b2f914225016578f
-  bar.org5.example.com-in-sync: 11452cc8dafc2bd0
-  bar.org5.example.com-quorum-check: 82df0a3666e2838f
-  fabric-genesis: a11ebb0f334dc315
-  fabric-teardown: 42358ffdc0c9cb79
-  foo27.org5.example.com-in-sync: 5bbbf2256c41dca6
-  foo27.org5.example.com-quorum-check: 75a52a8e39ac0cad
-  images-push: 114c40fd227951d5
-  images-registry-ready: dd0d371665da301f
-  kafka-healthy: d12a4a34d8d89253
-  kafka-ready: 801d57bf995c8393
-  kafka1-in-sync: 7b45976274cd277e
-  kafka1-quorum-check: 0547c57963489860
-  kafka2-in-sync: 9402cddb25f1535c
-  kafka2-quorum-check: b7b421244da622b7
-  kafka3-in-sync: 2f14039c8e5bbd99
-  kafka3-quorum-check: 5b462bf1992a4998
-  kafka4-in-sync: 7f0b3dcc8abe739f
-  kafka4-quorum-check: 1b701833a9b06d50
-  mycc-23664-mychannel-bar.org5.example.com-ready: 10bc81afb8bd960c
-  mycc-23664-mychannel-foo27.org5.example.com-ready: 3a6e79db6548d48d
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 83b831348ea093f1
-  mychannel-anchors-Org1: 0a3a236f1cfd3cfe
-  mychannel-anchors-Org5: ffb57ab10b37a46a
-  mychannel-channel: 706fe262153ad424
-  mychannel-config: 3bddf2dc82a123a1
-  mychannel-genesis-hash: 33071876bd5986a8
-  mychannel-join-Org1: a256ac33196ef666
-  mychannel-join-Org5: 62e768393f110e6d
-  mychannel-managed: 205b3b0942dd0652
-  mychannel-mycc-approve-Org1: 87b5c113cb8717d5
-  mychannel-mycc-approve-Org5: d8b6a55f2f8ff447
-  mychannel-mycc-commit: c11e1fc5db80ec85
-  mychannel-mycc-install-Org1: 4dd65591a3cd56bf
-  mychannel-mycc-install-Org5: 8199400c4ad0430c
-  mychannel-smoke: 1e906fd9dd63dd9e
-  orderer0.example.com-in-sync: 2b2729d5d9004c53
-  orderer0.example.com-quorum-check: 0bd6893082f985b5
-  orderer1.example.com-in-sync: ea38be686f04e074
-  orderer1.example.com-quorum-check: 201dea21b8ab715f
-  orderer2.example.com-in-sync: a4f361dbef0a4852
-  orderer2.example.com-quorum-check: 83b4cc1497636cbd
-  orderers-healthy: ad5338ef950f1063
-  orderers-ready: b9462236caa2ad6c
-  peer0.org1.example.com-in-sync: fa6595590bca60d6
-  peer0.org1.example.com-quorum-check: 594efe7d3fbcbccd
-  peers-Org1-healthy: 0b4e75756f93b23b
-  peers-Org1-ready: c84b656ec995bf8e
-  peers-Org5-healthy: d96d7a2affac9c4b
-  peers-Org5-ready: fd64684913799c6a
-  preflight: 5c7aaa33b97aaa5a
-  revision: a5f242e6f15a1150
-  revision-publish: 02eecdbe7a7ff1af
-  system-channel-config: 80877bd672eaef35
-  system-channel-genesis-hash: 65be4b8600f7764d
-  system-channel-managed: 685e3502b0fce6f1
-  zookeeper-healthy: 1a2bf7888e519321
-  zookeeper-ready: ee559d7455748d6c
-  zookeeper1-in-sync: d39f93ddf4def74c
-  zookeeper1-quorum-check: cca40d229a99d2c8
-  zookeeper2-in-sync: d575af3f51e8f772
-  zookeeper2-quorum-check: 350470d2ce7d6f38
-  zookeeper3-in-sync: 3829a369117d5058
-  zookeeper3-quorum-check: 3830f39fe3425674
+  b1-prepare: 2b063f792151705b
+  b2-prepare: 4b96567fd6903a86
+  b3-prepare: dcd9e85eff5dde84
+  b4-prepare: 7ca452ce774a0d49
+  bar.org5.example.com-quorum-check: a2717ea009b39f65
+  fabric-teardown: e854af81833af2e6
+  foo27.org5.example.com-quorum-check: f32152ab5bf318e2
+  kafka1-quorum-check: 748595dbe88f4df1
+  kafka2-quorum-check: 6868696eb3f1e920
+  kafka3-quorum-check: ad7fc6b0992109c6
+  kafka4-quorum-check: 7cae1510e4b16b01
+  orderer0.example.com-quorum-check: d42cca08fbb5d4a8
+  orderer1.example.com-quorum-check: 449ddb2806ae33d7
+  orderer2.example.com-quorum-check: 1a784ec22c878fbb
+  peer0.org1.example.com-quorum-check: 2edde39932faf2ce
+  zookeeper1-quorum-check: 3366ded0acf1eae2
+  zookeeper2-quorum-check: 7f67de325ea739ff
+  zookeeper3-quorum-check: 97531ddff9c09539
+consortium:fabric:AnchorPeers:
+  mychannel-anchors-Org1: a6dfba90107d699d
+  mychannel-anchors-Org5: 646886b137bd19d5
+consortium:fabric:ChaincodeApproval:
+  mychannel-mycc-approve-Org1: 39df4c253d4c72ce
+  mychannel-mycc-approve-Org5: 97dadb207733bd2d
+consortium:fabric:ChaincodeDefinition:
+  mychannel-mycc-commit: 5e5fa24cafdb5d0a
+consortium:fabric:ChaincodePackage:
+  mychannel-mycc-install-Org1: 9ce11c3df43c9b4b
+  mychannel-mycc-install-Org5: e8d3e3889d53bd27
+consortium:fabric:ChannelConfig:
+  mychannel-config: 2d133be5fa296e3d
+  system-channel-config: ec2ebdf5c8ab30da
+consortium:fabric:ChannelCreation:
+  mychannel-channel: 90a1dba4c89f78ce
+consortium:fabric:ChannelMembership:
+  mychannel-join-Org1: 1b661a6c68ca76a3
+  mychannel-join-Org5: 4ac1276dccbdfcb5
+consortium:fabric:GenesisBlock:
+  fabric-genesis: 75d541f8df073a87
+consortium:fabric:GenesisHash:
+  mychannel-genesis-hash: 307fb01900f11950
+  system-channel-genesis-hash: 0db4e9114b458e31
+consortium:fabric:ManagedSettings:
+  mychannel-managed: c35dbc72993c1df4
+  system-channel-managed: cb20064c26f9a847
+consortium:gate:Healthy:
+  kafka-healthy: b1efbec1458dfc1d
+  orderers-healthy: 9f7cbd41579442fe
+  peers-Org1-healthy: f35adb47c890d3ae
+  peers-Org5-healthy: 54b9875de861e049
+  zookeeper-healthy: c4373c778be252ce
+consortium:gate:InSync:
+  bar.org5.example.com-in-sync: 2b5a17e54f5b573b
+  foo27.org5.example.com-in-sync: 6b060facde79d8a0
+  kafka1-in-sync: 88cdf5e8a0ff9a69
+  kafka2-in-sync: 3c469839935dd333
+  kafka3-in-sync: f22a6aa3d6e88ee6
+  kafka4-in-sync: 99621ff262c737cd
+  orderer0.example.com-in-sync: 339ad83bab2cf77b
+  orderer1.example.com-in-sync: daf520a4e3b95bec
+  orderer2.example.com-in-sync: 46a2948fade2c00a
+  peer0.org1.example.com-in-sync: c5fa85b321301cd5
+  zookeeper1-in-sync: 67afbdfe11180112
+  zookeeper2-in-sync: f877574abd9b400a
+  zookeeper3-in-sync: 209fcabe45a21a11
+consortium:gate:Preflight:
+  preflight: c96fef21acdba67d
+consortium:gate:Ready:
+  kafka-ready: 27aa7868f637abc6
+  orderers-ready: f3a5cbd4fca0e8b2
+  peers-Org1-ready: 6e84461bfd5de127
+  peers-Org5-ready: 201366c3d873a1ff
+  zookeeper-ready: b071fdd956c8e601
+consortium:gate:Registry:
+  images-registry-ready: 43395c14326b600b
+consortium:gate:Service:
+  mycc-23664-mychannel-bar.org5.example.com-ready: 6af46aa29235a79c
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 9d560ea89de7ef66
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 90c5e6b1f0324437
+consortium:gate:SmokeTest:
+  mychannel-smoke: 1701645cc3b492e3
+consortium:images:Load:
+  b1-load-images: 3b0074f671b388ab
+consortium:images:Push:
+  images-push: ebdc6187d48f768b
+consortium:index:PublishedRevision:
+  revision-publish: df637ba9d5d1202b
+consortium:index:Revision:
+  revision: e12d4667bb7a2f3d
 docker:index/container:Container:
-  kafka-bar.org5.example.com: 099ae69faf6b2daf spec bbaec07a198169d5
-  kafka-foo27.org5.example.com: e73bee7dc3eec198 spec 06428280d5d2cd5e
-  kafka-kafka1: 7c9b551a32063d3b spec cca04f59eefe5fd0
-  kafka-kafka2: bf8939d912e10c37 spec 307a16d33ddee8d1
-  kafka-kafka3: 3810348098fddb18 spec 940b717652162487
-  kafka-kafka4: f402d23e0329799c spec 05529b031d7cf38e
-  kafka-mycc-23664-mychannel-bar.org5.example.com: 814c55dfba8518f7 spec 54d7ff46f748ab31
-  kafka-mycc-23664-mychannel-foo27.org5.example.com: f030f17040fed700 spec eedf2f6c70ab04b2
-  kafka-mycc-23664-mychannel-peer0.org1.example.com: 5c8d4b23164d3320 spec 02afe02ce2bd8b92
-  kafka-orderer0.example.com: 0eb83b1a04fe4bc8 spec 8cefeab6280d3461
-  kafka-orderer1.example.com: a1e54cddc4c577e5 spec fc2531526ed7759a
-  kafka-orderer2.example.com: c5f08c12f46cf2db spec ae7590407ceab5a8
-  kafka-peer0.org1.example.com: 52da67a570640c1e spec 45c079641ff95272
-  kafka-registry: eb1125dfc870751b spec e41369d1211d5106
-  kafka-zookeeper1: d7392d39341abf58 spec 960b87195dcee223
-  kafka-zookeeper2: 0e21afe10ecb0709 spec 3774177e5c346760
-  kafka-zookeeper3: c815036bb6f5edaf spec a649a0489c6ed418
+  kafka-bar.org5.example.com: 7d59c3154c2fd0fb spec da5942a7148a91b8
+  kafka-foo27.org5.example.com: 51b93f357629ddaa spec f8dc065af6e39c29
+  kafka-kafka1: 9849b7d6c756f6b0 spec 533ca91f9740e569
+  kafka-kafka2: eadc83df2043e6c5 spec 821203d0e16349ca
+  kafka-kafka3: e425cb77c1fbf846 spec f5f372d14a1f93d4
+  kafka-kafka4: 4328857b8b980f2c spec 9ee7e9b7c531106d
+  kafka-mycc-23664-mychannel-bar.org5.example.com: b51bdb5edc4d08a8 spec 38321d1904c6f6be
+  kafka-mycc-23664-mychannel-foo27.org5.example.com: f7459b6c2734fd54 spec cf574c8a65e039c4
+  kafka-mycc-23664-mychannel-peer0.org1.example.com: abc0b58912a12a5d spec a1cc29e1cb725e44
+  kafka-orderer0.example.com: 7d2cbe6419fa95fa spec 090b96c79c35cce7
+  kafka-orderer1.example.com: 664ffa522f878639 spec d2a9d77f38ad94db
+  kafka-orderer2.example.com: 46297bae22b84820 spec 348ebe82d89f52b3
+  kafka-peer0.org1.example.com: 0aa03a2bf4442f5e spec a4eb99468be7ee54
+  kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
+  kafka-zookeeper1: 7cdc855b2c5cf244 spec 4aeeb4cf404e2322
+  kafka-zookeeper2: a67ede66bcc5936e spec dbc23c50a7026157
+  kafka-zookeeper3: 85939a457e556865 spec 8ddeaf3a9c47cce5
 docker:index/network:Network:
   kafka-chaincode-on-b2: 95f9435b99f3d71c
   kafka-chaincode-on-b3: 95f9435b99f3d71c
@@ -130,10 +151,10 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 87bbbc52cb6c8736
   mychannel-channel-status: e7ab6abfcaa8d351
   mychannel/mycc-chaincode-status: dfa17a3cace60253
-  orderers-version-status: cd9ec543ef57b3b9
-  peers-Org1-version-status: e2caf8758f3e53a3
-  peers-Org5-version-status: a33835affec7004d
-  status-format: 29d1372a56187d16
+  orderers-version-status: f8196344294d362c
+  peers-Org1-version-status: d8f30890f72c1088
+  peers-Org5-version-status: 728ff1ddbae55cc3
+  status-format: 77983b30e9f3990d
   system-channel-channel-status: 82e3cbb9d47a65fc
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c

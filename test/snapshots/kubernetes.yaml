@@ -1,61 +1,80 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: 43d644d0bddd2544
-  bar.org5.example.com-pod: d8d9b6161fccae0c
-  bar.org5.example.com-quorum-check: 2be8f646459aff0d
-  fabric-genesis: 096000d4add5cdcd
-  foo27.org5.example.com-in-sync: 66e7b727aeba8049
-  foo27.org5.example.com-pod: ce13ca3117e1fdb4
-  foo27.org5.example.com-quorum-check: 7591cf634edfc121
-  mycc-23664-mychannel-bar.org5.example.com-ready: 70136af8ea856bfc
-  mycc-23664-mychannel-foo27.org5.example.com-ready: fba8df6369c4c4f3
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 3c7a0641e0835b03
-  mychannel-anchors-Org1: bce8147d82619e29
-  mychannel-anchors-Org5: 1def2b4c0fd9500a
-  mychannel-config: 879f89d7302fbe2f
-  mychannel-genesis: 71767f9d4be28360
-  mychannel-genesis-hash: 2c2bf9d100c3d29b
-  mychannel-join-Org1: e964d80b45f60143
-  mychannel-join-Org5: 7f72c4688ebfab0b
-  mychannel-managed: a4e6319ee5097363
-  mychannel-mycc-approve-Org1: 1add5a07882dff8a
-  mychannel-mycc-approve-Org5: 58b59a331e8480a5
-  mychannel-mycc-commit: a22e66258cf14cac
-  mychannel-mycc-install-Org1: 4b307ea76bc58c0e
-  mychannel-mycc-install-Org5: 1256042878e3751b
-  mychannel-smoke: 7144a3d4b30bfe06
-  namespace-claim: 90436857b9232fe2
-  orderer0.example.com-in-sync: 0e62d204fbf644c2
-  orderer0.example.com-pod: ab13d1274b21f36d
-  orderer0.example.com-quorum-check: 6c19a8e443143f07
-  orderer1.example.com-in-sync: 9206704e16fabc04
-  orderer1.example.com-pod: fe976df431936990
-  orderer1.example.com-quorum-check: 970d3a15d4785be6
-  orderer2.example.com-in-sync: 664e212dcfd606e5
-  orderer2.example.com-pod: 234e31dc239d349b
-  orderer2.example.com-quorum-check: f27103754b0bf962
-  orderers-healthy: 4d45cf4b29dba56b
-  orderers-ready: 2830534729fad8e0
-  peer0.org1.example.com-in-sync: 5f0dc0f99e6197a4
-  peer0.org1.example.com-pod: 296aefd525592899
-  peer0.org1.example.com-quorum-check: cf1e36178ff36ad3
-  peers-Org1-healthy: 5edd2eeb89043a27
-  peers-Org1-ready: 227a1850d97698e1
-  peers-Org5-healthy: 4662a3ed55a55fd6
-  peers-Org5-ready: 544ac9f97c2c59da
-  preflight: 71d782627af9658b
-  revision: 62f440b5c7162112
-  revision-publish: 345c16a78b16b871
+  bar.org5.example.com-quorum-check: 2b5d7605a499f574
+  foo27.org5.example.com-quorum-check: 24168667476fe166
+  namespace-claim: 5cfeb08344554a50
+  orderer0.example.com-quorum-check: 170bd780b7cac010
+  orderer1.example.com-quorum-check: 6778b49986eedb48
+  orderer2.example.com-quorum-check: fd8fcc149ef1fa0d
+  peer0.org1.example.com-quorum-check: 3d1b9a00aff26525
+consortium:fabric:AnchorPeers:
+  mychannel-anchors-Org1: 32e3ab53fcdb29b1
+  mychannel-anchors-Org5: e1b046cf8d13bfe3
+consortium:fabric:ChaincodeApproval:
+  mychannel-mycc-approve-Org1: e7ffa773d67c6ac7
+  mychannel-mycc-approve-Org5: 7fe29be7bd482e4d
+consortium:fabric:ChaincodeDefinition:
+  mychannel-mycc-commit: 35ac6f118e6d11fc
+consortium:fabric:ChaincodePackage:
+  mychannel-mycc-install-Org1: 1f9e082a0c59a95c
+  mychannel-mycc-install-Org5: 68c22d55183bb770
+consortium:fabric:ChannelConfig:
+  mychannel-config: 40098ca88660c4e3
+consortium:fabric:ChannelMembership:
+  mychannel-join-Org1: 537fad4c089487bf
+  mychannel-join-Org5: 87e415387bff1023
+consortium:fabric:GenesisBlock:
+  mychannel-genesis: 1e8f82abbc24a0d3
+consortium:fabric:GenesisHash:
+  mychannel-genesis-hash: bc8c3a443492ac4c
+consortium:fabric:GenesisRecord:
+  fabric-genesis: 86f91a520bd18fa9
+consortium:fabric:ManagedSettings:
+  mychannel-managed: a7197eb2cb11f0bc
+consortium:gate:ClusterPreflight:
+  preflight: 2a5086e5b501e880
+consortium:gate:Healthy:
+  orderers-healthy: 4bd95e6deb524e41
+  peers-Org1-healthy: 0cc368e66fae78ea
+  peers-Org5-healthy: 71ca1a8fb4738f19
+consortium:gate:InSync:
+  bar.org5.example.com-in-sync: d04d949cc1cc8155
+  foo27.org5.example.com-in-sync: d9961239015e7eaf
+  orderer0.example.com-in-sync: af8d7c7ab78f7bee
+  orderer1.example.com-in-sync: 7ef97a7bbfecf102
+  orderer2.example.com-in-sync: 6e085a397a550312
+  peer0.org1.example.com-in-sync: 6318b97854921e4a
+consortium:gate:Ready:
+  orderers-ready: 8a4f9db5ed953bda
+  peers-Org1-ready: 8406f67edc33f9ae
+  peers-Org5-ready: 2a25866b8bc64943
+consortium:gate:Service:
+  mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 40af5f536f06f712
+consortium:gate:SmokeTest:
+  mychannel-smoke: d8daad3c974df93a
+consortium:index:PublishedRevision:
+  revision-publish: 5b8ac2c4300f06b4
+consortium:index:Revision:
+  revision: 4aea911d66a47280
+consortium:kubernetes:PodRevision:
+  bar.org5.example.com-pod: fd9646beed0c4ef9
+  foo27.org5.example.com-pod: bbb6a86f145334a4
+  orderer0.example.com-pod: 886491e12ee2802e
+  orderer1.example.com-pod: 4dc7131595355762
+  orderer2.example.com-pod: c382ced20000a51f
+  peer0.org1.example.com-pod: afc9be89387216fc
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 863b2cf92b779b75
-  foo27-org5-example-com: 7e21a60351f4601f
-  orderer0-example-com: d01efb390808bce7
-  orderer1-example-com: 490152ff22923db8
-  orderer2-example-com: 15ba8949ec11353a
-  peer0-org1-example-com: 211ed741ec37f658
+  bar-org5-example-com: 517e7feb28292050
+  foo27-org5-example-com: 703cecc926efd6f5
+  orderer0-example-com: edc478c1189d2fc9
+  orderer1-example-com: bd0679f85d9c3396
+  orderer2-example-com: e708edbd563fdf7d
+  peer0-org1-example-com: 7ca699826c0fa6a7
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -110,17 +129,17 @@ pulumi:index:Stash:
   orderers-version-status: aa906d9540166dff
   peers-Org1-version-status: 4c7275efa41153e4
   peers-Org5-version-status: 4c7275efa41153e4
-  status-format: 29d1372a56187d16
+  status-format: 77983b30e9f3990d
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 6f28051029159048
+  bar-org5-example-com-revision: a9dff304781c8d90
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 1769a5def12312b9
-  orderer0-example-com-revision: 6697d80b7dfb1975
-  orderer1-example-com-revision: 98a56583f7b35402
-  orderer2-example-com-revision: db1a835fc308cd67
-  peer0-org1-example-com-revision: d64f3f8c8a87dd5e
+  foo27-org5-example-com-revision: 8c7c42ce79cf2183
+  orderer0-example-com-revision: 77d9b59e5bbb6b9c
+  orderer1-example-com-revision: eae9a4e4fc63e4ff
+  orderer2-example-com-revision: e6c2bba01e7e0f76
+  peer0-org1-example-com-revision: 71c9f55b79aed882
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

@@ -1,100 +1,122 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: 4c534df541ca5aec
-  bar.org5.example.com-quorum-check: 031e7bc90e6290b4
-  fabric-genesis: 5877a1dcc80c3cb2
-  fabric-teardown: 9c84231abd77afe6
-  foo27.org5.example.com-in-sync: 9336f355f010d4d5
-  foo27.org5.example.com-quorum-check: 1e763cae9c2fe916
-  images-push: c05e948a92a7ff9c
-  images-registry-ready: 83edfb82f28ffb98
-  k1-prepare: a070e8b942388c51
-  k2-prepare: 1fe83204b270137f
-  k3-prepare: 6a821f7f5db2afcf
-  k4-prepare: 08f4c8f41a3a9609
-  kafka-healthy: 4b46fab785f55dd3
-  kafka-ready: 3e8af8551804a5c1
-  kafka-acls: 8e398c8b8adbc5ae
-  kafka1-in-sync: b40be9cb506a96bc
-  kafka1-quorum-check: 60b7b8e186d63917
-  kafka2-in-sync: 2915eba9c635a15f
-  kafka2-quorum-check: f658ded82eb597cd
-  kafka3-in-sync: 80fcc336f53719bf
-  kafka3-quorum-check: 71fddb8b9301caaa
-  kafka4-in-sync: ae3b697f9016351c
-  kafka4-quorum-check: 588111d7967810b8
-  mycc-23664-mychannel-bar.org5.example.com-ready: 8ac729419f00a887
-  mycc-23664-mychannel-foo27.org5.example.com-ready: 9efa949bbde10b6e
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 6173edf58656d67c
-  mychannel-anchors-Org1: 30de85599a304b9f
-  mychannel-anchors-Org5: daa33513fe649450
-  mychannel-channel: 32dfef1083fd429f
-  mychannel-config: b234295272214729
-  mychannel-genesis-hash: 12cbdd199c51e9c5
-  mychannel-join-Org1: 991dd820197bd9f9
-  mychannel-join-Org5: a1b934e8476d15b6
-  mychannel-managed: 61be56b45eac4872
-  mychannel-mycc-approve-Org1: 0d8622c5583c7bef
-  mychannel-mycc-approve-Org5: d3aa0031ced89645
-  mychannel-mycc-commit: 0f9a4a131473e4f5
-  mychannel-mycc-install-Org1: f26212ff01eb9e21
-  mychannel-mycc-install-Org5: a56e1d09fed2adea
-  mychannel-smoke: b2402c9f062cb9f4
-  o1-load-images: 4375efdcc596439a
-  o1-prepare: 079e54eea0b81394
-  o2-prepare: 9586e27728e0d30a
-  o3-prepare: c7f3ea8103fff3ab
-  orderer0.example.com-in-sync: 300f1df2443c01fb
-  orderer0.example.com-quorum-check: c8c6ac18d81253d7
-  orderer1.example.com-in-sync: c352641f66a73dc7
-  orderer1.example.com-quorum-check: 54a813eccfac7aa5
-  orderer2.example.com-in-sync: 299552ea51994050
-  orderer2.example.com-quorum-check: 9da923d2c762a2d2
-  orderers-healthy: 5afae54ec1132d18
-  orderers-ready: bb1faab7789bbe54
-  p1-prepare: 0edbd6db50f644f2
-  p2-prepare: 86bbda19414b460e
-  p3-prepare: 8324bfdbb85a4927
-  peer0.org1.example.com-in-sync: cfd95618e13af9f5
-  peer0.org1.example.com-quorum-check: 30dadbfd83e48f20
-  peers-Org1-healthy: 1292cf16d1fd4ed7
-  peers-Org1-ready: e6ea15268118f722
-  peers-Org5-healthy: 63763523771682b4
-  peers-Org5-ready: d33c8612f94d8110
-  preflight: 5ef1306d3f117842
-  revision: 27cd1c4578125f1c
-  revision-publish: 4b21157dcc622902
-  system-channel-config: 60fa3d3e7c4900bc
-  system-channel-genesis-hash: dbb2b7a60cbfc39f
-  system-channel-managed: 685e3502b0fce6f1
-  zk1-prepare: 8db4a987a0afb254
-  zk2-prepare: 860b57339d0207b7
-  zk3-prepare: 7f91ae1a8886efaf
-  zookeeper-healthy: db36cfa975e7df96
-  zookeeper-ready: 711eb9bff9be2de4
-  zookeeper1-in-sync: 3bd0df8b0ab13ced
-  zookeeper1-quorum-check: a735c79127e7c47b
-  zookeeper2-in-sync: 58b0f39c3ef38324
-  zookeeper2-quorum-check: 5a641f0586f6470d
-  zookeeper3-in-sync: 9b28a29d61396e63
-  zookeeper3-quorum-check: a66654fac96a49d7
+  bar.org5.example.com-quorum-check: e16d50cd1a82f32b
+  fabric-teardown: fde31586dd09e7fa
+  foo27.org5.example.com-quorum-check: 047055c95164f3fb
+  k1-prepare: 8fc4e2bfe339ebbb
+  k2-prepare: 7176968caa57c8cf
+  k3-prepare: 07798eec89edfd89
+  k4-prepare: 2f19fd884c2ea30f
+  kafka1-quorum-check: 8f4d5c254eeca7a9
+  kafka2-quorum-check: 4fe5f80f22060a4d
+  kafka3-quorum-check: 9d3709f640f2f84d
+  kafka4-quorum-check: f32a13f957199835
+  o1-prepare: 2be29ef306f9d8bd
+  o2-prepare: 6e3aae50984ca959
+  o3-prepare: e6ee89212b91d9a4
+  orderer0.example.com-quorum-check: 265c164f2d556ec6
+  orderer1.example.com-quorum-check: 57b44f380c171251
+  orderer2.example.com-quorum-check: 9dc77e76034d8f08
+  p1-prepare: fa4557a08a0ddfa1
+  p2-prepare: 37d1542be222f1eb
+  p3-prepare: c6c7d08815780584
+  peer0.org1.example.com-quorum-check: 6522d9947b9f05b9
+  zk1-prepare: 41f5e8c8e4facea4
+  zk2-prepare: 542099a7b5c71d2c
+  zk3-prepare: e1c99ca8bbbd6d4c
+  zookeeper1-quorum-check: 112f7c336252a96a
+  zookeeper2-quorum-check: 200530b1fde43b81
+  zookeeper3-quorum-check: 2370b1af1b9af8e1
+consortium:fabric:AnchorPeers:
+  mychannel-anchors-Org1: c9f3de3b1a96613a
+  mychannel-anchors-Org5: dde15ecb21fe7ab5
+consortium:fabric:ChaincodeApproval:
+  mychannel-mycc-approve-Org1: f801e46d720e5f40
+  mychannel-mycc-approve-Org5: aab33c1fac55d340
+consortium:fabric:ChaincodeDefinition:
+  mychannel-mycc-commit: 2e61e1aed4ee0685
+consortium:fabric:ChaincodePackage:
+  mychannel-mycc-install-Org1: 2e4574303d9c7c4b
+  mychannel-mycc-install-Org5: d2987c732dde0129
+consortium:fabric:ChannelConfig:
+  mychannel-config: 78287e083a42d8d8
+  system-channel-config: ea3b7cd40302743a
+consortium:fabric:ChannelCreation:
+  mychannel-channel: cc7feb9ff022f9f0
+consortium:fabric:ChannelMembership:
+  mychannel-join-Org1: 3a072b7c9eaf5b1c
+  mychannel-join-Org5: 53179f5a5d1e0585
+consortium:fabric:GenesisBlock:
+  fabric-genesis: 979baed218ed7473
+consortium:fabric:GenesisHash:
+  mychannel-genesis-hash: 754f4546ce36ecef
+  system-channel-genesis-hash: b0db8172a1924da7
+consortium:fabric:KafkaAcls:
+  kafka-acls: 2dd9dc0cbaa09799
+consortium:fabric:ManagedSettings:
+  mychannel-managed: 5e4ec44353541b5a
+  system-channel-managed: cb20064c26f9a847
+consortium:gate:Healthy:
+  kafka-healthy: 590992b34a4c8f13
+  orderers-healthy: 8fcdb866436f0118
+  peers-Org1-healthy: 4854792b72653844
+  peers-Org5-healthy: b178486cea7b040b
+  zookeeper-healthy: c1867ad145e27b36
+consortium:gate:InSync:
+  bar.org5.example.com-in-sync: 7c654a23834baa68
+  foo27.org5.example.com-in-sync: 986349c35eb0115e
+  kafka1-in-sync: 0997b6c109ba593b
+  kafka2-in-sync: b2f204f3da57956f
+  kafka3-in-sync: e90d91c67aae34b9
+  kafka4-in-sync: 2e64447fd297fe59
+  orderer0.example.com-in-sync: b2104ad1d3412cc5
+  orderer1.example.com-in-sync: 52897b74ba78a7b1
+  orderer2.example.com-in-sync: 22d8b3f7264bbd06
+  peer0.org1.example.com-in-sync: 83dc82ffd9451a2a
+  zookeeper1-in-sync: b30f5ca83ca5dcfb
+  zookeeper2-in-sync: 148332c5ddaa590d
+  zookeeper3-in-sync: 844e85ee90e3e7b9
+consortium:gate:Preflight:
+  preflight: 1e2d7f6c4b955137
+consortium:gate:Ready:
+  kafka-ready: b8964d701ef51690
+  orderers-ready: da7fdc914961704a
+  peers-Org1-ready: 33f023a3a0d09fc1
+  peers-Org5-ready: 5f1e7884ee520519
+  zookeeper-ready: c76bb44c315ab365
+consortium:gate:Registry:
+  images-registry-ready: 491bcb5c3088a686
+consortium:gate:Service:
+  mycc-23664-mychannel-bar.org5.example.com-ready: 6d793b7ef1be0b0d
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 3333f69d4d85b966
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 9473e57e7ca9043a
+consortium:gate:SmokeTest:
+  mychannel-smoke: 2d2c8e4cd9811b09
+consortium:images:Load:
+  o1-load-images: a5f772f79f5ebf77
+consortium:images:Push:
+  images-push: b8aa9c46b213b85c
+consortium:index:PublishedRevision:
+  revision-publish: 5a870a49c175ff4f
+consortium:index:Revision:
+  revision: 879c789858352df1
 docker:index/container:Container:
-  lab13-bar.org5.example.com: 55f590a161f70c59 spec 1e18484e85190874
-  lab13-foo27.org5.example.com: 9d0cdde32f8ea099 spec f3b687804da9aeae
-  lab13-kafka1: 7a4aee25ed6be761 spec 59798c412388f19e
-  lab13-kafka2: 54b4acedc9519c78 spec 16f1272014388f4b
-  lab13-kafka3: 88eb40e81a9fc739 spec b804d86411e64a6b
-  lab13-kafka4: 13777bf0feaf66c1 spec f605000b498ef488
-  lab13-mycc-23664-mychannel-bar.org5.example.com: 316eedc8b9cd3feb spec f064436e38ccccd1
-  lab13-mycc-23664-mychannel-foo27.org5.example.com: 15fe05cde83f1336 spec e84ce7375699f19d
-  lab13-mycc-23664-mychannel-peer0.org1.example.com: f5dab1fcdd38ac33 spec dec39baeea2cf8ac
-  lab13-orderer0.example.com: a3d0dda6c6725a77 spec 7085e79d2a385642
-  lab13-orderer1.example.com: 99299cdbae196800 spec 225aa2441dee9910
-  lab13-orderer2.example.com: d0f00060a1b8f61f spec f1acb34d4085f0cf
-  lab13-peer0.org1.example.com: b65eba47cc4b3c4f spec 986bcf4929d0bcae
-  lab13-registry: 0309de613fc64d32 spec 9431d170f6699744
-  lab13-zookeeper1: 7a43e696a25c5fa4 spec de4b045552b655cf
-  lab13-zookeeper2: 5dbaf90c1712a431 spec 0b171abe459e9f42
-  lab13-zookeeper3: 3cd330bdd7454dd1 spec 9b70ab23dd1e4f49
+  lab13-bar.org5.example.com: 4bf822df49316778 spec fcd1c4f23a81abb9
+  lab13-foo27.org5.example.com: c34aaf7a8c79e747 spec b0f9fd3dbccf16fc
+  lab13-kafka1: acb31eee3e1df763 spec 7d8c2f20e9952ab9
+  lab13-kafka2: 98261c9a96ef089f spec c6bc7d1f9822f70e
+  lab13-kafka3: 8c64276592e89916 spec 451e1db7677a6693
+  lab13-kafka4: 2d0e70487f19375d spec 57ecf6e50bace7fa
+  lab13-mycc-23664-mychannel-bar.org5.example.com: 1f5da960ee77407b spec 4d1216e5b8ecc043
+  lab13-mycc-23664-mychannel-foo27.org5.example.com: 5c0664946a6cb15b spec bf38f8040535cdde
+  lab13-mycc-23664-mychannel-peer0.org1.example.com: 504ad99eceff15bc spec d765bdc020148341
+  lab13-orderer0.example.com: ef03e0a898c06209 spec 92a2396fe99042ae
+  lab13-orderer1.example.com: 7c1592c4ef89d44e spec 010266ef76089382
+  lab13-orderer2.example.com: 86e5a6ace5dcf73b spec 5fffbcc6d63b3a86
+  lab13-peer0.org1.example.com: 7ec14b75b3b999b1 spec 74b0d20cceeb4a75
+  lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
+  lab13-zookeeper1: 2dece93f8dca13fc spec d8314ee10b140f7f
+  lab13-zookeeper2: ac4e1fbb6a4d06b3 spec 010aa134a4c375f1
+  lab13-zookeeper3: d2a2f062d2d8d6c7 spec 1b6a99f158cfdb84
 docker:index/network:Network:
   lab13-chaincode-on-p1: 52002e3701848d2c
   lab13-chaincode-on-p2: 52002e3701848d2c
@@ -140,10 +162,10 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 87bbbc52cb6c8736
   mychannel-channel-status: e7ab6abfcaa8d351
   mychannel/mycc-chaincode-status: dfa17a3cace60253
-  orderers-version-status: a1fa35c6314b7a99
-  peers-Org1-version-status: a3e4e43725b84591
-  peers-Org5-version-status: ea57b7104e7d0ad4
-  status-format: 29d1372a56187d16
+  orderers-version-status: 10dfc412d83ec66d
+  peers-Org1-version-status: 901cdcedb58f2b56
+  peers-Org5-version-status: c0ea68c58fc7b6fb
+  status-format: 77983b30e9f3990d
   system-channel-channel-status: 82e3cbb9d47a65fc
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9

@@ -1,99 +1,119 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: 95cbabf71ec8e7a4
-  bar.org5.example.com-quorum-check: ab78987eaca0c5ff
-  fabric-genesis: 3a418c586324c2f1
-  fabric-teardown: "2981717049115409"
-  foo27.org5.example.com-in-sync: afe76cfaf992b522
-  foo27.org5.example.com-quorum-check: 70d8c0f3d125487d
-  k1-prepare: 2876f0228bb8893c
-  k2-prepare: be5d62a69a6f92cf
-  k3-prepare: f6649c676b46413b
-  k4-prepare: 01c07f4839fccc24
-  kafka-healthy: 8adb7d52319265c9
-  kafka-ready: c88f4eefc773d780
-  kafka-acls: 8f983ebe4c80f12b
-  kafka1-in-sync: 2767249027c205d7
-  kafka1-quorum-check: 06e04c2593941d1b
-  kafka2-in-sync: af0492875a1f937d
-  kafka2-quorum-check: 0533405f41dc2a31
-  kafka3-in-sync: a54fbff33326bb79
-  kafka3-quorum-check: 505f9bd0b624c5e1
-  kafka4-in-sync: b3972a118bc2a8de
-  kafka4-quorum-check: 09eba45c61949687
-  mycc-29140-mychannel-bar.org5.example.com-ready: 6e359dd2cb5f4248
-  mycc-29140-mychannel-foo27.org5.example.com-ready: 1927280c374e5f97
-  mycc-29140-mychannel-peer0.org1.example.com-ready: 76564128f4a965ad
-  mychannel-anchors-Org1: 176d241fa1774b5a
-  mychannel-anchors-Org5: 467bdd4f2802e05d
-  mychannel-channel: 7c4a4de1de82f255
-  mychannel-config: 084c873a376861f0
-  mychannel-genesis-hash: 6d98e7d7301a4996
-  mychannel-join-Org1: 43c9eadbae731e3e
-  mychannel-join-Org5: b1454338aca9c266
-  mychannel-managed: 11420b59fa5f5eb0
-  mychannel-mycc-approve-Org1: de6f0d48fcc26df6
-  mychannel-mycc-approve-Org5: d441fff2249be456
-  mychannel-mycc-commit: 9b2658c186fe2733
-  mychannel-mycc-install-Org1: 3012c0eba098a5d7
-  mychannel-mycc-install-Org5: c76d2fe8daf39709
-  mychannel-smoke: 2f89ea092dcd97c9
-  o1-prepare: 1be2870ce917b528
-  o2-prepare: 76156a3f8fd054a1
-  o3-prepare: 7b60831663f97d72
-  orderer0.example.com-in-sync: 00d2d1265a4a01be
-  orderer0.example.com-quorum-check: 3d5a7e2a4b732420
-  orderer1.example.com-in-sync: 00fd98c282009b33
-  orderer1.example.com-quorum-check: b47df90dd8f2e688
-  orderer2.example.com-in-sync: 78d8a55d15266477
-  orderer2.example.com-quorum-check: 72192272a5d4e6d7
-  orderers-healthy: 66309b33ab0949af
-  orderers-ready: ee62aa195ee5ca58
-  p1-load-images: b1d0dc9047f5ddf9
-  p1-prepare: 0e13cf553b2be2cd
-  p2-load-images: 6fd63c945ea3b712
-  p2-prepare: 25e956940ef7a213
-  p3-load-images: 577dda7f47a70a39
-  p3-prepare: f9e1a2a61423b792
-  peer0.org1.example.com-in-sync: a754d7d496a95417
-  peer0.org1.example.com-quorum-check: 72d620f07c2c413b
-  peers-Org1-healthy: 74f2afa3fe58c666
-  peers-Org1-ready: fd7e31efdebc1cdf
-  peers-Org5-healthy: e35c9fc7722e165a
-  peers-Org5-ready: a4228a3f545443e6
-  preflight: 489c66fdd6307030
-  revision: 3b21c954c2862ba0
-  revision-publish: f40b701a631f53da
-  system-channel-config: 2d7f419ec3826da8
-  system-channel-genesis-hash: a353493e91440b21
-  system-channel-managed: b646c722c93b40c9
-  zk1-prepare: 759b05acb2042b02
-  zk2-prepare: 4a095fd85ca2b980
-  zk3-prepare: 349e45fdfe891a07
-  zookeeper-healthy: c2a27332a7afac6e
-  zookeeper-ready: d76587f5803e5264
-  zookeeper1-in-sync: 4135507b904cd2ec
-  zookeeper1-quorum-check: a873fc1276cfd1b6
-  zookeeper2-in-sync: eef5ed4b3db0fb37
-  zookeeper2-quorum-check: 8827dac8ecd08bb5
-  zookeeper3-in-sync: 37d79efd1f25dba8
-  zookeeper3-quorum-check: cea8ec9377b8ff14
+  bar.org5.example.com-quorum-check: 074ae8d83b9e9c33
+  fabric-teardown: 8e00d1247804aa37
+  foo27.org5.example.com-quorum-check: 8013f1120cc8c3ff
+  k1-prepare: fa59e46744b8269c
+  k2-prepare: 25426393e525e4d3
+  k3-prepare: 9c1255eeb4a4127b
+  k4-prepare: 52e2e0179f2b80f5
+  kafka1-quorum-check: 01353266bf4ffea5
+  kafka2-quorum-check: 5096b4f447b83ab2
+  kafka3-quorum-check: 73a323f744c49175
+  kafka4-quorum-check: ed713556bf6f556c
+  o1-prepare: 92f6cdc86c71a806
+  o2-prepare: 51a13dc3ad7c28c1
+  o3-prepare: 1121120a2f22052f
+  orderer0.example.com-quorum-check: 2ba5ad6f6e365bde
+  orderer1.example.com-quorum-check: 2c4ac20acabe8d4f
+  orderer2.example.com-quorum-check: 330dd2b18dca4bee
+  p1-prepare: 5bc1b849dc209f86
+  p2-prepare: 855c622228400248
+  p3-prepare: 7d347923db3ffab3
+  peer0.org1.example.com-quorum-check: 0fb9d0b84f73870e
+  zk1-prepare: 1b45f91df369d05e
+  zk2-prepare: 7a565d9a735c855e
+  zk3-prepare: 1b3ef12d5ec10626
+  zookeeper1-quorum-check: e5b2124c318a37c5
+  zookeeper2-quorum-check: a01009380cd05932
+  zookeeper3-quorum-check: fe1a719370caca36
+consortium:fabric:AnchorPeers:
+  mychannel-anchors-Org1: eac47b2be5f340fe
+  mychannel-anchors-Org5: 00378f4e4241a1d7
+consortium:fabric:ChaincodeApproval:
+  mychannel-mycc-approve-Org1: ec4d38615c6e2778
+  mychannel-mycc-approve-Org5: f8fed472be371793
+consortium:fabric:ChaincodeDefinition:
+  mychannel-mycc-commit: b3b87fdd0aa1cdf7
+consortium:fabric:ChaincodePackage:
+  mychannel-mycc-install-Org1: 16728e74eedb6cc6
+  mychannel-mycc-install-Org5: 0761ca53abd37954
+consortium:fabric:ChannelConfig:
+  mychannel-config: 47a7e43ac2b11481
+  system-channel-config: 848197dfe05e3c31
+consortium:fabric:ChannelCreation:
+  mychannel-channel: 288c86009c6576c7
+consortium:fabric:ChannelMembership:
+  mychannel-join-Org1: de90c6a14ddc1b26
+  mychannel-join-Org5: c5c4b7dfa311d10e
+consortium:fabric:GenesisBlock:
+  fabric-genesis: ca2292670efbe0c8
+consortium:fabric:GenesisHash:
+  mychannel-genesis-hash: f41c1e1c37fbcc58
+  system-channel-genesis-hash: 7137c2ba41541332
+consortium:fabric:KafkaAcls:
+  kafka-acls: df6330ead8882e3a
+consortium:fabric:ManagedSettings:
+  mychannel-managed: 1fcc02bf3859bc63
+  system-channel-managed: 1236920bd0d917be
+consortium:gate:Healthy:
+  kafka-healthy: 396d445f5e883b5d
+  orderers-healthy: 4124ffb35479374a
+  peers-Org1-healthy: b58ec33c2eb1fa60
+  peers-Org5-healthy: 7b949dc446f6bb48
+  zookeeper-healthy: 04d0864728dc962a
+consortium:gate:InSync:
+  bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
+  foo27.org5.example.com-in-sync: f158a37a9785ef8a
+  kafka1-in-sync: 99b52d9f9bfda914
+  kafka2-in-sync: 2f4af90e0d5dd971
+  kafka3-in-sync: f69dc302b8f08b9e
+  kafka4-in-sync: 0546724a6b8fbd90
+  orderer0.example.com-in-sync: 1a3eae483de291b8
+  orderer1.example.com-in-sync: b5ab225c1b10aaa4
+  orderer2.example.com-in-sync: 335412904393b600
+  peer0.org1.example.com-in-sync: 424fe27fdd745940
+  zookeeper1-in-sync: 1937a9a765dc966b
+  zookeeper2-in-sync: 05903ab80e18bc8e
+  zookeeper3-in-sync: fed90a8e2316a1d6
+consortium:gate:Preflight:
+  preflight: dcdca304036fafec
+consortium:gate:Ready:
+  kafka-ready: be8ff6d5725cca27
+  orderers-ready: c2b1499a87c32755
+  peers-Org1-ready: 9e2ef4ca3185f3c2
+  peers-Org5-ready: 8924315c98c7b4a5
+  zookeeper-ready: da39419597112f72
+consortium:gate:Service:
+  mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
+  mycc-29140-mychannel-foo27.org5.example.com-ready: 3faf067bd3b42453
+  mycc-29140-mychannel-peer0.org1.example.com-ready: b1352f0844f8e359
+consortium:gate:SmokeTest:
+  mychannel-smoke: 6744e3066768e807
+consortium:images:Load:
+  p1-load-images: d8b634c62588987c
+  p2-load-images: 4fd40ea1687eea12
+  p3-load-images: a6b8304bef07e91b
+consortium:index:PublishedRevision:
+  revision-publish: 00fc9289bfb05a92
+consortium:index:Revision:
+  revision: ef6803d8d7f293ac
 docker:index/container:Container:
-  prod-bar.org5.example.com: cbb617df8e83246b spec b300b9066fa66422
-  prod-foo27.org5.example.com: 672f168e66e7b4f7 spec 532c0cd5a12de500
-  prod-kafka1: f913ce6739faf566 spec a85697066ca99bc5
-  prod-kafka2: 257cb6df1a6d7ef6 spec 01d546b3f65d9ed1
-  prod-kafka3: 232df71732dd231e spec ba1809a0c2a942c1
-  prod-kafka4: 61221cca023cd460 spec 6deb93d89a6d4fbe
-  prod-mycc-29140-mychannel-bar.org5.example.com: ec3bf8627460c75a spec 4fc28eeea242ab3a
-  prod-mycc-29140-mychannel-foo27.org5.example.com: 85b5d47405ae9f0e spec 372551a05bab0984
-  prod-mycc-29140-mychannel-peer0.org1.example.com: ed3367a91a928b35 spec df5ada481f3e4f23
-  prod-orderer0.example.com: cf993c0adf9d63c8 spec 0fc6d4a33dbc938f
-  prod-orderer1.example.com: d70ebe22d76f83f2 spec 0a83c9083feb6d5d
-  prod-orderer2.example.com: aa471b934fdb7b13 spec 9af113166af53b53
-  prod-peer0.org1.example.com: 0fbb45fba279a54e spec 76996e3c8755c980
-  prod-zookeeper1: 288ef5b1b4ab3ef3 spec 97707d572f0685b9
-  prod-zookeeper2: e716b8d87b3f0f2d spec 7f4b3c74d128aaf4
-  prod-zookeeper3: 7e9328c2efcaaad4 spec 35df2fa63cabac77
+  prod-bar.org5.example.com: c068cb1c3272b8ac spec d8539897275a5365
+  prod-foo27.org5.example.com: d2c160cef7b6f87f spec 35f08d23dd1e781f
+  prod-kafka1: 18cb373a8f77db7a spec 506fcbb644b60d9a
+  prod-kafka2: 009702b41186328e spec 7f2e710bfe9c1a8d
+  prod-kafka3: 29e460dc01160c79 spec 46dfea4e123642d3
+  prod-kafka4: 4101c7ad234de0f6 spec a2b9b7d57af094e8
+  prod-mycc-29140-mychannel-bar.org5.example.com: de9866d8ae0f03e5 spec 7cd17b6d9a7d225e
+  prod-mycc-29140-mychannel-foo27.org5.example.com: bc6b1bdb06a6e7c6 spec 6cbe452cd16d2a98
+  prod-mycc-29140-mychannel-peer0.org1.example.com: 87d767d9327cdbf8 spec 9e5feea6cee55d3d
+  prod-orderer0.example.com: c13c079c083f3427 spec 72d4f6949fbecf94
+  prod-orderer1.example.com: 50b9b50282f5f8e0 spec 1394df903f52e58e
+  prod-orderer2.example.com: a6bc70103af8eb7a spec 37ffc096d09e0924
+  prod-peer0.org1.example.com: 065c1b94a6cdfd0f spec 0eede3067f8ef3ec
+  prod-zookeeper1: d5808e08e9de2777 spec 20cd769d5ee718b9
+  prod-zookeeper2: ebde489145412f91 spec 48318f999f5af006
+  prod-zookeeper3: f45cb95d57a6b13f spec 692a9a6d0cca913f
 docker:index/network:Network:
   prod-chaincode-on-p1: a1868cb727015e4d
   prod-chaincode-on-p2: a1868cb727015e4d
@@ -137,10 +157,10 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 87bbbc52cb6c8736
   mychannel-channel-status: e7ab6abfcaa8d351
   mychannel/mycc-chaincode-status: dfa17a3cace60253
-  orderers-version-status: a1fa35c6314b7a99
-  peers-Org1-version-status: a3e4e43725b84591
-  peers-Org5-version-status: ea57b7104e7d0ad4
-  status-format: 29d1372a56187d16
+  orderers-version-status: cf50e857417d6b59
+  peers-Org1-version-status: 287322a82283fbfb
+  peers-Org5-version-status: 8020db4e2daf20aa
+  status-format: 77983b30e9f3990d
   system-channel-channel-status: 82e3cbb9d47a65fc
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe

@@ -1,62 +1,83 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: 9dcbe065a44cdbb5
-  bar.org5.example.com-quorum-check: 9318a15411eeda32
-  fabric-genesis: b8f59f29acf3cbad
-  fabric-teardown: ff2da45cdc0f8c41
-  foo27.org5.example.com-in-sync: 1edb0827dce4ff01
-  foo27.org5.example.com-quorum-check: 466f79349bb46c31
-  images-push: 6291167cdb3159f7
-  images-registry-ready: 17b582a0b45ee1d1
-  mycc-23664-mychannel-bar.org5.example.com-ready: 70b28289f6d062cd
-  mycc-23664-mychannel-foo27.org5.example.com-ready: 3a994c0e58bf2756
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 901e908d3b770369
-  mychannel-anchors-Org1: bb8d974588d7f2a1
-  mychannel-anchors-Org5: 325cf1e3142c47c3
-  mychannel-config: 28c7a976c21ab80a
-  mychannel-genesis: c5a05bec2049761d
-  mychannel-genesis-hash: 44c08cb613be6dac
-  mychannel-join-Org1: f9f73a58e44d08b4
-  mychannel-join-Org5: 08675d00bcbab97d
-  mychannel-managed: e4d5bf6694eed019
-  mychannel-mycc-approve-Org1: 4c4c8b9ad8f9b348
-  mychannel-mycc-approve-Org5: ebdcb8e890a41fc5
-  mychannel-mycc-commit: 3eae91ff0c237fd9
-  mychannel-mycc-install-Org1: f245d5ae79ddbd90
-  mychannel-mycc-install-Org5: f16326450cbbfac8
-  mychannel-smoke: 4b8691ae7437ef54
-  orderer0.example.com-in-sync: 157d94c5012827d5
-  orderer0.example.com-quorum-check: 5fa2de039990d396
-  orderer0.org1.example.com-in-sync: 8b2370be2ca26de0
-  orderer0.org1.example.com-quorum-check: 7ffe7878f102347b
-  orderer1.example.com-in-sync: d58ff0a666fd4901
-  orderer1.example.com-quorum-check: ea442487a2789a72
-  orderers-healthy: dfc150f5499c0980
-  orderers-ready: 3e60f09d4010030a
-  peer0.org1.example.com-in-sync: 2ebb01dee7b30a9b
-  peer0.org1.example.com-quorum-check: 35f0f6729171981a
-  peers-Org1-healthy: 1a54bdb0648c8013
-  peers-Org1-ready: 19fefee4a5f16cab
-  peers-Org5-healthy: 7bdbbb9db6bb748d
-  peers-Org5-ready: b184d6a153841b45
-  preflight: 8d2fd7767df1b27c
-  revision: 0a9fdf977b635c18
-  revision-publish: 71f973d9e9693828
-  s1-prepare: 19ee68ea529e8003
-  s2-prepare: 8a9312bf9d4f3d59
-  s3-prepare: 682d6d0a2a51ac59
-  s4-load-images: 9a8dc009daf5aef5
-  s4-prepare: cc8991fda69e4327
+  bar.org5.example.com-quorum-check: 1399f0427c9907de
+  fabric-teardown: a8b4bd987d09ecd8
+  foo27.org5.example.com-quorum-check: 78cdca7e49296894
+  orderer0.example.com-quorum-check: c3a368e58e5d3b85
+  orderer0.org1.example.com-quorum-check: 7808c22ab83701bf
+  orderer1.example.com-quorum-check: a12a898f8f640995
+  peer0.org1.example.com-quorum-check: 755bf8f1e5ab7ff5
+  s1-prepare: 3d7a7970bff74f1d
+  s2-prepare: f86ac95fdd608d2c
+  s3-prepare: b8436862a8482439
+  s4-prepare: b4a574b7646614d4
+consortium:fabric:AnchorPeers:
+  mychannel-anchors-Org1: 285a7e1173c9fcc9
+  mychannel-anchors-Org5: 2e8f232b05b2c07e
+consortium:fabric:ChaincodeApproval:
+  mychannel-mycc-approve-Org1: 495272a438cbdb7f
+  mychannel-mycc-approve-Org5: 4a1fc953e4591480
+consortium:fabric:ChaincodeDefinition:
+  mychannel-mycc-commit: 186ac6380137fe23
+consortium:fabric:ChaincodePackage:
+  mychannel-mycc-install-Org1: 8baf5e98487e1cd5
+  mychannel-mycc-install-Org5: 8b46eddbd4d8e630
+consortium:fabric:ChannelConfig:
+  mychannel-config: 11074602d65a9f8b
+consortium:fabric:ChannelMembership:
+  mychannel-join-Org1: 8c747dd53181ace0
+  mychannel-join-Org5: d0fba292f72ab782
+consortium:fabric:GenesisBlock:
+  mychannel-genesis: 047ae616100d0462
+consortium:fabric:GenesisHash:
+  mychannel-genesis-hash: 3922c2c5c82c16ae
+consortium:fabric:GenesisRecord:
+  fabric-genesis: 8a1a22c0712fb5d3
+consortium:fabric:ManagedSettings:
+  mychannel-managed: 231ee4ba80b4ebb7
+consortium:gate:Healthy:
+  orderers-healthy: 8ae9b96ce13e1d37
+  peers-Org1-healthy: e34c88217ad1bf9e
+  peers-Org5-healthy: 195f1b7a8e7dd018
+consortium:gate:InSync:
+  bar.org5.example.com-in-sync: 77c1e3950a200662
+  foo27.org5.example.com-in-sync: ed87cda3f038742e
+  orderer0.example.com-in-sync: 1205bffd9fd3f948
+  orderer0.org1.example.com-in-sync: 3c5fdd6acce85a3a
+  orderer1.example.com-in-sync: 500af7dad54f7a28
+  peer0.org1.example.com-in-sync: 0298d7504dba449a
+consortium:gate:Preflight:
+  preflight: 8e2e90e13fd7b48e
+consortium:gate:Ready:
+  orderers-ready: 49ab16a46165d71e
+  peers-Org1-ready: 022543d10af32111
+  peers-Org5-ready: 97599ecab424c664
+consortium:gate:Registry:
+  images-registry-ready: 246b73195ecbd004
+consortium:gate:Service:
+  mycc-23664-mychannel-bar.org5.example.com-ready: 5a6d0e32e438f906
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 230207fc158f134c
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 74dc21f14b3d2896
+consortium:gate:SmokeTest:
+  mychannel-smoke: 96c01b29b488fab2
+consortium:images:Load:
+  s4-load-images: 11f1ad5beb9706f7
+consortium:images:Push:
+  images-push: 9c93762efefd0cdb
+consortium:index:PublishedRevision:
+  revision-publish: 04147b846052c7fe
+consortium:index:Revision:
+  revision: 50a971d3d5b3478c
 docker:index/container:Container:
-  raft-orgs-bar.org5.example.com: 91266f0fc3f13930 spec fa731e7dcac5751f
-  raft-orgs-foo27.org5.example.com: ae0a924247969165 spec 83344a4c3a2ef607
-  raft-orgs-mycc-23664-mychannel-bar.org5.example.com: 4c975c2229303a9a spec 23e294ce0c7254cb
-  raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: 496b7d1e668dfac0 spec 0a0566c7c9da15fd
-  raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 24965378759717a9 spec c760b198c3598a6f
-  raft-orgs-orderer0.example.com: 20881397d4e70b73 spec 4ea79afa38e9a74d
-  raft-orgs-orderer0.org1.example.com: b8130fcb368c474c spec c6a5117ad1ba309b
-  raft-orgs-orderer1.example.com: d3f328bc60685857 spec 6feec95a40fcc9ed
-  raft-orgs-peer0.org1.example.com: 05d6efedfbc77e6f spec 2edf42e0dd230ca7
-  raft-orgs-registry: 2ebf64f45248f504 spec 2cbda320eebfef02
+  raft-orgs-bar.org5.example.com: fd87cc747b04a7f9 spec 12a9fe43ece07fa2
+  raft-orgs-foo27.org5.example.com: cfc6fa1a370d6c04 spec 9638a84e8b2c0c6c
+  raft-orgs-mycc-23664-mychannel-bar.org5.example.com: aae7464ae3a4f8ae spec 4b716f4d5de4e55b
+  raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: c2893aca6cb01bbe spec b9ee9076b537b5ee
+  raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 8864d1b02b56ec6b spec bd0795b22afaf151
+  raft-orgs-orderer0.example.com: 9a3ab27f0c0cdeaf spec aa463bb13035b1b5
+  raft-orgs-orderer0.org1.example.com: 56464488eb380a4b spec c8b8924df61e6469
+  raft-orgs-orderer1.example.com: 740ba368137eb38f spec d32d9d40fc40ffb3
+  raft-orgs-peer0.org1.example.com: 00b33fb0874b3c50 spec 9e71d2218463df85
+  raft-orgs-registry: beb76c172177d668 spec 87ef9df8ef6ad143
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976
   raft-orgs-chaincode-on-s3: 7395b9f133dad976
@@ -85,10 +106,10 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 766a87b303aa8fc5
   mychannel-channel-status: cd77a8a3e5a3f056
   mychannel/mycc-chaincode-status: dfa17a3cace60253
-  orderers-version-status: 51e3f73a06c5331b
-  peers-Org1-version-status: 0038fe967e1f5d8f
-  peers-Org5-version-status: 7e38d14c8de571f8
-  status-format: 29d1372a56187d16
+  orderers-version-status: d9438f9db7575cbd
+  peers-Org1-version-status: 3394eaf333208c05
+  peers-Org5-version-status: 858ade2764ea96f6
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

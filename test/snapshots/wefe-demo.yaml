@@ -1,69 +1,83 @@
 command:local:Command:
-  alpha-clickhouse-ready: 6455c99b4ae62642
-  alpha-iam-portal-web-ready: 89ac13e4604b7b58
-  alpha-iam-web-ready: 8a6bf4eb3d5f1eda
-  alpha-mysql-ready: d7e2e6e4f43fa54e
-  alpha-nacos-ready: 860205c15a431d64
-  alpha-redis-ready: 02604cc26b97f3b2
-  alpha-wefe-board-service-ready: 1bcfc2f9e4f564cd
-  alpha-wefe-board-website-ready: a32e8aef4b9ccf00
-  alpha-wefe-flow-ready: db4400cc120a662c
-  alpha-wefe-gateway-ready: 3786a1841a02838d
-  alpha-wefe-serving-service-ready: dce72ddadc9f200a
-  alpha-wefe-serving-website-ready: 650596dea1ccc5eb
-  alpha-welab-gateway-ready: d2758fd5e898dc34
-  alpha-welab-iam-ready: 6dcf671e7ed5d723
-  fisco-console-ready: aef7c088394f7277
-  fisco-healthy: d3435f4aeeb824fd
-  fisco-genesis: 4dc4345358230c40
-  fisco-membership: 9caf170e13624279
-  fisco-ready: 193c1362d16d4ada
-  fisco-record: 301e45988d7f2d12
-  images-push: b1347f7981bcea3f
-  images-registry-ready: aa2b7a7c229b68a3
-  m1-prepare: 963f162129c546d7
-  m1-wefe-files: 438c4df0a509f18c
-  network-teardown: ce80181656de6aaa
-  node0-in-sync: 3ff820e9cfa38b33
-  node0-quorum-check: 86393c130589aad4
-  node1-in-sync: 05cf934b621b0f3e
-  node1-quorum-check: 947672ebcf6042af
-  preflight: 0aa339b86896e74d
-  revision: e2283122794443c4
-  revision-publish: a3900e093e46703c
-  u1-load-images: a2ef508fccb45ed7
-  u1-prepare: a52ff20b8dda376e
-  u1-wefe-files: 146a2d423ee9049e
-  union-mongo-ready: e0d360d45382548a
-  union-wefe-blockchain-data-sync-ready: cd37b5987e25c045
-  union-wefe-manager-service-ready: c0dc5d4bda967c92
-  union-wefe-manager-website-ready: 15f6d71065e5a896
-  union-wefe-union-service-ready: 254c47e03d753652
-  wefe-contracts: 5977263b7ef58722
+  m1-prepare: f691cbb8bd1ad1a1
+  m1-wefe-files: e44fc5f0c9b717cc
+  network-teardown: 1ac0facdc5615561
+  node0-quorum-check: 3a1bc804c2c35299
+  node1-quorum-check: b3a542a2d568adba
+  u1-prepare: 2810d25df47e96cb
+  u1-wefe-files: f1f3bc729acfc6ea
+consortium:fisco:ChainRecord:
+  fisco-record: 459f5fbad5e340f9
+consortium:fisco:ConsensusMembership:
+  fisco-membership: 92af894ec1a013c6
+consortium:fisco:Contracts:
+  wefe-contracts: 3f2a427e52203566
+consortium:fisco:GenesisRecord:
+  fisco-genesis: 7921b84404a20f90
+consortium:gate:Healthy:
+  fisco-healthy: b1c52b90cea297e1
+consortium:gate:InSync:
+  node0-in-sync: b30a21a2e4106bd0
+  node1-in-sync: 7c732b1c7eff0fe7
+consortium:gate:Preflight:
+  preflight: 3e3b93fef4e59c78
+consortium:gate:Ready:
+  fisco-ready: 1dbe2ba502d83b57
+consortium:gate:Registry:
+  images-registry-ready: a63d5f2af6cac05d
+consortium:gate:Service:
+  alpha-clickhouse-ready: 9981bd5acced3444
+  alpha-iam-portal-web-ready: e5bf0abe7eeeda41
+  alpha-iam-web-ready: 14909bd972d25f2a
+  alpha-mysql-ready: b0b891906506aeba
+  alpha-nacos-ready: fc06d21845fe0d73
+  alpha-redis-ready: 88ca01b2d3098a87
+  alpha-wefe-board-service-ready: 45196de5ad14c256
+  alpha-wefe-board-website-ready: 0dbe65a457ebf38a
+  alpha-wefe-flow-ready: 6b357953d2672d07
+  alpha-wefe-gateway-ready: 6f39bc434a3611a7
+  alpha-wefe-serving-service-ready: 9a0c43c7c38c09dd
+  alpha-wefe-serving-website-ready: f5a97237c591bf7c
+  alpha-welab-gateway-ready: d163e29bed4e4e27
+  alpha-welab-iam-ready: 58fd43b2a8386438
+  fisco-console-ready: 793eabe701c31f28
+  union-mongo-ready: e161660e419d8240
+  union-wefe-blockchain-data-sync-ready: 6c3deeb856d02fde
+  union-wefe-manager-service-ready: 2c85c3153aa576c9
+  union-wefe-manager-website-ready: d53c9d3a6d43a093
+  union-wefe-union-service-ready: a24076dc4979eaf9
+consortium:images:Load:
+  u1-load-images: a14cf741551051f7
+consortium:images:Push:
+  images-push: ee2b760ff192662c
+consortium:index:PublishedRevision:
+  revision-publish: bf8a7756c291b390
+consortium:index:Revision:
+  revision: 1adcfb59962fbb27
 docker:index/container:Container:
-  wefe-demo-alpha-clickhouse: cd0e7dc2f4534efc spec b5180c7613c5774e
-  wefe-demo-alpha-iam-portal-web: 3f614d94fea32c66 spec 2c2e852d92a773f9
-  wefe-demo-alpha-iam-web: e49e812361affafa spec 530379769632e57d
-  wefe-demo-alpha-mysql: fcb4d03cc1c71821 spec e4775e5c85874472
-  wefe-demo-alpha-nacos: ccd9515f1fcc9b28 spec 287a6a8e1e38704c
-  wefe-demo-alpha-redis: 339f453a8775be0a spec 13be26ebd2108709
-  wefe-demo-alpha-wefe-board-service: 34cf92862f9985ba spec ef13649ff84ce2b5
-  wefe-demo-alpha-wefe-board-website: 366bd5a1ccadad7a spec e6e2f5e790f70140
-  wefe-demo-alpha-wefe-flow: 604dea0c405a9a43 spec bd683bcb7c8430c4
-  wefe-demo-alpha-wefe-gateway: 1bf335fec517e618 spec 339b44e40aad406a
-  wefe-demo-alpha-wefe-serving-service: ba47fcd012511cb4 spec 2f9bf24d9dc75c52
-  wefe-demo-alpha-wefe-serving-website: 3f34580114fe66f2 spec 2bd69cf932bf4379
-  wefe-demo-alpha-welab-gateway: fa4d8be6c9f73205 spec 44a34d19b1e42d51
-  wefe-demo-alpha-welab-iam: c16baa02891f6e12 spec 56282cb9a5ab1d75
-  wefe-demo-fisco-console: 267eb6c70c67a92e spec 8a2c97c944c04357
-  wefe-demo-node0: 73d5175508411048 spec 8c7ba9ffb6f56c42
-  wefe-demo-node1: dfe9805417c5c8b1 spec 386228537eaa8a5a
-  wefe-demo-registry: cf8bc9441641d5f6 spec 774d1d0c820f42a4
-  wefe-demo-union-mongo: 11400efb53fd1013 spec ed8e01940ae2d85a
-  wefe-demo-union-wefe-blockchain-data-sync: b94b5b1f18ebfa62 spec e53d203c1b709bf6
-  wefe-demo-union-wefe-manager-service: 20205539cfc52484 spec 4dd828d4637d8724
-  wefe-demo-union-wefe-manager-website: 85e5eee08a72f74e spec 34dad1d6e76904e0
-  wefe-demo-union-wefe-union-service: 5396d11a7d9605e0 spec b4796fa3e41bc17b
+  wefe-demo-alpha-clickhouse: 063c213af7c5432d spec 5308562bfba83a14
+  wefe-demo-alpha-iam-portal-web: d365cb74aeceab5c spec a58600146d46f2ee
+  wefe-demo-alpha-iam-web: 3790251b1595945b spec be5b70f1b3e0610d
+  wefe-demo-alpha-mysql: ddab6739d534cd12 spec 2956a53e389b2a89
+  wefe-demo-alpha-nacos: 46585f9cf034b5fe spec db0ebfae54f392fe
+  wefe-demo-alpha-redis: 374f9fa5ac069e96 spec 62847dc29dcccfe9
+  wefe-demo-alpha-wefe-board-service: 70fe96e98eb60a05 spec ce3f1f42ecff68f9
+  wefe-demo-alpha-wefe-board-website: 46ea2b48c53dbd7f spec 1f04d52c67d7eb4e
+  wefe-demo-alpha-wefe-flow: 5a102156db8d9d23 spec d79ba2807392ba1d
+  wefe-demo-alpha-wefe-gateway: 36c51bf975103776 spec 81db226958b4033d
+  wefe-demo-alpha-wefe-serving-service: 3c3c0cc094a03cb9 spec 414e3dd98c0106cb
+  wefe-demo-alpha-wefe-serving-website: 150538ea4d26aa8f spec 32e3e37b3bfa6b9f
+  wefe-demo-alpha-welab-gateway: cd56732b2804ef4a spec 725c61807a7c0cf3
+  wefe-demo-alpha-welab-iam: e828a38c36727aa4 spec 6a6b7b027095fb3d
+  wefe-demo-fisco-console: f7e1acac50198e32 spec 650dd8fd23816f6f
+  wefe-demo-node0: f95bb4e556e064ff spec 3b4db9730a2feb10
+  wefe-demo-node1: 2248e1d6ab2a41f6 spec 1c57f309a72fb98b
+  wefe-demo-registry: a81b4c38770b082e spec eea24d79bc772bc7
+  wefe-demo-union-mongo: 282973d915434937 spec f7ff682b46975736
+  wefe-demo-union-wefe-blockchain-data-sync: 87fbaf4d2c0c2481 spec c87900188c5e2dbf
+  wefe-demo-union-wefe-manager-service: 55bf04cff1b043da spec 6f1c2f73c18c2043
+  wefe-demo-union-wefe-manager-website: 970421fc7c0579f9 spec 1cd2579284f3cca7
+  wefe-demo-union-wefe-union-service: 6431130dbcb46ae6 spec 04f150efa5a507db
 docker:index/network:Network:
   wefe-demo-wefe-on-m1: eb9c2ebcf000ed7d
   wefe-demo-wefe-on-u1: eb9c2ebcf000ed7d
@@ -110,7 +124,7 @@ docker:index/volume:Volume:
   wefe-demo-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: fb0b919491d46729
   wefe-demo-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: 03ac98e71df7db0f
 pulumi:index:Stash:
-  status-format: 29d1372a56187d16
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   m1-docker: 9d1b921a773a5624
   u1-docker: d974e61548cd6d5c

@@ -1,134 +1,148 @@
 command:local:Command:
-  alpha-clickhouse-ready: 6059245b6e99ed0e
-  alpha-iam-portal-web-ready: a2c9906fbace8640
-  alpha-iam-web-ready: c7876e62429daeef
-  alpha-mysql-ready: bac58dea4d206d82
-  alpha-nacos-ready: 3dc046ba0044c92a
-  alpha-redis-ready: c7ef03fc7ff19700
-  alpha-wefe-board-service-ready: 85de571178f7ebfc
-  alpha-wefe-board-website-ready: 06ff231f968170f2
-  alpha-wefe-flow-ready: 8326d3c5c6f15a2a
-  alpha-wefe-fusion-service-ready: 21eeab6dc36cc690
-  alpha-wefe-fusion-website-ready: 6d6970f02b12460b
-  alpha-wefe-gateway-ready: 6dde332af5a5efe2
-  alpha-wefe-serving-service-ready: c9909dac55fe45cf
-  alpha-wefe-serving-website-ready: b1ae99a81a9fec59
-  alpha-welab-gateway-ready: 35564b419563743a
-  alpha-welab-iam-ready: b4108d55514878ba
-  beta-clickhouse-ready: d34c9da133f8aba2
-  beta-iam-portal-web-ready: bde50e9f4663a8f8
-  beta-iam-web-ready: ad11d8b18856f787
-  beta-mysql-ready: 1364b71d6c580753
-  beta-nacos-ready: 9cd2da7ce220e2cd
-  beta-redis-ready: 2869af59df151906
-  beta-wefe-board-service-ready: 5707efbe01d80954
-  beta-wefe-board-website-ready: 3b2951521939c5a8
-  beta-wefe-flow-ready: f1ba1ee6001a83b1
-  beta-wefe-gateway-ready: e7936381f2547a6c
-  beta-welab-gateway-ready: aa484a137e79e1ca
-  beta-welab-iam-ready: a857348ddae10af0
-  f1-prepare: 88480265406d76b7
-  f2-prepare: 61beee43c14d761e
-  f3-prepare: d08b05909daef00a
-  fisco-console-ready: 987b1d7ff5e13834
-  fisco-healthy: ef0ea23b368853e1
-  fisco-genesis: e6766770c19df055
-  fisco-membership: c0742cee0ac1161e
-  fisco-ready: eb4f8f2b2cbb5d2e
-  fisco-record: def0fa56fd09c0aa
-  gamma-clickhouse-ready: b241124579b011b4
-  gamma-iam-portal-web-ready: 4deb391be4af1d70
-  gamma-iam-web-ready: 371eb16697ca6dec
-  gamma-mysql-ready: 51254328954205ae
-  gamma-nacos-ready: 4734b411c4ea0953
-  gamma-redis-ready: aaa0d5d94ca6b8bc
-  gamma-root-organization: 8b1b62c8dc1f9704
-  gamma-wefe-board-service-ready: 64cacc4535c10b8b
-  gamma-wefe-board-website-ready: 8a80008e1f144bc0
-  gamma-wefe-flow-ready: 87edc803ae0a4100
-  gamma-wefe-gateway-ready: a653503e325429e2
-  gamma-welab-gateway-ready: e353a81801e54470
-  gamma-welab-iam-ready: d39d6ec52c154496
-  images-push: a449d576e242ecb4
-  images-registry-ready: ad38e97e43d68a85
-  m1-prepare: 16033db0a4a0ad96
-  m1-wefe-files: 547b262195c5a1d1
-  m2-prepare: 46ba0e8974b3c45f
-  m2-wefe-files: a6eced59d30bc17f
-  m3-prepare: c2b0970ec5470c62
-  m3-wefe-files: 15708ad8049fed64
-  network-teardown: 78603a70082ec91b
-  node0-in-sync: c705724320b49725
-  node0-quorum-check: b06a90ba18dbe396
-  node1-in-sync: 124cbddb3831049a
-  node1-quorum-check: 45c561df06dea3db
-  node2-in-sync: b6de039759b810ac
-  node2-quorum-check: 08495b0ac8a99b95
-  node3-in-sync: 15b445d7a2f63bed
-  node3-quorum-check: 03f6edc1e4c69dd8
-  preflight: a6be01c5b969287d
-  revision: a50a24c83cf04e65
-  revision-publish: 777d8dab348676d4
-  u1-prepare: 3376f6fead152a6a
-  u1-wefe-files: c865d77bbbcd31cc
-  union-mongo-ready: 76e14b6b2ea078c1
-  union-wefe-blockchain-data-sync-ready: b6b7aca4963a2d64
-  union-wefe-manager-service-ready: 06573d32b5d7d767
-  union-wefe-manager-website-ready: 8fe9c2bff536fd49
-  union-wefe-union-service-ready: 3c7def67cde16ffd
-  wefe-contracts: cf3672a0002588ef
+  f1-prepare: 5645cbbb48537a4c
+  f2-prepare: 004b6cb8711c3c30
+  f3-prepare: 06b36148a659c333
+  m1-prepare: 9294d86e6b861a29
+  m1-wefe-files: efd8725ff11def0d
+  m2-prepare: 33cb16505abd1a33
+  m2-wefe-files: c8ce86d98eb45a80
+  m3-prepare: ad9dc73e741ceef0
+  m3-wefe-files: f6c8d56d3169c264
+  network-teardown: 3449b41cc759b909
+  node0-quorum-check: f7443e0c75d0909e
+  node1-quorum-check: 9bfda290b3f2e330
+  node2-quorum-check: ecc3bac1ce5a5fa5
+  node3-quorum-check: 35b36f63c7e9a727
+  u1-prepare: 2a156f65279a4f38
+  u1-wefe-files: db5ac7d66a9b31ad
+consortium:fisco:ChainRecord:
+  fisco-record: 90b07e41d87b36ab
+consortium:fisco:ConsensusMembership:
+  fisco-membership: c467c823ac19deab
+consortium:fisco:Contracts:
+  wefe-contracts: 0d7db16f623fee1a
+consortium:fisco:GenesisRecord:
+  fisco-genesis: a742fcfe92dd59fe
+consortium:gate:Healthy:
+  fisco-healthy: 0ffee29dde3537bf
+consortium:gate:InSync:
+  node0-in-sync: 2d3d2eeb47138b02
+  node1-in-sync: 74fdaba35935abf3
+  node2-in-sync: 7c896a405cc5924f
+  node3-in-sync: a97a4771fc6377ab
+consortium:gate:Preflight:
+  preflight: cf585084ef486a97
+consortium:gate:Ready:
+  fisco-ready: 972c24bdbac436d5
+consortium:gate:Registry:
+  images-registry-ready: 9b8be2116a7a74be
+consortium:gate:Service:
+  alpha-clickhouse-ready: 41e19a5315cd08f8
+  alpha-iam-portal-web-ready: 17f05c07870f0195
+  alpha-iam-web-ready: 0e6e71a65eb2afaf
+  alpha-mysql-ready: 01eaf24cf02573ed
+  alpha-nacos-ready: 90919b8928dfb941
+  alpha-redis-ready: 7216943c58bb2bf1
+  alpha-wefe-board-service-ready: b96e937739d59e5f
+  alpha-wefe-board-website-ready: b7dbd39337999a1b
+  alpha-wefe-flow-ready: 120da0c58866f2d2
+  alpha-wefe-fusion-service-ready: 7312565d2112e816
+  alpha-wefe-fusion-website-ready: 58fa10b95c0024d2
+  alpha-wefe-gateway-ready: f6da8fe28e4f43ac
+  alpha-wefe-serving-service-ready: dea73805d995413e
+  alpha-wefe-serving-website-ready: 548bd3a9a289a05b
+  alpha-welab-gateway-ready: 81f66c5fb2b6d3f8
+  alpha-welab-iam-ready: fb21938c78d6d382
+  beta-clickhouse-ready: a0c89e3ee14b155d
+  beta-iam-portal-web-ready: d5c95e8fb52ba934
+  beta-iam-web-ready: 86b835778ab7967d
+  beta-mysql-ready: 27f176e0cee7887b
+  beta-nacos-ready: 50c3650ccdaeb7b9
+  beta-redis-ready: 117a30e8778f47a6
+  beta-wefe-board-service-ready: 0cf6fa13c9264fc3
+  beta-wefe-board-website-ready: 4a0679a3f8db2f73
+  beta-wefe-flow-ready: 72a4c28090f4b24b
+  beta-wefe-gateway-ready: 576b934a13e43bf9
+  beta-welab-gateway-ready: b62e9d5f2a43a06f
+  beta-welab-iam-ready: 11cde80219b1cf3d
+  fisco-console-ready: 8122c2ecdd6bce35
+  gamma-clickhouse-ready: 46cca312952ce660
+  gamma-iam-portal-web-ready: 821bc08a76bf9312
+  gamma-iam-web-ready: e79659277f6e0531
+  gamma-mysql-ready: 160ae61205894a3b
+  gamma-nacos-ready: fd2ea45d554b97b4
+  gamma-redis-ready: 2207f4d2195d72d8
+  gamma-wefe-board-service-ready: fd2f64db615d7faf
+  gamma-wefe-board-website-ready: cbda10ced11b2556
+  gamma-wefe-flow-ready: d627e8f32f0f144f
+  gamma-wefe-gateway-ready: ca4b3313d92e2fd8
+  gamma-welab-gateway-ready: 6c4724acc8058842
+  gamma-welab-iam-ready: 3dc5b271a633dc5e
+  union-mongo-ready: 6ce7f5c15e831d82
+  union-wefe-blockchain-data-sync-ready: d68aa73da6a11a72
+  union-wefe-manager-service-ready: 5d64d2ad7c42848d
+  union-wefe-manager-website-ready: b290e4f52ad66fa4
+  union-wefe-union-service-ready: 19295f8336090ba6
+consortium:images:Push:
+  images-push: 6132384fd6303557
+consortium:index:PublishedRevision:
+  revision-publish: d6acfc4806d822ad
+consortium:index:Revision:
+  revision: 963dac69f158cf3f
+consortium:wefe:RootOrganization:
+  gamma-root-organization: 3b988a2e1bf9b926
 docker:index/container:Container:
-  wefe-prod-alpha-clickhouse: c408ac14152f1ca9 spec b55c615972042606
-  wefe-prod-alpha-iam-portal-web: 8d058322460d567a spec bcdf3b81756bbacd
-  wefe-prod-alpha-iam-web: 3867b45b0e144f88 spec 88d0016391cf7096
-  wefe-prod-alpha-mysql: 2f7f0b8a9129c383 spec aaacf6d75ef92f25
-  wefe-prod-alpha-nacos: 8c45cce9f453908d spec a42f7bd18af33980
-  wefe-prod-alpha-redis: 9f727b04183f11c6 spec d7a3811ed7eb68f7
-  wefe-prod-alpha-wefe-board-service: 934e50cfcdbc4fa8 spec 341949f94c5f2352
-  wefe-prod-alpha-wefe-board-website: 1780687fd748a73f spec a6aa3dbbde175e5a
-  wefe-prod-alpha-wefe-flow: de51cdc28dbc8a97 spec 92d217b0b84dfc44
-  wefe-prod-alpha-wefe-fusion-service: 6380d9061678620f spec d193414f49ea9523
-  wefe-prod-alpha-wefe-fusion-website: 182287c3809c8bf1 spec 2aa938e87234777b
-  wefe-prod-alpha-wefe-gateway: 6e9736d99511be54 spec fbbf2b989ac4e166
-  wefe-prod-alpha-wefe-serving-service: f38a127e04f85b1f spec b6f01eef60a83312
-  wefe-prod-alpha-wefe-serving-website: becc16a59326085e spec 2b4b4c40c6368823
-  wefe-prod-alpha-welab-gateway: 7543e8edf2f1edd6 spec 2ea8f6009f9ae582
-  wefe-prod-alpha-welab-iam: bcdc0a040bcec0b6 spec ab4a5e2d8b6ea6bf
-  wefe-prod-beta-clickhouse: e2a37e6fca547eaa spec 7c7542508ee99a62
-  wefe-prod-beta-iam-portal-web: d2f783b569fd818e spec 44d90e474a06d23b
-  wefe-prod-beta-iam-web: d71e982bdb384a1b spec 546219c4538fd9fb
-  wefe-prod-beta-mysql: 023eaf20ebdf6cbd spec 5260f3eeb0fab6de
-  wefe-prod-beta-nacos: 783c7f4c4d3226f5 spec 7ead7c9cd616d3aa
-  wefe-prod-beta-redis: c3fed7bd6b3fb63b spec af485bfab82b17d5
-  wefe-prod-beta-wefe-board-service: 764beb3ef0947ad4 spec 180e1b93ee20a3fb
-  wefe-prod-beta-wefe-board-website: de47bed0be660ae0 spec 750aa7ea8489c7f6
-  wefe-prod-beta-wefe-flow: 3c465e2875bc6177 spec f5e84f5f1ff789b2
-  wefe-prod-beta-wefe-gateway: fb5a6b4af1d4f615 spec 578d70a20bb2fc4c
-  wefe-prod-beta-welab-gateway: 2949b6d73718a2db spec 216256c3644810db
-  wefe-prod-beta-welab-iam: 19cc74765c6ae342 spec 7d926ceab4f414a3
-  wefe-prod-fisco-console: 846c417298b7def7 spec f84d22692b97e5cc
-  wefe-prod-gamma-clickhouse: 4de4e868ace68e2f spec 7137c83aaaae40d3
-  wefe-prod-gamma-iam-portal-web: bcb30e4835773617 spec b58f480b6e514a82
-  wefe-prod-gamma-iam-web: c2da5e2365b710d0 spec 77f6102e5886ecc2
-  wefe-prod-gamma-mysql: f2bc62f3543ee0d2 spec 287c42866287dd9a
-  wefe-prod-gamma-nacos: 5c897c3cd699ef2a spec ea7b181aa5d23c38
-  wefe-prod-gamma-redis: 17b5bf816811a076 spec 39265dd8104ff750
-  wefe-prod-gamma-wefe-board-service: 4994a7a7d5734c1f spec cba7553c0af5972c
-  wefe-prod-gamma-wefe-board-website: 7a0d3996b8957310 spec b4a646ec224c579f
-  wefe-prod-gamma-wefe-flow: 0f6879b6ce69a5cf spec 996789e365eb51c8
-  wefe-prod-gamma-wefe-gateway: 0d1efecd37904867 spec 1b350aeb1eb71dbc
-  wefe-prod-gamma-welab-gateway: a35020f32ee0b058 spec 338330f59ab5f333
-  wefe-prod-gamma-welab-iam: d077f818848dbba3 spec f8b08eb231326ea8
-  wefe-prod-node0: 7c3cefa889bbf453 spec f8677e0e267347b8
-  wefe-prod-node1: 20e3a238eb486132 spec 5ab5aca8386d7656
-  wefe-prod-node2: e0d1c948b053a942 spec 3a53fa2625fcbf6f
-  wefe-prod-node3: 9299f5fe8a0ea937 spec e6520e8abe5fe19c
-  wefe-prod-registry: 67e662f0a768df72 spec bb66211e8033748d
-  wefe-prod-union-mongo: da7832ddbd91c700 spec e6fa1cf101687d4e
-  wefe-prod-union-wefe-blockchain-data-sync: 1cb7904934d4c426 spec e062ddb67559f9d0
-  wefe-prod-union-wefe-manager-service: e570a01449c0ce2b spec 780ca29c9ed0e372
-  wefe-prod-union-wefe-manager-website: ea3cc38072e896d1 spec cc0d851c45578dc1
-  wefe-prod-union-wefe-union-service: bd53ea7fef88c382 spec 5c40fd826dd387b1
+  wefe-prod-alpha-clickhouse: b734aa0fb16acefb spec 7b345e04505d8546
+  wefe-prod-alpha-iam-portal-web: 71845c6a60a1ef2d spec 3f9ab0bac8c65955
+  wefe-prod-alpha-iam-web: 9b77a2a633db6afb spec e3c320e26ccd6948
+  wefe-prod-alpha-mysql: b827ef99a4981449 spec b5e18aa5058527fe
+  wefe-prod-alpha-nacos: 05bd490d7258b421 spec 57d547a7e6a7d597
+  wefe-prod-alpha-redis: 8e0abf47d00a9530 spec 0fb450a54712a27e
+  wefe-prod-alpha-wefe-board-service: abd1044b4dbb99d4 spec 0620a68106cc4e7d
+  wefe-prod-alpha-wefe-board-website: 52844982103edc75 spec f78dc76e5ae55026
+  wefe-prod-alpha-wefe-flow: 69db224df947b1a1 spec cf0ea178eb1590b7
+  wefe-prod-alpha-wefe-fusion-service: f2594502a29af3d2 spec d38c10ac18b942b5
+  wefe-prod-alpha-wefe-fusion-website: 12103ff5f7473ad9 spec 35ad00612047845e
+  wefe-prod-alpha-wefe-gateway: a0aa62a47f74ef0b spec 4c6d30e3ae2e51d9
+  wefe-prod-alpha-wefe-serving-service: ee6d5725011e3353 spec 452264b5c7b440e4
+  wefe-prod-alpha-wefe-serving-website: be34b08a1848e9c2 spec 5c0b8abde04494f9
+  wefe-prod-alpha-welab-gateway: 5cfac3e558d18948 spec a9cee803c1eb8615
+  wefe-prod-alpha-welab-iam: 2051e24781eda8e3 spec 25dd4fcb277979b2
+  wefe-prod-beta-clickhouse: 35a54e359618ca05 spec 5c937b9a5baba0f0
+  wefe-prod-beta-iam-portal-web: d2fcf52d48fd007b spec e6fcc6d374b3329b
+  wefe-prod-beta-iam-web: 104c426be6d33b45 spec 794bee74df4e818c
+  wefe-prod-beta-mysql: 51840e3fc2283e7a spec f53d29636f7e947b
+  wefe-prod-beta-nacos: d46b010c0f067833 spec 3a00847d570ba06b
+  wefe-prod-beta-redis: 9d37266be1c00e2c spec ac89573b6afd5a0d
+  wefe-prod-beta-wefe-board-service: a857bfe76a16ecc3 spec 7c1cf8d4a7f5319e
+  wefe-prod-beta-wefe-board-website: 5291bd927f3c3b04 spec 90615bb2f3cceba7
+  wefe-prod-beta-wefe-flow: bde8a008e4620be5 spec 2bbc6fca37f8bf84
+  wefe-prod-beta-wefe-gateway: 4214426eee56dd05 spec e230ad528edcbae1
+  wefe-prod-beta-welab-gateway: 53ef4530563ab55e spec b09ae5b23ad32d5a
+  wefe-prod-beta-welab-iam: 5120bcd356cd0052 spec b0db560098982e23
+  wefe-prod-fisco-console: d8f34e6ee594662b spec 33e7ad14bc2e9866
+  wefe-prod-gamma-clickhouse: a1bdd8f3fde1f058 spec 93a1a481d7276188
+  wefe-prod-gamma-iam-portal-web: bd6f5348c960e7c8 spec 59f6ea11cdad97e8
+  wefe-prod-gamma-iam-web: 3e2de43d4937322e spec 6f4ef93b9338ce2f
+  wefe-prod-gamma-mysql: d2a8868a0dc7d2d5 spec 5c2c7c7ea00e2b94
+  wefe-prod-gamma-nacos: dd97e215843c498f spec 1c0711f1e42b3a02
+  wefe-prod-gamma-redis: edf9b8c9106664ba spec c2bd27d1fa8a94a6
+  wefe-prod-gamma-wefe-board-service: f11cd72b064a4553 spec 848ad067723f8ef4
+  wefe-prod-gamma-wefe-board-website: db708708ae8d5722 spec e98110bb22839790
+  wefe-prod-gamma-wefe-flow: b2e013e675ee7d88 spec 41f828c67e30c0f0
+  wefe-prod-gamma-wefe-gateway: f488b41cf47e3d37 spec 8e2b92ecca5600e9
+  wefe-prod-gamma-welab-gateway: abeb88382b52406b spec cea73dbb2c8b4f01
+  wefe-prod-gamma-welab-iam: d8e1465224a7bb8b spec e86308b7143c1577
+  wefe-prod-node0: 3c9dcaa8afa95082 spec 02fabc001eb49174
+  wefe-prod-node1: 50b023a2449cc9f0 spec 6c2bb3c53930a2f5
+  wefe-prod-node2: 6c78b84a9cb9c904 spec d0b1696fb637ca63
+  wefe-prod-node3: 73f534cd610525d5 spec 7a24949458297f76
+  wefe-prod-registry: 831d5fb33fbab94c spec cf9072a9cf8f8609
+  wefe-prod-union-mongo: 6ec67a676c01b69d spec 6bc1967562ba3705
+  wefe-prod-union-wefe-blockchain-data-sync: cfb83c79e4dff214 spec fb89badd5ea68a5d
+  wefe-prod-union-wefe-manager-service: 6f9cbab2a97b237f spec ae235bd8e940d8fb
+  wefe-prod-union-wefe-manager-website: 3e32bd73fbb45293 spec 167ab9512354ed34
+  wefe-prod-union-wefe-union-service: 2c85a7f3070de527 spec c17e3d1c810cb093
 docker:index/network:Network:
   wefe-prod-wefe-on-m1: 6d32e23221830b0c
   wefe-prod-wefe-on-m2: 6d32e23221830b0c
@@ -226,7 +240,7 @@ docker:index/volume:Volume:
   wefe-prod-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: d32986e57904fa52
   wefe-prod-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: e49034ba13785c45
 pulumi:index:Stash:
-  status-format: 29d1372a56187d16
+  status-format: 77983b30e9f3990d
 pulumi:providers:docker:
   f1-docker: e293897589beac72
   f2-docker: e0daae44ff6dcc00

@@ -17,7 +17,7 @@ services:
   registry:
     container: fisco3-registry
     role: registry
-    image: .cache/images/registry.tar
+    image: ../.cache/images/registry.tar
     command:
       - serve
       - /etc/consortium-registry/config.yml
@@ -50,7 +50,7 @@ services:
   node0:
     container: fisco3-node0
     role: fisco-air-node
-    image: .cache/images/fisco-bcos-air.tar
+    image: ../.cache/images/fisco-bcos-air.tar
     user: image default
     network: host
     restart: unless-stopped

@@ -17,7 +17,7 @@ services:
   node2:
     container: fisco3-node2
     role: fisco-air-node
-    image: .cache/images/fisco-bcos-air.tar
+    image: ../.cache/images/fisco-bcos-air.tar
     user: image default
     network: host
     restart: unless-stopped

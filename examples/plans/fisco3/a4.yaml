@@ -17,7 +17,7 @@ services:
   node3:
     container: fisco3-node3
     role: fisco-air-node
-    image: .cache/images/fisco-bcos-air.tar
+    image: ../.cache/images/fisco-bcos-air.tar
     user: image default
     network: host
     restart: unless-stopped
@@ -60,7 +60,7 @@ services:
   node4:
     container: fisco3-node4
     role: fisco-air-node
-    image: .cache/images/fisco-bcos-air.tar
+    image: ../.cache/images/fisco-bcos-air.tar
     user: image default
     network: host
     restart: unless-stopped

@@ -17,7 +17,7 @@ services:
   registry:
     container: fisco4-registry
     role: registry
-    image: .cache/images/registry.tar
+    image: ../.cache/images/registry.tar
     command:
       - serve
       - /etc/consortium-registry/config.yml
@@ -50,7 +50,7 @@ services:
   node0:
     container: fisco4-node0
     role: fisco-node
-    image: .cache/images/fisco-bcos.tar
+    image: ../.cache/images/fisco-bcos.tar
     user: image default
     network: host
     restart: unless-stopped
@@ -96,7 +96,7 @@ services:
   fisco-console:
     container: fisco4-fisco-console
     role: fisco-console
-    image: .cache/images/fisco-console.tar
+    image: ../.cache/images/fisco-console.tar
     user: image default
     network: host
     restart: unless-stopped

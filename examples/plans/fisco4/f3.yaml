@@ -17,7 +17,7 @@ services:
   node2:
     container: fisco4-node2
     role: fisco-node
-    image: .cache/images/fisco-bcos.tar
+    image: ../.cache/images/fisco-bcos.tar
     user: image default
     network: host
     restart: unless-stopped

@@ -17,7 +17,7 @@ services:
   node3:
     container: fisco4-node3
     role: fisco-node
-    image: .cache/images/fisco-bcos.tar
+    image: ../.cache/images/fisco-bcos.tar
     user: image default
     network: host
     restart: unless-stopped

@@ -17,7 +17,7 @@ services:
   registry:
     container: kafka-registry
     role: registry
-    image: .cache/images/registry.tar
+    image: ../.cache/images/registry.tar
     command:
       - serve
       - /etc/consortium-registry/config.yml
@@ -50,7 +50,7 @@ services:
   zookeeper1:
     container: kafka-zookeeper1
     role: zookeeper
-    image: .cache/images/fabric-zookeeper.tar
+    image: ../.cache/images/fabric-zookeeper.tar
     command:
       - java
       - -Xms128m
@@ -108,7 +108,7 @@ services:
   kafka1:
     container: kafka-kafka1
     role: kafka
-    image: .cache/images/fabric-kafka.tar
+    image: ../.cache/images/fabric-kafka.tar
     command:
       - java
       - -Xms128m
@@ -176,7 +176,7 @@ services:
   orderer0.example.com:
     container: kafka-orderer0.example.com
     role: orderer
-    image: .cache/images/fabric-orderer.tar
+    image: ../.cache/images/fabric-orderer.tar
     user: image default
     network: host
     restart: unless-stopped

@@ -19,7 +19,7 @@ services:
   zookeeper2:
     container: kafka-zookeeper2
     role: zookeeper
-    image: .cache/images/fabric-zookeeper.tar
+    image: ../.cache/images/fabric-zookeeper.tar
     command:
       - java
       - -Xms128m
@@ -77,7 +77,7 @@ services:
   kafka2:
     container: kafka-kafka2
     role: kafka
-    image: .cache/images/fabric-kafka.tar
+    image: ../.cache/images/fabric-kafka.tar
     command:
       - java
       - -Xms128m
@@ -145,7 +145,7 @@ services:
   orderer1.example.com:
     container: kafka-orderer1.example.com
     role: orderer
-    image: .cache/images/fabric-orderer.tar
+    image: ../.cache/images/fabric-orderer.tar
     user: image default
     network: host
     restart: unless-stopped
@@ -212,7 +212,7 @@ services:
   peer0.org1.example.com:
     container: kafka-peer0.org1.example.com
     role: peer
-    image: .cache/images/fabric-peer.tar
+    image: ../.cache/images/fabric-peer.tar
     command:
       - peer
       - node
@@ -283,7 +283,7 @@ services:
   mycc-24942-mychannel-peer0.org1.example.com:
     container: kafka-mycc-24942-mychannel-peer0.org1.example.com
     role: chaincode
-    image: .cache/images/mycc.tar
+    image: ../.cache/images/mycc.tar
     user: image default
     network: kafka-chaincode
     aliases:

@@ -19,7 +19,7 @@ services:
   zookeeper3:
     container: kafka-zookeeper3
     role: zookeeper
-    image: .cache/images/fabric-zookeeper.tar
+    image: ../.cache/images/fabric-zookeeper.tar
     command:
       - java
       - -Xms128m
@@ -77,7 +77,7 @@ services:
   kafka3:
     container: kafka-kafka3
     role: kafka
-    image: .cache/images/fabric-kafka.tar
+    image: ../.cache/images/fabric-kafka.tar
     command:
       - java
       - -Xms128m
@@ -145,7 +145,7 @@ services:
   orderer2.example.com:
     container: kafka-orderer2.example.com
     role: orderer
-    image: .cache/images/fabric-orderer.tar
+    image: ../.cache/images/fabric-orderer.tar
     user: image default
     network: host
     restart: unless-stopped
@@ -212,7 +212,7 @@ services:
   foo27.org5.example.com:
     container: kafka-foo27.org5.example.com
     role: peer
-    image: .cache/images/fabric-peer.tar
+    image: ../.cache/images/fabric-peer.tar
     command:
       - peer
       - node
@@ -283,7 +283,7 @@ services:
   mycc-24942-mychannel-foo27.org5.example.com:
     container: kafka-mycc-24942-mychannel-foo27.org5.example.com
     role: chaincode
-    image: .cache/images/mycc.tar
+    image: ../.cache/images/mycc.tar
     user: image default
     network: kafka-chaincode
     aliases:

@@ -19,7 +19,7 @@ services:
   kafka4:
     container: kafka-kafka4
     role: kafka
-    image: .cache/images/fabric-kafka.tar
+    image: ../.cache/images/fabric-kafka.tar
     command:
       - java
       - -Xms128m
@@ -87,7 +87,7 @@ services:
   bar.org5.example.com:
     container: kafka-bar.org5.example.com
     role: peer
-    image: .cache/images/fabric-peer.tar
+    image: ../.cache/images/fabric-peer.tar
     command:
       - peer
       - node
@@ -158,7 +158,7 @@ services:
   mycc-24942-mychannel-bar.org5.example.com:
     container: kafka-mycc-24942-mychannel-bar.org5.example.com
     role: chaincode
-    image: .cache/images/mycc.tar
+    image: ../.cache/images/mycc.tar
     user: image default
     network: kafka-chaincode
     aliases:

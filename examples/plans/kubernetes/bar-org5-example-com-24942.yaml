@@ -45,7 +45,7 @@ Deployment:
             matchLabels:
               consortium.pod: bar-org5-example-com
   containers:
-    - image: .cache/images/mycc.tar
+    - image: ../.cache/images/mycc.tar
       imagePullPolicy: Never
       resources:
         requests:

@@ -85,7 +85,7 @@ StatefulSet:
               matchLabels:
                 consortium.serves: foo27-org5-example-com
   initContainers:
-    - image: .cache/images/fabric-peer.tar
+    - image: ../.cache/images/fabric-peer.tar
       imagePullPolicy: Never
       resources:
         requests:
@@ -111,7 +111,7 @@ StatefulSet:
           valueFrom:
             configMapKeyRef:
               name: consortium-records
-              key: filled.kubernetes-foo27-org5-example-com-ledger
+              key: volume.kubernetes-foo27-org5-example-com-ledger
               optional: true
       volumeMounts:
         - name: peer-0
@@ -120,7 +120,7 @@ StatefulSet:
         - name: scratch
           mountPath: /scratch
   containers:
-    - image: .cache/images/fabric-peer.tar
+    - image: ../.cache/images/fabric-peer.tar
       imagePullPolicy: Never
       resources:
         requests:

@@ -86,7 +86,7 @@ StatefulSet:
               matchLabels:
                 consortium.serves: orderer1-example-com
   initContainers:
-    - image: .cache/images/fabric-orderer.tar
+    - image: ../.cache/images/fabric-orderer.tar
       imagePullPolicy: Never
       resources:
         requests:
@@ -112,7 +112,7 @@ StatefulSet:
           valueFrom:
             configMapKeyRef:
               name: consortium-records
-              key: filled.kubernetes-orderer1-example-com-ledger
+              key: volume.kubernetes-orderer1-example-com-ledger
               optional: true
       volumeMounts:
         - name: orderer-0
@@ -121,7 +121,7 @@ StatefulSet:
         - name: scratch
           mountPath: /scratch
   containers:
-    - image: .cache/images/fabric-orderer.tar
+    - image: ../.cache/images/fabric-orderer.tar
       imagePullPolicy: Never
       resources:
         requests:

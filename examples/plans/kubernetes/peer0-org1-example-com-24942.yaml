@@ -45,7 +45,7 @@ Deployment:
             matchLabels:
               consortium.pod: peer0-org1-example-com
   containers:
-    - image: .cache/images/mycc.tar
+    - image: ../.cache/images/mycc.tar
       imagePullPolicy: Never
       resources:
         requests:

@@ -20,7 +20,7 @@ services:
   registry:
     container: wefe-demo-registry
     role: registry
-    image: .cache/images/registry.tar
+    image: ../.cache/images/registry.tar
     command:
       - serve
       - /etc/consortium-registry/config.yml
@@ -53,7 +53,7 @@ services:
   node0:
     container: wefe-demo-node0
     role: fisco-node
-    image: .cache/images/fisco-bcos.tar
+    image: ../.cache/images/fisco-bcos.tar
     user: image default
     network: host
     restart: unless-stopped
@@ -99,7 +99,7 @@ services:
   node1:
     container: wefe-demo-node1
     role: fisco-node
-    image: .cache/images/fisco-bcos.tar
+    image: ../.cache/images/fisco-bcos.tar
     user: image default
     network: host
     restart: unless-stopped
@@ -145,7 +145,7 @@ services:
   fisco-console:
     container: wefe-demo-fisco-console
     role: fisco-console
-    image: .cache/images/fisco-console.tar
+    image: ../.cache/images/fisco-console.tar
     user: image default
     network: host
     restart: unless-stopped

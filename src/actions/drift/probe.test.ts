@@ -161,7 +161,7 @@ describe("the server probe", () => {
   test("reads the markers written by host scripts and the current state of their files", () => {
     withDocker();
     const state = join(root, "var/lib/consortium/prod");
-    mkdirSync(join(state, "stamps"), { recursive: true });
+    mkdirSync(join(state, "markers"), { recursive: true });
     mkdirSync(join(state, "bootstrapped"));
     writeFileSync(join(state, "owner"), "3f9a\nchecked by ops\n");
     writeFileSync(join(state, "hibernation.json"), "{}");

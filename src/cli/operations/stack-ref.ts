@@ -14,7 +14,7 @@ import { outputsOf, resourcesOf, type StateExport } from "../../state/export.js"
 import { requireFormat, StatusError } from "../../state/records.js";
 import { appliedSettings } from "../../state/settings.js";
 import { channelsOf } from "../../topology/availability/channels.js";
-import { networkHistory, servingBuilds } from "../../topology/deployed.js";
+import { networkHistory, servingBuilds, withLocalAccess } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { networkTypes } from "../../topology/networks.js";
 import { sshTarget } from "../../topology/plan.js";
@@ -152,26 +152,7 @@ export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
     logWarning(
       `the local settings differ from the deployed ones (${edited[0]}${edited.length > 1 ? `, and ${edited.length - 1} more` : ""}). This command shows what is deployed`,
     );
-  const { servers, services, quorums, cluster } = applied.plan;
-  const target = cluster && {
-    ...cluster.target,
-    context: settings.cluster?.context ?? cluster.target.context,
-  };
-  const plan: Plan = {
-    ...applied.plan,
-    ...(cluster &&
-      target && {
-        cluster: { ...cluster, target, pods: cluster.pods.map((pod) => ({ ...pod, cluster: target })) },
-      }),
-    servers: servers.map((one) =>
-      one.name in settings.servers ? { ...one, ssh: sshTarget(settings, one.name) } : one,
-    ),
-    // Commands compare services by identity, which JSON does not keep.
-    quorums: quorums.map((one) => ({
-      ...one,
-      members: one.members.flatMap(({ name }) => services.filter((service) => service.name === name)),
-    })),
-  };
+  const plan = withLocalAccess(applied.plan, settings);
   return { ...withDeployedPartners(plan, resources), deployedChannels: channelsOf(plan, resources) };
 }
 

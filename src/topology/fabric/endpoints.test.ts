@@ -81,8 +81,6 @@ function replaced(...updates: readonly Changes[]): string {
     .join(" ");
 }
 
-/** Returns the state as an earlier release would have written it. */
-const withoutRecord = (state: State) => state.filter(({ urn }) => !urn.includes("Stash"));
 /** Returns the resources that `destroy --exclude-protected` keeps. */
 const retained = (state: State) => state.filter(({ urn }) => /Stash|genesis/.test(urn));
 
@@ -100,12 +98,6 @@ const peerOf = (changes: Changes, state: State = []) =>
 
 describe("names in channels", () => {
   test.each([
-    {
-      network: "a network of an earlier release",
-      state: withoutRecord(deploy(addresses)),
-      changes: {},
-      first: "198.51.100.18:7050",
-    },
     {
       network: "a switched network that was torn down",
       state: retained(deploy(addresses, names)),
@@ -278,17 +270,6 @@ describe("address overrides", () => {
       "a.example.com:7050 c.example.com:7050",
       "b.example.com:7050 c.example.com:7050",
     ]);
-  });
-
-  test("the former endpoints of an earlier release are read from its channel updates", () => {
-    const state = withoutRecord(
-      deploy(...[{ a: "o1" }, { b: "o2" }].map((one) => ({ ...addresses, ...only(one) }))),
-    );
-    expect(
-      peerOf(only({ c: "o3" }), state)
-        ?.command.join()
-        .match(/(?<="from":")[^"]+/g),
-    ).toEqual(["198.51.100.18:7050", "198.51.100.19:7050"]);
   });
 
   test("after a migration from Kafka, the names in block 0 lead to the orderers' addresses", () => {

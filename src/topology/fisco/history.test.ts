@@ -195,7 +195,7 @@ test("after any updates, one node of each pair dials the other, and a new node c
 });
 
 describe("a node without a container in the state", () => {
-  const withoutNodes = created.done.filter(({ name }) => !name.endsWith("-quorum-check"));
+  const withoutNodes = created.done.filter(({ name }) => name !== "request-deletion");
   const volume = {
     urn: "prod-n2-data",
     name: "prod-n2-data",

@@ -217,7 +217,12 @@ test("a desired container includes its Docker network, published ports and bind 
 });
 
 test.each([
-  { ordering: "Kafka", made: "mychannel-channel", kind: "channel", again: { madeBy: "mychannel-channel" } },
+  {
+    ordering: "Kafka",
+    made: "mychannel-channel",
+    kind: "fabric:ChannelCreation",
+    again: { madeBy: "mychannel-channel" },
+  },
   { ordering: "Raft", made: "mychannel-config", kind: "configure-channel", again: {} },
 ])("with $ordering ordering, the desired channels come from the step specs", ({ made, kind, again }) => {
   const adminContext = { organization: { name: "Org1", mspId: "Org1MSP" }, server: { name: "p1" } };

@@ -3,7 +3,7 @@ export { anchorUpdate } from "./anchors.js";
 export type { Batch } from "./batch.js";
 export { configOf, hasValidDataHash, lastConfigIn, readBlock } from "./block.js";
 export type { Scope } from "./changes/merge.js";
-export { type ChannelChange, nextChange, organizationGroups, planChanges } from "./changes/next-change.js";
+export { type ChannelChange, nextChange, planChanges } from "./changes/next-change.js";
 export { configUpdate } from "./changes/update.js";
 export { withoutOrderer } from "./changes/without-orderer.js";
 export { channelRoot, type FabricVersion, type Genesis, type PolicyOverrides } from "./channel-groups.js";

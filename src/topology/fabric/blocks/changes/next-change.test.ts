@@ -2,16 +2,21 @@ import { assert, expect, test } from "vitest";
 import { type Managed, nextRevisions, updateScope } from "../../managed.js";
 import { channelRoot, type Genesis } from "../channel-groups.js";
 import { mergeMsp, mspConfig, mspSettings } from "../msp.js";
-import { settingsOf } from "../settings.js";
+import { consenterSetting, settingsOf } from "../settings.js";
 import { bftChannel, genesis, organization, raftChannel } from "../testing/network.js";
-import { planChanges } from "./next-change.js";
+import { organizationGroups, planChanges } from "./next-change.js";
 
 const nothing: Omit<Managed, "revisions"> = { organizations: [], consenters: [] };
 
 /** Applies the changes in sequence, as the step does, and returns their descriptions. */
 function changes(from: Genesis, to: Genesis, managed = nothing): string[] {
   const desired = channelRoot(to);
-  const scope = updateScope({ ...managed, revisions: nextRevisions({}, settingsOf(desired)) }, undefined);
+  const added = [
+    ...managed.consenters.map(consenterSetting),
+    ...organizationGroups.flatMap((path) => managed.organizations.map((mspId) => [...path, mspId].join("/"))),
+  ];
+  const before = nextRevisions({}, Object.fromEntries(added.map((name) => [name, "member"])));
+  const scope = updateScope({ ...managed, revisions: nextRevisions(before, settingsOf(desired)) }, undefined);
   return planChanges(channelRoot(from), desired, scope).map(({ what }) => what);
 }
 

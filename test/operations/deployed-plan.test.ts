@@ -1,0 +1,69 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { selectServices } from "../../src/cli/operations/selection.js";
+import { loadDeployedPlan } from "../../src/cli/operations/stack-ref.js";
+import { loadStack } from "../../src/config/load.js";
+import { localLogin } from "../../src/runtime/ssh/local.js";
+import { settingsOutput, settingsType } from "../../src/state/settings.js";
+import { comparableSettings } from "../../src/topology/summary/settings.js";
+import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
+
+const deployed = fabricPlanOf(referenceStack(), "dev");
+
+/** Loads the plan of an operator whose stack file has this edit. */
+async function inspectWith(edit: (stack: ReferenceStack) => unknown) {
+  const folder = mkdtempSync(join(tmpdir(), "deployed-"));
+  const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(() => {
+    stderr.mockRestore();
+    rmSync(folder, { recursive: true });
+  });
+  const raw = referenceStack();
+  const { settings } = loadStack(raw, { stack: "dev", directory: folder });
+  const gzip = settingsOutput({ plan: deployed, settings: settings && comparableSettings(settings, raw) });
+  const state = Promise.resolve({
+    deployment: { resources: [{ urn: "::settings", type: settingsType, outputs: { gzip } }] },
+  });
+  edit(raw);
+  const file = join(folder, "Pulumi.dev.yaml");
+  writeFileSync(
+    file,
+    JSON.stringify({
+      config: Object.fromEntries(Object.entries(raw).map(([key, one]) => [`consortium:${key}`, one])),
+    }),
+  );
+  const plan = await loadDeployedPlan({ stack: "dev", label: "dev", file, folder, state });
+  return { plan, printed: stderr.mock.calls.join("") };
+}
+
+test("an unchanged stack file gives the deployed plan without a warning", async () => {
+  const { plan, printed } = await inspectWith(() => {});
+  expect([{ ...plan, deployedChannels: undefined }, printed]).toEqual([deployed, ""]);
+  expect(plan.services).toContain(plan.quorums[0]?.members[0]);
+});
+
+test("another chaincode version in the file gives the deployed services, and one line", async () => {
+  const { plan, printed } = await inspectWith(({ fabric }) =>
+    Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { version: "0.9" }),
+  );
+  expect(plan.services).toEqual(deployed.services);
+  expect(printed).toMatch(/^warning: the local settings differ .*mycc.version: 1.0 → 0.9.*\n$/);
+});
+
+test("the file's keyFile also applies to a server that is read from the state", async () => {
+  await inspectWith(({ servers }) => Object.assign(servers?.k1 ?? {}, { ssh: { keyFile: "mine" } }));
+  expect(deployed.servers.slice(0, 2).map(({ ssh }) => localLogin(ssh).keyFile)).toEqual(["mine", undefined]);
+});
+
+test.each(["1.0", "2.0"])(
+  "the stable name of a chaincode service selects and overrides version %s",
+  (version) => {
+    const [stack, name] = [referenceStack(), "mycc-mychannel-peer0.org1.example.com"];
+    Object.assign(stack.fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { version });
+    const plan = fabricPlanOf({ ...stack, overrides: { [name]: { memory: "777MiB" } } }, "dev");
+    expect(selectServices(plan, [name]).map(({ limits }) => limits.memoryMiB)).toEqual([777]);
+    expect(selectServices(plan, ["mycc"])).toHaveLength(3);
+  },
+);
