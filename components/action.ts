@@ -80,7 +80,7 @@ export class ActionResource<Type extends ResourceType = ResourceType> extends pu
     };
     super(`consortium:${action}`, name, properties, {
       ...opts,
-      ...(isOpaque && { hideDiffs: ["spec"] }),
+      hideDiffs: [...(opts.hideDiffs ?? []), "applied", ...(isOpaque ? ["spec"] : [])],
       hooks: withStateCheck(opts.hooks),
     });
   }

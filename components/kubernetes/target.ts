@@ -154,7 +154,7 @@ export class KubernetesTarget implements DeploymentTarget {
         { metadata: namespace.metadata(`consortium-${budget.name}`), spec: budget.spec },
         namespace.options({ parent }),
       );
-    return { resource, id: pulumi.interpolate`${resource.metadata.uid}/${hash}` };
+    return { resource, id: pulumi.interpolate`${pulumi.unsecret(resource.metadata.uid)}/${hash}` };
   }
 
   monitor(client: pulumi.Output<TlsFiles>, opts: pulumi.CustomResourceOptions): void {

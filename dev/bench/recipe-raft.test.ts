@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkoutPath, root } from "../../src/cli/checkout.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
+import { storedAction } from "../../src/state/testing.js";
 import { genesisBlock } from "../../src/topology/fabric/blocks/index.js";
 import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
 import { planNetwork } from "../../src/topology/plan.js";
@@ -35,9 +36,12 @@ test("the recipe includes the genesis block, the anchor peer updates and the ope
     await writeRaft(
       folder,
       [
-        resource("mychannel-genesis", {
-          stdout: JSON.stringify({ block: Buffer.from(block).toString("base64") }),
-        }),
+        storedAction(
+          "fabric:GenesisBlock",
+          {},
+          { block: Buffer.from(block).toString("base64") },
+          "mychannel-genesis",
+        ),
         resource("OrdererOrg-operator-cert", { certPem: "CERTIFICATE" }),
         resource("OrdererOrg-operator-key", { privateKeyPem: "KEY" }),
       ],

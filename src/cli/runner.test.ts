@@ -608,9 +608,10 @@ describe("purge in a program that passes the stack file's settings to the compon
   ])("without a component, refuses to destroy the program's own $type", async (other) => {
     stubs.resources = [
       { ...id, urn: "::fabric-id" },
+      { urn: "::status-format", type: "pulumi:index:Stash", protect: true },
       { ...other, urn: `urn:pulumi:dev::consortium::${other.type}::mine` },
     ];
-    await expect(run("purge --yes")).rejects.toThrow(/would also destroy .*::mine/s);
+    await expect(run("purge --yes")).rejects.toThrow(/would also destroy .*\n.*::mine\s*$/);
     expect(writes).toEqual([]);
   });
 

@@ -1,6 +1,8 @@
 import type { Finding } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
 import { appliedResources } from "../state/applied.js";
+import { hasOwnParent } from "../state/component.js";
+import { nameIn } from "../state/export.js";
 import type { State } from "../state/records.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";
@@ -118,13 +120,27 @@ export function withLocalAccess(stored: Plan, settings: LoadedSettings): Plan {
       target && {
         cluster: { ...cluster, target, pods: cluster.pods.map((pod) => ({ ...pod, cluster: target })) },
       }),
-    servers: servers.map((one) =>
-      one.name in settings.servers ? { ...one, ssh: sshTarget(settings, one.name) } : one,
-    ),
+    servers: servers.map((one) => {
+      const ssh = one.name in settings.servers ? sshTarget(settings, one.name) : one.ssh;
+      // With another host and another key, it is a replacement that is not deployed yet.
+      return ssh.host === one.ssh.host || ssh.hostKey === one.ssh.hostKey ? { ...one, ssh } : one;
+    }),
     // Commands compare services by identity, which JSON does not keep.
     quorums: quorums.map((one) => ({
       ...one,
       members: one.members.flatMap(({ name }) => services.filter((service) => service.name === name)),
     })),
   };
+}
+
+/** Returns the containers and workloads in a state that a plan lacks. An update deletes them last. */
+export function unplannedWorkloads(
+  { services }: Plan,
+  state: readonly Pick<StoredResource, "urn" | "type">[],
+): string[] {
+  const planned = new Set(services.flatMap(({ container, server }) => [container, server]));
+  return state
+    .filter((one) => /:(Container|StatefulSet|Deployment)$/.test(one.type) && hasOwnParent(one))
+    .map(({ urn }) => nameIn(urn))
+    .filter((name) => !planned.has(name));
 }

@@ -6,6 +6,7 @@ import { selectServices } from "../../src/cli/operations/selection.js";
 import { loadDeployedPlan } from "../../src/cli/operations/stack-ref.js";
 import { loadStack } from "../../src/config/load.js";
 import { localLogin } from "../../src/runtime/ssh/local.js";
+import type { StateResource } from "../../src/state/export.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
 import { comparableSettings } from "../../src/topology/summary/settings.js";
 import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
@@ -13,7 +14,7 @@ import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../src/top
 const deployed = fabricPlanOf(referenceStack(), "dev");
 
 /** Loads the plan of an operator whose stack file has this edit. */
-async function inspectWith(edit: (stack: ReferenceStack) => unknown) {
+async function inspectWith(edit: (stack: ReferenceStack) => unknown, others: readonly StateResource[] = []) {
   const folder = mkdtempSync(join(tmpdir(), "deployed-"));
   const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => {
@@ -24,7 +25,7 @@ async function inspectWith(edit: (stack: ReferenceStack) => unknown) {
   const { settings } = loadStack(raw, { stack: "dev", directory: folder });
   const gzip = settingsOutput({ plan: deployed, settings: settings && comparableSettings(settings, raw) });
   const state = Promise.resolve({
-    deployment: { resources: [{ urn: "::settings", type: settingsType, outputs: { gzip } }] },
+    deployment: { resources: [{ urn: "::settings", type: settingsType, outputs: { gzip } }, ...others] },
   });
   edit(raw);
   const file = join(folder, "Pulumi.dev.yaml");
@@ -67,3 +68,13 @@ test.each(["1.0", "2.0"])(
     expect(selectServices(plan, ["mycc"])).toHaveLength(3);
   },
 );
+
+test("after a failed upgrade, the attempted plan does not hide the services that still run", async () => {
+  const type = "docker:index/container:Container";
+  const { plan, printed } = await inspectWith(
+    ({ fabric }) => Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { version: "0.9" }),
+    [{ urn: `urn:pulumi:dev::p::consortium:fabric:Channel$${type}::dev-old`, type }],
+  );
+  expect(plan.networks.fabric?.channels[0]?.chaincodes[0]?.version).toBe("0.9");
+  expect(printed).toContain("has not deleted dev-old");
+});

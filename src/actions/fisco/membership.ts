@@ -40,7 +40,7 @@ export interface MembershipSecrets {
 }
 
 /** The input of `fisco-membership`. */
-interface ReconcileSpec extends MembershipSpec, Pick<FiscoPlan, "caRotation" | "rotatedKeys"> {
+export interface ReconcileSpec extends MembershipSpec, Pick<FiscoPlan, "caRotation" | "rotatedKeys"> {
   /** The revision of the chain's record. Only the resource passes it; a hook sets `settled` on the nodes instead. */
   readonly revision?: number;
   /** The revision that last changed each node. */

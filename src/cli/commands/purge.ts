@@ -1,7 +1,8 @@
 import { partnerCheck, storedPartnerCheck } from "../../actions/partners.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { componentType, inComponent } from "../../state/component.js";
-import { limitedTo, resourcesOf, type StateExport } from "../../state/export.js";
+import { limitedTo, nameIn, resourcesOf, type StateExport } from "../../state/export.js";
+import { formatRecord } from "../../state/records.js";
 import { networkIdUrn } from "../../state/stored-names.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
@@ -76,7 +77,8 @@ function refuseForeignResources(state: StateExport): void {
   const foreign = resourcesOf(state).filter(({ urn, type, protect }) => {
     const hasOwnParent = /(::|\$)consortium:\w/.test(urn);
     const ownPackage = /^(pulumi|command|docker|kubernetes|random|tls):/.test(type);
-    return !hasOwnParent && (!ownPackage || (protect === true && !networkIdUrn.test(urn)));
+    const isOwnRecord = networkIdUrn.test(urn) || nameIn(urn) === formatRecord.name;
+    return !hasOwnParent && (!ownPackage || (protect === true && !isOwnRecord));
   });
   if (foreign.length > 0)
     throw new UsageError(

@@ -14,7 +14,12 @@ import { outputsOf, resourcesOf, type StateExport } from "../../state/export.js"
 import { requireFormat, StatusError } from "../../state/records.js";
 import { appliedSettings } from "../../state/settings.js";
 import { channelsOf } from "../../topology/availability/channels.js";
-import { networkHistory, servingBuilds, withLocalAccess } from "../../topology/deployed.js";
+import {
+  networkHistory,
+  servingBuilds,
+  unplannedWorkloads,
+  withLocalAccess,
+} from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { networkTypes } from "../../topology/networks.js";
 import { sshTarget } from "../../topology/plan.js";
@@ -144,6 +149,14 @@ export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
   const settings = loaded?.settings;
   if (!applied || !settings || hasErrors([...findings, ...loaded.findings]))
     return loadPlan({ ...stackRef, state });
+  // For example, the build that still serves after a failed upgrade.
+  const [left] = unplannedWorkloads(applied.plan, resources);
+  if (left !== undefined) {
+    logWarning(
+      `the last update is unfinished and has not deleted ${left}, so this command uses the stack file`,
+    );
+    return loadPlan({ ...stackRef, state });
+  }
   const edited = changedSettingLines(
     applied.settings,
     JSON.parse(JSON.stringify(comparableSettings(settings, raw))),

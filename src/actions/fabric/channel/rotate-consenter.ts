@@ -8,7 +8,7 @@ import type { ConfigureChannelSecrets } from "../specs.js";
 import { adminPortOf } from "./participation.js";
 import { orderersOf, type PublishCrlsSpec } from "./publish-crls.js";
 
-interface RotateConsenterSpec
+export interface RotateConsenterSpec
   extends Pick<PublishCrlsSpec, "orderers" | "relays" | "deadlineSeconds" | "genesisHashes"> {
   /** The orderer's name. */
   readonly name: string;

@@ -77,14 +77,14 @@ describe("migration", () => {
       "migrating from Kafka to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase open; resume with npx consortium migrate raft",
     ]);
     expect(statusMessages("kafka", "to raft", "done", "done")).toEqual([
-      "the network runs on Raft, but the stack file specifies Kafka; npx consortium migrate raft prints the required changes",
+      "the network runs on Raft, but the last update deployed Kafka; edit the stack file as npx consortium migrate raft prints, and run pulumi up",
     ]);
     expect(statusMessages("etcdraft", "to raft", "done", "done")).toEqual([]);
     expect(statusMessages("etcdraft", "back", "start")).toEqual([
       "rolling back from BFT to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; resume with npx consortium migrate bft --back",
     ]);
     expect(statusMessages("etcdraft", "to bft", "done")).toEqual([
-      "the network runs on BFT, but the stack file specifies Raft; npx consortium migrate bft prints the required changes",
+      "the network runs on BFT, but the last update deployed Raft; edit the stack file as npx consortium migrate bft prints, and run pulumi up",
     ]);
   });
 });

@@ -191,6 +191,6 @@ export function migrationFindings(
     return [{ level: "bad", subject, message }];
   }
   if (!records.some((record) => record.direction === direction)) return [];
-  const message = `the network runs on ${to}, but the stack file specifies ${from}; npx consortium ${command} prints the required changes`;
+  const message = `the network runs on ${to}, but the last update deployed ${from}; edit the stack file as npx consortium ${command} prints, and run pulumi up`;
   return [{ level: "bad", subject, message }];
 }
