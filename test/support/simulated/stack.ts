@@ -43,7 +43,7 @@ export class SimulatedStack {
     await build({ ...nodeBundle, entryPoints, outdir: folder });
     const { providers } = await buildPlugins(join(folder, "plugins"));
     const stubbed = `import { load } from "../../../bin/bundle.mjs";
-stubActions((await load("actions/registry")).actions);`;
+(await import("./stubs.js")).stubActions((await load("actions/registry")).actions);`;
     const files = {
       // Commands import `consortium/action`, which this package then provides.
       "package.json": JSON.stringify({
