@@ -39,7 +39,8 @@ export async function* dockerLogs(
   const socket = await connection.connectUnix(dockerSocket);
   const unwatch = onAbort(signal, () => socket.destroy());
   try {
-    yield* readLogLines(socket, logPath(container, range, mode), mode);
+    // A request on a destroyed socket would never end.
+    if (!signal?.aborted) yield* readLogLines(socket, logPath(container, range, mode), mode);
   } catch (error) {
     if (!signal?.aborted) throw error;
   } finally {

@@ -52,11 +52,14 @@ async function dialShared(
   const login = await pool.connection(target, options);
   if (target.user !== "root" && (await predatesDockerGroup(login))) pool.retire(login);
   const link = pool.link(target, options);
-  const owned = (stream: Duplex) =>
+  const owned = (stream: Duplex) => {
     stream.once(
       "close",
       onAbort(closed.signal, () => stream.destroy()),
     );
+    closed.signal.throwIfAborted();
+    return stream;
+  };
   return {
     exec: (command, { signal, onStdout, onStderr, ...rest } = {}) =>
       link.exec(command, {

@@ -66,6 +66,7 @@ test("every layer supports the new network type: rules, plan, sizes, flows, star
     asked: { count: 1 },
     step: { greeted: "toys" },
     made: [
+      "consortium:toy:Greeting toy-greeting",
       "consortium:toy:Members toys",
       "consortium:toy:Network toy",
       "docker:index/container:Container toys-one",

@@ -8,7 +8,7 @@ type Network = ReturnType<Api["network"]>;
 
 /** Colour is never the only sign of a level. */
 const marks: Readonly<Record<Level, readonly [symbol: string, word: string]>> = {
-  healthy: ["●", "healthy"],
+  good: ["●", "healthy"],
   warn: ["▲", "warning"],
   unknown: ["?", "unknown"],
   bad: ["✕", "failure"],
