@@ -62,7 +62,7 @@ test("records have no secret and no dependency", async () => {
 });
 
 test.each([
-  { record: "status-format", reason: "Use commit 3b87ab20" },
+  { record: "status-format", reason: "the record status-format in the state is missing" },
   { record: "orderers-version-status", reason: "orderers-version-status in the state is missing" },
 ])("a state without $record is refused", async ({ record, reason }) => {
   const state = await exported();

@@ -33,6 +33,11 @@ export interface RecordKind<Value> {
 /** Returns a record's resource name, e.g. `mychannel-channel-status`. */
 export const recordName = (kind: RecordKind<unknown>, subject: string) => `${subject}-${kind.name}-status`;
 
+const damaged = (name: string, problem: string) =>
+  new StatusError(
+    `the record ${name} in the state is ${problem}, so changes cannot be validated. Undo the edit of the state: pulumi stack import --file EARLIER_EXPORT`,
+  );
+
 function stashesIn(state: State): Map<string, unknown> {
   const stashes = ownResources(state).filter(({ type }) => type === "pulumi:index:Stash");
   return new Map(stashes.map(({ urn = "", outputs }) => [urn.split("::").at(-1) ?? "", outputs?.input]));
@@ -47,7 +52,12 @@ export function requireFormat(state: State, subject: string): void {
   const { format } = Object(stashesIn(state).get(formatRecord.name));
   const supported = formatRecord.input.format;
   if (format === supported) return;
-  // An update runs an action only after it has stored the format.
+  // An update runs these actions only after it has stored the format.
+  if (
+    format === undefined &&
+    state.some(({ type = "" }) => /^consortium:(index:Revision|gate:\w*Preflight)$/.test(type))
+  )
+    throw damaged(formatRecord.name, "missing");
   const deployed = /(consortium\/step'\)"|steps\/run\.mjs) (revision|preflight|cluster-preflight)$/;
   if (
     format === undefined &&
@@ -72,10 +82,6 @@ export function readRecords<Value>(
   kind: RecordKind<Value>,
   required: readonly string[] = [],
 ): ReadonlyMap<string, Value> {
-  const damaged = (name: string, problem: string) =>
-    new StatusError(
-      `the record ${name} in the state is ${problem}, so changes cannot be validated. Undo the edit of the state: pulumi stack import --file EARLIER_EXPORT`,
-    );
   const suffix = recordName(kind, "");
   const records = new Map<string, Value>();
   for (const [name, input] of stashesIn(state)) {
