@@ -101,7 +101,8 @@ describe("the first up", () => {
     expect(last(zookeepers)).toBeLessThan(first(brokers));
     expect(last(brokers)).toBeLessThan(first(orderers));
     expect(last(orderers)).toBeLessThan(first(peers));
-    expect(Math.max(...Object.values(newLogins(before, await countLogins())))).toBeLessThanOrEqual(2);
+    // One each for the provider, the hooks, the preparation and Docker.
+    expect(Math.max(...Object.values(newLogins(before, await countLogins())))).toBeLessThanOrEqual(4);
   });
 
   test("leaves A=10 and B=20 on every peer", async () => {

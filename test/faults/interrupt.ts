@@ -2,6 +2,7 @@ import { appendFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import { actions } from "../../src/actions/registry.js";
+import { tryRun } from "../../src/runtime/process.js";
 import type { LabStack } from "../e2e/support/stack.js";
 
 /** The trigger and signal for interrupting a command. */
@@ -13,8 +14,9 @@ export interface InterruptOptions {
   /**
    * `kill`: SIGKILL to the process only, like the OOM killer; its children keep running.
    * `ctrl-c`: SIGINT to the whole process group, as a terminal does.
+   * `kill provider`: SIGKILL to the package's provider, which must be a child of the process.
    */
-  readonly how: "kill" | "ctrl-c";
+  readonly how: "kill" | "ctrl-c" | "kill provider";
 }
 
 /** The result of a command that was interrupted, or that exited before it could be interrupted. */
@@ -71,6 +73,18 @@ export async function interruptProcess(
     at = line.trim();
     await pause(interruption.delayMs);
     if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    if (interruption.how === "kill provider") {
+      const { code } = await tryRun([
+        "pkill",
+        "-KILL",
+        "--parent",
+        String(child.pid),
+        "--full",
+        "pulumi-resource-consortium",
+      ]);
+      if (code === 0) signalledAt = Date.now();
+      return;
+    }
     signalledAt = Date.now();
     process.kill(
       interruption.how === "kill" ? child.pid : -child.pid,

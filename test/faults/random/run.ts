@@ -111,6 +111,7 @@ export abstract class Run<OwnStep extends Step> {
     }
     if (run.at === undefined && mustSucceed) throw new Error(`pulumi up failed:\n${run.text.slice(-3000)}`);
     if (run.at === undefined) return "failed";
+    // An update outlives its provider, and releases its lock.
     if (how === "kill") await this.testEnv.stack.consortium("repair", "--yes");
     return `interrupted at ${run.at.slice(0, 200)}`;
   }

@@ -1,8 +1,9 @@
+import type { InterruptOptions } from "../interrupt.js";
 import { pickRandom, type Random } from "../seeded-random.js";
 
 /** An interruption of `pulumi up`. */
 export interface Interruption {
-  readonly how: "kill" | "ctrl-c";
+  readonly how: InterruptOptions["how"];
   /** When to interrupt: after a rolling update has replaced its first member, or at the nth resource operation. */
   readonly at: "first member" | number;
   readonly delayMs: number;
@@ -148,7 +149,7 @@ export function drawSteps(chance: Random, count: number, choices: Choices): Step
 
 /** @param rolls the quorum whose members the update replaces */
 export function drawInterruption(chance: Random, rolls: string | undefined): Interruption {
-  const how = pickRandom(chance, ["kill", "ctrl-c", "ctrl-c"] as const);
+  const how = pickRandom(chance, ["kill", "kill provider", "ctrl-c"] as const);
   return rolls && chance() < 0.5
     ? { how, at: "first member", delayMs: 0 }
     : { how, at: 1 + Math.floor(chance() * 12), delayMs: Math.floor(chance() * 1500) };

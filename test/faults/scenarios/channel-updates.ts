@@ -21,7 +21,7 @@ export const channelChangedManually: Scenario = {
   title:
     "a channel's batch timeout and root CAs are changed manually, then the stack file changes another setting",
   holds:
-    "up changes only what the preview listed, drift reports the manual changes, and the remedy from drift resets the timeout",
+    "a refresh shows the manual changes and reverts none, up changes only what the preview listed, drift reports the manual changes, and the remedy from drift resets the timeout",
   starts: "network",
   testEnv: "small",
   async run({ testEnv, findings }) {
@@ -32,6 +32,16 @@ export const channelChangedManually: Scenario = {
       }
     };
     await changeManually(testEnv);
+    const refresh = await testEnv.stack.pulumi(
+      "refresh",
+      "--preview-only",
+      "--diff",
+      "--stack",
+      testEnv.stack.name,
+    );
+    findings.expect(/observed.*Orderer\/BatchTimeout\/timeout *: "1s"/s.test(refresh.stdout), refresh.stdout);
+    await testEnv.up("--refresh");
+    await expectBatch("10 messages, 1s");
     await testEnv.configurePermanently(batchChanged.edit);
     const preview = await testEnv.stack.pulumi(
       "preview",
