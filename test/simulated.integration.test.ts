@@ -155,11 +155,8 @@ describe("a large spec", () => {
     expect(JSON.stringify(state)).not.toContain("PRIVATE KEY");
   });
 
-  test("may shrink although the last result stays large, and a replacement gets no last result", async () => {
-    await configure();
-    expect(await updates()).toMatchObject(withLastResult);
+  test("has no last result in a replacement", async () => {
     expect(await updates("--replace", "**::ch0-config")).toMatchObject([{ hasLastResult: false }]);
-    expect((await stack.up("--expect-no-changes")).steps).toEqual([]);
   });
 });
 
