@@ -103,20 +103,33 @@ test("an upgrade that fails after the first node cannot be reverted, also after 
 
 test.each<{ what: string; edit: Edit; reason: string }>([
   {
-    what: "channel",
+    what: "renaming a channel",
     edit: ({ fabric }) =>
       Object.assign(fabric, { channels: { ch0: fabric.channels.ch0, trade: fabric.channels.ch1 } }),
     reason: "renaming it creates a permanent, empty channel",
   },
   {
-    what: "chaincode",
+    what: "renaming a chaincode",
     edit: ({ fabric }) =>
       Object.assign(fabric.channels.ch0 ?? {}, { chaincodes: { other: { image: "basic" } } }),
     reason: "renaming it commits a permanent definition",
   },
-])("after forget, a $what cannot be renamed", async ({ edit, reason }) => {
+  {
+    what: "listing the orderers by address",
+    edit: ({ fabric }) => Object.assign(fabric.ordering, { endpoints: "addresses" }),
+    reason: "channels cannot switch back to addresses",
+  },
+])("after forget, $what is refused", async ({ edit, reason }) => {
   await configure(upgrade, edit);
   await expectRefusal(reason);
+});
+
+test("after forget, a new build cannot take the port of the running one", async () => {
+  const { port } = Object(await inputOf("ch0/cc0-chaincode-status")).approved;
+  await configure(upgrade, ({ fabric }) =>
+    Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { version: "9", port }),
+  );
+  await expectRefusal("would replace the running chaincode containers");
 });
 
 test("the upgrade can be completed, and a channel that is removed after forget stays known", async () => {

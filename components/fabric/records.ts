@@ -3,6 +3,7 @@ import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import type { State } from "../../src/state/records.js";
 import { desiredDefinition, withSequence } from "../../src/topology/fabric/chaincode/definition.js";
 import { channelFacts } from "../../src/topology/fabric/history/channel-changes.js";
+import { participantsAfter } from "../../src/topology/fabric/history/known-channels.js";
 import {
   chaincodeRecord,
   chaincodeSubject,
@@ -60,7 +61,11 @@ export class FabricRecords {
       const members = Object.fromEntries(
         domains.filter(([mspId]) => [...facts.organizations, ...facts.ordering].includes(mspId)),
       );
-      return { applied: { ...facts, kind, members, genesisHash: (spec ?? applied)?.genesisHash } };
+      const result = await withoutDependency(configured.result);
+      const participants = spec && result ? participantsAfter(spec, result) : applied?.participants;
+      return {
+        applied: { ...facts, kind, members, participants, genesisHash: (spec ?? applied)?.genesisHash },
+      };
     });
   }
 
@@ -70,10 +75,14 @@ export class FabricRecords {
     committed: ActionResource<"fabric:ChaincodeDefinition">,
   ): pulumi.Resource {
     const subject = chaincodeSubject(planned.channel, planned.name);
-    return this.#chaincodes.write(subject, [committed], async ({ applied } = {}) => {
-      if ((await withoutDependency(committed.result))?.waiting) return { applied };
+    return this.#chaincodes.write(subject, [committed], async ({ applied, approved } = {}) => {
+      if ((await withoutDependency(committed.result))?.waiting) return { applied, approved };
+      const { port, build, packageId } = planned;
       const spec = await specOf(committed);
-      return { applied: desiredDefinition(spec?.chaincode ?? withSequence(planned, applied)) };
+      return {
+        applied: desiredDefinition(spec?.chaincode ?? withSequence(planned, applied)),
+        approved: { port, build, packageId },
+      };
     });
   }
 

@@ -12,3 +12,6 @@ export const storedAction = (type: string, spec: object, result: object = {}, na
 /** Returns a Command whose deletion runs an action, as a state has it. */
 export const storedCommand = (action: string, spec: object, name = action) =>
   stored("command:local:Command", name, { delete: actionCommand(action), stdin: JSON.stringify({ spec }) });
+
+/** Returns a status record, as a state has it. */
+export const storedRecord = (name: string, input: object) => stored("pulumi:index:Stash", name, { input });

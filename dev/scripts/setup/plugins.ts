@@ -80,7 +80,6 @@ async function pluginVersions(): Promise<Record<string, string>> {
 async function installedKind(): Promise<PluginKind | undefined> {
   const text = await readFile(recordFile, "utf8").catch(() => undefined);
   if (text === undefined) return undefined;
-  // Earlier set-ups stored `stand-in`. Ignoring that value would let `any` switch to the official providers.
-  const parsed = record.safeParse(JSON.parse(text.replace('"stand-in"', '"fallback"')));
+  const parsed = record.safeParse(JSON.parse(text));
   return parsed.success ? parsed.data.kind : undefined;
 }

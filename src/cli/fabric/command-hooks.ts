@@ -42,7 +42,10 @@ export const fabricCommandHooks: CommandHooks = {
       : undefined,
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
-  sharedLedgers: (plan, states) => (hasFabric(plan) ? sharedOrdering(plan, states.flatMap(resourcesOf)) : []),
+  sharedLedgers: (plan, states) =>
+    hasFabric(plan)
+      ? [...new Set([[], ...states.map(resourcesOf)].flatMap((state) => sharedOrdering(plan, state)))]
+      : [],
   async storedRevocations(plan, state, open) {
     if (!hasFabric(plan)) return undefined;
     const { compareStoredCrls } = await import("./examine-ledgers.js");

@@ -5,10 +5,15 @@ import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
-import { storedAction } from "../../state/testing.js";
+import { storedAction, storedRecord } from "../../state/testing.js";
 import { bundleText, invitationText } from "../../topology/fabric/blocks/testing/bundles.js";
 import { organization, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
-import { droppedPartners, sharedOrdering } from "../../topology/fabric/history/known-channels.js";
+import {
+  droppedPartners,
+  participantsIn,
+  sharedOrdering,
+} from "../../topology/fabric/history/known-channels.js";
+import { plannedFacts } from "../../topology/fabric/history/refusals.js";
 import { nodeOUs } from "../../topology/fabric/material.js";
 import { connectionProfile } from "../../topology/fabric/profile.js";
 import { hasFabric } from "../../topology/fabric/types.js";
@@ -252,8 +257,16 @@ test.each([
     channel: "trade",
     desired: { partners: listed ? [{ mspId: "Org5MSP" }] : [] },
     managed: { revisions },
+    orderers: [],
   };
-  const state = [storedAction("fabric:ChannelConfig", spec, { revisions })];
-  expect(droppedPartners(plan, state)).toHaveLength(refused ? 1 : 0);
-  expect(sharedOrdering(plan, state)).toEqual(["trade"]);
+  const updated = [storedAction("fabric:ChannelConfig", spec, { revisions })];
+  const applied = {
+    ...plannedFacts(plan.networks.fabric, "trade"),
+    ...{ kind: "application", members: {}, participants: participantsIn(updated)[0]?.[1] },
+  };
+  const afterForget = [storedRecord("trade-channel-status", { applied })];
+  for (const state of [updated, afterForget]) {
+    expect(droppedPartners(plan, state)).toHaveLength(refused ? 1 : 0);
+    expect(sharedOrdering(plan, state)).toEqual(["trade"]);
+  }
 });

@@ -1,8 +1,11 @@
 import type { ChaincodeSettings } from "../../../config/fabric/schema.js";
 import type { Finding } from "../../../config/findings.js";
 import { appliedResources, appliedSpecs } from "../../../state/applied.js";
+import { readRecords } from "../../../state/records.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import { sha256 } from "../../formats/sha256.js";
+import { restoreMarkerIn } from "../../model/restore-marker.js";
+import { chaincodeRecord, chaincodeSubject } from "../history/records.js";
 import type { PlannedChaincode } from "../types.js";
 
 /** 21000 to 29999: rarely used by services, and below Linux's ephemeral port range, which starts at 32768. */
@@ -35,13 +38,14 @@ export function approvedBuilds(state: readonly Partial<StoredResource>[]): Recor
 }
 
 /** Returns the stored approvals of a chaincode's other builds. */
-function otherBuilds(
-  { channel, name, build }: PlannedChaincode,
-  state: readonly StoredResource[],
-): Approval[] {
-  return appliedSpecs<Approval>(state, "fabric:ChaincodeApproval").filter(
-    (spec) => spec.channel === channel && spec.chaincode.name === name && spec.build !== build,
+function otherBuilds({ channel, name, build }: PlannedChaincode, state: readonly StoredResource[]) {
+  const approvals = appliedSpecs<Approval>(state, "fabric:ChaincodeApproval").filter(
+    (spec) => spec.channel === channel && spec.chaincode.name === name,
   );
+  // `forget` removes the approvals while the other servers still run the build. Nothing runs during a restore.
+  const record = readRecords(state, chaincodeRecord).get(chaincodeSubject(channel, name));
+  const recorded = record?.approved && !record.removed && !restoreMarkerIn(state) ? [record.approved] : [];
+  return (approvals.length > 0 ? approvals : recorded).filter((one) => one.build !== build);
 }
 
 /** Returns errors for new builds that would reuse an approved build's port and therefore replace its containers. */

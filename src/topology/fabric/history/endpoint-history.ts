@@ -7,14 +7,13 @@ import type { StoredResource } from "../../../state/stored-resource.js";
 import { identityRule } from "../../identities.js";
 import type { Genesis } from "../blocks/index.js";
 import { endpointText, listedEndpoints } from "../endpoints.js";
-import { hasSystemChannel, usesBrokers } from "../ordering/traits.js";
-import type { Endpoint, EndpointHistory, EndpointRecord, PlanWithFabric } from "../types.js";
-import { formerChannels } from "./known-channels.js";
+import { hasSystemChannel } from "../ordering/traits.js";
+import type { EndpointHistory, EndpointRecord, PlanWithFabric } from "../types.js";
+import { formerChannels, participantsIn } from "./known-channels.js";
 
 type State = readonly Partial<StoredResource>[];
 
-/** The input of a channel's last successful update. */
-type Update = { readonly desired: Genesis; readonly orderers: readonly (Endpoint & { name: string })[] };
+const orderersIn = (state: State) => participantsIn(state).flatMap(([, { orderers }]) => orderers);
 
 /** Name of the resource that stores the {@link EndpointRecord}. */
 export const endpointRecordName = "fabric-orderer-endpoints";
@@ -69,38 +68,34 @@ export function endpointChanges(plan: PlanWithFabric, state: readonly StoredReso
   const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
     findings.set(path, { path, rule: identityRule.id, severity: "error", message, found, allowed, remedy });
   const former = Object.keys(formerChannels(plan, state));
-  for (const { spec } of appliedResources<Update>(state, "fabric:ChannelConfig")) {
-    const { consensus } = spec.desired.ordering;
-    if (usesBrokers(consensus)) continue;
-    for (const { name, host: address } of spec.orderers) {
-      const listed = consensus.consenters.some(({ host }) => host === name) ? name : address;
-      const planned = endpoints[name]?.host ?? listed;
-      const on = plan.services.find((one) => one.name === name)?.server;
-      const server = plan.servers.find((one) => one.name === on);
-      if (!server || planned === listed) continue;
-      const path = `servers.${server.name}.address`;
-      if (listed === name && isIP(planned))
-        refuse(
-          setting,
-          "channels cannot switch back to addresses",
-          "addresses",
-          "names",
-          "set endpoints: names",
-        );
-      else if (server.address !== address) {
-        // `identityChanges` reports a change from one IP address or DNS name to another.
-        if (planned !== name && listed !== name) continue;
-        const message = `the channels list ${name} as ${listed}, and cannot follow this address change`;
-        refuse(path, message, server.address, address, `restore ${address}; ${addressChangeRemedy}`);
-      } else if (former.length > 0)
-        refuse(
-          setting,
-          "the orderers also serve channels that are no longer in the stack file, and these would keep their addresses",
-          "names",
-          "addresses",
-          `add these channels to the stack file again until the switch is done: ${former.join(", ")}`,
-        );
-    }
+  for (const { name, address, listed } of orderersIn(state)) {
+    if (listed === undefined) continue;
+    const planned = endpoints[name]?.host ?? listed;
+    const on = plan.services.find((one) => one.name === name)?.server;
+    const server = plan.servers.find((one) => one.name === on);
+    if (!server || planned === listed) continue;
+    const path = `servers.${server.name}.address`;
+    if (listed === name && isIP(planned))
+      refuse(
+        setting,
+        "channels cannot switch back to addresses",
+        "addresses",
+        "names",
+        "set endpoints: names",
+      );
+    else if (server.address !== address) {
+      // `identityChanges` reports a change from one IP address or DNS name to another.
+      if (planned !== name && listed !== name) continue;
+      const message = `the channels list ${name} as ${listed}, and cannot follow this address change`;
+      refuse(path, message, server.address, address, `restore ${address}; ${addressChangeRemedy}`);
+    } else if (former.length > 0)
+      refuse(
+        setting,
+        "the orderers also serve channels that are no longer in the stack file, and these would keep their addresses",
+        "names",
+        "addresses",
+        `add these channels to the stack file again until the switch is done: ${former.join(", ")}`,
+      );
   }
   if (isSwitchReverted(plan, state))
     refuse(setting, "channels cannot switch back to addresses", "addresses", "names", "set endpoints: names");
@@ -135,14 +130,7 @@ function isSwitchReverted(
 export function unappliedNames({ servers, networks }: PlanWithFabric, state: State): string[] {
   if (!servers.some(({ hosts }) => hosts)) return [];
   const { endpoints } = networks.fabric.ordering;
-  const isUnapplied = appliedResources<Update>(state, "fabric:ChannelConfig").some(
-    ({ spec: { desired, orderers } }) => {
-      const { consensus } = desired.ordering;
-      const listed = usesBrokers(consensus) ? [] : consensus.consenters.map(({ host }) => host);
-      return orderers.some(({ name }) => endpoints[name]?.host === name && !listed.includes(name));
-    },
-  );
-  return isUnapplied
+  return orderersIn(state).some(({ name, listed }) => endpoints[name]?.host === name && listed !== name)
     ? [
         `the migration would list the orderers by name, but the channels have not switched to names. If you set ${setting}, run pulumi up first. Otherwise the state could not be read: run the command again`,
       ]

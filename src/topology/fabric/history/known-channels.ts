@@ -7,10 +7,11 @@ import { identityRule } from "../../identities.js";
 import { type Rule, runRules } from "../../rules/rule.js";
 import type { Genesis } from "../blocks/index.js";
 import type { Applied, Managed } from "../managed.js";
+import { usesBrokers } from "../ordering/traits.js";
 import { clientCasOf } from "../pki/client-cas.js";
 import { domainOf, issuedIn } from "../pki/issued.js";
 import type { PlanWithFabric } from "../types.js";
-import { channelRecord, deployedIn } from "./records.js";
+import { channelRecord, deployedIn, type Participants } from "./records.js";
 
 /** Name of the resource that holds {@link formerChannels}. */
 export const formerChannelsName = "fabric-former-channels";
@@ -34,6 +35,7 @@ interface ChannelUpdate {
   readonly genesisHash?: string;
   readonly desired: Genesis;
   readonly managed?: Partial<Managed>;
+  readonly orderers: readonly { readonly name: string; readonly host: string }[];
 }
 
 const updatesIn = (state: State) => appliedSpecs<ChannelUpdate>(state, "fabric:ChannelConfig");
@@ -94,35 +96,62 @@ export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: 
   });
 }
 
+/** Returns the participants of a channel after this update. */
+export function participantsAfter(
+  { desired, managed, orderers }: Pick<ChannelUpdate, "desired" | "managed" | "orderers">,
+  { revisions = {} }: Applied,
+): Participants {
+  const captured = (settings: string[], pattern: RegExp) =>
+    settings.flatMap((name) => pattern.exec(name)?.[1] ?? []);
+  const organizations = (settings: string[]) =>
+    captured(settings, /^Application\/([^/]+)$/).filter((one) => !["ACLs", "Capabilities"].includes(one));
+  const waiting = organizations(Object.keys(revisions).filter((name) => revisions[name] === ""));
+  const listed = (desired.partners ?? []).map(({ mspId }) => mspId);
+  const settings = Object.keys(managed?.revisions ?? {});
+  const own = captured(settings, /^MSP\/([^/]+)\//);
+  return {
+    // One that is both listed and waiting was never admitted.
+    partners: [...listed, ...waiting].filter(
+      (one) => listed.includes(one) !== waiting.includes(one) && !managed?.organizations?.includes(one),
+    ),
+    isShared: desired.invited
+      ? desired.ordering.organizations.length > 0
+      : organizations(settings).some((one) => !own.includes(one)),
+    orderers: orderers.map(({ name, host: address }) => {
+      const { consensus } = desired.ordering;
+      if (usesBrokers(consensus)) return { name, address };
+      return {
+        name,
+        address,
+        listed: consensus.consenters.some(({ host }) => host === name) ? name : address,
+      };
+    }),
+  };
+}
+
+/** Returns the participants of each deployed channel. A resource is newer than its record if the update stopped between the two. */
+export function participantsIn(state: readonly Partial<StoredResource>[]): [channel: string, Participants][] {
+  const known = new Map<string, Participants>();
+  for (const [channel, { participants }] of deployedIn(readRecords(state, channelRecord)))
+    if (participants) known.set(channel, participants);
+  for (const { spec, result } of appliedResources<ChannelUpdate, Applied>(state, "fabric:ChannelConfig"))
+    known.set(spec.channel, participantsAfter(spec, result));
+  return [...known];
+}
+
 /** Returns errors for partners that the stack file drops while they are members. Its nodes still need their addresses. */
 export function droppedPartners({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
-  return appliedResources<ChannelUpdate, Applied>(state, "fabric:ChannelConfig").flatMap(
-    ({ spec, result }) => {
-      const { revisions = {} } = result;
-      const waiting = Object.keys(revisions).filter((name) => revisions[name] === "");
-      const leaving = waiting.flatMap((name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? []);
-      const listed = (spec.desired.partners ?? []).map(({ mspId }) => mspId);
-      const known = [
-        "ACLs",
-        "Capabilities",
-        ...(spec.managed?.organizations ?? []),
-        ...(fabric.partners ?? []).map(({ mspId }) => mspId),
-      ];
-      // One that is both listed and waiting was never admitted.
-      return [
-        ...listed.filter((one) => !leaving.includes(one)),
-        ...leaving.filter((one) => !listed.includes(one)),
-      ]
-        .filter((mspId) => !known.includes(mspId))
-        .map((mspId) => ({
-          ...{ path: "fabric.partners", rule: organizationInChannel.id, severity: "error" },
-          message: `${mspId} was removed, but is still a member of channel ${spec.channel}`,
-          found: `no partner with MSP ID ${mspId}`,
-          allowed: "every partner that is a member of a channel",
-          remedy:
-            "restore it under partners, remove it from the channel only, and run pulumi up until that no longer waits",
-        }));
-    },
+  return participantsIn(state).flatMap(([channel, { partners }]) =>
+    partners
+      .filter((mspId) => !fabric.partners?.some((one) => one.mspId === mspId))
+      .map((mspId) => ({
+        ...{ path: "fabric.partners", rule: organizationInChannel.id, severity: "error" },
+        message: `${mspId} was removed, but is still a member of channel ${channel}`,
+        found: `no partner with MSP ID ${mspId}`,
+        allowed: "every partner that is a member of a channel",
+        remedy:
+          "restore it under partners, remove it from the channel only, and run pulumi up until that no longer waits",
+      })),
   );
 }
 
@@ -232,18 +261,7 @@ export function sharedOrdering(
   { networks: { fabric } }: PlanWithFabric,
   state: readonly Partial<StoredResource>[],
 ): string[] {
-  const applied = appliedResources<ChannelUpdate>(state, "fabric:ChannelConfig").filter(
-    ({ spec: { desired, managed } }) => {
-      const members = Object.keys(managed?.revisions ?? {}).flatMap(
-        (name) => /^MSP\/([^/]+)\//.exec(name)?.[1] ?? [],
-      );
-      const admitted = Object.keys(managed?.revisions ?? {}).flatMap(
-        (name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? [],
-      );
-      const hasPartner = admitted.some((one) => !["ACLs", "Capabilities", ...members].includes(one));
-      return desired.invited ? desired.ordering.organizations.length > 0 : hasPartner;
-    },
-  );
+  const applied = participantsIn(state).filter(([, { isShared }]) => isShared);
   const planned = fabric.channels.filter(({ partners, addOrderers }) => partners ?? addOrderers);
-  return [...new Set([...planned.map(({ name }) => name), ...applied.map(({ spec }) => spec.channel)])];
+  return [...new Set([...planned.map(({ name }) => name), ...applied.map(([channel]) => channel)])];
 }

@@ -28,6 +28,18 @@ const channelFacts = z.object({
 /** The properties that determine whether a channel's configuration can change. */
 export type ChannelFacts = Readonly<z.infer<typeof channelFacts>>;
 
+const participants = z.object({
+  /** MSP IDs of the partners that are members, including those whose removal still needs signatures. */
+  partners: names,
+  /** Whether the stack's orderers serve it, and other owners are or once were members. */
+  isShared: z.boolean(),
+  /** The stack's orderers, with the host under which the channel lists each. Kafka lists no consenters. */
+  orderers: z.array(z.object({ name: z.string(), address: z.string(), listed: z.string().optional() })),
+});
+
+/** The orderers and the other owners of a channel. */
+export type Participants = Readonly<z.infer<typeof participants>>;
+
 /** A channel as of its last successful update, by channel name. */
 export const channelRecord = {
   name: "channel",
@@ -39,6 +51,8 @@ export const channelRecord = {
         genesisHash: z.string().optional(),
         /** Domains of its organisations, by MSP ID. */
         members: z.record(z.string(), z.string()),
+        /** Absent only in a preview. */
+        participants: participants.optional(),
       })
       .optional(),
     removed,
@@ -50,6 +64,8 @@ export const chaincodeRecord = {
   name: "chaincode",
   schema: z.strictObject({
     applied: z.object({ sequence: z.int(), content: z.string() }).optional(),
+    /** The build that the stack's organisations approved with it. */
+    approved: z.object({ port: z.int(), build: z.string(), packageId: z.string() }).optional(),
     removed,
   }),
 };
