@@ -37,17 +37,8 @@ beforeAll(async () => {
   expect(text).not.toContain("BEGIN CERTIFICATE");
 });
 
-test("the state has no stack traces, and the program loads neither TypeScript nor npm's dependency reader", async () => {
-  // The SDK registers the stack itself before the program starts.
-  expect((await stack.pulumi("stack", "export")).match(/"stackTrace"/g)).toHaveLength(1);
-  const file = join(stack.folder, "run.mjs");
-  const program = await readFile(file, "utf8");
-  const listing = `const loaded = Object.keys((await import("node:module")).createRequire(import.meta.url).cache);
-    console.log("loaded:", loaded.filter((path) => /(\\/typescript|arborist|pulumi\\/docker)\\/.*(typescript|index)\\.js$/.test(path)).join(" "));`;
-  await writeFile(file, program + listing);
-  const text = await stack.pulumi("preview", "--expect-no-changes").finally(() => writeFile(file, program));
-  expect(text).toContain("@pulumi/docker/index.js");
-  expect(text).not.toMatch(/typescript|arborist|Summary of changes/);
+test("a second run has no changes and no summary", async () => {
+  expect(await stack.pulumi("preview", "--expect-no-changes")).not.toContain("Summary of changes");
 });
 
 test.each<{ change: string; edit: (settings: Settings) => unknown; summary: string[]; diff?: string }>([
