@@ -41,6 +41,14 @@ test("a second run has no changes and no summary", async () => {
   expect(await stack.pulumi("preview", "--expect-no-changes")).not.toContain("Summary of changes");
 });
 
+test("a project that does not name the provider is refused, with the lines to add", async () => {
+  const file = join(stack.folder, "Pulumi.yaml");
+  const project = await readFile(file, "utf8");
+  await writeFile(file, project.replace("- name: consortium", "- name: other"));
+  const preview = stack.pulumi("preview").finally(() => writeFile(file, project));
+  await expect(preview).rejects.toThrow("- { name: consortium, path:");
+});
+
 test.each<{ change: string; edit: (settings: Settings) => unknown; summary: string[]; diff?: string }>([
   {
     change: "a batch size",

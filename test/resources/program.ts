@@ -189,8 +189,15 @@ export async function underMocks(
     stack,
     false,
   );
-  await program();
-  await pulumi.runtime.disconnect();
+  // The SDK reads a stack trace for every promise. Vitest would source-map 100 frames of each.
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Object.assign(Error, { prepareStackTrace: undefined, stackTraceLimit: 4 });
+  try {
+    await program();
+    await pulumi.runtime.disconnect();
+  } finally {
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  }
   return registrations.sort((a, b) => `${a.type} ${a.name}`.localeCompare(`${b.type} ${b.name}`, "en"));
 }
 

@@ -114,8 +114,8 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: c969c32fe4bfcc7e
   fabric-orderer-endpoints: 949b5346afb9f980
-  mychannel-channel-status: 14dd6835cbb5dfa3
-  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  mychannel-channel-status: 65c86988270a1fbb
+  mychannel/mycc-chaincode-status: 04799532ca6e3f25
   orderers-version-status: e556df73144e76a2
   peers-Org1-version-status: 26b4ac09c4ae5a52
   peers-Org5-version-status: e034faee5c5a15c3

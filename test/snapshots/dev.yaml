@@ -109,8 +109,8 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 1e15e31d886747ed
-  mychannel-channel-status: a9a465794ec10b06
-  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  mychannel-channel-status: 41fa02efee37d90a
+  mychannel/mycc-chaincode-status: 04799532ca6e3f25
   orderers-version-status: a710c7327d432f46
   peers-Org1-version-status: b6a147f1e87e7272
   peers-Org5-version-status: ebfddb13dacc4563

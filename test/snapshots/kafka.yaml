@@ -149,13 +149,13 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: e7ab6abfcaa8d351
-  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  mychannel-channel-status: 36bfbb8cba4728ed
+  mychannel/mycc-chaincode-status: 04799532ca6e3f25
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
   status-format: 77983b30e9f3990d
-  system-channel-channel-status: 82e3cbb9d47a65fc
+  system-channel-channel-status: 41688cc99b9c50ee
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c
   b2-docker: 021d5e763d984f03

@@ -124,8 +124,8 @@ kubernetes:policy/v1:PodDisruptionBudget:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 33d8bbd209c74a7a
-  mychannel-channel-status: a9a465794ec10b06
-  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  mychannel-channel-status: 06ab3fcbecf6729f
+  mychannel/mycc-chaincode-status: 81e4e52460e173cc
   orderers-version-status: aa906d9540166dff
   peers-Org1-version-status: 4c7275efa41153e4
   peers-Org5-version-status: 4c7275efa41153e4

@@ -160,13 +160,13 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: e7ab6abfcaa8d351
-  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  mychannel-channel-status: 5e5dc45041a7531e
+  mychannel/mycc-chaincode-status: 04799532ca6e3f25
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
   status-format: 77983b30e9f3990d
-  system-channel-channel-status: 82e3cbb9d47a65fc
+  system-channel-channel-status: 7ba7f479530e9512
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9
   k2-docker: 564561d28261cd15

@@ -155,13 +155,13 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: e7ab6abfcaa8d351
-  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  mychannel-channel-status: 105eb99e68673a1a
+  mychannel/mycc-chaincode-status: 6b17b4b29b43001a
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
   status-format: 77983b30e9f3990d
-  system-channel-channel-status: 82e3cbb9d47a65fc
+  system-channel-channel-status: 418d55d61c9bb98e
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe
   k2-docker: e5e17e9cd782b547

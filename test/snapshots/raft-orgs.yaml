@@ -104,8 +104,8 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: f21c54928562aa30
   fabric-orderer-endpoints: 766a87b303aa8fc5
-  mychannel-channel-status: cd77a8a3e5a3f056
-  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  mychannel-channel-status: 336ae1ca5ffe9556
+  mychannel/mycc-chaincode-status: 04799532ca6e3f25
   orderers-version-status: d9438f9db7575cbd
   peers-Org1-version-status: 3394eaf333208c05
   peers-Org5-version-status: 858ade2764ea96f6

@@ -162,3 +162,14 @@ test("a stack with a missing package is skipped by default, and rejected if requ
   ]);
   await expect(run(federation)).rejects.toThrow("there is no such file or directory");
 });
+
+test("an edit of a chaincode's source changes the plan", async () => {
+  const [file, source] = [join(directory, "Pulumi.prod.yaml"), join(directory, "source")];
+  cpSync(join(project, "test/e2e/chaincode"), source, { recursive: true });
+  writeFileSync(file, readFileSync(production, "utf8").replace("image: mycc", `path: ${source}`));
+  expect(await run(file, "--out", directory)).toBe(0);
+  expect(await run(file, "--out", directory, "--check")).toBe(0);
+  writeFileSync(join(source, "index.js"), "// edited");
+  expect(await run(file, "--out", directory, "--check")).toBe(1);
+  expect(printed).toMatch(/^\+.*built from source [0-9a-f]+/m);
+});

@@ -62,7 +62,9 @@ export class PackageUser {
   /** Returns the command line that runs a program as this user. It does not fork, so a signal reaches the program. */
   commandLine(...argv: readonly string[]): Invocation["argv"] {
     const inherited = Object.entries(process.env).filter(([name]) =>
-      /proxy|^npm_config_cafile$|CERT|^GOGC$|^NODE_(OPTIONS|COMPILE_CACHE)$|^CONSORTIUM_(IGNORE_PARTNERS|TIMEOUT_FACTOR)$/i.test(name),
+      /proxy|^npm_config_cafile$|CERT|^(GOGC|NODE_OPTIONS|NODE_COMPILE_CACHE|PULUMI_SKIP_CHECKPOINTS)$|^CONSORTIUM_(IGNORE_PARTNERS|TIMEOUT_FACTOR)$/i.test(
+        name,
+      ),
     );
     const variables = Object.entries({
       ...Object.fromEntries(inherited),
@@ -126,8 +128,15 @@ export class InstalledStack extends LabStack {
     await writeFile(this.file, stringify(document));
   }
 
-  protected override invocation(program: Program, args: readonly string[]): Invocation {
+  protected override invocation(
+    program: Program,
+    args: readonly string[],
+    variables: readonly string[],
+  ): Invocation {
     const path = program === "pulumi" ? program : "node_modules/.bin/consortium";
-    return { argv: this.#user.commandLine(`TMPDIR=${this.temporary}`, path, ...args), cwd: this.folder };
+    return {
+      argv: this.#user.commandLine(`TMPDIR=${this.temporary}`, ...variables, path, ...args),
+      cwd: this.folder,
+    };
   }
 }

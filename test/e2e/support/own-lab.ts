@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect } from "vitest";
 // Not VITEST_POOL_ID: two workers can have the same. The name is short because it is part of socket paths.
 const file = basename(expect.getState().testPath ?? expect.unreachable());
 process.env.CONSORTIUM_LAB = `${process.env.CONSORTIUM_LAB ?? ""}${file.slice(0, 3)}`;
-// Only the lifecycle test kills updates, and its user does not inherit this variable.
+// Checkpoints matter only to a command that is killed, and `LabStack` enables them for those.
 process.env.PULUMI_SKIP_CHECKPOINTS = "true";
 
 // These modules read the lab's name when they are loaded.

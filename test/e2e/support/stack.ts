@@ -146,7 +146,7 @@ export class LabStack {
   }
 
   #spawn(program: Program, args: readonly string[]): ChildProcessByStdio<null, Readable, Readable> {
-    const { argv, cwd } = this.invocation(program, args);
+    const { argv, cwd } = this.invocation(program, args, ["PULUMI_SKIP_CHECKPOINTS=false"]);
     return spawn(argv[0], argv.slice(1), {
       cwd,
       env: { ...process.env, ...this.#env },
@@ -211,15 +211,17 @@ export class LabStack {
     await writeFile(this.file, stringify(document));
   }
 
-  protected invocation(program: Program, args: readonly string[]): Invocation {
+  /** @param variables each as `NAME=value` */
+  protected invocation(program: Program, args: readonly string[], variables: readonly string[]): Invocation {
+    const command = program === "pulumi" ? ["pulumi", "-C", this.folder] : ["./consortium"];
     return {
-      argv: program === "pulumi" ? ["pulumi", "-C", this.folder, ...args] : ["./consortium", ...args],
+      argv: ["env", ...variables, ...command, ...args],
       cwd: checkoutPath(),
     };
   }
 
   #runUnlogged(program: Program, args: readonly string[]): Promise<ProcessResult> {
-    const { argv, cwd } = this.invocation(program, args);
+    const { argv, cwd } = this.invocation(program, args, []);
     return tryRun(argv, { cwd, env: this.#env });
   }
 
