@@ -35,10 +35,13 @@ const networks = ["lifecycle", "fabric", "kubernetes", "wefe", "fisco3"].map(
 /** These tests boot a virtual machine, which is too slow for every CI run. */
 const vm = "test/vm/**/*.test.ts";
 
+/** One queue for `npm run test:e2e`. A single network leaves two CPUs idle for a third of the time, and three time out. */
+const twoAtOnce = { maxWorkers: 2, sequence: { groupOrder: 1 } };
+
 /** Starts the slowest files first, so that the workers finish together. A fresh checkout has no recorded times. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const first = ["test/simulated.integration.test.ts", ...networks].flatMap((path) =>
+    const first = [...networks, "test/simulated.integration.test.ts", "test/status.integration.test.ts"].flatMap((path) =>
       files.filter(({ moduleId }) => moduleId.endsWith(path)),
     );
     return [...new Set([...first, ...(await super.sort(files))])];
@@ -70,6 +73,7 @@ export default defineConfig({
         test: {
           name: "integration",
           include: [integration],
+          ...twoAtOnce,
           exclude: generated,
           isolate: false,
           ...withoutLab,
@@ -79,6 +83,7 @@ export default defineConfig({
         test: {
           name: "docker",
           include: e2e,
+          ...twoAtOnce,
           exclude: [...generated, ...networks],
           testTimeout: 900_000,
           hookTimeout: 900_000,
@@ -89,10 +94,7 @@ export default defineConfig({
           name: "e2e",
           include: networks,
           setupFiles: "test/e2e/support/own-lab.ts",
-          // A single network leaves two CPUs idle for a third of the time.
-          maxWorkers: 2,
-          // Runs after the other projects, which would compete for the CPUs.
-          sequence: { groupOrder: 1 },
+          ...twoAtOnce,
           testTimeout: 1_200_000,
           hookTimeout: 900_000,
         },
