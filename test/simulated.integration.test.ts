@@ -64,6 +64,7 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; summary: stri
   },
   {
     change: "a new organisation",
+    diff: "::preflight]\n      ~ spec (hidden)\n    ",
     edit: ({ fabric }) => {
       fabric.organizations.Org2 = { domain: "org2.example.com", anchors: ["peer0"], peers: { peer0: "s0" } };
       fabric.channels.ch0?.organizations.push("Org2");

@@ -74,13 +74,15 @@ export function serve(engineAddress: string, parent: number): void {
     }),
     diff: unary(async (request: proto.DiffRequest) => {
       const { DIFF_SOME, DIFF_UNKNOWN } = proto.DiffResponse.DiffChanges;
+      const [before, after] = [decode(request.getOldInputs()), decode(request.getNews())];
       const isForced =
-        resources.differs(request.getUrn(), decode(request.getOlds())) &&
-        isDeepStrictEqual(decode(request.getOldInputs()), decode(request.getNews()));
-      // Without a changed key, `--diff` would print all inputs.
+        resources.differs(request.getUrn(), decode(request.getOlds())) && isDeepStrictEqual(before, after);
+      const isHidden = typeof before.spec === "string" && before.spec !== after.spec;
+      // In both cases the engine's own comparison finds nothing to show, and `--diff` would print all inputs.
+      const keys = [...(isForced ? ["observed"] : []), ...(isHidden ? ["spec"] : [])];
       return new proto.DiffResponse()
-        .setChanges(isForced ? DIFF_SOME : DIFF_UNKNOWN)
-        .setDiffsList(isForced ? ["observed"] : []);
+        .setChanges(keys.length > 0 ? DIFF_SOME : DIFF_UNKNOWN)
+        .setDiffsList(keys);
     }),
     create: unary(async (request: proto.CreateRequest) =>
       new proto.CreateResponse()
