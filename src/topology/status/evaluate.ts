@@ -174,8 +174,9 @@ export function toleranceFindings({ name: subject, quorum, health }: ObservedQuo
     return [finding("unknown", subject, `${missing}: the quorum cannot be confirmed`, "quorum-unknown")];
   if (failures < 0)
     return [{ level: "bad", subject, message: `${reason}: the quorum is lost`, alarm: "quorum-lost" }];
+  const lacksVote = quorum.members.some((one) => health.rules.voteless?.(one, health).length);
   // A quorum that is too small to tolerate a failure is reported by `validate`.
-  if (failures > 0 || unmetQuorumConditions(quorum, health).length === 0) return [];
+  if (failures > 0 || (!lacksVote && unmetQuorumConditions(quorum, health).length === 0)) return [];
   return [
     {
       level: "warn",

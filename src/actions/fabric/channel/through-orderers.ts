@@ -31,17 +31,22 @@ export function sendToAnyOrderer(
       if (!response) return { done: undefined };
       if (!isTransientRejection(response))
         refused ??= { refusal: response, lastTurn: turn + orderers.length - 1 };
+      const remedy = response.info.includes(quorumLoss)
+        ? ". Start the orderer that is down. If it is lost, remove it in an update that adds no orderer"
+        : "";
       return turn === refused?.lastTurn
         ? { done: refused.refusal }
-        : { observed: `${name}: ${response.info || response.status}` };
+        : { observed: `${name}: ${response.info || response.status}${remedy}` };
     },
   );
 }
+
+const quorumLoss = "configuration will result in quorum loss";
 
 /**
  * Checks whether a rejection is transient. An orderer that has just lost its Raft leader treats all consenters as down,
  * and rejects consenter changes until a new leader reports how many are active.
  */
 export function isTransientRejection({ status, info }: OrdererRefusal): boolean {
-  return status === "SERVICE_UNAVAILABLE" || info.includes("configuration will result in quorum loss");
+  return status === "SERVICE_UNAVAILABLE" || info.includes(quorumLoss);
 }

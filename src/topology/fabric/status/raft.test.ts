@@ -74,6 +74,7 @@ test("a lagging orderer is reported as behind, and one without the channel as a 
   const without = { ...quorum.health.members.orderer2, heights: {}, consents: {} } as RaftResponse;
   const health = { ...quorum.health, members: { ...quorum.health.members, orderer2: without } };
   expect(evaluateStatus({ ...quorum, health }).message).toEqual([
+    "warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum",
     "warn orderer2: is not a consenter of channel mychannel; npx consortium replace orderer2 adds it",
   ]);
 });
