@@ -56,8 +56,8 @@ beforeAll(async () => {
 
 test("records have no secret and no dependency", async () => {
   const records = resourcesOf(await exported()).filter(({ urn }) => urn.endsWith("-status"));
-  // Two channels, two chaincodes and three quorums.
-  expect(records).toHaveLength(7);
+  // Two channels, two for each of two chaincodes, and three quorums.
+  expect(records).toHaveLength(9);
   expect(records.filter((one) => holdsSecret(one) || one.dependencies?.length)).toEqual([]);
 });
 
@@ -82,10 +82,11 @@ test.each([
   }
 });
 
-test("a failed commit is not recorded, even if the update continues", async () => {
+test("a failed commit is recorded only as started, even if the update continues", async () => {
   await configure(({ fabric }) => Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { sequence: 2 }));
   await failAt("fabric:ChaincodeDefinition", "--continue-on-error");
   expect(await inputOf("ch0/cc0-chaincode-status")).toMatchObject({ applied: { sequence: 1 } });
+  expect(await inputOf("ch0/cc0-sequence-status")).toEqual({ started: 2 });
 });
 
 test("an upgrade is not recorded if it stops before the first node", async () => {

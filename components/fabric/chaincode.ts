@@ -13,6 +13,7 @@ import { type ActionResource, lastRun, reportWaiting } from "../action.js";
 import { reportTransactions } from "../summary.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
+import type { FabricRecords } from "./records.js";
 
 /** A channel's organisation, with the step that joins its peers. */
 export interface JoinedOrganization extends ChannelOrganization {
@@ -33,6 +34,7 @@ interface ChaincodeDeployment {
   readonly served: readonly ChaincodeServerGate[];
   /** Other resources that must complete first. */
   readonly after: readonly pulumi.Resource[];
+  readonly records: FabricRecords;
   /** Set in a channel with other owners. `committer` is the organisation that commits the definition. */
   readonly shared:
     | {
@@ -54,7 +56,7 @@ interface ChaincodeDeployment {
 export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
   organizations: readonly JoinedOrganization[],
-  { served, after, shared }: ChaincodeDeployment,
+  { served, after, shared, records }: ChaincodeDeployment,
   asAdmin: ChannelOperation,
   previous: readonly StoredResource[],
 ): { readonly committed: ActionResource<"fabric:ChaincodeDefinition">; readonly sequence: Inputs<number> } {
@@ -138,7 +140,7 @@ export function commitChaincode(
       organizations: (shared ? [shared.committer] : organizations).map(peersOf),
       ...(shared && { shared: shared.role, genesisHash: shared.genesisHash }),
     },
-    approvals,
+    shared ? approvals : [...approvals, records.sequence({ channel, ...chaincode }, approvals)],
     before && !shared ? { beforeUpdate: [definitionPreview(channel, before, definition, report)] } : {},
   );
   // The state does not say which definition is committed, because other owners commit too.

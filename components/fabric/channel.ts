@@ -158,7 +158,13 @@ export class Channel extends pulumi.ComponentResource {
         : undefined;
       // Another owner's endorsers are found through the anchor peers, and `next` follows the current definition.
       const after = shared ? [last, commits.get(chaincode.name) ?? last] : [];
-      const deployed = commitChaincode(chaincode, members, { served, shared, after }, asAdmin, previous);
+      const deployed = commitChaincode(
+        chaincode,
+        members,
+        { served, shared, after, records: args.records },
+        asAdmin,
+        previous,
+      );
       commits.set(chaincode.name, deployed.committed);
       if (!chaincode.isNext) records.push(args.records.chaincode(chaincode, deployed.committed));
       return { ...chaincode, ...deployed };

@@ -8,6 +8,7 @@ import {
   chaincodeRecord,
   chaincodeSubject,
   channelRecord,
+  sequenceRecord,
   versionRecord,
 } from "../../src/topology/fabric/history/records.js";
 import { plannedFacts } from "../../src/topology/fabric/history/refusals.js";
@@ -23,12 +24,14 @@ export class FabricRecords {
   readonly #fabric: FabricPlan;
   readonly #channels;
   readonly #chaincodes;
+  readonly #sequences;
   readonly #versions;
 
   constructor(fabric: FabricPlan, previous: State, opts: pulumi.CustomResourceOptions) {
     this.#fabric = fabric;
     this.#channels = new StatusRecords(channelRecord, previous, opts);
     this.#chaincodes = new StatusRecords(chaincodeRecord, previous, opts);
+    this.#sequences = new StatusRecords(sequenceRecord, previous, opts);
     this.#versions = new StatusRecords(versionRecord, previous, opts);
   }
 
@@ -69,6 +72,17 @@ export class FabricRecords {
     });
   }
 
+  /** Records the sequence that these approvals allow an update to commit. */
+  sequence(
+    { channel, name, sequence }: PlannedChaincode,
+    approvals: readonly ActionResource<"fabric:ChaincodeApproval">[],
+  ): pulumi.Resource {
+    return this.#sequences.write(chaincodeSubject(channel, name), approvals, async ({ started = 0 } = {}) => {
+      const results = await Promise.all(approvals.map(({ result }) => withoutDependency(result)));
+      return { started: Math.max(started, ...results.map((one) => sequence ?? one?.sequence ?? 0)) };
+    });
+  }
+
   /** Records a chaincode after the step that commits it. */
   chaincode(
     planned: PlannedChaincode,
@@ -88,6 +102,7 @@ export class FabricRecords {
 
   /** Keeps the records of everything that the stack file no longer has. Call it last. */
   keepOthers(after: readonly ActionResource[]): void {
-    for (const records of [this.#channels, this.#chaincodes, this.#versions]) records.keepOthers(after);
+    for (const records of [this.#channels, this.#chaincodes, this.#sequences, this.#versions])
+      records.keepOthers(after);
   }
 }

@@ -116,6 +116,7 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 949b5346afb9f980
   mychannel-channel-status: 65c86988270a1fbb
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
+  mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: e556df73144e76a2
   peers-Org1-version-status: 26b4ac09c4ae5a52
   peers-Org5-version-status: e034faee5c5a15c3

@@ -111,6 +111,7 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 1e15e31d886747ed
   mychannel-channel-status: 41fa02efee37d90a
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
+  mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: a710c7327d432f46
   peers-Org1-version-status: b6a147f1e87e7272
   peers-Org5-version-status: ebfddb13dacc4563

@@ -151,6 +151,7 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 87bbbc52cb6c8736
   mychannel-channel-status: 36bfbb8cba4728ed
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
+  mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3

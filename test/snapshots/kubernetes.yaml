@@ -126,6 +126,7 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 33d8bbd209c74a7a
   mychannel-channel-status: 06ab3fcbecf6729f
   mychannel/mycc-chaincode-status: 81e4e52460e173cc
+  mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: aa906d9540166dff
   peers-Org1-version-status: 4c7275efa41153e4
   peers-Org5-version-status: 4c7275efa41153e4

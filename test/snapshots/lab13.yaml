@@ -162,6 +162,7 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 87bbbc52cb6c8736
   mychannel-channel-status: 5e5dc45041a7531e
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
+  mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb

@@ -157,6 +157,7 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 87bbbc52cb6c8736
   mychannel-channel-status: 105eb99e68673a1a
   mychannel/mycc-chaincode-status: 6b17b4b29b43001a
+  mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa

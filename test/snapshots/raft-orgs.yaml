@@ -106,6 +106,7 @@ pulumi:index:Stash:
   fabric-orderer-endpoints: 766a87b303aa8fc5
   mychannel-channel-status: 336ae1ca5ffe9556
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
+  mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: d9438f9db7575cbd
   peers-Org1-version-status: 3394eaf333208c05
   peers-Org5-version-status: 858ade2764ea96f6

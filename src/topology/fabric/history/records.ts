@@ -70,6 +70,12 @@ export const chaincodeRecord = {
   }),
 };
 
+/** The highest sequence that an update may have committed, by {@link chaincodeSubject}. It is stored before the commit. */
+export const sequenceRecord = {
+  name: "sequence",
+  schema: z.strictObject({ started: z.int().optional(), removed }),
+};
+
 export const chaincodeSubject = (channel: string, chaincode: string) => `${channel}/${chaincode}`;
 
 /**
@@ -99,6 +105,7 @@ export function readFabricStatus(state: State) {
   return {
     channels: readRecords(state, channelRecord, channels),
     chaincodes: readRecords(state, chaincodeRecord, chaincodes),
+    sequences: readRecords(state, sequenceRecord),
     versions: readRecords(state, versionRecord, quorums),
   };
 }

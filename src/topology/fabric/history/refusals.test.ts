@@ -47,6 +47,35 @@ test.each<{ what: string; status: Partial<FabricStatus>; paths: string[] }>([
     paths: ["fabric.channels.mychannel.chaincodes.mycc"],
   },
 ])("a status with $what causes errors at $paths", ({ status, paths }) => {
-  const all = { channels: new Map(), chaincodes: new Map(), versions: new Map(), ...status };
+  const all = {
+    channels: new Map(),
+    chaincodes: new Map(),
+    sequences: new Map(),
+    versions: new Map(),
+    ...status,
+  };
   expect(fabricRefusals(fabric, all).map(({ path }) => path)).toEqual(paths);
 });
+
+test.each([
+  { started: 1, sequence: 3, refused: true },
+  { started: 2, sequence: 2, refused: false },
+  { started: 2, sequence: 3, refused: false },
+  { started: 2, sequence: 4, refused: true },
+])(
+  "with sequence 1 applied and $started started, $sequence is refused: $refused",
+  ({ started, sequence, refused }) => {
+    const channels = fabric.channels.map((one) => ({
+      ...one,
+      chaincodes: one.chaincodes.map((written) => ({ ...written, sequence })),
+    }));
+    const status = {
+      ...{ channels: new Map(), versions: new Map() },
+      chaincodes: new Map([
+        ["mychannel/mycc", { applied: { sequence: 1, content: '{"policy":{"channel":"/P"}}' } }],
+      ]),
+      sequences: new Map([["mychannel/mycc", { started }]]),
+    };
+    expect(fabricRefusals({ ...fabric, channels }, status)).toHaveLength(refused ? 1 : 0);
+  },
+);

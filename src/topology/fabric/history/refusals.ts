@@ -145,10 +145,13 @@ function definitionRefusals({ channels }: FabricPlan, status: FabricStatus): Fin
   const committed = deployedIn(status.chaincodes);
   const chaincodes = channels.filter((one) => !isShared(one)).flatMap((one) => one.chaincodes);
   return chaincodes.flatMap((written) => {
-    const before = committed.get(chaincodeSubject(written.channel, written.name));
+    const subject = chaincodeSubject(written.channel, written.name);
+    const before = committed.get(subject);
     if (!before) return [];
     const now = desiredDefinition(withSequence(written, before));
-    const message = cannotFollow(now, before);
+    // Only the ledger shows whether an interrupted commit took effect. The approval checks that.
+    const possible = Math.min(status.sequences.get(subject)?.started ?? 0, now.sequence - 1);
+    const message = cannotFollow(now, { ...before, sequence: Math.max(before.sequence, possible) });
     if (message === undefined) return [];
     return {
       ...error,
