@@ -44,7 +44,7 @@ export async function grpcCall(
   let [isConnected, received] = [false, 0];
   let timer: NodeJS.Timeout | undefined;
   tunnel.on("error", () => {});
-  const { Client, credentials, connectivityState, status } = (await import("@grpc/grpc-js")).default;
+  const { Client, credentials, connectivityState, status } = await import("./grpc-library.js");
   // The library cannot use an open stream. The socket is in a directory with mode 0700, and carries only TLS.
   const directory = mkdtempSync(join(tmpdir(), "grpc-"));
   const relay = createServer((socket) => {
