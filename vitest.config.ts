@@ -41,9 +41,11 @@ const twoAtOnce = { maxWorkers: 2, sequence: { groupOrder: 1 } };
 /** Starts the slowest files first, so that the workers finish together. A fresh checkout has no recorded times. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const first = [...networks, "test/simulated.integration.test.ts", "test/status.integration.test.ts"].flatMap((path) =>
-      files.filter(({ moduleId }) => moduleId.endsWith(path)),
-    );
+    const first = [
+      ...networks,
+      "test/simulated.integration.test.ts",
+      "test/status.integration.test.ts",
+    ].flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));
     return [...new Set([...first, ...(await super.sort(files))])];
   }
 }
