@@ -1,7 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { createSecureServer, type ServerHttp2Stream } from "node:http2";
-import { type AddressInfo, connect } from "node:net";
-import { expect, onTestFinished, test } from "vitest";
+import net, { type AddressInfo, connect } from "node:net";
+import { setTimeout } from "node:timers/promises";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { GrpcError, grpcCall } from "./grpc.js";
 import { useLimits } from "./testing.js";
 
@@ -70,4 +71,14 @@ test("a certificate for another name, and a lost connection, are not answers of 
     message: expect.stringContaining("peer1"),
   });
   await expect(call((stream) => stream.session?.destroy())).rejects.toMatchObject({ name: "Error" });
+});
+
+test("a call that could not connect does not keep reconnecting after it has failed", async () => {
+  await expect(call(sending(1), 5, "peer1")).rejects.toThrow("peer1");
+  const connecting = vi.spyOn(net, "connect");
+  onTestFinished(() => connecting.mockRestore());
+  // The library cannot cancel the attempt that is due after 1 s. The next would follow 1.6 s later.
+  await setTimeout(5000);
+  const sockets = JSON.stringify(connecting.mock.calls).match(/\/grpc-\w+/g) ?? [];
+  expect(sockets).toEqual([...new Set(sockets)]);
 });

@@ -79,12 +79,17 @@ export async function grpcCall(
         () => reject(new Error(`no TLS handshake within ${limits.handshakeSeconds} s`)),
         limits.handshakeSeconds * 1000,
       );
-      client.waitForReady(Infinity, (closed) => {
-        if (closed) return;
+      // `waitForReady` would reconnect the channel for ever after it is closed.
+      const watch = () => {
+        const state = client.getChannel().getConnectivityState(false);
+        if (state === connectivityState.SHUTDOWN) return;
+        if (state !== connectivityState.READY)
+          return client.getChannel().watchConnectivityState(state, Infinity, watch);
         isConnected = true;
         clearTimeout(timer);
         timer = setTimeout(expire, (seconds + message.length / limits.grpcBytesPerSecond) * 1000, 0);
-      });
+      };
+      watch();
       const raw = (bytes: Buffer) => bytes;
       client
         .makeBidiStreamRequest(path, raw, raw)
