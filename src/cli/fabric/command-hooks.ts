@@ -42,6 +42,7 @@ export const fabricCommandHooks: CommandHooks = {
       : undefined,
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
+  // Each state is read separately, because their records have the same names. The empty one yields the plan's channels.
   sharedLedgers: (plan, states) =>
     hasFabric(plan)
       ? [...new Set([[], ...states.map(resourcesOf)].flatMap((state) => sharedOrdering(plan, state)))]
