@@ -119,7 +119,7 @@ export async function removeHosts(
 }
 
 /** Loads each host's images into its engine, bypassing SSH. @throws Error if an image was not built */
-export async function loadImages({ plan }: BenchEnvironment): Promise<void> {
+export async function loadImages({ plan }: Pick<BenchEnvironment, "plan">): Promise<void> {
   const index = await imageIndex();
   await inParallel(4, [...imagesByServer(plan)], async ([host, names]) => {
     for (const name of names) {

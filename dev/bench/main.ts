@@ -187,15 +187,15 @@ async function record(name: string, title: string, report: () => Promise<string>
 program
   .command("demo")
   .description(
-    "measure the demo with image delivery, its state writes, and the CPU of a preview and of status",
+    "measure the first up, a preview and status of the demo, and of six servers with and without latency",
   )
   .option("--baseline <checkout>", "compare with this checkout, after npm ci and npm run setup", (path) =>
     resolve(path),
   )
   .option("--runs <number>", "number of runs", parseRuns, 3)
   .action(({ runs, baseline }: { runs: number; baseline?: string }) =>
-    record("demo", "The demo with image delivery", async () => {
-      await rejectOtherStacks([4]);
+    record("demo", "The demo and six servers", async () => {
+      await rejectOtherStacks([6]);
       return benchDemo(runs, baseline);
     }),
   );
