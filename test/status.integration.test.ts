@@ -4,7 +4,13 @@ import { join } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
 import { checkoutPath } from "../src/cli/checkout.js";
 import { forgetServer, withoutReferences } from "../src/cli/operations/forget-state.js";
-import { holdsSecret, nameIn, resourcesOf, type StateExport } from "../src/state/export.js";
+import { loadPlan } from "../src/cli/operations/stack-ref.js";
+import { holdsSecret, nameIn, resourcesOf, type StateExport, storedResources } from "../src/state/export.js";
+import { bundleText } from "../src/topology/fabric/blocks/testing/bundles.js";
+import { organization } from "../src/topology/fabric/blocks/testing/network.js";
+import { endpointChanges } from "../src/topology/fabric/history/endpoint-history.js";
+import { sharedOrdering } from "../src/topology/fabric/history/known-channels.js";
+import { hasFabric } from "../src/topology/fabric/types.js";
 import { sha256 } from "../src/topology/formats/sha256.js";
 import { generatedNetwork } from "./support/simulated/network.js";
 import { SimulatedStack } from "./support/simulated/stack.js";
@@ -30,6 +36,20 @@ const upgrade: Edit = ({ fabric, images }) => {
 const exported = async () => JSON.parse(await stack.pulumi("stack", "export")) as StateExport;
 const inputOf = async (name: string) =>
   resourcesOf(await exported()).find(({ urn }) => nameIn(urn) === name)?.outputs?.input;
+
+const storedState = async () => storedResources(await exported());
+
+async function planOf(...edits: Edit[]) {
+  await configure(...edits);
+  const plan = await loadPlan({
+    stack: "sim",
+    label: "sim",
+    file: join(stack.folder, "Pulumi.sim.yaml"),
+    folder: stack.folder,
+  });
+  if (!hasFabric(plan)) throw new Error("the stack has no Fabric network");
+  return plan;
+}
 
 async function store(state: StateExport) {
   await writeFile(join(stack.folder, "state.json"), JSON.stringify(state));
@@ -115,14 +135,17 @@ test.each<{ what: string; edit: Edit; reason: string }>([
       Object.assign(fabric.channels.ch0 ?? {}, { chaincodes: { other: { image: "basic" } } }),
     reason: "renaming it commits a permanent definition",
   },
-  {
-    what: "listing the orderers by address",
-    edit: ({ fabric }) => Object.assign(fabric.ordering, { endpoints: "addresses" }),
-    reason: "channels cannot switch back to addresses",
-  },
 ])("after forget, $what is refused", async ({ edit, reason }) => {
   await configure(upgrade, edit);
   await expectRefusal(reason);
+});
+
+test("after forget, the status alone rules out listing the orderers by address", async () => {
+  const records = (await storedState()).filter(({ urn }) => urn.endsWith("-status"));
+  const plan = await planOf(({ fabric }) => Object.assign(fabric.ordering, { endpoints: "addresses" }));
+  expect(endpointChanges(plan, records)).toMatchObject([
+    { message: "channels cannot switch back to addresses" },
+  ]);
 });
 
 test("after forget, a new build cannot take the port of the running one", async () => {
@@ -144,4 +167,18 @@ test("the upgrade can be completed, and a channel that is removed after forget s
   });
   expect(await inputOf("ch1-channel-status")).toMatchObject({ removed: true });
   await stack.pulumi("preview", "--expect-no-changes");
+});
+
+test("a channel counts as shared once a partner's admission has started", async () => {
+  const bundle = bundleText(organization("Org5MSP"));
+  await writeFile(join(stack.folder, "partner.json"), bundle);
+  const partners = { Partner: { bundle: "partner.json", fingerprint: JSON.parse(bundle).fingerprint } };
+  await configure(upgrade, ({ fabric }) => {
+    delete Object.assign(fabric, { partners }).channels.ch1;
+    fabric.channels.ch0?.organizations.push("Partner");
+    Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { sequence: 2 });
+  });
+  await failAt("fabric:ChannelConfig");
+  const { state } = forgetServer(await exported(), "s0");
+  expect(sharedOrdering(await planOf(upgrade), resourcesOf(state))).toEqual(["ch0"]);
 });

@@ -51,7 +51,7 @@ interface ChaincodeDeployment {
  *
  * An organisation approves only after its chaincode servers are listening. If the definition is already committed, the
  * organisation's peers switch to the new package as soon as it approves.
- * @returns the step that commits the definition, and the definition's sequence
+ * @returns the resources that approve and commit the definition, and the definition's sequence
  */
 export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
@@ -59,7 +59,11 @@ export function commitChaincode(
   { served, after, shared, records }: ChaincodeDeployment,
   asAdmin: ChannelOperation,
   previous: readonly StoredResource[],
-): { readonly committed: ActionResource<"fabric:ChaincodeDefinition">; readonly sequence: Inputs<number> } {
+): {
+  readonly approvals: readonly ActionResource<"fabric:ChaincodeApproval">[];
+  readonly committed: ActionResource<"fabric:ChaincodeDefinition">;
+  readonly sequence: Inputs<number>;
+} {
   const { name, version, sequence: written, policy, init, collections } = chaincode;
   const definition = {
     name,
@@ -146,7 +150,7 @@ export function commitChaincode(
   // The state does not say which definition is committed, because other owners commit too.
   if (shared && before && written) report(definitionChanges(before, { ...definition, sequence: written }));
   if (shared) reportWaiting(`channel ${channel}`, committed.result);
-  return { committed, sequence };
+  return { approvals, committed, sequence };
 }
 
 /** Returns the connection details of an organisation's peers. */

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { AnchorsSpec } from "../../src/actions/fabric/specs.js";
 import { type AnchorRevisions, nextAnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
-import { isShared } from "../../src/topology/fabric/partners.js";
+import { isShared, sharesOrdering } from "../../src/topology/fabric/partners.js";
 import type { PlannedChaincode, PlannedChannel, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { byName } from "../../src/topology/names.js";
 import { ActionResource, lastRun } from "../action.js";
@@ -88,6 +88,7 @@ export class Channel extends pulumi.ComponentResource {
       organizations.map((one) =>
         join(one, { genesisHash: hash, invitation: { genesisBlock, height, block } }, []),
       );
+    const sharing = sharesOrdering(channel) ? [args.records.sharing(name)] : [];
     const revisions = anchorRevisions(name, args);
     const { configured, genesisHash } = channelConfiguration(
       {
@@ -100,6 +101,7 @@ export class Channel extends pulumi.ComponentResource {
         // Upgrade the peers before raising capabilities. If all orderers are new, there are no capabilities to raise.
         after: args.ordering.isNew.then((isNew) => [
           ...created,
+          ...sharing,
           ...(invited ?? []).map(({ joined }) => joined),
           ...(isNew ? [] : organizations.map(({ running }) => running.healthGate)),
         ]),
@@ -166,7 +168,8 @@ export class Channel extends pulumi.ComponentResource {
         previous,
       );
       commits.set(chaincode.name, deployed.committed);
-      if (!chaincode.isNext) records.push(args.records.chaincode(chaincode, deployed.committed));
+      if (!chaincode.isNext)
+        records.push(args.records.chaincode(chaincode, deployed.committed, deployed.approvals));
       return { ...chaincode, ...deployed };
     });
     const present = members.every(({ isAbsent }) => !isAbsent)

@@ -9,6 +9,7 @@ import {
   chaincodeSubject,
   channelRecord,
   sequenceRecord,
+  sharingRecord,
   versionRecord,
 } from "../../src/topology/fabric/history/records.js";
 import { plannedFacts } from "../../src/topology/fabric/history/refusals.js";
@@ -25,6 +26,7 @@ export class FabricRecords {
   readonly #channels;
   readonly #chaincodes;
   readonly #sequences;
+  readonly #sharing;
   readonly #versions;
 
   constructor(fabric: FabricPlan, previous: State, opts: pulumi.CustomResourceOptions) {
@@ -32,6 +34,7 @@ export class FabricRecords {
     this.#channels = new StatusRecords(channelRecord, previous, opts);
     this.#chaincodes = new StatusRecords(chaincodeRecord, previous, opts);
     this.#sequences = new StatusRecords(sequenceRecord, previous, opts);
+    this.#sharing = new StatusRecords(sharingRecord, previous, opts);
     this.#versions = new StatusRecords(versionRecord, previous, opts);
   }
 
@@ -45,6 +48,11 @@ export class FabricRecords {
         const isSame = images.every((id) => started?.images.includes(id));
         return { started: isSame ? started : { version: this.#fabric.version, images } };
       });
+  }
+
+  /** Records that a channel is about to get other owners. Its update must depend on the record. */
+  sharing(channel: string): pulumi.Resource {
+    return this.#sharing.write(channel, [], async () => ({ started: true }));
   }
 
   /** Records a channel after the step that configures it. */
@@ -87,11 +95,12 @@ export class FabricRecords {
   chaincode(
     planned: PlannedChaincode,
     committed: ActionResource<"fabric:ChaincodeDefinition">,
+    [approval]: readonly ActionResource<"fabric:ChaincodeApproval">[],
   ): pulumi.Resource {
     const subject = chaincodeSubject(planned.channel, planned.name);
     return this.#chaincodes.write(subject, [committed], async ({ applied, approved } = {}) => {
       if ((await withoutDependency(committed.result))?.waiting) return { applied, approved };
-      const { port, build, packageId } = planned;
+      const { port, build, packageId } = { ...planned, ...(approval && (await specOf(approval))) };
       const spec = await specOf(committed);
       return {
         applied: desiredDefinition(spec?.chaincode ?? withSequence(planned, applied)),
@@ -102,7 +111,7 @@ export class FabricRecords {
 
   /** Keeps the records of everything that the stack file no longer has. Call it last. */
   keepOthers(after: readonly ActionResource[]): void {
-    for (const records of [this.#channels, this.#chaincodes, this.#sequences, this.#versions])
+    for (const records of [this.#channels, this.#chaincodes, this.#sequences, this.#sharing, this.#versions])
       records.keepOthers(after);
   }
 }

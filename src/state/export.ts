@@ -1,5 +1,6 @@
 import { commandSpecs, networkIdIn } from "./applied.js";
 import { componentType, inComponent, ownResources } from "./component.js";
+import type { StoredResource } from "./stored-resource.js";
 
 /** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
 export interface StateExport {
@@ -43,6 +44,11 @@ export interface StateResource {
 /** Returns the network's resources in a state, without the other resources of a user's program. */
 export function resourcesOf({ deployment }: StateExport): readonly StateResource[] {
   return ownResources(deployment?.resources ?? []);
+}
+
+/** Returns {@link resourcesOf} as the program sees them. */
+export function storedResources(state: StateExport): StoredResource[] {
+  return resourcesOf(state).map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
 }
 
 /** Limits updates to the `Consortium` component if the state has one, even if its settings are in the stack file. */

@@ -109,13 +109,13 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 1e15e31d886747ed
-  mychannel-channel-status: 41fa02efee37d90a
+  mychannel-channel-status: 651b9806e681ca6a
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: a710c7327d432f46
   peers-Org1-version-status: b6a147f1e87e7272
   peers-Org5-version-status: ebfddb13dacc4563
-  status-format: 77983b30e9f3990d
+  status-format: b10ac3e37aefc475
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

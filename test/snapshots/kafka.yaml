@@ -155,7 +155,7 @@ pulumi:index:Stash:
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
-  status-format: 77983b30e9f3990d
+  status-format: b10ac3e37aefc475
   system-channel-channel-status: 41688cc99b9c50ee
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c

@@ -130,7 +130,7 @@ pulumi:index:Stash:
   orderers-version-status: aa906d9540166dff
   peers-Org1-version-status: 4c7275efa41153e4
   peers-Org5-version-status: 4c7275efa41153e4
-  status-format: 77983b30e9f3990d
+  status-format: b10ac3e37aefc475
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:

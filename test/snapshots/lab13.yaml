@@ -166,7 +166,7 @@ pulumi:index:Stash:
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
-  status-format: 77983b30e9f3990d
+  status-format: b10ac3e37aefc475
   system-channel-channel-status: 7ba7f479530e9512
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9

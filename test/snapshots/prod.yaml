@@ -161,7 +161,7 @@ pulumi:index:Stash:
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
-  status-format: 77983b30e9f3990d
+  status-format: b10ac3e37aefc475
   system-channel-channel-status: 418d55d61c9bb98e
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe

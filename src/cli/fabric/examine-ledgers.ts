@@ -3,7 +3,7 @@ import { readNodes, type StoredNode } from "../../actions/fabric/ledger/stored-n
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import type { OpenVolume, ServiceVolume } from "../../runtime/volume.js";
-import { nameIn, resourcesOf, type StateExport } from "../../state/export.js";
+import { type StateExport, storedResources } from "../../state/export.js";
 import { openGroups, oversizedGroups } from "../../topology/fabric/blocks/changes/partner-warnings.js";
 import { configOf, settingsOf } from "../../topology/fabric/blocks/index.js";
 import { outdatedParts } from "../../topology/fabric/bundle.js";
@@ -163,6 +163,6 @@ export async function compareStoredCrls(
         }
     }),
   );
-  const stored = resourcesOf(state).map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
+  const stored = storedResources(state);
   return { refused: unrecordedRevocations(plan.networks.fabric, issuedIn(stored), settings), unread };
 }

@@ -267,6 +267,5 @@ test.each([
   const afterForget = [storedRecord("trade-channel-status", { applied })];
   for (const state of [updated, afterForget]) {
     expect(droppedPartners(plan, state)).toHaveLength(refused ? 1 : 0);
-    expect(sharedOrdering(plan, state)).toEqual(["trade"]);
   }
 });

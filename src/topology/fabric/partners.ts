@@ -11,6 +11,10 @@ import type { FabricPlan, ForeignNodes, PlannedChannel } from "./types.js";
 export const isShared = ({ partners, invitation }: PlannedChannel): boolean =>
   Boolean(partners ?? invitation);
 
+/** Checks whether the stack's orderers serve a channel for other owners. */
+export const sharesOrdering = ({ partners, addOrderers }: PlannedChannel): boolean =>
+  Boolean(partners ?? addOrderers);
+
 /** Returns the other owners' organisations that the stack knows in a channel. An imported bundle takes precedence. */
 export function foreignMembers(
   { partners = [], organizations, ordering }: FabricPlan,

@@ -8,10 +8,11 @@ import { type Rule, runRules } from "../../rules/rule.js";
 import type { Genesis } from "../blocks/index.js";
 import type { Applied, Managed } from "../managed.js";
 import { usesBrokers } from "../ordering/traits.js";
+import { sharesOrdering } from "../partners.js";
 import { clientCasOf } from "../pki/client-cas.js";
 import { domainOf, issuedIn } from "../pki/issued.js";
 import type { PlanWithFabric } from "../types.js";
-import { channelRecord, deployedIn, type Participants } from "./records.js";
+import { channelRecord, deployedIn, type Participants, sharingRecord } from "./records.js";
 
 /** Name of the resource that holds {@link formerChannels}. */
 export const formerChannelsName = "fabric-former-channels";
@@ -101,22 +102,16 @@ export function participantsAfter(
   { desired, managed, orderers }: Pick<ChannelUpdate, "desired" | "managed" | "orderers">,
   { revisions = {} }: Applied,
 ): Participants {
-  const captured = (settings: string[], pattern: RegExp) =>
-    settings.flatMap((name) => pattern.exec(name)?.[1] ?? []);
-  const organizations = (settings: string[]) =>
-    captured(settings, /^Application\/([^/]+)$/).filter((one) => !["ACLs", "Capabilities"].includes(one));
-  const waiting = organizations(Object.keys(revisions).filter((name) => revisions[name] === ""));
+  const waiting = Object.keys(revisions)
+    .filter((name) => revisions[name] === "")
+    .flatMap((name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? [])
+    .filter((one) => !["ACLs", "Capabilities"].includes(one));
   const listed = (desired.partners ?? []).map(({ mspId }) => mspId);
-  const settings = Object.keys(managed?.revisions ?? {});
-  const own = captured(settings, /^MSP\/([^/]+)\//);
   return {
     // One that is both listed and waiting was never admitted.
     partners: [...listed, ...waiting].filter(
       (one) => listed.includes(one) !== waiting.includes(one) && !managed?.organizations?.includes(one),
     ),
-    isShared: desired.invited
-      ? desired.ordering.organizations.length > 0
-      : organizations(settings).some((one) => !own.includes(one)),
     orderers: orderers.map(({ name, host: address }) => {
       const { consensus } = desired.ordering;
       if (usesBrokers(consensus)) return { name, address };
@@ -261,7 +256,6 @@ export function sharedOrdering(
   { networks: { fabric } }: PlanWithFabric,
   state: readonly Partial<StoredResource>[],
 ): string[] {
-  const applied = participantsIn(state).filter(([, { isShared }]) => isShared);
-  const planned = fabric.channels.filter(({ partners, addOrderers }) => partners ?? addOrderers);
-  return [...new Set([...planned.map(({ name }) => name), ...applied.map(([channel]) => channel)])];
+  const planned = fabric.channels.filter(sharesOrdering);
+  return [...new Set([...planned.map(({ name }) => name), ...readRecords(state, sharingRecord).keys()])];
 }

@@ -31,8 +31,6 @@ export type ChannelFacts = Readonly<z.infer<typeof channelFacts>>;
 const participants = z.object({
   /** MSP IDs of the partners that are members, including those whose removal still needs signatures. */
   partners: names,
-  /** Whether the stack's orderers serve it, and other owners are or once were members. */
-  isShared: z.boolean(),
   /** The stack's orderers, with the host under which the channel lists each. Kafka lists no consenters. */
   orderers: z.array(z.object({ name: z.string(), address: z.string(), listed: z.string().optional() })),
 });
@@ -57,6 +55,15 @@ export const channelRecord = {
       .optional(),
     removed,
   }),
+};
+
+/**
+ * Exists for each channel whose blocks the stack's orderers may have delivered to other owners, by channel name. It is
+ * stored before the channel update that admits the first of them.
+ */
+export const sharingRecord = {
+  name: "sharing",
+  schema: z.strictObject({ started: z.literal(true), removed }),
 };
 
 /** A chaincode's last committed `Definition`, by {@link chaincodeSubject}. */
