@@ -146,9 +146,7 @@ async function retainImagesInUse(stackRef: StackRef): Promise<void> {
 }
 
 function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {
-  // Container entries have no `kind`, for backward compatibility.
-  const entry = (kind: keyof FoundOrphans, { server, name }: Labelled) =>
-    kind === "container" ? { server, name } : { kind, server, name };
+  const entry = (kind: keyof FoundOrphans, { server, name }: Labelled) => ({ kind, server, name });
   return {
     stack,
     network: networkOf(state) ?? null,

@@ -47,7 +47,7 @@ The phases are described in docs/guides/migrate-raft.md.
 The --json output has these fields:
 
   stack       the stack name
-  way         the direction of the migration
+  direction   the direction of the migration
   phases      the phases that remained when the command started
   obstacles   the preconditions that failed
   done        the phases that this run completed

@@ -6,12 +6,7 @@ import type { FakeStack, Situation } from "./stack.js";
 export const oldServer = { name: "o1", host: "old", machine: "old", planned: false, reason: "timeout" };
 
 export const shareTrade = (stack: FakeStack) =>
-  stack.storeStep("fabric:ChannelConfig", {
-    channel: "trade",
-    orderers: [],
-    desired: { ordering: { organizations: [], consensus: { type: "etcdraft" } }, organizations: [] },
-    managed: { revisions: { "Application/PartnerMSP": 1 } },
-  });
+  stack.store("trade-sharing-status", "pulumi:index:Stash", { input: { started: true } });
 
 export const ofAnyRestore: Situation[] = [
   [
