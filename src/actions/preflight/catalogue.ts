@@ -20,6 +20,9 @@ export const checks = {
   cpus: { passes: "the server has at least `servers.NAME.cpus` CPUs" },
   memory: { passes: "the server has at least `servers.NAME.memory`, with a 7 % tolerance for firmware" },
   "disk size": { passes: "Docker's data file system is at least `servers.NAME.disk`, with a 7 % tolerance" },
+  "disk writable": {
+    passes: "Docker's data file system and the data directories are not read-only. Shown only if it fails",
+  },
   "disk free": {
     passes:
       "the disk has the free space that the tier requires. On servers that run a vendor package or already hold the stack's data, the threshold is 15 % of the disk instead",

@@ -70,7 +70,7 @@ function checkMemory({ memoryMiB, server, needs, rows }: PreflightSpec, facts: F
   return passIf(facts.memoryMiB >= memoryMiB * (1 - tolerance), "memory", found, desired, remedy);
 }
 
-function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[] {
+function checkDisk(spec: PreflightSpec, { disk, volumes, readOnly = [] }: Facts): PreflightRow[] {
   if (!disk) return [fail("disk size", "unknown", gib(spec.diskMiB), "fix the df command on the server")];
   const { totalMiB, freeMiB, path } = disk;
   const fits = totalMiB >= spec.diskMiB * (1 - tolerance);
@@ -78,7 +78,18 @@ function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[
   const size = passIf(fits, "disk size", `${gib(totalMiB)} at ${path}`, gib(spec.diskMiB), remedy);
   // A vendor package specifies the total disk size, not the free space.
   const usesFraction = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);
-  return [size, usesFraction ? checkFreeFraction(totalMiB, freeMiB) : checkFreeSpace(spec, freeMiB)];
+  return [
+    size,
+    usesFraction ? checkFreeFraction(totalMiB, freeMiB) : checkFreeSpace(spec, freeMiB),
+    ...readOnly.map((directory) =>
+      fail(
+        "disk writable",
+        `${directory} is read-only`,
+        "a writable file system",
+        "look for disk errors with dmesg, then repair and remount the file system",
+      ),
+    ),
+  ];
 }
 
 /** Checks the data directories outside Docker's data-root. The mount point shows whether a disk is mounted there. */

@@ -107,6 +107,11 @@ describe("machine", () => {
     { title: "memory 7 % below nominal", facts: { memoryMiB: 15_238 }, message: [] },
     { title: "memory over 7 % too small", facts: { memoryMiB: 15_237 }, message: ["fail memory: 14.9 GiB"] },
     {
+      title: "a read-only data-root",
+      facts: { readOnly: ["/var/lib/docker"] },
+      message: ["fail disk writable: /var/lib/docker is read-only"],
+    },
+    {
       title: "a disk smaller than declared, with too little free space",
       facts: { disk: { totalMiB: 102_400, freeMiB: 51_200, path: "/var/lib/docker" } },
       message: ["fail disk size: 100 GiB at /var/lib/docker", "fail disk free: 50 GiB"],

@@ -92,6 +92,7 @@ function reachSelf({ server: { name, address, listenAddress }, services }: Prefl
 /** Returns a read-only script that prints facts about a server, one per line. Unavailable facts are omitted. */
 export function factsScript(spec: PreflightSpec): string {
   const volumes = spec.services.flatMap((service) => service.volumes.map(({ name }) => name));
+  const directories = [...new Set(spec.services.flatMap((service) => service.directories ?? []))];
   return `export LC_ALL=C
 user=\${SUDO_USER:-$(id -un)} login="host=\${1:-},addr=\${1:-},laddr=\${3:-},lport=\${4:-22}"
 echo "user $user"
@@ -107,7 +108,9 @@ ${engineFacts}data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || d
 [ -n "$data" ] || data=${quote(spec.dataRoot ?? "/var/lib/docker")}
 ${spec.vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
 df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
-${spec.services.flatMap(({ directories = [] }) => directories.map(directoryFacts)).join("")}
+${directories.map(directoryFacts).join("")}for path in "$data" ${directories.map(quote).join(" ")}; do
+  [ "$(id -u)" != 0 ] || [ ! -d "$path" ] || [ -w "$path" ] || echo "read-only $path"
+done
 awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
 if command -v ss >/dev/null; then
   echo "listeners known"

@@ -29,6 +29,8 @@ export interface Facts {
     readonly totalMiB: number;
     readonly freeMiB: number;
   }[];
+  /** The data directories, including Docker's, to which root cannot write. */
+  readonly readOnly?: readonly string[];
   /** Docker's data-root and its path with symbolic links resolved; read if a vendor's package is planned. */
   readonly dataRoot?: { readonly named: string; readonly real: string };
   readonly engineState: EngineState;
@@ -162,6 +164,7 @@ export function parseFacts(printed: string): Facts {
         }
       : {}),
     ...(directories.length === 0 ? {} : { directories }),
+    ...(one("read-only") === "" ? {} : { readOnly: all("read-only") }),
     ...(one("data-root") === "" ? {} : { dataRoot: { named: one("data-root"), real: one("data-real") } }),
     ...optional("engine", "engine"),
     engineState: engineStates.find((state) => state === one("engine-state")) ?? "none",
