@@ -1,4 +1,4 @@
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { dockerfileName, readBuildContext } from "../../artifacts/images/build-context.js";
@@ -6,6 +6,7 @@ import type { Path } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
+import { logWarning } from "../../runtime/scope.js";
 import { requiredImages } from "../../topology/images/sources.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { findProject } from "../project.js";
@@ -21,7 +22,7 @@ const scaffolded = [
 ];
 
 /**
- * Copies the files that `pulumi up` reads, except SSH keys and archives, and preserves their relative positions.
+ * Copies the files that `npm ci` and `pulumi up` read, except credentials and image archives, in their relative positions.
  * @returns the project directory, relative to `target`
  */
 export async function copyProjectFiles(
@@ -38,6 +39,7 @@ export async function copyProjectFiles(
   const files = [
     stackRef.file,
     ...scaffolded.map((name) => join(stackRef.folder, name)),
+    ...localPackages(stackRef.folder),
     ...[...referencedFiles(settings), ...ownFiles, settings.imageLock?.file ?? ""].map((path) =>
       resolve(directory, path),
     ),
@@ -57,7 +59,31 @@ export async function copyProjectFiles(
       else await writeFile(path, content, { mode: kind === "executable" ? 0o755 : 0o644 });
     }
   for (const path of files) await cp(path, copyOf(path), { dereference: true });
+  await mkdir(copyOf(stackRef.folder), { recursive: true });
+  await writeFile(copyOf(join(stackRef.folder, ".npmrc")), npmSettings(stackRef.folder));
   return relative(root, stackRef.folder);
+}
+
+const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");
+
+/** Returns the package archives that the lock file pins by path. No registry has them. */
+function localPackages(folder: string): string[] {
+  const lock = readIfPresent(join(folder, "package-lock.json"));
+  const paths = [...lock.matchAll(/"resolved": *"file:([^"]+)"/g)].map(([, path = ""]) =>
+    resolve(folder, path),
+  );
+  for (const path of paths.filter((one) => !existsSync(one)))
+    logWarning(
+      `${path} does not exist, so npm ci fails in the backup's project. Restore the file and create another backup`,
+    );
+  return paths;
+}
+
+/** Returns `.npmrc` without credentials. Its last line keeps npx from running an unrelated package named consortium. */
+function npmSettings(folder: string): string {
+  const omitted = /^\s*($|[#;]|yes\s*=|\/\/|_|key\s*=)|:\/\/[^/]*@/;
+  const lines = readIfPresent(join(folder, ".npmrc")).split("\n");
+  return [...lines.filter((line) => !omitted.test(line)), "yes=false", ""].join("\n");
 }
 
 /** Returns the values of the settings that name a file of the project. */
