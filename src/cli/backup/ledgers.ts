@@ -73,6 +73,8 @@ export async function readBlockHash(
 export interface SurvivingLedger {
   readonly latest: number;
   readonly configs: readonly number[];
+  /** Whether it has the backup's last block. An earlier restore may have started another history. */
+  readonly continuesBackup: boolean;
 }
 
 /** Queries the nodes that still run. Omits the ledgers for which none responds. */
@@ -92,7 +94,8 @@ export async function survivingLedgers(stackRef: StackRef, blocks: readonly Save
         configs.unshift(at);
         at = (await read(at - 1)).lastConfig ?? 0;
       }
-      found[saved.ledger] = { latest: latest.number, configs };
+      const continuesBackup = latest.number >= saved.number && (await read(saved.number)).hash === saved.hash;
+      found[saved.ledger] = { latest: latest.number, configs, continuesBackup };
     } catch {}
   }
   return found;
@@ -105,10 +108,12 @@ export function describeLoss(
 ): string[] {
   return blocks.map(({ ledger, number }) => {
     const has = `${ledger}: the backup has at least blocks 0 to ${number}`;
-    const { latest, configs } = surviving[ledger] ?? {};
+    const { latest, configs, continuesBackup } = surviving[ledger] ?? {};
     if (latest === undefined)
       return `${has}; which later blocks and configuration changes are lost is unknown`;
-    if (latest <= number) return `${has}; the node that responds has no later block`;
+    if (!continuesBackup)
+      return `${has}; the node that responds ${latest < number ? "is behind or has" : "has"} another history, so any of its blocks up to ${latest} may be lost`;
+    if (latest === number) return `${has}; the node that responds has no later block`;
     const changes = configs?.length ? `, with the configuration changes in blocks ${configs.join(", ")}` : "";
     return `${has}; at most blocks ${number + 1} to ${latest} would be lost${changes}`;
   });

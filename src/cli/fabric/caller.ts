@@ -121,10 +121,6 @@ export async function asCaller<T>(
       if ("payload" in response || response.failure === "other") return work(client, target);
       problems.push(`${target.node.name}: ${response.reason}`);
     }
-    throw client.error(
-      `no peer responds on ${channel.name}`,
-      ...problems,
-      "Run npx consortium status, or choose another --org",
-    );
+    throw client.error(`no peer responds on ${channel.name}`, ...problems, "Run npx consortium status");
   }).catch((error: unknown) => Promise.reject(new UsageError(messageOf(error))));
 }

@@ -42,10 +42,20 @@ Without --channel, tx searches all channels.`,
   async blockIn(stackRef, ledger, number) {
     const operations = await readOperations(stackRef);
     const channel = operations.channels.find(({ name }) => name === ledger);
-    // A user may have been revoked outside the stack. Every update needs the admin.
-    return channel
-      ? fetchBlock(selectCaller(operations, channel, { user: "Admin" }), "GetBlockByNumber", number)
-      : "unmanaged";
+    if (!channel) return "unmanaged";
+    let failure: unknown;
+    for (const org of channel.organizations)
+      try {
+        // A user may have been revoked outside the stack. Every update needs the admin.
+        return await fetchBlock(
+          selectCaller(operations, channel, { org, user: "Admin" }),
+          "GetBlockByNumber",
+          number,
+        );
+      } catch (error) {
+        failure ??= error;
+      }
+    throw failure;
   },
   async blockOf(stackRef, id, options) {
     const operations = await readOperations(stackRef);
