@@ -142,6 +142,6 @@ function recordedGenesis<Values>(
 }
 
 /** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */
-export function rejectGenesisConflicts(stack: string, findings: readonly Finding[]): void {
+function rejectGenesisConflicts(stack: string, findings: readonly Finding[]): void {
   if (hasErrors(findings)) throw runError(new ConfigurationError(stack, findings).message);
 }

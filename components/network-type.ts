@@ -1,5 +1,4 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { Finding } from "../src/config/findings.js";
 import type { NetworkKey } from "../src/config/networks.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
 import type { Plan } from "../src/topology/model/plan.js";
@@ -50,11 +49,6 @@ export interface NetworkComponent extends pulumi.Resource {
 /** The components of a network type. */
 export interface NetworkComponents {
   readonly key: NetworkKey;
-  /** Adds data from the Pulumi state to the plan. An error finding stops the run before any resource changes. */
-  reconcile?(
-    plan: Plan,
-    previous: readonly StoredResource[],
-  ): { readonly plan: Plan; readonly findings: readonly Finding[] };
   /**
    * Creates the network's component. Returns undefined if the stack has no network of this type.
    * @param parent the common parent of all networks, if any

@@ -6,7 +6,6 @@ import type { DeploymentTarget, DeploymentTargetArgs } from "./deployment-target
 import { DockerTarget } from "./docker/target.js";
 import { fabricComponents } from "./fabric/network-type.js";
 import { fiscoComponents } from "./fisco/network-type.js";
-import { rejectGenesisConflicts } from "./genesis-state.js";
 import { buildImages } from "./images/builds.js";
 import { KubernetesTarget } from "./kubernetes/target.js";
 import { Monitoring } from "./monitoring/monitoring.js";
@@ -14,7 +13,7 @@ import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./n
 import { partnerCheck } from "./partner-check.js";
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
-import { type CheckedStack, warn } from "./stack.js";
+import type { CheckedStack } from "./stack.js";
 import { summarize } from "./summary.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
@@ -42,13 +41,7 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
  * @param parent the common parent of all resources; by default, the root stack resource
  */
 export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
-  const { secrets, previous } = stack;
-  const plan = kinds.reduce((known, kind) => {
-    const reconciled = kind.reconcile?.(known, previous);
-    rejectGenesisConflicts(known.stack, reconciled?.findings ?? []);
-    warn(reconciled?.findings ?? []);
-    return reconciled?.plan ?? known;
-  }, stack.plan);
+  const { plan, secrets, previous } = stack;
   const networks = kinds.flatMap((kind) => {
     const network = kind.create(plan, parent, previous, stack.secretEnv ?? new Map());
     return network ? [{ ...kind, network }] : [];
@@ -61,7 +54,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
     { ...(parent && { parent }), protect: plan.data === "keep" },
   );
   const args: DeploymentTargetArgs = {
-    stack: { ...stack, plan },
+    stack,
     secretEnv: secretEnvMaterial(stack.secretEnv ?? new Map(), parent ? { parent } : {}),
     afterGenesisCheck: (id) =>
       networks.reduce(

@@ -1,51 +1,24 @@
-import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { checkWithPackages } from "../src/artifacts/check.js";
-import { readImageById } from "../src/artifacts/images/archive.js";
-import { findArchives } from "../src/artifacts/images/find.js";
-import { type ImageIds, readImageIds } from "../src/artifacts/images/ids.js";
+import { planUpdate } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
 import type { Finding } from "../src/config/findings.js";
 import {
   ConfigurationError,
-  type LoadedSettings,
   type LoadedStack,
   loadStack,
   readStackFile,
   throwOnErrors,
 } from "../src/config/load.js";
-import { locate } from "../src/config/servers.js";
 import { readYaml } from "../src/config/yaml/yaml-file.js";
 import { requireFormat, StatusError } from "../src/state/records.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
-import type { MirrorCa, Packages } from "../src/topology/context.js";
-import {
-  type DeploymentRecord,
-  deployedIdentities,
-  networkHistory,
-  plannedIdentities,
-  statusRefusals,
-} from "../src/topology/deployed.js";
-import { identityChanges, inRestore } from "../src/topology/identities.js";
-import {
-  type ArchitectureLookup,
-  archivesToRead,
-  type ResolvedImage,
-  replacedArchives,
-  resolveImages,
-} from "../src/topology/images/catalogue.js";
-import { neededImages } from "../src/topology/images/needed.js";
-import { registryAddress } from "../src/topology/images/registry.js";
-import { pulledSources, withoutLockedTags } from "../src/topology/images/sources.js";
-import { type VendorImage, vendorImages } from "../src/topology/images/vendor-images.js";
+import type { MirrorCa } from "../src/topology/context.js";
+import { checkChanges, type DeploymentRecord, plannedIdentities } from "../src/topology/deployed.js";
+import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import { isBeforeStart, restoreMarkerIn } from "../src/topology/model/restore-marker.js";
-import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
-import { checkArchivedImages } from "../src/topology/rules/archived-images.js";
-import { lockFindings } from "../src/topology/rules/images.js";
 import { comparableSettings } from "../src/topology/summary/settings.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
@@ -160,62 +133,33 @@ function stackFilePath(stack: string): string {
 export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise<CheckedStack> {
   const { stack } = loaded;
   try {
-    const sources = await readImageIds(loaded, process.cwd());
     const previous = await readPreviousState();
     requireFormat(previous, `the state of stack ${stack}`);
     if (pulumi.runtime.hasEngine()) requirePackage();
-    const checked = await checkWithPackages(loaded, process.cwd(), "package and images", {
-      imageIds: sources.ids,
-      ...networkHistory(previous),
-    });
-    const { valid, findings, packages } = checked;
-    throwOnErrors(stack, findings);
-    if (!valid) throw new Error("validation returned neither a plan nor an error finding");
-    const { plan, secrets, settings } = valid;
-    const written = loaded.settings ?? settings;
-    throwOnErrors(stack, [
-      ...sources.findings,
-      ...lockFindings(written),
-      ...replacedArchives(ignoredArchives(written)),
-    ]);
-    const { images: resolved, findings: imageFindings } = await loadImageCatalogue(
-      settings,
-      plan,
-      packages,
-      sources.builds,
+    const { plan, settings, written, secrets, images, imageIds, packages, warnings } = await planUpdate(
+      loaded,
+      process.cwd(),
+      previous,
     );
-    const images = withoutLockedTags(resolved, written);
-    throwOnErrors(stack, imageFindings);
-    warn([...findings, ...imageFindings]);
+    warn(warnings);
     if (plan.servers.length > 0) await refuseOldOpenSsh();
     const identities = plannedIdentities(settings, plan);
-    const unsafe = [
-      ...identityChanges(
-        deployedIdentities(previous),
-        isBeforeStart(restoreMarkerIn(previous)) ? inRestore(identities) : identities,
-      ),
-      ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(plan, previous) ?? []),
-    ];
     const digest = planDigest(plan, images);
     // Check for a stale state first, because findings based on a stale state would be misleading.
     await refuseStaleState(plan, digest, previous);
-    throwOnErrors(
-      stack,
-      unsafe.map((one) => ({ ...one, path: locate(one.path, settings.inventory) })),
-    );
-    // Separately, because a renamed organisation or broker would also count as a removed one.
-    throwOnErrors(stack, statusRefusals(plan, previous));
-    warn(unsafe);
+    const reconciled = checkChanges(settings, plan, previous, new Date());
+    throwOnErrors(stack, reconciled.findings);
+    warn(reconciled.findings);
     const { credentials } = settings.images;
     return {
-      plan,
+      plan: reconciled.plan,
       settings: comparableSettings(written, shown),
       secrets,
       images,
       previous,
       record: {
         digest,
-        imageIds: sources.ids,
+        imageIds,
         identities: identities.map(({ id, fixed, traits }) => ({ id, fixed, traits })),
       },
       mirrorCa: packages.mirrorCa,
@@ -226,49 +170,6 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     if (error instanceof StatusError) throw runError(error.message);
     throw error instanceof ConfigurationError ? new SettingsError(error) : error;
   }
-}
-
-async function loadImageCatalogue(
-  settings: LoadedSettings,
-  plan: Plan,
-  packages: Packages,
-  builds: ImageIds["builds"],
-) {
-  const needed = neededImages(plan);
-  const { archives } = settings.images;
-  const names = archivesToRead(settings.images, needed).filter((name) => !builds[name]);
-  const vendor = vendorImages(
-    needed.filter(({ name }) => names.includes(name)),
-    networkTypes.flatMap((kind) => kind.archives?.(packages) ?? []),
-  );
-  const others = archivesToRead(settings.images, vendor.rest);
-  const registry = plan.services.find((service) => service.role === "registry");
-  const found = archives === undefined ? {} : await findArchives(archives, others);
-  const { images, findings } = resolveImages({
-    settings: settings.images,
-    needed,
-    archives: found,
-    builds,
-    byArchitecture: await Promise.all(vendor.images.map(lookUpVendorImage)),
-    ...(registry ? { registry: registryAddress(registry) } : {}),
-  });
-  return { images, findings: [...findings, ...checkArchivedImages(settings, found)] };
-}
-
-/** Returns the existing archives of images that are pulled. @param written settings without resolved references */
-function ignoredArchives(written: LoadedSettings): string[] {
-  const { archives } = written.images;
-  return pulledSources(written)
-    .flatMap(({ name, published }) =>
-      published && archives !== undefined ? join(archives, `${name}.tar`) : [],
-    )
-    .filter((path) => existsSync(path));
-}
-
-async function lookUpVendorImage(vendor: VendorImage): Promise<ArchitectureLookup> {
-  const { name, architecture, archive: path, id } = vendor;
-  const image = await readImageById(path, id);
-  return { name, architecture, lookup: image ? { kind: "image", path, image } : { kind: "missing", path } };
 }
 
 /** Logs findings as warnings. */

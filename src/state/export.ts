@@ -48,7 +48,9 @@ export function resourcesOf({ deployment }: StateExport): readonly StateResource
 
 /** Returns {@link resourcesOf} as the program sees them. */
 export function storedResources(state: StateExport): StoredResource[] {
-  return resourcesOf(state).map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
+  return resourcesOf(state)
+    .filter((one) => !one.delete)
+    .map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
 }
 
 /** Limits updates to the `Consortium` component if the state has one, even if its settings are in the stack file. */

@@ -1,13 +1,24 @@
-import type { Finding } from "../config/findings.js";
+import { type Finding, hasErrors } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
+import { locate } from "../config/servers.js";
 import { appliedResources } from "../state/applied.js";
 import { hasOwnParent } from "../state/component.js";
 import { nameIn } from "../state/export.js";
 import type { State } from "../state/records.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";
-import { type Identity, memberTrait, type PlannedIdentity, targetIdentities } from "./identities.js";
+import type { Transition } from "./genesis-settings.js";
+import {
+  type Identity,
+  identityChanges,
+  inRestore,
+  memberTrait,
+  type PlannedIdentity,
+  targetIdentities,
+} from "./identities.js";
 import type { Plan } from "./model/plan.js";
+import { isBeforeStart, restoreMarkerIn } from "./model/restore-marker.js";
+import { byName } from "./names.js";
 import { networkTypes } from "./networks.js";
 import { sshTarget } from "./plan.js";
 
@@ -23,9 +34,57 @@ export interface DeploymentRecord {
 /** Short image IDs by image name. */
 type ImageIds = Readonly<Record<string, string>>;
 
-/** Returns errors for the changes that a state's status rules out. @throws StatusError */
-export function statusRefusals(plan: Plan, state: State): Finding[] {
-  return networkTypes.flatMap((kind) => kind.refusals?.(plan, state) ?? []);
+/**
+ * Validates a plan against the state before an update, and adds the network's history to it. Stops after the first stage
+ * with an error, because a renamed organisation or broker would also count as a removed one.
+ * @throws StatusError
+ */
+export function checkChanges(
+  settings: LoadedSettings,
+  planned: Plan,
+  state: readonly StoredResource[],
+  now: Date,
+): { readonly plan: Plan; readonly findings: readonly Finding[] } {
+  const identities = plannedIdentities(settings, planned);
+  const findings = [
+    ...identityChanges(
+      deployedIdentities(state),
+      isBeforeStart(restoreMarkerIn(state)) ? inRestore(identities) : identities,
+    ),
+    ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(planned, state) ?? []),
+  ].map((one) => ({ ...one, path: locate(one.path, settings.inventory) }));
+  if (!hasErrors(findings))
+    findings.push(...networkTypes.flatMap((kind) => kind.refusals?.(planned, state) ?? []));
+  let plan = planned;
+  for (const kind of networkTypes) {
+    if (hasErrors(findings)) break;
+    const reconciled = kind.reconcile?.(plan, state, now);
+    findings.push(...(reconciled?.findings ?? []));
+    plan = reconciled?.plan ?? plan;
+  }
+  return { plan, findings };
+}
+
+/** Returns errors for the genesis settings that differ from a state's. Only the transitions in that state count. */
+export function genesisConflicts(plan: Plan, state: State): Finding[] {
+  return networkTypes.flatMap(({ key, genesis }) => {
+    const own = state.filter(({ urn }) => urn?.includes(`consortium:${key}:Genesis$`));
+    const [first, ...later] = own
+      .flatMap((one) =>
+        appliedResources<{ genesisSettings: unknown }, Transition<unknown>>(
+          [one],
+          one.type?.replace("consortium:", "") ?? "",
+        ),
+      )
+      .sort((a, b) => byName(a.name, b.name));
+    const desired = genesis?.of(plan);
+    if (!genesis || !first || desired === undefined) return [];
+    const history = {
+      initialValues: first.spec.genesisSettings,
+      transitions: later.map(({ result }) => result),
+    };
+    return genesis.compare(history, desired).filter(({ severity }) => severity === "error");
+  });
 }
 
 /** Returns the image IDs of the running services. The archives may be missing or contain other builds. */

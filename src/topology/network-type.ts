@@ -118,6 +118,12 @@ export interface NetworkType {
   refusals?(plan: Plan, state: State): readonly Finding[];
   /** Returns findings for other changes that cannot be applied safely to the deployed network. */
   unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
+  /** Adds data from the state to the plan. An error finding stops the update before any resource changes. */
+  reconcile?(
+    plan: Plan,
+    previous: readonly StoredResource[],
+    now: Date,
+  ): { readonly plan: Plan; readonly findings: readonly Finding[] };
   /** Returns the network's total requirements for a server, if the tier tables do not size each service. */
   needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;
   /** Returns type-specific preflight input for a server. */

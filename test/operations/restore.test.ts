@@ -191,15 +191,6 @@ describe("a restore in place", () => {
     await stack.expectRefusal(restore, reason);
   });
 
-  test("changes nothing if the backup's volumes have run a newer version than the stack file's", async () => {
-    const stack = new FakeStack();
-    stack.store("orderers-version-status", "pulumi:index:Stash", {
-      input: { started: { version: "3.1", images: [] } },
-    });
-    await stack.expectSuccess("backup create");
-    await stack.expectRefusal(restore, "fabric.version does not fit the backup");
-  });
-
   test.each([
     { effect: "discard", repeated: ["discard", "download", "move", "up"] },
     { effect: "download peer1", repeated: ["download", "move", "up"] },

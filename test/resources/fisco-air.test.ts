@@ -2,9 +2,11 @@ import { createPrivateKey, generateKeyPairSync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test } from "vitest";
 import { createNetworks } from "../../components/networks.js";
+import { throwOnErrors } from "../../src/config/load.js";
 import { appliedResources } from "../../src/state/applied.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import { chainKey, keyPem } from "../../src/topology/fisco/keys.js";
+import { fiscoNetworkType } from "../../src/topology/fisco/network-type.js";
 import { type FiscoInput, serversOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import { planNetwork } from "../../src/topology/plan.js";
@@ -39,6 +41,8 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
     .filter(({ name }) => name === "fisco-genesis")
     .map((one) => [one.name, one.outputs]);
   const old = Object.fromEntries([...cas, ...genesis]);
+  const reconciled = fiscoNetworkType.reconcile?.(plan, previous, new Date());
+  throwOnErrors("prod", reconciled?.findings ?? []);
   let outputs: unknown;
   const all = await underMocks(
     "prod",
@@ -48,7 +52,7 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
         settings: {},
         previous,
         record,
-        plan,
+        plan: reconciled?.plan ?? plan,
         images: [image],
         secrets: new Map(),
       });

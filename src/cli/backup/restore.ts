@@ -3,7 +3,7 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { networkOf, resourcesOf, type StateExport, versionOf } from "../../state/export.js";
+import { networkOf, resourcesOf, type StateExport } from "../../state/export.js";
 import { savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import {
@@ -19,7 +19,7 @@ import { acceptStaleState } from "../operations/current-state.js";
 import { saveStateBackup } from "../operations/forget-state.js";
 import { collectStatus } from "../operations/inspect/collect-status.js";
 import { attemptPulumi, streamPulumi } from "../operations/pulumi.js";
-import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { editState, exportState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { listText } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";
@@ -104,7 +104,7 @@ function markerUrn(state: StateExport) {
 
 /** Replaces the marker in the stack's state, or removes it. @throws Error */
 export async function storeMarker(stackRef: StackRef, marker: RestoreMarker | undefined): Promise<void> {
-  await importState(stackRef, withMarker(await exportState(stackRef), marker));
+  await editState(stackRef, (state) => withMarker(state, marker));
 }
 
 /** Returns a state with this marker, or with none, instead of any earlier one. */
@@ -149,27 +149,36 @@ export async function removeJobs(plan: Plan, services: readonly PlannedService[]
 }
 
 /**
+ * Returns the state and the marker with which the restore of a network starts or resumes.
+ * @param existing what happens to the network's containers and volumes on the planned servers
+ */
+export async function startOfRestore(
+  { manifest, saved, current, plan }: Restore,
+  machines: readonly string[],
+  existing: "resume" | "discard",
+) {
+  const earlier = existing === "resume" ? restoreMarkerIn(resourcesOf(current)) : undefined;
+  const phase = earlier?.phase ?? (existing === "discard" ? "discarding" : "writing");
+  const marker: RestoreMarker = { backup: manifest.id, machines, phase };
+  const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
+  const state =
+    earlier && phase !== "discarding" ? current : (await operationsOf(plan).backup()).forgetAll(merged);
+  return { state: withMarker(state, marker), marker, isResumed: earlier !== undefined };
+}
+
+/**
  * Restores the state and the volumes, and starts the network. Each phase can be repeated. Until all volumes are
  * restored, the marker in the state makes every `pulumi up` stop before it starts a node.
- * @param existing what happens to the network's containers and volumes on the planned servers
  * @throws Error
  */
 export async function restoreNetwork(
-  { stackRef, store, manifest, saved, current, plan }: Restore,
-  machines: readonly string[],
-  existing: "resume" | "discard",
+  { stackRef, store, manifest, current, plan }: Restore,
+  { state: start, marker, isResumed }: Awaited<ReturnType<typeof startOfRestore>>,
 ): Promise<void> {
-  const earlier = existing === "resume" ? restoreMarkerIn(resourcesOf(current)) : undefined;
   const operations = await operationsOf(plan).backup();
-  if (versionOf(await exportState(stackRef)) !== versionOf(current))
-    throw new Error("the state has changed since this command started");
-  const phase = earlier?.phase ?? (existing === "discard" ? "discarding" : "writing");
-  let marker: RestoreMarker = { backup: manifest.id, machines, phase };
-  if (!earlier && networkOf(current) !== undefined)
+  if (!isResumed && networkOf(current) !== undefined)
     logProgress(`saved the previous state as ${saveStateBackup(stackRef, "restore", current)}`);
-  const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
-  const start = earlier && phase !== "discarding" ? current : operations.forgetAll(merged);
-  await importState(stackRef, withMarker(start, marker));
+  await editState(stackRef, () => start, current);
 
   if (marker.phase === "discarding") {
     logProgress("deleting the network's containers and volumes");

@@ -12,7 +12,7 @@ import { nameIn, resourcesOf, type StateExport } from "../../state/export.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { forgetServer, saveStateBackup, serversIn, teardownSpecIn } from "../operations/forget-state.js";
-import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
+import { editState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
 import { joinLines, listText } from "../output/output.js";
 
 const details = `
@@ -128,7 +128,7 @@ export async function planForget(
     audit: { server },
     async apply() {
       const backup = saveStateBackup(stackRef, `forget-${server}`, state);
-      await importState(stackRef, forgotten.state);
+      await editState(stackRef, (current) => forgetServer(current, server).state, state);
       const text = joinLines(
         `Removed ${server} from the state. Backup of the previous state: ${backup}`,
         `Next: pulumi up --stack ${stackRef.stack}`,

@@ -19,7 +19,7 @@ import { acceptStaleState, readCurrentState } from "../operations/current-state.
 import { type Labelled, listLabelled, removeLabelled } from "../operations/inspect/labelled.js";
 import { type Orphans, orphans, stuckImageDeletes } from "../operations/inspect/orphans.js";
 import { callBackend, runPulumi } from "../operations/pulumi.js";
-import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { editState, exportState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { joinLines, listText } from "../output/output.js";
 
 const details = `
@@ -91,7 +91,7 @@ export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
         await removeLabelled("network", found.network.remove, servers);
         await rerunPreparation(state, servers);
         await refresh(limitedTo(state, stackRef));
-        if (stuckImageDeletes(state).length > 0) await retainImagesInUse(stackRef);
+        if (stuckImageDeletes(state).length > 0) await editState(stackRef, retainImagesInUse);
         if (accepted) await acceptStaleState(plan, state);
         return { report, text: `${stackRef.stack} is repaired; run: pulumi up\n` };
       },
@@ -140,9 +140,8 @@ async function refresh(stackRef: StackRef): Promise<void> {
   await runPulumi(args, { ...stackRef, onLine: (line) => logProgress(`  ${line}`) });
 }
 
-async function retainImagesInUse(stackRef: StackRef): Promise<void> {
-  const state = await exportState(stackRef);
-  await importState(stackRef, withChanges(state, stuckImageDeletes(state), { retainOnDelete: true }));
+function retainImagesInUse(state: StateExport): StateExport {
+  return withChanges(state, stuckImageDeletes(state), { retainOnDelete: true });
 }
 
 function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {

@@ -7,7 +7,7 @@ import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { networkOf, resourcesOf, type StateExport } from "../../state/export.js";
 import { requireFormat } from "../../state/records.js";
 import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
-import { statusRefusals } from "../../topology/deployed.js";
+import { genesisConflicts } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { blocksUpdates, restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -27,6 +27,7 @@ import {
   type Restore,
   restoreNetwork,
   restoreRefusals,
+  startOfRestore,
   verifyRestore,
 } from "../backup/restore.js";
 import {
@@ -44,7 +45,7 @@ import { refuseStaleComparison } from "../operations/current-state.js";
 import { withCurrentContainerIds } from "../operations/inspect/labelled.js";
 import { partnerHeightOption, partnerHeightRefusals } from "../operations/partner-heights.js";
 import { selectService } from "../operations/selection.js";
-import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { editState, exportState, loadPlan, type StackRef, updateErrors } from "../operations/stack-ref.js";
 import { joinLines, listText, onOneLine } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -246,16 +247,14 @@ async function abandon(
   return { report, change: { audit: { service: service.name, abandon: true }, apply } };
 }
 
-function stateChange({ stackRef, saved, plan, manifest }: Restore, report: RestoreReport): Change {
+function stateChange({ stackRef, saved, current, plan, manifest }: Restore, report: RestoreReport): Change {
   return {
     confirm: false,
     audit: { backup: manifest.id, state: true },
     async apply() {
       const stale = await refuseStaleComparison(plan, saved).then(() => undefined, messageOf);
-      await importState(
-        stackRef,
-        stale === undefined ? await withCurrentContainerIds(saved, plan.servers) : saved,
-      );
+      const restored = stale === undefined ? await withCurrentContainerIds(saved, plan.servers) : saved;
+      await editState(stackRef, () => restored, current);
       const done = { report: { ...report, done: true }, text: "the state is restored\n" };
       return stale === undefined ? done : { ...done, notice: `${stale}\n`, status: 1 };
     },
@@ -292,15 +291,16 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
   // The command that began to delete has made this check, and the remaining volumes may be incomplete.
   const revocations =
     discardData && !isDiscarding && hasSurvivor ? await lostRevocations(run, ignoreLedger) : [];
+  const start = await startOfRestore(
+    run,
+    planned.map(({ machine }) => machine),
+    discardData ? "discard" : "resume",
+  );
   return {
     refused: [
       ...restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced, discardData }),
       ...commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, current) ?? []),
-      // The update that starts the network would refuse these only after the data is deleted.
-      ...statusRefusals(plan, resourcesOf(saved)).map(
-        ({ path, message }) =>
-          `${path} does not fit the backup: ${message}. Restore with the backup's setting, or without the entry if the backup lacks it, and change it afterwards`,
-      ),
+      ...(await startRefusals(run, start.state)),
       ...revocations,
       ...partnerHeightRefusals(
         // Once the restored nodes have started, the heights of others say nothing.
@@ -337,13 +337,21 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
     },
     perform() {
       setPartnerOverride(plan.stack);
-      return restoreNetwork(
-        run,
-        planned.map(({ machine }) => machine),
-        discardData ? "discard" : "resume",
-      );
+      return restoreNetwork(run, start);
     },
   };
+}
+
+/** Returns the errors that the update from this state would report only after the data is deleted. */
+async function startRefusals({ stackRef, plan }: Restore, state: StateExport): Promise<string[]> {
+  const genesis = genesisConflicts(plan, resourcesOf(state)).map((one) => ({
+    ...one,
+    remedy: "use the backup's setting until the restore is complete",
+  }));
+  return (genesis.length > 0 ? genesis : await updateErrors(stackRef, state)).map(
+    ({ path, message, remedy }) =>
+      `${path} would stop the restored network from starting: ${message}. Remedy: ${remedy}`,
+  );
 }
 
 /**

@@ -25,8 +25,7 @@ import type { CommandContext } from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { mergeNetworkRecords, readRecord, writeRecord } from "../operations/server-records.js";
 import {
-  exportState,
-  importState,
+  editState,
   loadPlanAndSettings,
   type RawStackConfig,
   requireServerTarget,
@@ -125,8 +124,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
     const done: Phase[] = [];
     const finish = async () => {
       if (context.plan.data === "delete") await removeBackups(migration);
-      const state = direction !== "back" ? unprotectKafka(await exportState(stackRef)) : undefined;
-      if (state) await importState(stackRef, state);
+      if (direction !== "back") await editState(stackRef, unprotectKafka);
       return { report: { ...report, done }, text: resultText(target, report) };
     };
     // An earlier run may have been interrupted just before the cleanup.

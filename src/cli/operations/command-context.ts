@@ -11,9 +11,8 @@ import { type ConnectionPool, isUnreachable } from "../../runtime/connection-poo
 import type { ContainerAction, Runtime } from "../../runtime/runtime.js";
 import { logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { limitedTo, resourcesOf } from "../../state/export.js";
+import { limitedTo } from "../../state/export.js";
 import { affectedChannels, channelsOf } from "../../topology/availability/channels.js";
-import { statusRefusals } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -22,7 +21,7 @@ import type { Wave } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
 import { listText } from "../output/output.js";
-import { exportState, type StackRef } from "./stack-ref.js";
+import { exportState, type StackRef, updateErrors } from "./stack-ref.js";
 
 /** A stack's plan and the connections to its servers, for commands that start and stop services. */
 export interface CommandContext {
@@ -124,7 +123,7 @@ export async function lostMonitoring(
 /**
  * Returns the stack as a repair updates it: only the network's component, and without an unreachable monitoring server.
  * @throws UsageError if both apply, because Pulumi cannot combine `--target` and `--exclude`
- * @throws ConfigurationError if the status rules out the stack file's pending changes
+ * @throws ConfigurationError if the update would refuse the stack file
  */
 export async function stackToRepair(
   given: StackRef,
@@ -132,7 +131,7 @@ export async function stackToRepair(
 ): Promise<StackRef> {
   const state = await exportState(given);
   // The update would refuse these only after the command has deleted data.
-  throwOnErrors(given.label, statusRefusals(context.plan, resourcesOf(state)));
+  throwOnErrors(given.label, await updateErrors(given, state));
   const stackRef = limitedTo(state, given);
   const [lost] = await lostMonitoring(context);
   if (!lost) return stackRef;

@@ -10,7 +10,7 @@ import { commandHooks } from "../networks.js";
 import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
 import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
-import { exportState, importState, type StackRef } from "./stack-ref.js";
+import { editState, type StackRef } from "./stack-ref.js";
 
 /** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
 export async function prepareRebuild(
@@ -30,7 +30,7 @@ export async function prepareRebuild(
     const leaving = { service, quorum: planned, ledgers, plan, runtime, stackRef };
     for (const hooks of commandHooks) await hooks.removeMember?.(leaving);
     logProgress(`${service.name} gets new keys in the next update`);
-    await importState(stackRef, withNewKeys(await exportState(stackRef), service.name));
+    await editState(stackRef, (state) => withNewKeys(state, service.name));
   }
   logProgress(`recording the accepted data loss on ${service.server}`);
   await operationsOf(plan).resetMember({ service, quorum: quorum.name, strategy, volumes }, connections);

@@ -3,18 +3,20 @@ import { dirname, join, resolve } from "node:path";
 import { withDeployedPartners } from "../../actions/partners.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
-import { hasErrors } from "../../config/findings.js";
-import { type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
+import { planUpdate } from "../../artifacts/plan-update.js";
+import { type Finding, hasErrors } from "../../config/findings.js";
+import { ConfigurationError, type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { logWarning } from "../../runtime/scope.js";
 import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
-import { outputsOf, resourcesOf, type StateExport } from "../../state/export.js";
+import { outputsOf, resourcesOf, type StateExport, storedResources, versionOf } from "../../state/export.js";
 import { requireFormat, StatusError } from "../../state/records.js";
 import { appliedSettings } from "../../state/settings.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import {
+  checkChanges,
   networkHistory,
   servingBuilds,
   unplannedWorkloads,
@@ -116,6 +118,17 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
     deployedChannels: channelsOf(valid.plan, resources),
   };
   return { ...valid, plan };
+}
+
+/** Returns the errors with which `pulumi up` would stop on this state before it registers a resource. */
+export async function updateErrors(stackRef: StackRef, state: StateExport): Promise<Finding[]> {
+  const { loaded, directory } = loadWithLogins(stackRef, readSettings(stackRef.file).raw);
+  const previous = storedResources(state);
+  const { findings } = await planUpdate(loaded, directory, previous).then(
+    ({ settings, plan }) => checkChanges(settings, plan, previous, new Date()),
+    (error: unknown) => (error instanceof ConfigurationError ? error : Promise.reject(error)),
+  );
+  return findings.filter(({ severity }) => severity === "error");
 }
 
 /** Loads the settings, and makes all connections use their SSH logins. */
@@ -240,9 +253,25 @@ export async function readOutput<Output>(
   return output as Output;
 }
 
-/** Replaces the stack's state. @throws UsageError when it cannot be written */
-export async function importState(stackRef: StackRef, state: StateExport): Promise<void> {
-  const stdin = JSON.stringify(state);
+/**
+ * Reads the stack's state again, and stores the result of `edit` unless that is undefined. No other code writes the
+ * state. The backend rejects the write during an update.
+ * @param validated the state that the command's checks and prompt were based on, if the edit depends on them
+ * @throws UsageError if the state differs from `validated`, or cannot be written
+ */
+export async function editState(
+  stackRef: StackRef,
+  edit: (current: StateExport) => StateExport | undefined,
+  validated?: StateExport,
+): Promise<void> {
+  const current = await runExport(stackRef, 120);
+  if (validated && versionOf(validated) !== versionOf(current))
+    throw new UsageError(
+      "the state has changed since this command started, and was not overwritten. Run the command again",
+    );
+  const edited = edit(current);
+  if (!edited) return;
+  const stdin = JSON.stringify(edited);
   const { code, stdout, stderr } = await callBackend(["stack", "import"], { ...stackRef, stdin });
   if (code !== 0) throw new UsageError(`the state could not be written and is unchanged\n${stdout}${stderr}`);
 }

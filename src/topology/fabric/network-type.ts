@@ -9,7 +9,7 @@ import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode/ch
 import { endpointChanges, endpointHistory } from "./history/endpoint-history.js";
 import { fabricGenesisSettings } from "./history/genesis-settings.js";
 import { channelIdentities, fabricIdentities, storedOrganizations } from "./history/identities.js";
-import { creatorChanges, droppedPartners } from "./history/known-channels.js";
+import { checkFormerChannels, creatorChanges, droppedPartners } from "./history/known-channels.js";
 import { readFabricStatus } from "./history/records.js";
 import { fabricRefusals } from "./history/refusals.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
@@ -19,6 +19,8 @@ import { exporterClient } from "./ordering/kafka/messaging.js";
 import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
 import { everyOrderer, everyOrganization } from "./organizations.js";
+import { issuedIn } from "./pki/issued.js";
+import { checkIntermediateCas, reconcileRevocations } from "./pki/revocation.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
 import { ordererRules, peerRules } from "./quorums/ledgers.js";
@@ -82,6 +84,13 @@ export const fabricNetworkType: NetworkType = {
   history: (state) => ({ fabric: endpointHistory(state) }),
   refusals: ({ networks: { fabric } }, state) =>
     fabric ? fabricRefusals(fabric, readFabricStatus(state)) : [],
+  reconcile(plan, previous, now) {
+    if (!hasFabric(plan)) return { plan, findings: [] };
+    const issued = issuedIn(previous);
+    const reconciled = reconcileRevocations(plan, issued);
+    const more = [...checkIntermediateCas(plan, issued, now), ...checkFormerChannels(plan, previous)];
+    return { ...reconciled, findings: [...reconciled.findings, ...more] };
+  },
   unsafeChanges(plan, state) {
     if (!hasFabric(plan)) return [];
     const { channels } = plan.networks.fabric;

@@ -7,10 +7,11 @@ import { markdownTable } from "../plan-text/markdown.js";
 import { referenced, runRules } from "../rules/rule.js";
 import { groupedBy } from "../services-on.js";
 import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
-import { fiscoChangeRule } from "./history.js";
+import { fiscoChangeRule, unsupportedChanges, withHistory } from "./history.js";
 import { certificateIdIn, certificateName } from "./material.js";
 import { standingText } from "./membership.js";
 import { sealerQuorum } from "./node.js";
+import { refusedFiles } from "./partners/changes.js";
 import { pending } from "./partners/files.js";
 import { isShared, partnerFileRule, partnerNodes, partnerWeightRule } from "./partners/plan.js";
 import { duplicateNodes, placementsOf } from "./placements.js";
@@ -78,6 +79,13 @@ export const fiscoNetworkType: NetworkType = {
   quorums: [sealerRules],
   genesis: fiscoGenesisSettings,
   identities: (_settings, plan) => fiscoIdentities(plan),
+  reconcile(plan, previous, now) {
+    const { fisco } = plan.networks;
+    if (!fisco) return { plan, findings: [] };
+    const refused = refusedFiles(fisco, previous, now);
+    if (refused.length > 0) return { plan, findings: refused };
+    return { plan: withHistory(plan, fisco, previous), findings: unsupportedChanges(plan, fisco, previous) };
+  },
   availability: {
     channels: ({ networks: { fisco } }) =>
       fisco

@@ -14,6 +14,7 @@ export const ofAnyRestore: Situation[] = [
     "the state has network beef",
     (stack) => stack.store("network-id", "random:index/randomId:RandomId", { hex: "beef" }),
   ],
+  ["an image archive is missing", "fabric-peer", ({ images }) => images.mockRestore()],
   ["a snapshot is missing", "lacks the data of", ({ storage }) => storage.snapshots.splice(0, 4)],
   [
     "a repository is damaged",

@@ -14,6 +14,7 @@ import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import type { StateResource } from "../../../src/state/export.js";
 import { storedAction } from "../../../src/state/testing.js";
+import * as catalogue from "../../../src/topology/images/catalogue.js";
 import {
   blocksUpdates,
   restoreMarkerIn,
@@ -58,6 +59,8 @@ export class FakeStack {
   isLeased = false;
   /** What `status` finds. */
   readonly findings: StatusFinding[] = [];
+  /** Restore it to make the image archives missing. */
+  readonly images = vi.spyOn(catalogue, "resolveImages").mockReturnValue({ images: [], findings: [] });
   readonly #output = captureOutput();
 
   constructor(input: StackInput = stacks.raft) {

@@ -1,0 +1,115 @@
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
+import type { StoredResource } from "../state/stored-resource.js";
+import type { Packages } from "../topology/context.js";
+import { networkHistory } from "../topology/deployed.js";
+import {
+  type ArchitectureLookup,
+  archivesToRead,
+  replacedArchives,
+  resolveImages,
+} from "../topology/images/catalogue.js";
+import { neededImages } from "../topology/images/needed.js";
+import { registryAddress } from "../topology/images/registry.js";
+import { pulledSources, withoutLockedTags } from "../topology/images/sources.js";
+import { type VendorImage, vendorImages } from "../topology/images/vendor-images.js";
+import type { Plan } from "../topology/model/plan.js";
+import { networkTypes } from "../topology/networks.js";
+import { checkArchivedImages } from "../topology/rules/archived-images.js";
+import { lockFindings } from "../topology/rules/images.js";
+import { checkWithPackages } from "./check.js";
+import { readImageById } from "./images/archive.js";
+import { findArchives } from "./images/find.js";
+import { type ImageIds, readImageIds } from "./images/ids.js";
+
+/**
+ * Plans an update as `pulumi up` does: with the vendor packages, the image archives and the network's history.
+ * @param directory the base of relative paths
+ * @throws ConfigurationError
+ */
+export async function planUpdate(
+  loaded: LoadedStack,
+  directory: string,
+  previous: readonly StoredResource[],
+) {
+  const { stack } = loaded;
+  const sources = await readImageIds(loaded, directory);
+  const checked = await checkWithPackages(loaded, directory, "package and images", {
+    imageIds: sources.ids,
+    ...networkHistory(previous),
+  });
+  const { valid, findings, packages } = checked;
+  throwOnErrors(stack, findings);
+  if (!valid) throw new Error("validation returned neither a plan nor an error finding");
+  const { plan, secrets, settings } = valid;
+  const written = loaded.settings ?? settings;
+  throwOnErrors(stack, [
+    ...sources.findings,
+    ...lockFindings(written),
+    ...replacedArchives(ignoredArchives(written, directory)),
+  ]);
+  const { images: resolved, findings: imageFindings } = await loadImageCatalogue(
+    settings,
+    plan,
+    packages,
+    sources.builds,
+    directory,
+  );
+  const images = withoutLockedTags(resolved, written);
+  throwOnErrors(stack, imageFindings);
+  return {
+    plan,
+    settings,
+    written,
+    secrets,
+    images,
+    imageIds: sources.ids,
+    packages,
+    warnings: [...findings, ...imageFindings],
+  };
+}
+
+async function loadImageCatalogue(
+  settings: LoadedSettings,
+  plan: Plan,
+  packages: Packages,
+  builds: ImageIds["builds"],
+  directory: string,
+) {
+  const needed = neededImages(plan);
+  const { archives } = settings.images;
+  const names = archivesToRead(settings.images, needed).filter((name) => !builds[name]);
+  const vendor = vendorImages(
+    needed.filter(({ name }) => names.includes(name)),
+    networkTypes.flatMap((kind) => kind.archives?.(packages) ?? []),
+  );
+  const others = archivesToRead(settings.images, vendor.rest);
+  const registry = plan.services.find((service) => service.role === "registry");
+  const found = archives === undefined ? {} : await findArchives(archives, others, directory);
+  const { images, findings } = resolveImages({
+    settings: settings.images,
+    needed,
+    archives: found,
+    builds,
+    byArchitecture: await Promise.all(vendor.images.map((one) => lookUpVendorImage(one, directory))),
+    ...(registry ? { registry: registryAddress(registry) } : {}),
+  });
+  return { images, findings: [...findings, ...checkArchivedImages(settings, found)] };
+}
+
+/** Returns the existing archives of images that are pulled. @param written settings without resolved references */
+function ignoredArchives(written: LoadedSettings, directory: string): string[] {
+  const { archives } = written.images;
+  return pulledSources(written)
+    .flatMap(({ name, published }) =>
+      published && archives !== undefined ? join(archives, `${name}.tar`) : [],
+    )
+    .filter((path) => existsSync(resolve(directory, path)));
+}
+
+async function lookUpVendorImage(vendor: VendorImage, directory: string): Promise<ArchitectureLookup> {
+  const { name, architecture, archive: path, id } = vendor;
+  const image = await readImageById(resolve(directory, path), id);
+  return { name, architecture, lookup: image ? { kind: "image", path, image } : { kind: "missing", path } };
+}
