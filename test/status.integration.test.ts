@@ -135,6 +135,12 @@ test.each<{ what: string; edit: Edit; reason: string }>([
       Object.assign(fabric.channels.ch0 ?? {}, { chaincodes: { other: { image: "basic" } } }),
     reason: "renaming it commits a permanent definition",
   },
+  {
+    what: "moving the lost orderer in one update",
+    edit: ({ fabric }) =>
+      Object.assign(fabric.ordering, { orderers: { orderer1: "s1", orderer2: "s2", orderer3: "s0" } }),
+    reason: "orderer3.example.com cannot join while the channels still list the lost orderer0.example.com",
+  },
 ])("after forget, $what is refused", async ({ edit, reason }) => {
   await configure(upgrade, edit);
   await expectRefusal(reason);

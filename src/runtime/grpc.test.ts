@@ -82,3 +82,9 @@ test("a call that could not connect does not keep reconnecting after it has fail
   const sockets = JSON.stringify(connecting.mock.calls).match(/\/grpc-\w+/g) ?? [];
   expect(sockets).toEqual([...new Set(sockets)]);
 });
+
+test("the library loads when the sources run under tsx", { timeout: 60_000 }, () => {
+  const script = `const { Client } = await import("./grpc-library.ts"); console.log(typeof Client)`;
+  const args = ["--import", "tsx", "--input-type=module", "--eval", script];
+  expect(execFileSync("node", args, { cwd: import.meta.dirname, encoding: "utf8" })).toBe("function\n");
+});

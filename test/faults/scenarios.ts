@@ -24,7 +24,7 @@ import { containerRemoved, raftContainerRemoved } from "./scenarios/container-re
 import { couchdbChanged } from "./scenarios/couchdb.js";
 import { daemonDefaults } from "./scenarios/daemon-defaults.js";
 import { diskFull } from "./scenarios/disk-full.js";
-import { brokerDisksLost, raftDisksLost, raftMachineLost } from "./scenarios/disk-lost.js";
+import { brokerDisksLost, raftDisksLost, raftMachineLost, raftOrdererMoved } from "./scenarios/disk-lost.js";
 import {
   bftExpired,
   expiredInHibernation,
@@ -95,6 +95,7 @@ export const scenarios: readonly Scenario[] = [
   peerRemoved,
   raftDisksLost,
   raftMachineLost,
+  raftOrdererMoved,
   raftChanged,
   raftChangesInterrupted,
   addressChanged,

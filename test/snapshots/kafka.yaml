@@ -149,14 +149,14 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: 36bfbb8cba4728ed
+  mychannel-channel-status: ed87423b295fab03
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
   status-format: b10ac3e37aefc475
-  system-channel-channel-status: 41688cc99b9c50ee
+  system-channel-channel-status: e451b9090a54731b
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c
   b2-docker: 021d5e763d984f03

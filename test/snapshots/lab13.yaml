@@ -160,14 +160,14 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: 5e5dc45041a7531e
+  mychannel-channel-status: e043da932be7fd95
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
   status-format: b10ac3e37aefc475
-  system-channel-channel-status: 7ba7f479530e9512
+  system-channel-channel-status: ba874b420363d687
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9
   k2-docker: 564561d28261cd15

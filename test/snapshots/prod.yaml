@@ -155,14 +155,14 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: 105eb99e68673a1a
+  mychannel-channel-status: 093727d4999dc7b2
   mychannel/mycc-chaincode-status: 6b17b4b29b43001a
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
   status-format: b10ac3e37aefc475
-  system-channel-channel-status: 418d55d61c9bb98e
+  system-channel-channel-status: 2c13aaf13703c1ec
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe
   k2-docker: e5e17e9cd782b547

@@ -6,7 +6,7 @@ import { type Named, named, type RequiredImage, referenced } from "../rules/rule
 import { fabricAvailability } from "./availability.js";
 import { chaincodeImages } from "./chaincode/chaincode-build.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode/chaincode-port.js";
-import { endpointChanges, endpointHistory } from "./history/endpoint-history.js";
+import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./history/endpoint-history.js";
 import { fabricGenesisSettings } from "./history/genesis-settings.js";
 import { channelIdentities, fabricIdentities, storedOrganizations } from "./history/identities.js";
 import { checkFormerChannels, creatorChanges, droppedPartners } from "./history/known-channels.js";
@@ -97,6 +97,7 @@ export const fabricNetworkType: NetworkType = {
     const chaincodes = channels.flatMap((channel) => channel.chaincodes);
     return [
       ...endpointChanges(plan, state),
+      ...addedBeforeRemoval(plan, state),
       ...creatorChanges(plan, state),
       ...droppedPartners(plan, state),
       ...replacedInPlace(chaincodes, state),

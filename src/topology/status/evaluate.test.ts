@@ -47,7 +47,7 @@ describe("servers", () => {
       level: "unknown",
       message: "its server does not respond",
     });
-    expect(report.skippedChecks).toEqual(["data from k1 (no response)"]);
+    expect(report.skippedChecks).toEqual(["data from k1 (the query failed)"]);
   });
 
   test("a slow server is not reported as unreachable", () => {

@@ -276,7 +276,7 @@ function skippedChecks(observed: Observation): string[] {
           "user and CA certificates that are stored only in the stack outputs, because the outputs could not be read",
         ]),
     ...failedQueries,
-    ...(unresponsive.length === 0 ? [] : [`data from ${unresponsive.join(", ")} (no response)`]),
+    ...(unresponsive.length === 0 ? [] : [`data from ${unresponsive.join(", ")} (the query failed)`]),
   ];
 }
 

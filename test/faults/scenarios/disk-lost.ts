@@ -64,6 +64,13 @@ export const brokerDisksLost: Scenario = episodeScenario(
   ],
 );
 
+const peerRemoved = applyChange({
+  title: "the peer on that machine is removed from the stack",
+  edit(config) {
+    organizationOf(config, "Org5").peers = { bar: "s4" };
+  },
+});
+
 /** The lost orderer is the last in the update order, so the other orderers' gates must pass without it. */
 export const raftMachineLost: Scenario = episodeScenario(
   {
@@ -73,12 +80,7 @@ export const raftMachineLost: Scenario = episodeScenario(
     testEnv: "raft",
   },
   [
-    applyChange({
-      title: "the peer on that machine is removed from the stack",
-      edit(config) {
-        organizationOf(config, "Org5").peers = { bar: "s4" };
-      },
-    }),
+    peerRemoved,
     {
       title: "a new machine takes over",
       interrupts: true,
@@ -96,6 +98,47 @@ export const raftMachineLost: Scenario = episodeScenario(
           "npx consortium replace orderer2.example.com",
         );
         await testEnv.stack.consortium("replace", "orderer2.example.com", "--yes");
+      },
+    },
+  ],
+);
+
+/** Follows docs/guides/teardown.md. */
+export const raftOrdererMoved: Scenario = episodeScenario(
+  {
+    name: "raft-orderer-moved",
+    title: "a Raft orderer's machine is lost permanently under load, and another server gets a new orderer",
+    holds: "one update is refused before any change, the two that it recommends succeed, and nothing is lost",
+    testEnv: "raft",
+  },
+  [
+    peerRemoved,
+    {
+      title: "the lost orderer is removed, and then the new one is added",
+      interrupts: true,
+      async run({ testEnv, findings }) {
+        const adding = (orderers: object) =>
+          testEnv.configurePermanently((config) => {
+            config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s2", ...orderers };
+          });
+        await downHosts(testEnv.lab, ["s3"], findings.logProgress);
+        await adding({ orderer3: "s4" });
+        await testEnv.stack.consortium("forget", "s3", "--with-volumes", "--yes");
+        findings.expectOutput(
+          await testEnv.pulumiError("up", "--skip-preview"),
+          "run pulumi up without orderer3.example.com first",
+        );
+        for (const orderers of [{}, { orderer3: "s4" }]) {
+          await adding(orderers);
+          await testEnv.up();
+        }
+        // For the scenarios that follow.
+        await labUp(testEnv.lab, {
+          names: testEnv.hosts,
+          disk: undefined,
+          promise: undefined,
+          logProgress: findings.logProgress,
+        });
       },
     },
   ],

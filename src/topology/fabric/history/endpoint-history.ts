@@ -7,7 +7,8 @@ import type { StoredResource } from "../../../state/stored-resource.js";
 import { identityRule } from "../../identities.js";
 import type { Genesis } from "../blocks/index.js";
 import { endpointText, listedEndpoints } from "../endpoints.js";
-import { hasSystemChannel } from "../ordering/traits.js";
+import { hasRaftLog, hasSystemChannel, quorumSize } from "../ordering/traits.js";
+import { isShared } from "../partners.js";
 import type { EndpointHistory, EndpointRecord, PlanWithFabric } from "../types.js";
 import { formerChannels, participantsIn } from "./known-channels.js";
 
@@ -100,6 +101,35 @@ export function endpointChanges(plan: PlanWithFabric, state: readonly StoredReso
   if (isSwitchReverted(plan, state))
     refuse(setting, "channels cannot switch back to addresses", "addresses", "names", "set endpoints: names");
   return [...findings.values(), ...(inheritsAddresses ? [inherited] : [])];
+}
+
+/**
+ * Refuses to add a consenter in the update that removes a lost one. Additions come first, and Raft rejects one if the
+ * active consenters would not be a majority afterwards. The stack cannot count the consenters of other owners.
+ */
+export function addedBeforeRemoval(plan: PlanWithFabric, state: readonly StoredResource[]): Finding[] {
+  const {
+    ordering: { consensus, endpoints },
+    channels,
+  } = plan.networks.fabric;
+  if (!hasRaftLog(consensus) || plan.servers.length === 0 || channels.every(isShared)) return [];
+  const deployed = [...new Set(orderersIn(state).map(({ name }) => name))];
+  const added = Object.keys(endpoints).filter((name) => !deployed.includes(name));
+  const containers = state.filter(({ type }) => type.endsWith(":Container")).map(({ name }) => name);
+  const lost = deployed.filter(
+    (name) => !(name in endpoints) && !containers.some((one) => one.endsWith(`-${name}`)),
+  );
+  if (added.length === 0 || lost.length === 0) return [];
+  if (deployed.length - lost.length >= quorumSize(consensus, deployed.length + 1)) return [];
+  return [
+    {
+      ...{ path: "fabric.ordering.orderers", rule: identityRule.id, severity: "error" },
+      message: `${added.join(", ")} cannot join while the channels still list the lost ${lost.join(", ")}`,
+      found: "an addition and a removal",
+      allowed: "only the removal",
+      remedy: `run pulumi up without ${added.join(", ")} first, then add it in a second update`,
+    },
+  ];
 }
 
 /**
