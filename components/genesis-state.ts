@@ -22,7 +22,8 @@ export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
   /** The bootstrap step's resource name and spec. The genesis record is added to the spec. */
   readonly first: {
     readonly name: string;
-    readonly action: ResourceType;
+    /** Must not depend on a setting: a resource of another type has another URN, and would record the new settings. */
+    readonly action: Extract<ResourceType, `${string}:GenesisRecord`>;
     readonly spec: Readonly<Record<string, unknown>>;
   };
   /** Changes to genesis settings that a running network supports, in the order in which they can occur. */

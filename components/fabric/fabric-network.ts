@@ -2,7 +2,6 @@ import * as pulumi from "@pulumi/pulumi";
 import type { GenesisBlock } from "../../src/actions/fabric/channel/first-block.js";
 import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
-import type { ResourceType } from "../../src/actions/registry.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import {
   endpointRecordName,
@@ -103,7 +102,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         plan,
         kind: fabricGenesisSettings,
         record: (desired) => pulumi.output(desired),
-        first: { name: `${name}-genesis`, ...this.#firstStep() },
+        first: { name: `${name}-genesis`, action: "fabric:GenesisRecord", spec: this.#systemChannelSpec() },
         transitions: migrations(plan),
       },
       { parent: this },
@@ -290,17 +289,17 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     return { ...outputs, offers: { ready: [], material: files } };
   }
 
-  /** Returns the bootstrap step. With a system channel, it generates the orderers' genesis block. */
-  #firstStep(): { readonly action: ResourceType; readonly spec: Readonly<Record<string, unknown>> } {
+  /** Returns the input for the genesis block of the system channel, if the network has one. */
+  #systemChannelSpec() {
     const { ordering, organizations } = this.#plan.networks.fabric;
-    if (!hasSystemChannel(ordering.consensus)) return { action: "fabric:GenesisRecord", spec: {} };
+    if (!hasSystemChannel(ordering.consensus)) return {};
     const genesis = genesisOf(
       this.#plan,
       ordering.consensus.systemChannel,
       this.#of(ordering.organizations),
       this.#of(organizations).map(({ pki }) => pki),
     );
-    return { action: "fabric:GenesisBlock", spec: { genesis } };
+    return { genesis };
   }
 
   /** Returns these organisations with their keys. @throws Error if the stack does not hold an organisation's keys */

@@ -36,11 +36,11 @@ consortium:fabric:ChannelCreation:
 consortium:fabric:ChannelMembership:
   mychannel-join-Org1: 1b661a6c68ca76a3
   mychannel-join-Org5: 4ac1276dccbdfcb5
-consortium:fabric:GenesisBlock:
-  fabric-genesis: 75d541f8df073a87
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 307fb01900f11950
   system-channel-genesis-hash: 0db4e9114b458e31
+consortium:fabric:GenesisRecord:
+  fabric-genesis: 75d541f8df073a87
 consortium:fabric:ManagedSettings:
   mychannel-managed: c35dbc72993c1df4
   system-channel-managed: cb20064c26f9a847

@@ -45,11 +45,11 @@ consortium:fabric:ChannelCreation:
 consortium:fabric:ChannelMembership:
   mychannel-join-Org1: 3a072b7c9eaf5b1c
   mychannel-join-Org5: 53179f5a5d1e0585
-consortium:fabric:GenesisBlock:
-  fabric-genesis: 979baed218ed7473
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 754f4546ce36ecef
   system-channel-genesis-hash: b0db8172a1924da7
+consortium:fabric:GenesisRecord:
+  fabric-genesis: 979baed218ed7473
 consortium:fabric:KafkaAcls:
   kafka-acls: 2dd9dc0cbaa09799
 consortium:fabric:ManagedSettings:

@@ -45,11 +45,11 @@ consortium:fabric:ChannelCreation:
 consortium:fabric:ChannelMembership:
   mychannel-join-Org1: de90c6a14ddc1b26
   mychannel-join-Org5: c5c4b7dfa311d10e
-consortium:fabric:GenesisBlock:
-  fabric-genesis: ca2292670efbe0c8
 consortium:fabric:GenesisHash:
   mychannel-genesis-hash: f41c1e1c37fbcc58
   system-channel-genesis-hash: 7137c2ba41541332
+consortium:fabric:GenesisRecord:
+  fabric-genesis: ca2292670efbe0c8
 consortium:fabric:KafkaAcls:
   kafka-acls: df6330ead8882e3a
 consortium:fabric:ManagedSettings:

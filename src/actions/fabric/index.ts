@@ -8,10 +8,7 @@ export const fabricActions = {
     "gate:CouchDB": async () => (await import("./probes/couchdb.js")).couchdbReady,
     "fabric:KafkaAcls": async () => (await import("./kafka/kafka-acls.js")).kafkaAcls,
     "fabric:KafkaPartitions": async () => (await import("./kafka/kafka-partitions.js")).kafkaPartitions,
-    // Records when the network was created. Pulumi stores the spec, which holds the genesis settings.
-    "fabric:GenesisRecord": async () => ({
-      run: async (_spec: object) => ({ at: new Date().toISOString() }),
-    }),
+    "fabric:GenesisRecord": async () => (await import("./channel/first-block.js")).genesisRecord,
     "gate:Migration": async () => (await import("./channel/migrated.js")).migrated,
     "fabric:SystemChannelRemoval": async () =>
       (await import("./channel/no-system-channel.js")).noSystemChannel,

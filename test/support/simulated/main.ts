@@ -9,9 +9,10 @@ import { sha256 } from "../../../src/topology/formats/sha256.js";
 interface Spec {
   readonly servers: readonly { readonly server: { readonly name: string } }[];
   readonly managed: { readonly revisions: unknown };
+  readonly transition: unknown;
 }
 
-const offline = ["fabric:GenesisBlock", "fabric:ManagedSettings"];
+const offline = ["fabric:GenesisRecord", "fabric:GenesisBlock", "fabric:ManagedSettings"];
 
 const results: Record<string, (spec: Spec) => unknown> = {
   "gate:Preflight": ({ servers }) => ({
@@ -19,6 +20,7 @@ const results: Record<string, (spec: Spec) => unknown> = {
       servers.map((one) => [one.server.name, sha256(JSON.stringify(one)).slice(0, 16)]),
     ),
   }),
+  "gate:Migration": ({ transition }) => transition,
   "fabric:GenesisHash": () => ({ hash: sha256("block 0") }),
   "fabric:ChannelConfig": ({ managed }) => ({ revisions: managed.revisions }),
 };

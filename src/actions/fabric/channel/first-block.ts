@@ -22,6 +22,11 @@ export const genesis: Action<GenesisSpec, Record<string, never>, GenesisBlock> =
   },
 };
 
+/** Records a new network: Pulumi stores the spec, which holds the genesis settings. Creates the block of a system channel. */
+export const genesisRecord: Action<Partial<GenesisSpec>, Record<string, never>, Partial<GenesisBlock>> = {
+  run: async (spec) => (spec.genesis ? genesis.run({ genesis: spec.genesis }, {}) : {}),
+};
+
 /** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
 export const firstBlock: Action<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">, GenesisBlock> = {
   run: (spec, { sender }) =>

@@ -2,8 +2,9 @@
 
 import { isIP } from "node:net";
 import type { Finding } from "../../../config/findings.js";
-import { appliedResources } from "../../../state/applied.js";
+import { appliedSpecs } from "../../../state/applied.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
+import { containerOf } from "../../context.js";
 import { identityRule } from "../../identities.js";
 import type { Genesis } from "../blocks/index.js";
 import { endpointText, listedEndpoints } from "../endpoints.js";
@@ -23,16 +24,13 @@ export const endpointRecordName = "fabric-orderer-endpoints";
 export function endpointHistory(state: State): EndpointHistory {
   const stored = state.find(({ urn }) => urn?.endsWith(`:Stash::${endpointRecordName}`));
   const record = stored?.outputs?.input as EndpointRecord | undefined;
-  const genesis = appliedResources<{ readonly genesis: Genesis }>(state, "fabric:GenesisBlock").map(
-    ({
-      spec: {
-        genesis: { channel, ordering },
-      },
-    }) => ({
+  const genesis = ["fabric:GenesisRecord", "fabric:GenesisBlock"]
+    .flatMap((type) => appliedSpecs<{ readonly genesis?: Genesis }>(state, type))
+    .flatMap((spec) => spec.genesis ?? [])
+    .map(({ channel, ordering }) => ({
       ...(hasSystemChannel(ordering.consensus) ? {} : { channel }),
       endpoints: ordering.organizations.flatMap(({ endpoints }) => endpoints),
-    }),
-  );
+    }));
   return { listed: genesis.flatMap(({ endpoints }) => endpoints), ...record, genesis };
 }
 
@@ -117,7 +115,7 @@ export function addedBeforeRemoval(plan: PlanWithFabric, state: readonly StoredR
   const added = Object.keys(endpoints).filter((name) => !deployed.includes(name));
   const containers = state.filter(({ type }) => type.endsWith(":Container")).map(({ name }) => name);
   const lost = deployed.filter(
-    (name) => !(name in endpoints) && !containers.some((one) => one.endsWith(`-${name}`)),
+    (name) => !(name in endpoints) && !containers.includes(containerOf(plan, name)),
   );
   if (added.length === 0 || lost.length === 0) return [];
   if (deployed.length - lost.length >= quorumSize(consensus, deployed.length + 1)) return [];

@@ -165,12 +165,13 @@ export function recordedGenesisHash(state: State, channel: string): string | und
 /** Returns the hash of block 0 in the result of the resource with this name. */
 export function genesisHashIn(state: State, name: string): string | undefined {
   return [
+    "fabric:GenesisRecord",
     "fabric:GenesisBlock",
     "fabric:FetchedGenesisBlock",
     "fabric:GenesisHash",
     "fabric:ChannelCreation",
   ].flatMap(
-    (type) => appliedResource<unknown, { readonly hash: string }>(state, type, name)?.result.hash ?? [],
+    (type) => appliedResource<unknown, { readonly hash?: string }>(state, type, name)?.result.hash ?? [],
   )[0];
 }
 
