@@ -91,6 +91,10 @@ vi.mock("./operations/inspect/collect-status.js", async (original) => {
       stubs.healthy ? { findings: [] } : collectStatus(...args),
   };
 });
+vi.mock("../topology/images/catalogue.js", async (original) => ({
+  ...(await original<object>()),
+  resolveImages: () => ({ images: [], findings: [] }),
+}));
 vi.mock("./fabric/channel-client.js", () => ({
   channelClient: () => ({
     reader: { requireProven() {} },
