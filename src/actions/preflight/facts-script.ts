@@ -79,6 +79,10 @@ function directoryFacts(path: string): string {
   return `[ -d ${quote(path)} ] && df -Pk ${quote(path)} | awk -v at=${quote(path)} 'NR == 2 { print "directory-kib", $2, $4, $6, at }'\n`;
 }
 
+/** Returns a line that prints a directory if it exists and root cannot write to it. @param path a shell word */
+const readOnlyFact = (path: string) =>
+  `[ "$(id -u)" != 0 ] || [ ! -d ${path} ] || [ -w ${path} ] || echo read-only ${path}\n`;
+
 /** Prints the kernel's IPv4 routing table, without relying on tools that a server may lack. */
 const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
 `;
@@ -108,9 +112,7 @@ ${engineFacts}data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || d
 [ -n "$data" ] || data=${quote(spec.dataRoot ?? "/var/lib/docker")}
 ${spec.vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
 df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
-${directories.map(directoryFacts).join("")}for path in "$data" ${directories.map(quote).join(" ")}; do
-  [ "$(id -u)" != 0 ] || [ ! -d "$path" ] || [ -w "$path" ] || echo "read-only $path"
-done
+${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
 awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
 if command -v ss >/dev/null; then
   echo "listeners known"
