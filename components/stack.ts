@@ -173,7 +173,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
 }
 
 /** Logs findings as warnings. */
-export function warn(findings: readonly Finding[]): void {
+function warn(findings: readonly Finding[]): void {
   for (const { path, rule, message, remedy } of findings)
     void pulumi.log.warn(`${path}: ${message} [${rule}]. ${remedy}`);
 }
