@@ -255,7 +255,7 @@ export async function readOutput<Output>(
 
 /**
  * Reads the stack's state again, and stores the result of `edit` unless that is undefined. No other code writes the
- * state. The backend rejects the write during an update.
+ * state. The read and the write are separate calls of the Pulumi CLI.
  * @param validated the state that the command's checks and prompt were based on, if the edit depends on them
  * @throws UsageError if the state differs from `validated`, or cannot be written
  */
