@@ -8,6 +8,7 @@ import { fisco2Scenarios } from "./fisco/version2.js";
 import { dishonestPartner } from "./partners/dishonest.js";
 import { foreignNetwork } from "./partners/foreign-network.js";
 import { partnersRestored } from "./partners/restored.js";
+import { rotationWithPartner } from "./partners/rotation.js";
 import { threeOwners } from "./partners/three-owners.js";
 import { randomFabric } from "./random/fabric.js";
 import { randomFisco, randomFiscoLifecycle } from "./random/fisco.js";
@@ -15,6 +16,7 @@ import { randomPartners } from "./random/partners.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged, behindNat } from "./scenarios/addresses.js";
 import { backupScenarios } from "./scenarios/backup.js";
+import { badDay, diskLostInRotation } from "./scenarios/bad-day.js";
 import { bftChanged } from "./scenarios/bft.js";
 import { sourceScenarios } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
@@ -104,6 +106,8 @@ export const scenarios: readonly Scenario[] = [
   channelChangedManually,
   raftQuorumLost,
   raftRestored,
+  diskLostInRotation,
+  badDay,
   couchdbChanged,
   persistence,
   expiredInHibernation,
@@ -152,6 +156,7 @@ export const scenarios: readonly Scenario[] = [
   foreignNetwork,
   partnersRestored,
   dishonestPartner,
+  rotationWithPartner,
   randomPartners,
   threeOwners,
   ...backupScenarios,
