@@ -10,6 +10,7 @@ import { messageOf } from "../src/runtime/ssh/errors.js";
 import { SshPool } from "../src/runtime/ssh/pool.js";
 import { actionCommand, appliedResource, type Waiting } from "../src/state/applied.js";
 import type { State } from "../src/state/records.js";
+import { currentMode } from "./journal.js";
 import { resolvedValue } from "./outputs.js";
 import { earlierStepError } from "./run-error.js";
 
@@ -96,8 +97,10 @@ export function requiredResult<T>({
   readonly result: pulumi.OutputInstance<T | undefined>;
 }): pulumi.OutputInstance<T> {
   return result.apply((known) => {
-    if (known === undefined) throw earlierStepError();
-    return known;
+    if (known !== undefined) return known;
+    // The engine also skips whatever would use it.
+    if (currentMode()?.scope === "volumes") return {} as T;
+    throw earlierStepError();
   });
 }
 

@@ -60,8 +60,10 @@ export interface PlannedSidecar {
 export interface NewKey {
   /** Whether the member got the key in an earlier run. */
   readonly isDeployed: boolean;
+  /** Runs before the member restarts. @throws Error unless the other owners have signed its new key */
+  requireConsent(): Promise<void>;
   /** Registers the resource that makes the key known after the member's in-sync gate. The next member waits for it. */
-  announce(gate: pulumi.Resource): pulumi.Resource;
+  announce(gate: Pick<pulumi.Resource, "urn">): pulumi.Resource;
 }
 
 /** The options of a quorum. */

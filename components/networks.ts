@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { journalIn } from "../src/state/journal.js";
 import { formatRecord } from "../src/state/records.js";
 import { referencesByName } from "../src/topology/images/catalogue.js";
 import { hasCluster } from "../src/topology/model/plan.js";
@@ -7,6 +8,7 @@ import { DockerTarget } from "./docker/target.js";
 import { fabricComponents } from "./fabric/network-type.js";
 import { fiscoComponents } from "./fisco/network-type.js";
 import { buildImages } from "./images/builds.js";
+import { JournalRecord } from "./journal.js";
 import { KubernetesTarget } from "./kubernetes/target.js";
 import { Monitoring } from "./monitoring/monitoring.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
@@ -48,19 +50,23 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   });
   const holder = networks.find(({ ownsSharedResources }) => ownsSharedResources);
   const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
-  const format = new pulumi.Stash(
-    formatRecord.name,
-    { input: formatRecord.input },
-    { ...(parent && { parent }), protect: plan.data === "keep" },
-  );
+  const kept = { ...(parent && { parent }), protect: plan.data === "keep" };
+  const format = new pulumi.Stash(formatRecord.name, { input: formatRecord.input }, kept);
+  const journal = journalIn(previous);
+  if (journal.serial > 0) new JournalRecord(journal, kept);
   const args: DeploymentTargetArgs = {
     stack,
     secretEnv: secretEnvMaterial(stack.secretEnv ?? new Map(), parent ? { parent } : {}),
     afterGenesisCheck: (id) =>
-      networks.reduce(
-        (known, { network }) => network.afterGenesisCheck?.(known) ?? known,
-        format.urn.apply(() => id),
-      ),
+      networks
+        .reduce(
+          (known, { network }) => network.afterGenesisCheck?.(known) ?? known,
+          format.urn.apply(() => id),
+        )
+        .apply((known) => {
+          if (stack.refusal) throw stack.refusal;
+          return known;
+        }),
     revision: (network, checked) => {
       const opts = parent ? { parent } : {};
       const { published, isRecorded } = revision(

@@ -1,26 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../src/actions/gates/member.js";
-import { type RecordLocation, recordLocationOf } from "../src/actions/records/record-store.js";
+import { replicaLocation } from "../src/actions/records/journal.js";
 import { appliedResources, networkIdIn } from "../src/state/applied.js";
+import { journalIn } from "../src/state/journal.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
 import { containerSpecV1 } from "../src/topology/container-spec.js";
 import type { DeploymentRecord } from "../src/topology/deployed.js";
 import { sha256 } from "../src/topology/formats/sha256.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import { isMonitoringOnly } from "../src/topology/monitoring/roles.js";
 import { ActionResource, lastRun, runCheck, setStateCheck } from "./action.js";
+import { skipsNodes } from "./journal.js";
 import { withoutDependency } from "./outputs.js";
 import { earlierStepError, failRun } from "./run-error.js";
-
-/** Only three servers store the revision, so that a small change does not connect to all of them. */
-function storesOf(plan: Plan): RecordLocation {
-  const members = plan.quorums.flatMap((quorum) => quorum.members);
-  const preferred = members.flatMap(({ server }) => plan.servers.filter(({ name }) => name === server));
-  const others = plan.servers.filter(({ name }) => !isMonitoringOnly(plan, name));
-  const servers = [...new Set([...preferred, ...others])].slice(0, 3).map(stepServer);
-  return { ...recordLocationOf(plan), servers };
-}
 
 /** Returns a digest of the plan and the resolved images. */
 export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string {
@@ -50,7 +42,10 @@ async function checkRevision(plan: Plan, state: readonly StoredResource[]): Prom
   const network = networkIdIn(state);
   if (network === undefined) return;
   const revision = lastRun(state, "index:Revision", "revision")?.result;
-  await runCheck({ action: "check-revision", spec: { ...storesOf(plan), network, revision } });
+  await runCheck({
+    action: "check-revision",
+    spec: { ...replicaLocation(plan), network, revision, journalSerial: journalIn(state).serial },
+  });
 }
 
 /**
@@ -86,7 +81,7 @@ export function revision(
   setStateCheck(async () => {
     if (defersCheck(plan, record.digest, previous)) await checkRevision(plan, previous);
   });
-  const stores = { ...storesOf(plan), network };
+  const stores = { ...replicaLocation(plan), network };
   const digest = certificates.apply((dates) => sha256(JSON.stringify(dates)).slice(0, 16));
   const issued = pulumi.output(withoutDependency(digest)).apply((known) => pulumi.output(known ?? digest));
   const next = new ActionResource(
@@ -106,7 +101,7 @@ export function revision(
  * not follow it. The promise rejects if the output's resource failed under `--continue-on-error`.
  */
 export async function onlyAfter(output: pulumi.OutputInstance<unknown>): Promise<pulumi.Resource[]> {
-  if ((await withoutDependency(output)) === undefined && !pulumi.runtime.isDryRun()) throw earlierStepError();
+  if ((await withoutDependency(output)) === undefined && !skipsNodes()) throw earlierStepError();
   return [];
 }
 

@@ -20,6 +20,7 @@ import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { comparableSettings } from "../src/topology/summary/settings.js";
+import { obeyJournal } from "./journal.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import { runError } from "./run-error.js";
@@ -43,6 +44,8 @@ export interface CheckedStack {
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
   readonly secretEnv?: SecretEnv;
+  /** Ends the update before the preflight. */
+  readonly refusal?: Error | undefined;
   /** The user's Alertmanager configuration. Secret. */
   readonly alertmanagerConfig?: string | undefined;
   /** The mirror's CA, if Docker on the servers must be configured to trust it. */
@@ -136,6 +139,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const previous = await readPreviousState();
     requireFormat(previous, `the state of stack ${stack}`);
     if (pulumi.runtime.hasEngine()) requirePackage();
+    const refusal = obeyJournal(stack, previous);
     const { plan, settings, written, secrets, images, imageIds, packages, warnings } = await planUpdate(
       loaded,
       process.cwd(),
@@ -153,6 +157,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
+      refusal,
       settings: comparableSettings(written, shown),
       secrets,
       images,

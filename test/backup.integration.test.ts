@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { hasMicromamba } from "../dev/tools/conda.js";
+import { backup } from "../src/config/backup-schema.js";
 import {
   listBackups,
   type Manifest,
@@ -15,9 +16,8 @@ import {
   readBackup,
   snapshotOptions,
   verifyBackup,
-} from "../src/cli/backup/catalog.js";
-import { type BackupStore, storeOf } from "../src/cli/backup/restic.js";
-import { backup } from "../src/config/backup-schema.js";
+} from "../src/operations/backup/catalog.js";
+import { type BackupStore, storeOf } from "../src/operations/backup/restic.js";
 import { type BackupServer, startBackupServer } from "./support/backup-server.js";
 
 describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, () => {

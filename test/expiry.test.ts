@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { observeMembers } from "../src/actions/gates/observe-members.js";
 import { quorum } from "../src/actions/gates/testing.js";
 import { loadQuorumProbe } from "../src/actions/probes.js";
-import { planReplacement } from "../src/cli/operations/replacement.js";
+import { planReplacement } from "../src/operations/recovery/replacement.js";
 import type { ServiceHandle } from "../src/runtime/runtime.js";
 import { raftRules } from "../src/topology/fabric/ordering/raft/quorum-rules.js";
 import { sealerRules } from "../src/topology/fisco/quorum/sealer.js";

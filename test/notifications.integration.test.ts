@@ -14,7 +14,7 @@ import {
   alertmanagerIn,
   notificationFindings,
   sendTestAlert,
-} from "../src/cli/operations/inspect/notifications.js";
+} from "../src/operations/inspect/notifications.js";
 import { run } from "../src/runtime/process.js";
 import type { Runtime } from "../src/runtime/runtime.js";
 import { withAlertmanagerDefaults } from "../src/topology/monitoring/alertmanager.js";

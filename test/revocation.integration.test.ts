@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { planRevocation } from "../src/cli/fabric/certs-revoke.js";
 import { listCertificates } from "../src/cli/fabric/certs-rotate.js";
-import { withSetting } from "../src/cli/operations/edit-stack-file.js";
+import { withSetting } from "../src/cli/stack-file/edit-stack-file.js";
 import type { Revocation } from "../src/config/fabric/certificates.js";
 import { storedAction } from "../src/state/testing.js";
 import { unrecordedRevocations } from "../src/topology/fabric/drift/revocations.js";

@@ -1,6 +1,4 @@
 import { describe, expect, test, vi } from "vitest";
-import { pinnedConsenterKeys } from "../components/fabric/consenter-keys.js";
-import { heldVariable } from "../src/actions/gates/member.js";
 import { planRotation } from "../src/cli/fabric/certs-rotate.js";
 import type { CaRotation } from "../src/config/ca-rotation.js";
 import type { StoredResource } from "../src/state/stored-resource.js";

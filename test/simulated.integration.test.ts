@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
-import { exportState } from "../src/cli/operations/stack-ref.js";
+import { exportState } from "../src/operations/stack/stack-ref.js";
 import { appliedSpecs } from "../src/state/applied.js";
 import { resourcesOf } from "../src/state/export.js";
 import { summaryIn } from "../src/topology/summary/text.js";

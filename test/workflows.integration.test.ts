@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { z } from "zod";
 import { toolFolder } from "../dev/tools/go-tools.js";
 import { checkoutPath } from "../src/cli/checkout.js";
-import { workflowFiles, writeFiles } from "../src/cli/operations/scaffold.js";
+import { workflowFiles, writeFiles } from "../src/cli/stack-file/scaffold.js";
 import { tryRun } from "../src/runtime/process.js";
 
 const folder = checkoutPath("assets/templates/github/workflows");

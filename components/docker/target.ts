@@ -12,7 +12,6 @@ import type { PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
 import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
 import { ActionResource } from "../action.js";
-import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,
@@ -57,10 +56,6 @@ export class DockerTarget implements DeploymentTarget {
   readonly #bridges: ReadonlyMap<string, docker.Network>;
   readonly #partnerCheck: PartnerCheckSpec | undefined;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
-  /** The resources that a restore needs before it can fill the volumes. */
-  readonly #beforeRestore: pulumi.Resource[] = [];
-  /** During a restore, a step that fails until the volumes are filled. Every service depends on it. */
-  readonly #restored: readonly pulumi.Resource[];
   readonly #gates = new Map<PlannedService, ActionResource>();
 
   constructor(
@@ -142,7 +137,6 @@ export class DockerTarget implements DeploymentTarget {
         bridge(planned, network, this.server(planned.server), { dependsOn: this.#beforeBridge(planned) }),
       ]),
     );
-    this.#restored = awaitRestore(plan.stack, stack.previous, this.#beforeRestore);
     this.#images = new Images(
       "images",
       {
@@ -151,7 +145,6 @@ export class DockerTarget implements DeploymentTarget {
         network,
         registry: registryService &&
           access && { service: registryService, access, secretEnv, after: [this.end] },
-        restored: this.#restored,
       },
       stackResourceOptions(stateParent, "images"),
     );
@@ -160,9 +153,7 @@ export class DockerTarget implements DeploymentTarget {
       const server = this.server(name);
       const image = this.#images.idFor({ server: name, image: resticImage.name });
       const spec = { server: server.forSteps, image };
-      this.#beforeRestore.push(
-        new ActionResource(`${name}-restic`, { action: "gate:ResticImage", spec }, { parent: server }),
-      );
+      new ActionResource(`${name}-restic`, { action: "gate:ResticImage", spec }, { parent: server });
     }
   }
 
@@ -198,8 +189,7 @@ export class DockerTarget implements DeploymentTarget {
 
   quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
     const describe = this.#members(options);
-    const after = [...options.after, ...this.#restored];
-    const args = { ...options, after, quorum, network: this.network, previous: this.#previous, describe };
+    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
     return new Quorum(
       type,
       quorum.name,
@@ -231,7 +221,6 @@ export class DockerTarget implements DeploymentTarget {
         hooks,
         dependsOn: [this.end],
       });
-      this.#beforeRestore.push(...volumes);
       return {
         server: server.forSteps,
         spec: described.spec,
@@ -288,10 +277,8 @@ export class DockerTarget implements DeploymentTarget {
       protect: this.#keep && !traitsOf(service.role).disposable,
       dependsOn: [this.end],
     });
-    this.#beforeRestore.push(...volumes);
     const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.resolve(after).then((gates) => [
       this.end,
-      ...this.#restored,
       ...volumes,
       ...gates,
     ]);

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ChannelOrderer } from "../../src/actions/fabric/specs.js";
-import { gateMember } from "../../src/actions/gates/member.js";
+import { gateMember, serverOf } from "../../src/actions/gates/member.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { Genesis } from "../../src/topology/fabric/blocks/channel-groups.js";
 import { genesisHashIn, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
@@ -65,14 +65,14 @@ export function channelConfiguration(
   readonly configured: ActionResource<"fabric:ChannelConfig">;
   readonly genesisHash: pulumi.Output<string>;
 } {
-  const { plan, channel, kind, members, ordering, signers, target, after } = args;
+  const { plan, channel, kind, members, ordering, signers, after } = args;
   const planned = plan.networks.fabric.channels.find(({ name }) => name === channel);
   const invitation = planned?.invitation;
   const orderedBy = invitation && !planned.addOrderers ? [] : ordering.organizations;
   const desired = genesisOf(plan, channel, orderedBy, members);
   const [owner] = invitation ? signers : orderedBy;
   if (!owner) throw new Error("no organisation runs an orderer");
-  const orderers = ordererInputs(plan, orderedBy, target);
+  const orderers = ordererInputs(plan, orderedBy);
   const { first, genesisHash } = invitation
     ? { first: undefined, genesisHash: pulumi.output(invitation.genesisHash) }
     : firstBlockOf(args, { desired: withoutPartners(desired), orderers, owner }, parent);
@@ -229,11 +229,7 @@ type OrdererInput = Omit<ChannelOrderer, "tlsCaCertificate"> & {
 };
 
 /** Returns the connection details of these organisations' orderers. */
-export function ordererInputs(
-  plan: PlanWithFabric,
-  organizations: readonly Organization[],
-  target: DeploymentTarget,
-): OrdererInput[] {
+export function ordererInputs(plan: PlanWithFabric, organizations: readonly Organization[]): OrdererInput[] {
   const hasAdminPort = !hasSystemChannel(plan.networks.fabric.ordering.consensus);
   return organizations.flatMap(({ planned, pki }) =>
     plan.services
@@ -242,7 +238,7 @@ export function ordererInputs(
         name: orderer.name,
         organization: planned.name,
         container: orderer.container,
-        server: target.server(orderer.server).forSteps,
+        server: serverOf(plan, orderer),
         ...endpointOf(orderer, "grpc"),
         tlsCaCertificate: pki.tlsCaBundle,
         ...(hasAdminPort ? { admin: endpointOf(orderer, "admin") } : {}),

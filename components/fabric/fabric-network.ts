@@ -15,26 +15,22 @@ import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
-import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
-import {
-  type CaDatabase,
-  caDatabaseName,
-  issuedIn,
-  type RetiredCertificate,
-} from "../../src/topology/fabric/pki/issued.js";
-import { retiredCertificates, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
-import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { type CaDatabase, issuedIn, type RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
+import { retiredCertificates } from "../../src/topology/fabric/pki/rotation.js";
+import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
+import { withoutDependency } from "../outputs.js";
 import { onlyAfter } from "../revision.js";
+import { failRun } from "../run-error.js";
 import type { SecretEnv } from "../service/material.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
-import { consenterKeys, pinnedConsenterKeys } from "./consenter-keys.js";
+import { consenterKeys, planConsenterKeys, proposeKey } from "./consenter-keys.js";
 import { genesisOf } from "./genesis.js";
 import { kafkaAclStep, kafkaPartitions } from "./kafka.js";
 import { adminLocation, fabricNode, peerServices } from "./locations.js";
@@ -44,7 +40,7 @@ import { Organization, peerRollout } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
 import { FabricRecords } from "./records.js";
-import { publishCrls } from "./revocations.js";
+import { caDatabase, publishCrls, publishCrlsBeforePreflight } from "./revocations.js";
 
 /**
  * A Fabric network. The constructor creates its keys and genesis record. `deployTo` creates all other resources on a
@@ -59,7 +55,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   readonly #organizations: ReadonlyMap<string, Organization>;
   readonly #messaging: MessagingPki | undefined;
   readonly #genesis: GenesisState<FabricGenesisSettings>;
-  readonly #caDatabase: pulumi.Resource;
+  readonly #caDatabase: pulumi.Stash;
+  readonly #consenterKeys: ReturnType<typeof planConsenterKeys>;
   readonly #retired: readonly RetiredCertificate[];
 
   constructor(
@@ -74,11 +71,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const planned = new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one]));
     const issued = issuedIn(previous);
     const retired = retiredCertificates(plan.networks.fabric, issued);
+    this.#consenterKeys = planConsenterKeys(plan, previous, retired);
     const keys = {
       keys: issued.keys,
       tlsKeys: issued.tlsKeys,
       retired: retired.map(({ key }) => key),
-      pinned: pinnedConsenterKeys(plan, previous, retired),
+      pinned: this.#consenterKeys.pinned,
+      proposing: this.#consenterKeys.proposing,
     };
     this.#retired = retired;
     this.#previous = previous;
@@ -103,7 +102,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         kind: fabricGenesisSettings,
         record: (desired) => pulumi.output(desired),
         first: { name: `${name}-genesis`, action: "fabric:GenesisRecord", spec: this.#systemChannelSpec() },
-        transitions: migrations(plan),
+        transitions: migrations(plan, previous),
       },
       { parent: this },
     );
@@ -115,7 +114,16 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
    */
   afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     // No certificate or CRL reaches a server before the state has recorded it.
-    return this.#genesis.checked(this.#caDatabase.urn.apply(() => value));
+    return this.#genesis.checked(this.#caDatabase.urn.apply(() => value)).apply(async (known) => {
+      // `--target` may have skipped the record.
+      const { revoked = [] } = ((await withoutDependency(this.#caDatabase.input)) ??
+        {}) as Partial<CaDatabase>;
+      if (revoked.length === this.#plan.networks.fabric.revoked.length)
+        await publishCrlsBeforePreflight(this.#plan, [...this.#organizations.values()], this.#previous).catch(
+          failRun,
+        );
+      return known;
+    });
   }
 
   /** Creates the network's services and returns its outputs. Call it once. */
@@ -138,6 +146,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const kept = { parent: this, protect: plan.data === "keep" };
     const records = new FabricRecords(plan.networks.fabric, this.#previous, kept);
     const signers = [...this.#organizations.values()];
+    const rotation = { ...this.#consenterKeys, plan, organizations: signers, previous: this.#previous };
     const clusters = [
       { type: "consortium:fabric:ZooKeeper", name: zookeeperQuorum, client: messaging?.clients.zookeeper },
       { type: "consortium:fabric:Kafka", name: kafkaQuorum, client: messaging?.clients.kafka },
@@ -151,7 +160,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
             hasPartners: plan.partners !== undefined,
           },
         },
-        newKeys: consenterKeys(plan, signers, target, this.#previous, this),
+        newKeys: consenterKeys(rotation, this),
       },
     ];
     let newOrderers = Promise.resolve(false);
@@ -203,7 +212,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       previous: this.#previous,
       migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
-    if (!systemChannel && orderedBy.length > 0) removeSystemChannel(plan, ordered, signers, target, this);
+    if (!systemChannel && orderedBy.length > 0) removeSystemChannel(plan, ordered, signers, this);
     // A new channel inherits its ordering service and organisation definitions from the system channel.
     const genesisHashes = new Map<string, pulumi.Output<string>>();
     const system = systemChannel
@@ -267,10 +276,10 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       ...Object.fromEntries(genesisHashes),
       ...(systemChannel ? { [systemChannel]: system?.genesisHash } : {}),
     };
+    proposeKey(rotation, { parent: this, dependsOn: updated });
     publishCrls(
       plan,
       signers,
-      target,
       { genesisHashes: allHashes, retired: this.#retired, former },
       { parent: this, dependsOn: updated },
     );
@@ -333,26 +342,4 @@ function reconnectOrderers(
 /** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */
 function caBundle(certificates: readonly pulumi.Input<string>[]): pulumi.Output<string> {
   return pulumi.all([...certificates]).apply((known) => known.join(""));
-}
-
-/** Stores the CA database in the state for the next run. @param identities this run's certificates, PEM */
-function caDatabase(
-  issued: CaDatabase,
-  identities: pulumi.Input<string>[],
-  fabric: FabricPlan,
-  opts: pulumi.CustomResourceOptions,
-): pulumi.Resource {
-  const certificates = pulumi
-    .all([...issued.certificates, ...identities])
-    .apply((known) => [...new Set(known)].sort());
-  const intermediateCas = { ...issued.intermediateCas, ...trustedChains(fabric) };
-  const input = {
-    certificates,
-    ...(Object.keys(intermediateCas).length > 0 ? { intermediateCas } : {}),
-    revoked: fabric.revoked,
-    ...recordClientCas(fabric, issued),
-    ...(fabric.caRotations ? { caRotations: fabric.caRotations } : {}),
-    ...(issued.retired?.length ? { retired: issued.retired } : {}),
-  };
-  return new pulumi.Stash(caDatabaseName, { input }, opts);
 }

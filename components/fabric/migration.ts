@@ -1,12 +1,13 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { stepServer, watchedQuorum } from "../../src/actions/gates/member.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
+import { entryOf, journalIn } from "../../src/state/journal.js";
+import type { State } from "../../src/state/records.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
-import type { ForwardDirection } from "../../src/topology/fabric/migration/phases.js";
+import type { ForwardDirection, Progress } from "../../src/topology/fabric/migration/phases.js";
 import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/migration/transition.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
 import type { PossibleTransition } from "../genesis-state.js";
 import {
   administrators,
@@ -18,15 +19,23 @@ import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
 
 /** Returns the possible consensus migrations. `npx consortium migrate` performs them before the update. */
-export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenesisSettings>[] {
-  const { stack, servers } = plan;
+export function migrations(
+  { stack }: PlanWithFabric,
+  previous: State,
+): PossibleTransition<FabricGenesisSettings>[] {
+  const last = entryOf<Pick<Progress, "direction">>(journalIn(previous), "migrate");
   const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } satisfies Record<ForwardDirection, unknown>;
   return Object.entries(ways).map(([direction, changed]) => ({
     // The migration time is left empty, because the step fills it in.
     foreseen: (now, desired) => changed(now, desired, ""),
     proof: (transition) => ({
       action: "gate:Migration",
-      spec: { stack, servers: servers.map(stepServer), direction: direction as ForwardDirection, transition },
+      spec: {
+        stack,
+        since: last?.phase === "done" && last.facts.direction === direction ? last.since : undefined,
+        direction: direction as ForwardDirection,
+        transition,
+      },
     }),
   }));
 }
@@ -39,7 +48,6 @@ export function removeSystemChannel(
   plan: PlanWithFabric,
   { organizations, healthGate, migrated }: OrderingService,
   signers: readonly Organization[],
-  target: DeploymentTarget,
   parent: pulumi.Resource,
 ): void {
   const [owner] = organizations;
@@ -52,7 +60,7 @@ export function removeSystemChannel(
       {
         action: "fabric:SystemChannelRemoval",
         spec: {
-          orderers: ordererInputs(plan, organizations, target),
+          orderers: ordererInputs(plan, organizations),
           quorum: watchedQuorum(plan, quorum),
           deadlineSeconds: adminDeadlineSeconds,
         },

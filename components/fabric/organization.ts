@@ -28,7 +28,8 @@ import {
 } from "./pki/organization-pki.js";
 import type { FabricRecords } from "./records.js";
 
-export interface OrganizationArgs extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned"> {
+export interface OrganizationArgs
+  extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned" | "proposing"> {
   readonly plan: PlanWithFabric;
   readonly organization: PlannedOrganization;
   /** Protects all keys from deletion. */
@@ -84,7 +85,7 @@ export class Organization extends pulumi.ComponentResource {
             },
           ]),
         ),
-        pinned: args.pinned,
+        pinned: args.pinned, proposing: args.proposing,
       },
       this,
     );

@@ -1,13 +1,18 @@
-import type * as pulumi from "@pulumi/pulumi";
-import { watchedQuorum } from "../../src/actions/gates/member.js";
+import * as pulumi from "@pulumi/pulumi";
+import { gateMember, serverOf, watchedQuorum } from "../../src/actions/gates/member.js";
+import { sanitizeLines } from "../../src/runtime/sanitize.js";
+import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { KnownChannel } from "../../src/topology/fabric/history/known-channels.js";
+import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
-import type { RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
-import { rotationOf } from "../../src/topology/fabric/pki/rotation.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import { ActionResource } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
+import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
+import type { CaDatabase, RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
+import { caDatabaseName, domainOf } from "../../src/topology/fabric/pki/issued.js";
+import { rotationOf, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
+import type { FabricPlan, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { ActionResource, lastRun, requireCurrentState, runAction } from "../action.js";
+import { currentMode } from "../journal.js";
 import { administrators, ordererInputs } from "./channel-configuration.js";
 import { adminDeadlineSeconds, allRelays } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -17,7 +22,6 @@ import { bundleSpec } from "./pki/public-bundle.js";
 export function publishCrls(
   plan: PlanWithFabric,
   organizations: readonly Organization[],
-  target: DeploymentTarget,
   {
     genesisHashes,
     retired,
@@ -40,7 +44,7 @@ export function publishCrls(
   const spec = {
     quorum: quorum && watchedQuorum(plan, quorum),
     relays: allRelays(plan, organizations, former),
-    orderers: ordererInputs(plan, organizations, target),
+    orderers: ordererInputs(plan, organizations),
     managed: [...system, ...channels.map(({ name }) => name)],
     genesisHashes,
     organizations: revoking.map(({ pki }) => bundleSpec(pki)),
@@ -64,4 +68,88 @@ export function publishCrls(
     },
     opts,
   );
+}
+
+/** A channel that cannot order delays the update by this long. */
+const firstAttemptSeconds = 45;
+
+/**
+ * Publishes new revocations before the preflight, so that a server that is down does not keep a stolen key valid. The key
+ * of a running node waits for {@link publishCrls}, because the node must get its next key first.
+ */
+export async function publishCrlsBeforePreflight(
+  plan: PlanWithFabric,
+  organizations: readonly Organization[],
+  previous: readonly StoredResource[],
+): Promise<void> {
+  const { revoked, channels } = plan.networks.fabric;
+  const applied = lastRun(previous, "fabric:Revocations", "fabric-revocations")?.spec;
+  const pending = revoked.filter(({ serials }) => serials.some((one) => !applied?.serials.includes(one)));
+  const knownCrls = applied?.organizations.flatMap(({ clientCas }) => clientCas?.crls ?? []) ?? [];
+  const hasNewCrl = organizations.some(({ pki }) =>
+    pki.clientCas?.crls.some((one) => !knownCrls.includes(one)),
+  );
+  const former = formerChannels(plan, previous);
+  const hashes = [...channels.map(({ name }) => name), ...Object.keys(former)]
+    .map((name) => [name, recordedGenesisHash(previous, name)] as const)
+    .filter(([, hash]) => hash);
+  const owner = organizations.find(({ planned }) => planned.orderers.length > 0) ?? organizations[0];
+  const isDue = (pending.length > 0 || hasNewCrl) && hashes.length > 0;
+  if (!isDue || !owner || currentMode() || pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return;
+  await requireCurrentState();
+  const nodes = plan.services
+    .filter(({ role }) => role === "peer" || role === "orderer")
+    .map((one) => gateMember(one, serverOf(plan, one)));
+  const running = await runAction({ action: "running-nodes", spec: { nodes } });
+  if (running.length === 0) return;
+  const now = revoked.filter((one) => !pending.includes(one) || !running.includes(one.identity));
+  if (!hasNewCrl && !pending.some((one) => now.includes(one))) return;
+  const errors = await runAction({
+    action: "publish-crls-first",
+    spec: {
+      relays: allRelays(plan, organizations, former),
+      orderers: ordererInputs(plan, organizations),
+      genesisHashes: Object.fromEntries(hashes),
+      organizations: organizations.map(({ pki, planned }) => ({
+        ...{ mspId: pki.mspId, caCertificate: pki.caPem, tlsCaCertificate: pki.tlsCaPem },
+        crls: [
+          ...pki.crlsOf(now.filter(({ identity }) => domainOf(identity) === planned.domain)),
+          ...(pki.clientCas?.crls ?? []),
+        ],
+      })),
+      deadlineSeconds: firstAttemptSeconds,
+    },
+    secrets: { ...administrators(plan, owner, organizations), clients: {} },
+  });
+  const identities =
+    [...new Set(pending.filter((one) => now.includes(one)).map(({ identity }) => identity))].join(", ") ||
+    "the client CAs' CRLs";
+  for (const [channel] of hashes)
+    await (Object.hasOwn(errors, channel)
+      ? pulumi.log.warn(
+          sanitizeLines(`${channel} did not get the revocations before the preflight: ${errors[channel]}`),
+        )
+      : pulumi.log.info(`${channel} has the revocations of ${identities}`));
+}
+
+/** Stores the CA database in the state for the next run. @param identities this run's certificates, PEM */
+export function caDatabase(
+  issued: CaDatabase,
+  identities: pulumi.Input<string>[],
+  fabric: FabricPlan,
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Stash {
+  const certificates = pulumi
+    .all([...issued.certificates, ...identities])
+    .apply((known) => [...new Set(known)].sort());
+  const intermediateCas = { ...issued.intermediateCas, ...trustedChains(fabric) };
+  const input = {
+    certificates,
+    ...(Object.keys(intermediateCas).length > 0 ? { intermediateCas } : {}),
+    revoked: fabric.revoked,
+    ...recordClientCas(fabric, issued),
+    ...(fabric.caRotations ? { caRotations: fabric.caRotations } : {}),
+    ...(issued.retired?.length ? { retired: issued.retired } : {}),
+  };
+  return new pulumi.Stash(caDatabaseName, { input }, opts);
 }

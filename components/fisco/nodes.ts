@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { SimulationSpec } from "../../src/actions/fisco/membership.js";
-import { deadlineSeconds, gateMember, heldMembers } from "../../src/actions/gates/member.js";
+import { deadlineSeconds, gateMember } from "../../src/actions/gates/member.js";
 import type { GateMember } from "../../src/actions/specs.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import {
@@ -19,6 +19,7 @@ import type { Plan } from "../../src/topology/model/plan.js";
 import type { Inputs } from "../action.js";
 import { ActionResource, runAction, runCheck } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
+import { heldMembers } from "../journal.js";
 import { defined } from "../outputs.js";
 import { onlyAfter } from "../revision.js";
 import type { Material } from "../service/material.js";

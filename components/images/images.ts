@@ -27,8 +27,6 @@ export interface ImagesArgs {
   readonly server: (name: string) => Server;
   readonly network: NetworkIdentity;
   readonly registry?: OwnRegistry | undefined;
-  /** Built images are delivered after these, because a restore loads them from the backup first. */
-  readonly restored: readonly pulumi.Resource[];
 }
 
 /** Timeout for the registry to respond. It normally starts in under a second. */
@@ -77,7 +75,7 @@ export class Images extends pulumi.ComponentResource {
   }
 
   #deliverBuild(image: BuiltImage): void {
-    const { images, server, restored } = this.#args;
+    const { images, server } = this.#args;
     const { repository, builder } = image.build;
     // The first update may have to install Docker Engine on the builder, so this step can also build.
     const involved = images
@@ -89,7 +87,7 @@ export class Images extends pulumi.ComponentResource {
       { action: "images:Build", spec: buildSpec(image, receivers) },
       {
         parent: this,
-        dependsOn: [...[...new Set(involved)].map((name) => server(name).prepared), ...restored],
+        dependsOn: [...new Set(involved)].map((name) => server(name).prepared),
       },
     );
     this.#deliver(image, () => delivered);

@@ -1,6 +1,5 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { heldMembers } from "../../src/actions/gates/member.js";
 import { objectName, specAnnotation } from "../../src/runtime/kubernetes/names.js";
 import { appliedResources } from "../../src/state/applied.js";
 import { hasOwnParent } from "../../src/state/component.js";
@@ -12,6 +11,7 @@ import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
+import { heldMembers } from "../journal.js";
 import { withoutDependency } from "../outputs.js";
 import { type Material, requireMaterial, secretEnvDigest } from "../service/material.js";
 import { contentOf } from "../service/service.js";

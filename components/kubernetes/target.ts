@@ -25,7 +25,6 @@ import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { TlsFiles } from "../../src/topology/monitoring/types.js";
 import { ActionResource } from "../action.js";
-import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,
@@ -55,9 +54,6 @@ export class KubernetesTarget implements DeploymentTarget {
   readonly outside: DeploymentTarget["outside"];
   readonly #partnerCheck: PartnerCheckSpec | undefined;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
-  /** The resources that a restore needs before it can fill the volumes. */
-  readonly #beforeRestore: pulumi.Resource[];
-  readonly #restored: readonly pulumi.Resource[];
 
   constructor(
     plan: ClusterPlan,
@@ -109,8 +105,6 @@ export class KubernetesTarget implements DeploymentTarget {
       stored: storedWorkloads(plan, stack.previous),
       login: stack.login ? [pullSecret(stack.login, namespace)] : [],
     };
-    this.#beforeRestore = [...this.#context.login];
-    this.#restored = awaitRestore(plan.stack, stack.previous, this.#beforeRestore);
     const exposed = podsOf(plan).flatMap((pod) => {
       const address = exposePod(this.#context, pod);
       return address ? [[pod.main.name, address] as const] : [];
@@ -142,9 +136,7 @@ export class KubernetesTarget implements DeploymentTarget {
       { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
       namespace.options({
         parent,
-        dependsOn: createDependencies(
-          Promise.resolve(after).then((gates) => [...gates, ...served, ...this.#restored]),
-        ),
+        dependsOn: createDependencies(Promise.resolve(after).then((gates) => [...gates, ...served])),
       }),
     );
     const budget = guestBudget(plan, service);
@@ -180,14 +172,8 @@ export class KubernetesTarget implements DeploymentTarget {
 
   quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
     const { namespace } = this.#context;
-    const members = podMembers(this.#context, options);
-    const describe: DescribeMember = (...member) => {
-      const described = members(...member);
-      this.#beforeRestore.push(...described.volumes);
-      return described;
-    };
-    const after = [...options.after, ...this.#restored];
-    const args = { ...options, after, quorum, network: this.network, previous: this.#previous, describe };
+    const describe = podMembers(this.#context, options);
+    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
     const created = new Quorum(
       type,
       quorum.name,

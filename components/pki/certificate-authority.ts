@@ -46,6 +46,8 @@ export interface LeafArgs {
   readonly disposable?: true;
   /** The key's generation number. Increasing it generates a new key. Default: 1. */
   readonly generation?: number | undefined;
+  /** Ends the resource names of a second certificate for the same name. */
+  readonly suffix?: string;
 }
 
 /** A CA managed by the stack. Its key is stored in the encrypted state and never sent to a server. */
@@ -99,7 +101,7 @@ export class CertificateAuthority extends pulumi.ComponentResource {
 
   /** Issues a certificate. Renewal reuses the key, so that no channel needs an update. */
   issue(name: string, args: LeafArgs): KeyPair {
-    const { generation = 1 } = args;
+    const { generation = 1, suffix = "" } = args;
     const resource = generation === 1 ? `${name}-key` : `${name}-key-${generation}`;
     const key = new tls.PrivateKey(
       resource,
@@ -107,7 +109,7 @@ export class CertificateAuthority extends pulumi.ComponentResource {
       trackedKey(resource, { parent: this, protect: this.#protect && !args.disposable }),
     );
     const request = new tls.CertRequest(
-      `${name}-request`,
+      `${name}-request${suffix}`,
       {
         privateKeyPem: key.privateKeyPem,
         subject: {
@@ -121,7 +123,7 @@ export class CertificateAuthority extends pulumi.ComponentResource {
       { parent: this },
     );
     const certificate = new tls.LocallySignedCert(
-      `${name}-cert`,
+      `${name}-cert${suffix}`,
       {
         certRequestPem: request.certRequestPem,
         caCertPem: this.certificatePem,

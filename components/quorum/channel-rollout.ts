@@ -9,6 +9,7 @@ import type { Channel } from "../../src/topology/model/channel.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { type ActionResource, runAction, runCheck } from "../action.js";
+import { skipsNodes } from "../journal.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { withoutDependency } from "../outputs.js";
 import { failRun } from "../run-error.js";
@@ -131,7 +132,7 @@ export class ChannelRollout {
       .flatMap(({ name, members }) => (names.includes(name) ? members : []))
       .flatMap(({ name, container }) => [container, `${name}-quorum-check`]);
     const isNew = !previous.some(({ name }) => workloads.includes(name));
-    if (isNew || pulumi.runtime.isDryRun()) return [names];
+    if (isNew || skipsNodes()) return [names];
     const planned = names.map((name) => [name]);
     // The two gates differ after a failed update, which a revert must not take for complete.
     const applied = ["gate:Ready", "gate:Healthy"].map((type) =>
@@ -164,7 +165,7 @@ export class ChannelRollout {
   }
 }
 
-const isLive = () => pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun();
+const isLive = () => pulumi.runtime.hasEngine() && !skipsNodes();
 
 /** Waits for these gates, and returns those that did not pass. With `--continue-on-error`, their dependants are skipped. */
 export async function failedAmong(gates: readonly ActionResource[]): Promise<pulumi.Resource[]> {

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, test, vi } from "vitest";
-import { deletionSocket, requestDeletion, runningProgram } from "../../src/actions/gates/deletion.js";
+import { deletionSocket, requestDeletion } from "../../src/actions/gates/deletion.js";
 import type { GateMember } from "../../src/actions/specs.js";
 import { serveDeletions } from "./deletion-guard.js";
 

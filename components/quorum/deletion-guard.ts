@@ -1,12 +1,13 @@
 import { once } from "node:events";
-import { chmodSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
-import { allowed, type DeletionSpec, deletionSocket, programFile } from "../../src/actions/gates/deletion.js";
+import { allowed, type DeletionSpec, deletionSocket } from "../../src/actions/gates/deletion.js";
+import { publishUpdate } from "../../src/actions/running-update.js";
 import type { GateMember } from "../../src/actions/specs.js";
-import { currentProcessId } from "../../src/runtime/process-id.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { commandOnDelete } from "../action.js";
+import { currentMode, skipsNodes } from "../journal.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { resolvedValue } from "../outputs.js";
 import { failRun } from "../run-error.js";
@@ -63,7 +64,7 @@ export class DeletionGuard {
     this.#phases.set(member.name, "waiting");
     const running = create(
       args.after.then(async (gates) => {
-        if (pulumi.runtime.isDryRun()) return gates;
+        if (skipsNodes()) return gates;
         await resolvedValue(
           pulumi.all([this.#network, ...gates.map((gate) => pulumi.output(gate).apply(({ urn }) => urn))]),
         );
@@ -118,11 +119,9 @@ async function listen(network: string): Promise<Map<string, Check>> {
     });
   });
   const path = deletionSocket(network);
-  const remove = () => {
-    for (const file of [path, programFile(network)]) rmSync(file, { force: true });
-  };
+  const remove = () => rmSync(path, { force: true });
   remove();
-  writeFileSync(programFile(network), currentProcessId() ?? "", { flag: "wx", mode: 0o600 });
+  publishUpdate(network, currentMode());
   process.once("exit", remove);
   await once(server.listen(path).unref(), "listening");
   chmodSync(path, 0o600);

@@ -1,12 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import { deadlineSeconds, gateMember, heldMembers } from "../../src/actions/gates/member.js";
+import { deadlineSeconds, gateMember } from "../../src/actions/gates/member.js";
 import type { PartnerCheckSpec } from "../../src/actions/partners.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
 import { ActionResource, requireCurrentState, runAction, runCheck } from "../action.js";
-import type { QuorumOptions, RebuildDates } from "../deployment-target.js";
+import type { NewKey, QuorumOptions, RebuildDates } from "../deployment-target.js";
 import { Gates } from "../gates.js";
+import { currentMode, heldMembers } from "../journal.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { resolvedValue } from "../outputs.js";
 import { CreationGuard } from "./creation-guard.js";
@@ -112,6 +113,7 @@ export class Quorum extends pulumi.ComponentResource {
 
     const updates = new InPlaceUpdates(name);
     const running: Workload[] = [];
+    const postponed: NewKey[] = [];
     const rollout = new RolloutOrder(quorum, ready);
     const probe = { quorum: unspecified, ...secrets };
     const deletions = new DeletionGuard(name, network, async (member) => {
@@ -139,12 +141,14 @@ export class Quorum extends pulumi.ComponentResource {
           partnerCheck: args.partnerCheck,
           after: Promise.all([isNew, recorded]).then(([created]) => (created ? [ready] : [ready, before])),
           async firstCheck() {
-            if (newKey?.isDeployed === false)
+            if (newKey?.isDeployed === false) {
               await runCheck({
                 action: "rekey-check",
                 spec: { member: service.name, quorum: unspecified },
                 ...secrets,
               });
+              await newKey.requireConsent();
+            }
             if (unguarded)
               await runCheck({
                 action: "quorum-check",
@@ -174,15 +178,20 @@ export class Quorum extends pulumi.ComponentResource {
         { parent: this, dependsOn: [container.resource], hideDiffs: ["spec.quorum"] },
       );
       rollout.inSync.set(service.name, inSync);
-      if (newKey) rollout.awaited.set(service.name, resolvedValue(newKey.announce(inSync).urn));
+      // Announcing a key needs the votes of the members that a recovery has yet to start.
+      if (newKey && currentMode()?.scope === "recovery") postponed.push(newKey);
+      else if (newKey) rollout.awaited.set(service.name, resolvedValue(newKey.announce(inSync).urn));
       else if (channels) rollout.awaited.set(service.name, channels.afterStart(service, inSync));
     }
     const ids = running.map(({ id }) => id);
     const containers = running.map(({ resource }) => resource);
+    const announced = postponed.map((one) =>
+      resolvedValue(one.announce({ urn: rollout.last().apply(({ urn }) => urn) }).urn),
+    );
     const verified = updates.verify(containers, () =>
       runCheck({ action: "health-check", spec: { quorum: unspecified }, ...secrets }),
     );
-    const all: Promise<pulumi.Input<pulumi.Resource>[]> = verified.then(() => [
+    const all: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.all([verified, ...announced]).then(() => [
       rollout.last(),
       ...containers,
       ...(record ? [record] : []),

@@ -4,7 +4,7 @@ import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
 import { cachePath, root } from "../../src/cli/checkout.js";
-import { loadPlan } from "../../src/cli/operations/stack-ref.js";
+import { loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { run } from "../../src/runtime/process.js";
 import { labEnvironment } from "../lab/environment.js";

@@ -1,7 +1,7 @@
 import { createReadStream } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
 import { cachePath, checkoutPath, root } from "../../src/cli/checkout.js";
-import { loadPlan } from "../../src/cli/operations/stack-ref.js";
+import { loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { onHosts } from "../../test/e2e/support/hosts.js";

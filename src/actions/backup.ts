@@ -1,7 +1,6 @@
 import { ConnectionPool } from "../runtime/connection-pool.js";
 import type { Host } from "../runtime/host.js";
 import { commandLine } from "../runtime/ssh/index.js";
-import type { RestoreMarker } from "../topology/model/restore-marker.js";
 import type { Action } from "./action.js";
 
 /** A server's restic image. `backup` and `restore` read it from the state. */
@@ -33,13 +32,4 @@ export const checkResticImage: Action<ResticImageSpec> = {
           `${server.name}: the restic image must have restic 0.17 or later. Set images.references.restic to such an image`,
         );
     }),
-};
-
-/** Always fails, so that no service starts on the empty volumes of an unfinished restore. */
-export const awaitRestore: Action<Pick<RestoreMarker, "backup" | "services"> & { readonly stack: string }> = {
-  async run({ stack, backup, services = [] }) {
-    throw new Error(
-      `the volumes are not restored yet, so no service was started.\nNext: npx consortium restore ${[backup, ...services.slice(0, 1)].join(" ")} --stack ${stack}`,
-    );
-  },
 };

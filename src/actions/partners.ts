@@ -2,23 +2,10 @@ import { commandSpecs } from "../state/applied.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { Action } from "./action.js";
+import { acceptance, acceptedIn } from "./risks.js";
 
 /** The name of the check's resource and step. States store it. */
 export const partnerCheckName = "partner-check";
-
-/** An environment variable instead of a setting, because `pulumi destroy` does not read the stack file. */
-const overrideVariable = "CONSORTIUM_IGNORE_PARTNERS";
-
-/** Returns the assignment that skips the checks that protect other owners. It names the stack, so it affects no other. */
-export const partnerOverride = (stack: string) => `${overrideVariable}=${stack}`;
-
-/** Checks whether the operator has set {@link partnerOverride}. */
-export const hasPartnerOverride = (stack: string) => process.env[overrideVariable] === stack;
-
-/** Sets {@link partnerOverride} for this process and its children, in a command that has compared the partners' heights. */
-export function setPartnerOverride(stack: string): void {
-  process.env[overrideVariable] = stack;
-}
 
 /** The other owners of a stack's networks, as of its last update. */
 export interface PartnerCheckSpec {
@@ -51,13 +38,13 @@ export function withDeployedPartners(plan: Plan, state: State): Plan {
  */
 export const partnerCheck: Action<PartnerCheckSpec> = {
   async run({ stack, partners }) {
-    if (partners.length === 0 || hasPartnerOverride(stack)) return;
+    if (partners.length === 0 || acceptedIn(stack).includes("partner-outage")) return;
     throw new Error(
       [
         `stack ${stack} shares a network with ${partners.join(", ")}, and cannot be destroyed.`,
         "Without its nodes, they may lose their quorum. Without its keys, they may be unable to change the network.",
         'Next: leave the network first; see "Destroy a stack that has partners" in docs/guides/teardown.md.',
-        `If it has left, or all owners have agreed, run the command again with ${partnerOverride(stack)}`,
+        `If it has left, or all owners have agreed, run the command again with ${acceptance(stack, "partner-outage")}`,
       ].join("\n"),
     );
   },

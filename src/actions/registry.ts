@@ -28,7 +28,6 @@ export const actions = {
   "gate:Service": async () => (await import("./gates/service-ready.js")).serviceReady,
   "data-loss-check": async () => (await import("./gates/data-loss.js")).dataLossCheck,
   "gate:ResticImage": async () => (await import("./backup.js")).checkResticImage,
-  "gate:Restore": async () => (await import("./backup.js")).awaitRestore,
   "announce-work": async () => (await import("./monitoring.js")).announceWork,
   "gate:AlertmanagerConfig": async () => (await import("./monitoring.js")).checkAlertmanager,
   "gate:ClusterPreflight": async () => (await import("./kubernetes/preflight/run.js")).clusterPreflight,

@@ -6,8 +6,10 @@
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import { scaled } from "../runtime/limits.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import { unfinishedIn, unfinishedText } from "../state/journal.js";
 import type { DeploymentRecord } from "../topology/deployed.js";
 import type { Action } from "./action.js";
+import { readReplicas } from "./records/journal.js";
 import { openRecordStore } from "./records/open.js";
 import type { RecordLocation, RecordReplica, RecordType } from "./records/record-store.js";
 
@@ -89,12 +91,23 @@ export async function requireCurrent(
   );
 }
 
-/** Fails if the Pulumi state is stale. Connection errors are ignored here, because the preflight reports them. */
-export const checkRevision: Action<RevisionSpec> = {
+/**
+ * Fails if the Pulumi state is stale, or lacks an unfinished operation. Connection errors are ignored here, because the
+ * preflight reports them.
+ */
+export const checkRevision: Action<RevisionSpec & { readonly journalSerial: number }> = {
   async run(spec) {
-    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
-      if (error instanceof StaleStateError) throw error;
-    });
+    const [journal] = await Promise.all([
+      ConnectionPool.during((connections) => readReplicas(spec, connections), interactiveDialPolicy),
+      withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
+        if (error instanceof StaleStateError) throw error;
+      }),
+    ]);
+    const [entry] = journal && journal.serial > spec.journalSerial ? unfinishedIn(journal) : [];
+    if (entry)
+      throw new StaleStateError(
+        `the state is older than the servers' journal, in which ${unfinishedText(entry)}`,
+      );
   },
 };
 

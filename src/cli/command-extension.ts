@@ -3,17 +3,17 @@
 import type { Command, Option } from "commander";
 import type { CaRotation } from "../config/ca-rotation.js";
 import type { NetworkKey } from "../config/networks.js";
+import { UsageError } from "../operations/errors.js";
+import type { EventArguments } from "../operations/event-file.js";
+import type { Outcome } from "../operations/outcome.js";
+import { readSettings } from "../operations/stack/project.js";
+import { loadPlan, type StackRef } from "../operations/stack/stack-ref.js";
 import type { RotationRefusal } from "../topology/ca-rotation.js";
 import type { CertificateSummary } from "../topology/formats/certificate-summary.js";
 import type { BlockRange, BlockSummary, DescribedBlock } from "../topology/model/ledger.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";
 import type { Starter } from "../topology/starter/text.js";
-import { UsageError } from "./cli-command.js";
-import type { Outcome } from "./command.js";
-import type { EventArguments } from "./operations/event-file.js";
-import { loadPlan, type StackRef } from "./operations/stack-ref.js";
-import { readSettings } from "./project.js";
 
 /** A network type's part of a generic command. */
 export interface CommandExtension {
@@ -94,12 +94,6 @@ export interface LedgerReader<Options = never> extends CommandExtension {
   ledgersOf(plan: Plan): { readonly name: string; readonly options: object }[];
   /** Lists blocks over one connection, newest first. @throws UsageError */
   summaries(stackRef: StackRef, range: BlockRange, options: Options): Promise<BlockSummary[]>;
-  /** Like {@link block}, for a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
-  blockIn(
-    stackRef: StackRef,
-    ledger: string,
-    number: number | undefined,
-  ): Promise<DescribedBlock | "unmanaged" | undefined>;
   /**
    * Returns the block of a transaction. Other transactions may be omitted.
    * @param id 64 hex digits in lower case @throws UsageError

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { quotedText } from "../operations/text/lines.js";
 import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../runtime/ssh/test-server.js";
-import { quotedText } from "./output/output.js";
 import { createProgram } from "./program.js";
 import { writeStackFile } from "./testing.js";
 

@@ -3,12 +3,13 @@ import { LeaseError } from "../actions/records/record-store.js";
 import { StaleStateError } from "../actions/revision.js";
 import { renderFindingsAsJson } from "../config/findings.js";
 import { ConfigurationError } from "../config/load.js";
+import { UsageError } from "../operations/errors.js";
+import { quotedText } from "../operations/text/lines.js";
 import { ClusterError } from "../runtime/kubernetes/errors.js";
 import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { StatusError } from "../state/records.js";
-import { UsageError } from "./cli-command.js";
-import { handleOutputErrors, quotedText } from "./output/output.js";
+import { handleOutputErrors } from "./output/output.js";
 import { createProgram } from "./program.js";
 
 handleOutputErrors();

@@ -67,7 +67,7 @@ describe("--json prints one document when nothing is changed:", () => {
   afterEach(() => expect(servers.told).toEqual([]));
 
   test("hibernate --dry-run lists the services that it would stop", async () => {
-    expect(await runJson("hibernate", "--dry-run", "--force")).toEqual({
+    expect(await runJson("hibernate", "--dry-run", "--accept=unread-ledger")).toEqual({
       status: 0,
       document: { stack: "dev", heights: {}, unread: ledgers, services: all(), stopped: [] },
     });
@@ -141,7 +141,7 @@ describe("--json prints one document when nothing is changed:", () => {
 
 test("hibernate --json lists the stopped services even if one fails to stop", async () => {
   servers.refused.add("kafka2");
-  const { status, document } = await runJson("hibernate", "--force", "--yes");
+  const { status, document } = await runJson("hibernate", "--accept=unread-ledger", "--yes");
   const { since, services, stopped, failed } = document as Record<string, unknown>;
   expect([status, services]).toEqual([1, all()]);
   expect(JSON.parse(servers.record ?? "")).toMatchObject({ network: "3f9a", since });

@@ -1,4 +1,3 @@
-import type { Plan } from "../topology/model/plan.js";
 import type { AnyCommand } from "./command.js";
 import type {
   BundleExporter,
@@ -8,11 +7,9 @@ import type {
   PartnerExtension,
   Verifier,
 } from "./command-extension.js";
-import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { fabricCertificateCommands } from "./fabric/certs.js";
 import { fabricCertificates } from "./fabric/certs-rotate.js";
 import { chaincode } from "./fabric/chaincode.js";
-import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fabricInitializer } from "./fabric/init.js";
 import { fabricLedgerReader } from "./fabric/ledger-reader.js";
 import { migrate } from "./fabric/migrate.js";
@@ -23,18 +20,13 @@ import { fabricBundleExporter } from "./fabric/sdk.js";
 import { shell } from "./fabric/shell.js";
 import { fabricVerifier } from "./fabric/verify.js";
 import { fiscoCertificates } from "./fisco/certs-rotate.js";
-import { fiscoCommandHooks } from "./fisco/command-hooks.js";
 import { fiscoInitializer } from "./fisco/init.js";
 import { fiscoLedgerReader } from "./fisco/ledger-reader.js";
 import { fiscoPartners } from "./fisco/org.js";
 import { fiscoBundleExporter } from "./fisco/sdk.js";
 import { fiscoVerifier } from "./fisco/verify.js";
-import type { StackRef } from "./operations/stack-ref.js";
 import { wefeInitializer } from "./wefe/init.js";
 import { wefePackage } from "./wefe/wefe-package.js";
-
-/** Each network type's hooks for the generic commands. Network-specific commands are listed below. */
-export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoCommandHooks];
 
 /** Each network type's part of `init`. The first is the default. */
 export const initializers: readonly [Initializer, ...Initializer[]] = [
@@ -72,12 +64,3 @@ export const authoringCommands: readonly AnyCommand[] = [wefePackage];
 
 /** Network-specific commands that change the whole network. */
 export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuorum];
-
-/**
- * Reads from the stack outputs the client certificates that are needed to probe quorum members.
- * @throws UsageError when they are required and cannot be read
- */
-export async function readQuorumClients(plan: Plan, stackRef: StackRef): Promise<QuorumClients> {
-  const found = await Promise.all(commandHooks.map((hooks) => hooks.clients?.(plan, stackRef)));
-  return Object.assign({}, ...found);
-}

@@ -62,7 +62,7 @@ vi.mock("../runtime/volume.js", async (original) => ({
     return work(stubs.open);
   },
 }));
-vi.mock("./operations/current-state.js", async () => {
+vi.mock("../operations/stack/current-state.js", async () => {
   const testing = await import("../state/testing.js");
   const servers = [{ name: "lost", ssh: { host: "127.0.0.1", port: 1, user: "root", hostKey: "" } }];
   const resources = [
@@ -84,8 +84,8 @@ vi.mock("../runtime/ssh/index.js", async (original) => {
     target.port === 1 ? Promise.reject(unreachable) : ssh.dial(target, ...rest);
   return { ...ssh, dial };
 });
-vi.mock("./operations/inspect/collect-status.js", async (original) => {
-  const { collectStatus } = await original<typeof import("./operations/inspect/collect-status.js")>();
+vi.mock("../operations/inspect/collect-status.js", async (original) => {
+  const { collectStatus } = await original<typeof import("../operations/inspect/collect-status.js")>();
   return {
     collectStatus: (...args: Parameters<typeof collectStatus>) =>
       stubs.healthy ? { findings: [] } : collectStatus(...args),
@@ -95,18 +95,18 @@ vi.mock("../topology/images/catalogue.js", async (original) => ({
   ...(await original<object>()),
   resolveImages: () => ({ images: [], findings: [] }),
 }));
-vi.mock("./fabric/channel-client.js", () => ({
+vi.mock("../operations/fabric/channel-client.js", () => ({
   channelClient: () => ({
     reader: { requireProven() {} },
     configBlock: async () => stubs.block,
     submit: () => writes.push("submit"),
   }),
 }));
-vi.mock("./fabric/caller.js", async (original) => ({
+vi.mock("../operations/fabric/caller.js", async (original) => ({
   ...(await original<object>()),
   asCaller: async () => ({ genesis: stubs.block, config: stubs.block, height: 1, committed: new Map() }),
 }));
-vi.mock("./operations/inspect/labelled.js", () => ({
+vi.mock("../operations/inspect/labelled.js", () => ({
   listLabelled: async (kind: string) =>
     kind === "volume" ? stubs.volumes.map((name) => ({ server: "k1", name, network: "3f9a" })) : [],
   removeLabelled: async (kind: string) => writes.push(`remove ${kind}`),
@@ -671,11 +671,11 @@ test("exec does not parse the options that belong to the command it runs", async
   await expect(run("exec kafka2 tool prune --yes")).rejects.toThrow("put -- before the program");
 });
 
-test("wake --force retains the hibernation record when it cannot acquire the lease", async () => {
+test("wake --accept lower-heights retains the hibernation record when it cannot acquire the lease", async () => {
   const { record } = servers;
-  const context = await import("./operations/command-context.js");
+  const context = await import("../operations/command-context.js");
   vi.spyOn(context, "withQuorumLock").mockRejectedValueOnce(new Error("the lease is held"));
-  expect(await run("wake --force")).toMatchObject({ status: 1, stdout: expect.stringContaining("is held") });
+  expect(await run("wake --accept lower-heights")).toMatchObject({ status: 1, stdout: expect.stringContaining("is held") });
   expect(servers.record).toBe(record);
 });
 

@@ -1,18 +1,21 @@
 import { accessSync, constants, statSync } from "node:fs";
-import { type Command, Option } from "commander";
-import { ConnectionPool } from "../runtime/connection-pool.js";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { Risk } from "../actions/risks.js";
+import { risks } from "../actions/risks.js";
+import { type CommandContext, withSilences } from "../operations/command-context.js";
+import { UsageError } from "../operations/errors.js";
+import { commandHooks, readQuorumClients } from "../operations/networks.js";
+import type { Change, Outcome } from "../operations/outcome.js";
+import { recordEvent } from "../operations/record-event.js";
+import { loadPlan, resolveStack, type StackRef } from "../operations/stack/stack-ref.js";
+import { operationsOf } from "../operations/target.js";
+import { paintFor, table } from "../operations/text/table.js";
+import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import { createRuntime } from "../runtime/create-runtime.js";
 import { messageOf } from "../runtime/ssh/errors.js";
-import { UsageError } from "./cli-command.js";
-import type { AnyCommand, Change, CliCommand, Outcome, WithLease } from "./command.js";
-import { commandHooks, readQuorumClients } from "./networks.js";
-import { type CommandContext, withQuorumLock, withSilences } from "./operations/command-context.js";
-import { recordEvent } from "./operations/record-event.js";
-import { loadPlan, resolveStack, type StackRef } from "./operations/stack-ref.js";
+import type { AnyCommand, CliCommand } from "./command.js";
 import { createPrompt } from "./output/prompt.js";
-import { paintFor } from "./output/table.js";
 import { explainSystemError } from "./system-error.js";
-import { operationsOf } from "./target.js";
 
 /** The options that the runner adds to commands. */
 type CommonOptions = Partial<Record<"stack" | "file", string> & Record<"json" | "dryRun" | "yes", true>>;
@@ -49,6 +52,7 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)");
   }
   declared.configure?.(command);
+  if (declared.accepts) addAcceptOption(command, declared.accepts);
   if (declared.dryRun)
     command.option("--dry-run", declared.dryRun).option("--yes", "never prompt for confirmation");
   if (declared.json) command.option("--json", declared.json);
@@ -60,6 +64,24 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
       throw explainSystemError(error);
     }
   });
+}
+
+function addAcceptOption(command: Command, allowed: readonly Risk[]): void {
+  const parse = (id: string, earlier: readonly string[] = []) => {
+    if (allowed.some((one) => one === id.replace(/^(unread-ledger):.+/, "$1"))) return [...earlier, id];
+    throw new InvalidArgumentError(`Use one of ${allowed.join(", ")}.`);
+  };
+  const rows = table(
+    allowed.map((id) => [id, risks[id]]),
+    { indent: "  " },
+  );
+  command
+    .option(
+      "--accept <id>",
+      "continue despite this risk, and record that in the audit log (repeatable)",
+      parse,
+    )
+    .addHelpText("after", `\nIDs for --accept:\n${rows.join("\n")}`);
 }
 
 /** Returns the names of the commands that write to the audit log, which is stored next to a stack file. */
@@ -103,7 +125,7 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
   if (!stackRef.component) requireReadable(stackRef.file);
   if (declared.needs === "stack")
     return complete(await declared.run({ ...invocation, stackRef }, ...args), { stackRef });
-  return withCommandContext(stackRef, async (context) =>
+  return (declared.needs === "plan" ? withPlanContext : withCommandContext)(stackRef, async (context) =>
     complete(await declared.run({ ...invocation, stackRef, context }, ...args), { stackRef, context }),
   );
 }
@@ -126,13 +148,9 @@ async function applyChange(
   auditName: string,
   { stackRef, context }: Target,
 ): Promise<Outcome> {
-  const withLease: WithLease = (waves, work) => {
-    if (!context) throw new Error(`${auditName} must declare needs: "connections" to take a lease`);
-    return withQuorumLock(auditName, waves, context, work);
-  };
   let outcome: Outcome = {};
   const apply = async () => {
-    outcome = await change.apply(withLease).catch((error: unknown) => {
+    outcome = await change.apply().catch((error: unknown) => {
       if (!change.onError) throw error;
       return { ...change.onError(messageOf(error)), status: 1 };
     });
@@ -184,4 +202,16 @@ export async function withCommandContext<T>(
       Promise.all(commandHooks.map((hooks) => hooks.watchDiscovery?.(member, plan, stackRef, runtime)));
     return withSilences({ plan, connections, runtime, clients, watchDiscovery }, work);
   });
+}
+
+/** Like {@link withCommandContext}, but requires neither ownership nor outputs, and gives up on a server soon. */
+async function withPlanContext<T>(
+  stackRef: StackRef,
+  work: (context: CommandContext) => Promise<T>,
+): Promise<T> {
+  const plan = await loadPlan(stackRef);
+  return ConnectionPool.during(
+    (connections) => work({ plan, connections, runtime: createRuntime(connections), clients: {} }),
+    interactiveDialPolicy,
+  );
 }

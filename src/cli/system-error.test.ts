@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { UsageError } from "../operations/errors.js";
 import { SshError } from "../runtime/ssh/errors.js";
-import { UsageError } from "./cli-command.js";
 import { explainSystemError } from "./system-error.js";
 
 const [file, folder] = [import.meta.filename, import.meta.dirname];

@@ -1,6 +1,6 @@
 import { getSystemErrorMap } from "node:util";
+import { UsageError } from "../operations/errors.js";
 import { SshError } from "../runtime/ssh/errors.js";
-import { UsageError } from "./cli-command.js";
 
 const permission = "permission denied. Change its owner or mode, or choose another path";
 const full = "the disk or your quota is full. Free up space and run the command again";

@@ -13,8 +13,7 @@ const kept = (what: string, count: number) =>
     .default(count)
     .meta({ description: `Number of ${what} for which the latest backup is kept.` });
 
-/** The settings of `backup` and `restore`. */
-export const backup = z.strictObject({
+const common = z.strictObject({
   repository: z
     .string()
     .regex(
@@ -80,6 +79,23 @@ export const backup = z.strictObject({
   maxAge: milliseconds.prefault("26h").meta({
     description: "`status` warns if the latest backup is older.",
   }),
+});
+
+/** The settings of `backup` and `restore`. */
+export const backup = common.extend({
+  prune: z
+    .strictObject({
+      repository: common.shape.repository
+        .optional()
+        .meta({ description: "Another endpoint of the same repositories." }),
+      env: common.shape.env.meta({ description: "Variables that replace those of `backup.env`." }),
+      key: common.shape.key.meta({ secret: true, description: "Replaces `backup.key`." }),
+    })
+    .optional()
+    .meta({
+      description:
+        "The access with which `backup prune` deletes. No server receives it, so theirs can be append-only.",
+    }),
 });
 
 /** The backup settings with defaults applied. `maxAge` is in ms. */

@@ -36,14 +36,25 @@ export class ConnectionPool {
 
   /** @throws SshError if the server is unreachable or its host key does not match. */
   to(server: SshHost): Promise<Connection> {
-    if (!this.#policy.failFast) return this.#connect(server);
     const known = this.#unreachable.get(server.name);
     if (known) return Promise.reject(known);
+    if (!this.#policy.failFast) return this.#connect(server);
     return this.#connect(server).catch((cause: unknown) => {
       const error = new SshError(isSlow(cause) ? "slow" : "unreachable", messageOf(cause), { cause });
       this.#unreachable.set(server.name, error);
       throw error;
     });
+  }
+
+  /** Connects to these servers now. Each later use of one that does not respond soon fails at once. */
+  async excludeUnreachable(servers: readonly SshHost[]): Promise<void> {
+    await Promise.all(
+      servers.map((server) =>
+        this.#connect(server, interactiveDialPolicy).catch((error: unknown) => {
+          if (isUnreachable(error)) this.#unreachable.set(server.name, error);
+        }),
+      ),
+    );
   }
 
   /**
@@ -82,11 +93,11 @@ export class ConnectionPool {
     return Object.fromEntries([...this.#unreachable].map(([server, { message }]) => [server, message]));
   }
 
-  #connect(server: SshHost): Promise<Connection> {
+  #connect(server: SshHost, given = this.#policy): Promise<Connection> {
     const key = JSON.stringify(server.ssh);
     const known = this.#connections.get(key);
     if (known) return known;
-    const { failFast: _, ...usual } = this.#policy;
+    const { failFast: _, ...usual } = given;
     const policy = this.#failed.has(key) && !this.#policy.failFast ? { ...usual, attempts: 1 } : usual;
     const connection = dial(server.ssh, policy, this.#end.signal);
     this.#connections.set(key, connection);

@@ -1,13 +1,11 @@
 import { quote } from "./ssh/quote.js";
+import { labelKey } from "./stored-names.js";
 
 /**
  * The `docker volume inspect` template for the directory that holds a volume's data. The mount point of a volume with
  * its own directory is empty unless a container is running.
  */
 export const directoryFormat = `'{{or (index .Options "device") .Mountpoint}}'`;
-
-/** The file that marks a volume whose data is being copied. Such a volume counts as empty. */
-export const incompleteMarker = ".consortium-incomplete";
 
 /** Returns a shell command that prints the directory of a volume's data. It fails if the volume does not exist. */
 export function volumeDirectory(volume: string): string {
@@ -25,4 +23,13 @@ export function removeVolume(sudo: string): string {
     `${sudo}docker volume rm -f "$v" || exit`,
     `case $at in */"$v") ${sudo}rm -rf "$at" ;; esac`,
   ].join("; ");
+}
+
+/** The directory in a volume into which a copy or a restore writes. While it exists, the volume counts as empty. */
+export const stagingDirectory = ".consortium-incoming";
+
+/** Returns the command, without the name, that creates a volume for a copy. A teardown deletes it with the others. */
+export function createCopyVolume(stack: string, network: string): string {
+  const labels = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`, `${labelKey.role}=copy`];
+  return `docker volume create ${labels.map((label) => `--label ${quote(label)}`).join(" ")}`;
 }

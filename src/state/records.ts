@@ -18,10 +18,10 @@ export type State = readonly {
 export class StatusError extends Error {}
 
 /** The record of the state's format. Raise the number with every change that makes older states unreadable. */
-export const formatRecord = { name: "status-format", input: { format: 3 } } as const;
+export const formatRecord = { name: "status-format", input: { format: 4 } } as const;
 
 /** The last commit that handles each earlier format. Format 0 has no {@link formatRecord}. */
-const lastCommits = ["3b87ab20", "cbb5acf8", "ee88d609"];
+const lastCommits = ["3b87ab20", "cbb5acf8", "ee88d609", "7c58baf0"];
 
 /** The records of one kind of subject. */
 export interface RecordKind<Value> {
@@ -33,7 +33,8 @@ export interface RecordKind<Value> {
 /** Returns a record's resource name, e.g. `mychannel-channel-status`. */
 export const recordName = (kind: RecordKind<unknown>, subject: string) => `${subject}-${kind.name}-status`;
 
-const damaged = (name: string, problem: string) =>
+/** Returns the error for a record that cannot be used. */
+export const damaged = (name: string, problem: string) =>
   new StatusError(
     `the record ${name} in the state is ${problem}, so changes cannot be validated. Undo the edit of the state: pulumi stack import --file EARLIER_EXPORT`,
   );

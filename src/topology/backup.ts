@@ -89,3 +89,6 @@ export function repositoryOf(plan: Pick<Plan, "quorums">, service: PlannedServic
   const isShared = service.owner === undefined || backupMethodOf(plan, service) === "one member";
   return isShared ? "shared" : `owner-${service.owner}`;
 }
+
+/** Returns the end of a job's name. One without volumes only probes, and must not replace the job of a running backup. */
+export const jobSuffix = ({ volumes }: PlannedService) => (volumes.length > 0 ? "-restic" : "-probe");

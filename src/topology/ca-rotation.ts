@@ -62,3 +62,28 @@ export function phaseValues(desired: CaRotation | undefined) {
     allowed: "the phase in the Pulumi state, or the next one",
   };
 }
+
+/** A change of keys that has started and is not complete. */
+export interface PendingRotation {
+  readonly phase: string;
+  readonly message: string;
+  /** The command that continues it, without `--stack`. */
+  readonly command: string;
+}
+
+/** Describes a CA rotation unless it is complete. @param owner the argument of `certs rotate-ca`, if it takes one */
+export function pendingCaRotation(
+  started: CaRotation | undefined,
+  applied: CaRotation | undefined,
+  owner = "",
+): PendingRotation[] {
+  const isApplied = phaseCount(started) === phaseCount(applied);
+  if (!started || (isApplied && started.phase === "complete")) return [];
+  return [
+    {
+      phase: started.phase,
+      message: `the CA rotation${owner && ` of ${owner}`} has ${isApplied ? "applied" : "not finished"} its phase ${started.phase}`,
+      command: isApplied ? `npx consortium certs rotate-ca ${owner}`.trim() : "pulumi up",
+    },
+  ];
+}

@@ -4,6 +4,7 @@ import { locate } from "../config/servers.js";
 import { appliedResources } from "../state/applied.js";
 import { hasOwnParent } from "../state/component.js";
 import { nameIn } from "../state/export.js";
+import { restoreIn } from "../state/journal.js";
 import type { State } from "../state/records.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";
@@ -17,7 +18,6 @@ import {
   targetIdentities,
 } from "./identities.js";
 import type { Plan } from "./model/plan.js";
-import { isBeforeStart, restoreMarkerIn } from "./model/restore-marker.js";
 import { byName } from "./names.js";
 import { networkTypes } from "./networks.js";
 import { sshTarget } from "./plan.js";
@@ -49,7 +49,7 @@ export function checkChanges(
   const findings = [
     ...identityChanges(
       deployedIdentities(state),
-      isBeforeStart(restoreMarkerIn(state)) ? inRestore(identities) : identities,
+      restoreIn(state)?.isBeforeStart ? inRestore(identities) : identities,
     ),
     ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(planned, state) ?? []),
   ].map((one) => ({ ...one, path: locate(one.path, settings.inventory) }));

@@ -16,7 +16,7 @@ const selectionPoints = {
   // Selects the DeploymentTarget.
   "components/networks.ts": 1,
   // Selects the TargetOperations.
-  "src/cli/target.ts": 1,
+  "src/operations/target.ts": 1,
   // Selects a service's server or pod, which determines the Runtime and the Platform.
   "src/actions/gates/member.ts": 1,
   // These files select the RecordStore.
@@ -29,9 +29,9 @@ const branches = {
   // The stale state check is deferred only on servers.
   "components/revision.ts": 1,
   // An error from a cluster is rethrown unchanged, whereas errors from servers are collected.
-  "src/cli/operations/command-context.ts": 1,
+  "src/operations/command-context.ts": 1,
   // Rejects a cluster stack for commands that support only servers.
-  "src/cli/operations/stack-ref.ts": 1,
+  "src/operations/stack/stack-ref.ts": 1,
   // An exited pod was scaled to zero, so waiting for it is pointless.
   "src/actions/gates/probe-service.ts": 1,
   // Only servers have volume markers for services outside a quorum.
@@ -45,7 +45,7 @@ const otherReferences = {
   // The plan's digest includes the cluster settings.
   "components/revision.ts": 1,
   // The implementation for servers narrows the type of its argument.
-  "src/cli/servers/operations.ts": 1,
+  "src/operations/servers/operations.ts": 1,
   // So do the steps of FISCO BCOS, which runs only on servers.
   "src/actions/fisco/move.ts": 3,
   "src/actions/fisco/prepare.ts": 2,
@@ -113,8 +113,8 @@ test("generic code imports Kubernetes modules only in the listed places", () => 
       // Maps ClusterError to an exit status
       "src/cli/main.ts",
       // Probes the external addresses in the stack outputs, if there are any
-      "src/cli/operations/inspect/collect-status.ts",
-      "src/cli/target.ts",
+      "src/operations/inspect/collect-status.ts",
+      "src/operations/target.ts",
       // The registry of steps
       "src/actions/registry.ts",
       "src/actions/records/open.ts",

@@ -21,6 +21,7 @@ const product = under(
   "actions",
   "provider",
   "components",
+  "operations",
   "cli",
   "index.ts",
 );
@@ -64,22 +65,26 @@ describe("the layers", () => {
   });
 
   test("topology, config, state and runtime do not import higher layers", () => {
-    expect(crossing(under("topology"), under("artifacts", "actions", "components", "cli"))).toEqual([]);
+    expect(
+      crossing(under("topology"), under("artifacts", "actions", "components", "operations", "cli")),
+    ).toEqual([]);
     expect(
       crossing(
         under("config", "state", "runtime"),
-        under("topology", "artifacts", "actions", "components", "cli"),
+        under("topology", "artifacts", "actions", "components", "operations", "cli"),
       ),
     ).toEqual([]);
   });
 
   test("artifact readers do not import the runtime, higher layers or Pulumi", () => {
-    expect(crossing(under("artifacts"), under("runtime", "actions", "components", "cli"))).toEqual([]);
+    expect(
+      crossing(under("artifacts"), under("runtime", "actions", "components", "operations", "cli")),
+    ).toEqual([]);
     expect(crossing(under("artifacts"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
   test("steps and the CLI do not import components, and steps do not import Pulumi", () => {
-    expect(crossing(under("actions", "provider", "cli"), under("components"))).toEqual([]);
+    expect(crossing(under("actions", "provider", "operations", "cli"), under("components"))).toEqual([]);
     expect(crossing(under("actions"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
@@ -99,7 +104,15 @@ describe("the layers", () => {
 
 describe("network types", () => {
   const kindOf = (path: string) => /(?:^|\/)(fabric|fisco|wefe)\//.exec(path)?.[1];
-  const registries = ["src/config", "src/topology", "src/artifacts", "src/actions", "components", "src/cli"]
+  const registries = [
+    "src/config",
+    "src/topology",
+    "src/artifacts",
+    "src/actions",
+    "components",
+    "src/operations",
+    "src/cli",
+  ]
     .map((layer) => `${layer}/networks.ts`)
     .concat("src/actions/probes.ts");
   const toKind = arrows.filter(({ from, to }) => product(from) && kindOf(to) !== undefined);

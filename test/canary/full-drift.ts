@@ -1,5 +1,5 @@
 import { driftText } from "../../src/cli/commands/drift.js";
-import { desiredFromState } from "../../src/cli/operations/inspect/drift-desired.js";
+import { desiredFromState } from "../../src/operations/inspect/drift-desired.js";
 import type { StateExport } from "../../src/state/export.js";
 import { serverDrift } from "../../src/topology/drift/compare.js";
 import type { ActualServer, ContainerSettings, Desired } from "../../src/topology/drift/types.js";

@@ -1,5 +1,5 @@
-import { sizeText } from "../../src/cli/output/size.js";
-import { table } from "../../src/cli/output/table.js";
+import { sizeText } from "../../src/operations/text/size.js";
+import { table } from "../../src/operations/text/table.js";
 import { containerFilesLocation, serviceOfKey } from "./host.js";
 import type { SearchResult } from "./search.js";
 

@@ -7,7 +7,7 @@ import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { referenceHostNames } from "../../dev/lab/names.js";
-import { readEvents } from "../../src/cli/operations/event-file.js";
+import { readEvents } from "../../src/operations/event-file.js";
 import { newCanaryValue } from "../canary/canary.js";
 import {
   changedContainers,

@@ -15,7 +15,7 @@ import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { submit } from "../../src/actions/fisco/submit.js";
 import { cachePath } from "../../src/cli/checkout.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
-import { loadPlan, resolveStack } from "../../src/cli/operations/stack-ref.js";
+import { loadPlan, resolveStack } from "../../src/operations/stack/stack-ref.js";
 import type { ChainHealth } from "../../src/topology/fisco/health/evaluate.js";
 import { chainKey } from "../../src/topology/fisco/keys.js";
 import { free, observer } from "../../src/topology/fisco/membership.js";

@@ -20,7 +20,7 @@ import { up } from "../../dev/lab/kubernetes/up.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
 import type { PreflightReport } from "../../src/actions/preflight/report.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
-import type { StatsReport } from "../../src/cli/target-operations.js";
+import type { StatsReport } from "../../src/operations/target-operations.js";
 import { run, tryRun } from "../../src/runtime/process.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
 import { callWithBundle } from "./support/sdk.js";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { common } from "@hyperledger/fabric-protos";
 import { beforeEach, describe, expect, test } from "vitest";
 import { issue } from "../../dev/lab/stubs/testing/certificates.js";
-import { writeSetting } from "../../src/cli/operations/edit-stack-file.js";
+import { writeSetting } from "../../src/cli/stack-file/edit-stack-file.js";
 import { seal } from "../../src/topology/exchange.js";
 import { openGroups } from "../../src/topology/fabric/blocks/changes/partner-warnings.js";
 import { channelRoot, configOf, policyAt, settingsOf } from "../../src/topology/fabric/blocks/index.js";

@@ -51,7 +51,7 @@ test("a forced stop accepts the outage, after which the restart is allowed", asy
   const stack = threePeers();
   stack.nodes.get("c").status = "exited";
   await stack.expectRefusal("stop a.a.io", "channel trade is unavailable without a.a.io");
-  await stack.expectSuccess("stop a.a.io --force");
+  await stack.expectSuccess("stop a.a.io --accept outage");
   await stack.expectSuccess("restart a.a.io");
 });
 

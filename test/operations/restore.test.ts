@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import { fabricCommandHooks } from "../../src/cli/fabric/command-hooks.js";
+import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js";
 import { ofAnyRestore, ofNetworkRestore, oldServer, shareTrade, staleState } from "./support/refusals.js";
 import { FakeStack, type Situation, stackWithBackup } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
@@ -55,10 +55,10 @@ describe("a restore onto new servers", () => {
     await stack.expectRefusal(restore, reason);
   });
 
-  test("accepts an unreachable former server with --fenced", async () => {
+  test("accepts an unreachable former server with --accept unreachable-servers", async () => {
     const stack = await lostNetwork();
     stack.storage.formerServers.push({ ...oldServer, found: "unreachable" });
-    await stack.expectSuccess(`${restore} --fenced`);
+    await stack.expectSuccess(`${restore} --accept unreachable-servers`);
   });
 
   test("is refused if a partner is one block ahead, and otherwise confirms the orderers' start", async () => {
@@ -169,7 +169,7 @@ describe("a restore in place", () => {
     ],
     [
       "a ledger cannot be read",
-      "--ignore-ledger peer0",
+      "--accept unread-ledger:peer0",
       () => ledgerCheck().mockResolvedValue({ refused: [], unread: { peer0: "I/O error" } }),
     ],
     [

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { heldVariable } from "../../src/actions/gates/member.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

@@ -1,7 +1,5 @@
 import { expect, test, vi } from "vitest";
 import * as steps from "../../components/action.js";
-import { awaitRestore } from "../../components/await-restore.js";
-import { restoreMarkerType } from "../../src/topology/model/restore-marker.js";
 import { withCouchdb } from "../../src/topology/testing/stack.js";
 import { expectRestoreGate } from "./restoring.js";
 import { referencedStack } from "./stack.js";

@@ -1,6 +1,5 @@
 import { expect, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
-import { restoreMarkerType } from "../../src/topology/model/restore-marker.js";
 import { runProgram } from "./program.js";
 
 /** Runs the program while a restore writes, and expects the order: volumes, the step that fails, workloads. */

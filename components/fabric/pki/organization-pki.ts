@@ -56,6 +56,8 @@ export interface OrganizationPkiArgs {
   readonly given: ReadonlyMap<string, CertificateAuthorityArgs["given"]>;
   /** The TLS key generations of the nodes that must not get a new TLS key in this run, by name. */
   readonly pinned: ReadonlyMap<string, number>;
+  /** The pinned node whose next TLS key is created already, so that other owners can approve it. */
+  readonly proposing?: string | undefined;
 }
 
 /** The identity CA, TLS CA and issued certificates of an organisation whose keys this stack holds. */
@@ -70,6 +72,10 @@ export interface OrganizationPki extends PublicBundle {
   readonly requested: Readonly<Record<string, pulumi.Output<string>>>;
   /** The certificates of its nodes, admin and users, PEM. */
   readonly identities: readonly pulumi.Output<string>[];
+  /** Returns CRLs that list these keys, one from each trusted CA. */
+  crlsOf(revoked: readonly Revocation[]): pulumi.Output<string>[];
+  /** A certificate for the next TLS key of the `proposing` node, if it is one of this organisation. */
+  readonly proposedCertificate: pulumi.Output<string> | undefined;
   /** Expiry date by certificate name. */
   readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
   /** The client certificate for the admin port of the organisation's orderers, if they have that port. Secret. */
@@ -127,12 +133,20 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       args.pinned.get(name) ?? generationIn(args.tlsKeys, name),
     ]),
   );
+  const proposed = generationIn(args.tlsKeys, args.proposing ?? "");
+  let proposedCertificate: pulumi.Output<string> | undefined;
   for (const { identity, generation, resource } of args.tlsKeys)
-    if (generation !== (tlsGenerations.get(identity) ?? generation)) tlsCa.retire(resource);
+    if (
+      generation !== (tlsGenerations.get(identity) ?? generation) &&
+      (identity !== args.proposing || generation !== proposed)
+    )
+      tlsCa.retire(resource);
   // Both CAs of a rotation list all serial numbers. Each number was issued by only one of them.
-  const [crl, otherCrl] = [ca, otherCa].map((one) =>
-    args.revoked.length > 0 ? one?.sign((signer) => issueCrl(signer, args.revoked)) : undefined,
-  );
+  const crlsOf = (revoked: readonly Revocation[]) =>
+    revoked.length > 0
+      ? [ca, otherCa].flatMap((one) => one?.sign((signer) => issueCrl(signer, revoked)) ?? [])
+      : [];
+  const [crl, otherCrl] = crlsOf(args.revoked);
   if (crl) found.set(material.crl(organization), crl);
   if (otherCrl) found.set(material.otherCrl(organization), otherCrl);
 
@@ -145,13 +159,19 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       generation: generationOf(node.name),
     });
     identities.push(identity.certificatePem);
-    const server = tlsCa.issue(`${node.name}-tls`, {
+    const leaf = {
       commonName: node.name,
       organization: domain,
       profile: profiles.tls,
       ...certificateNames(node.name, node.addresses),
-      generation: tlsGenerations.get(node.name),
-    });
+    };
+    const server = tlsCa.issue(`${node.name}-tls`, { ...leaf, generation: tlsGenerations.get(node.name) });
+    if (node.name === args.proposing)
+      proposedCertificate = tlsCa.issue(`${node.name}-tls`, {
+        ...leaf,
+        generation: proposed,
+        suffix: "-proposed",
+      }).certificatePem;
     found.set(material.certificate(node.name), identity.certificatePem);
     found.set(material.key(node.name), identity.keyPem);
     found.set(material.tlsCertificate(node.name), server.certificatePem);
@@ -201,6 +221,8 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   return {
     ...(ordererAdmin ? { ordererAdmin } : {}),
     material: found,
+    crlsOf,
+    proposedCertificate,
     people: users,
     requested,
     identities,

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type Document, parseDocument } from "yaml";
-import { partnerOverride } from "../../../src/actions/partners.js";
+import { withAccepted } from "../../../src/actions/risks.js";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
 import { labEnvironment } from "../environment.js";
@@ -18,9 +18,7 @@ const pathOf = (program: Program) => (program === "pulumi" ? program : checkoutP
 
 /** Runs commands with the variable that the partner checks recommend. */
 export async function ignoringPartners<T>(stack: string, commands: () => Promise<T>): Promise<T> {
-  const [variable = "", value] = partnerOverride(stack).split("=");
-  process.env[variable] = value;
-  return commands().finally(() => delete process.env[variable]);
+  return withAccepted(stack, ["partner-outage", "partner-fork"], commands);
 }
 
 /** An owner's own Pulumi project, with its own state backend and passphrase. Its stack has the owner's name. */

@@ -4,8 +4,6 @@ import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { markerDirectory } from "../../topology/drift/marker.js";
 import type { ActualServer, Desired } from "../../topology/drift/types.js";
-import { hibernationFile } from "../records/hibernation.js";
-import { isMigrating } from "../records/migration.js";
 import { toActualContainer } from "./inspected.js";
 
 /** The SHA-256 hash of empty input. It indicates an unreadable file, because uploaded files are never empty. */
@@ -59,8 +57,6 @@ export function probeScript(desired: Desired, server: string, root = ""): string
     "    esac",
     '  done <"$stamp"',
     "done",
-    `if [ -f ${quote(hibernationFile(desired.stack, root))} ]; then echo hibernated; fi`,
-    `if ${isMigrating(desired.stack, root)}; then echo migrating; fi`,
     `for stamp in ${quote(`${state}/bootstrapped`)}/*.json; do`,
     '  [ -f "$stamp" ] || continue',
     "  name=${stamp##*/}",
@@ -82,7 +78,6 @@ export function parseProbe(printed: string): ActualServer {
   const holds: Record<string, boolean> = {};
   const bootstrapped: Record<string, string> = {};
   let owner: string | undefined;
-  let power: ActualServer["power"] = "awake";
   for (const line of printed.split("\n").filter((one) => one !== "")) {
     const [word = "", first = "", second = "", third = ""] = words(line);
     if (word === "container") {
@@ -94,7 +89,6 @@ export function parseProbe(printed: string): ActualServer {
     else if (word === "volume") volumes[first] = second === "<no" ? "" : second;
     else if (word === "bridge")
       bridges[first] = { subnet: second, network: third.startsWith("<no") ? "" : third };
-    else if (word === "hibernated" || word === "migrating") power = word;
     else if (word === "owner") owner = first;
     else if (word === "script") scripts[first] = second;
     else if (word === "file") {
@@ -111,7 +105,7 @@ export function parseProbe(printed: string): ActualServer {
     else throw new Error(`unexpected probe output: ${line.slice(0, 80)}`);
   }
   return {
-    ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, bootstrapped, power },
+    ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, bootstrapped },
     ...(owner === undefined ? {} : { owner }),
   };
 }

@@ -4,7 +4,6 @@
  */
 
 import type { CollectionSettings } from "../../config/fabric/schema.js";
-import type { Host } from "../../runtime/host.js";
 import type { HostOrPod } from "../../runtime/pod.js";
 import type { ServiceLocation } from "../../runtime/runtime.js";
 import type {
@@ -182,7 +181,8 @@ export interface ConfigureChannelSecrets {
 /** `gate:Migration`: verifies that `npx consortium migrate` has completed. Result: the transition. */
 export interface MigratedSpec {
   readonly stack: string;
-  readonly servers: readonly Host[];
+  /** When the migration started, if the journal lists it as done. */
+  readonly since?: string | undefined;
   readonly direction: ForwardDirection;
   /** The expected transition, without a timestamp. */
   readonly transition: Transition<FabricGenesisSettings>;

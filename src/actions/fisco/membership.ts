@@ -19,7 +19,6 @@ import type { Action } from "../action.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
 import { createUpLease, requireLease, withLease } from "../records/lease.js";
-import { readStoredState, refuseHibernated } from "../records/stored-state.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
 import { submit } from "./submit.js";
@@ -72,7 +71,6 @@ export const fiscoMembership: Action<
       const health = await observeChain(spec, runtime);
       // A broken member is replaced first, because the changes may need it.
       if (before !== undefined && isBroken(withLeaving(spec), before, health)) return {};
-      refuseHibernated(spec.quorum, await readStoredState(spec.quorum, connections));
       const { change, unmet, waiting: found = [] } = nextChange(withLeaving(spec), health, nodes, 0);
       const waiting =
         change || unmet.length > 0

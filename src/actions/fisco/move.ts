@@ -1,17 +1,18 @@
-import { PassThrough } from "node:stream";
+import { isDeepStrictEqual } from "node:util";
 import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { noLimit } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { poll } from "../../runtime/poll.js";
-import { logProgress, logWarning } from "../../runtime/scope.js";
-import { asRoot, outputOf } from "../../runtime/shell.js";
+import { logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { incompleteMarker as marker, volumeDirectory } from "../../runtime/volume-directory.js";
+import { stagingDirectory, volumeDirectory } from "../../runtime/volume-directory.js";
 import { observer, standingOf } from "../../topology/fisco/membership.js";
 import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
 import type { FiscoNode } from "../../topology/fisco/types.js";
+import type { CopiedVolume } from "../copy-volume.js";
+import { checksums, copyVolume, dockerVolume } from "../copy-volume.js";
 import { runContainerAction } from "../gates/container-action.js";
 import { confirmationMs } from "../gates/observe-members.js";
 import { acceptScript } from "../records/bootstrap-marker.js";
@@ -34,8 +35,8 @@ export interface Move {
 
 /**
  * Takes a node out of consensus, stops it and fills its new volume. The update then replaces its container, and the
- * membership step restores its role. The old volume is never changed. Safe to repeat after
- * {@link discardIncompleteCopy}. Requires the lease.
+ * membership step restores its role. The old volume is never changed. A repeated call resumes
+ * the copy. Requires the lease.
  * @throws Error with the remedy. A node that was stopped is started again
  */
 export async function moveNode(
@@ -69,7 +70,7 @@ export async function moveNode(
         "Next: mount its disk or, if the ledger is lost, set onMove: resync. Then run pulumi up again.",
     );
   const copies = method === "copy" && old.hasData && !now.hasData;
-  if (copies && now.freeKiB < old.usedKiB * 1.1)
+  if (copies && now.freeKiB + now.usedKiB < old.usedKiB * 1.1)
     throw new Error(
       `${from.name} was not moved: its ledger has ${mebibytes(old.usedKiB)}, but ${target} has only ${mebibytes(now.freeKiB)} free.\n` +
         "Next: choose a larger disk, or revert the change.",
@@ -88,13 +89,13 @@ export async function moveNode(
   const container = { ...from, stopSeconds: 60 };
   if (old.mounted) await runContainerAction("stop", container, runtime);
   try {
-    if (copies) await copy(source, target, old.usedKiB);
+    if (copies) await copyVolume(await source.open(), await target.open(), "delete");
     // The volume holds an earlier copy. The node can catch up from there only if the other nodes have the ledger.
     else if (
       !replicated &&
       old.hasData &&
       now.hasData &&
-      (await source.checksum()) !== (await target.checksum())
+      !isDeepStrictEqual(await source.checksums(), await target.checksums())
     )
       throw new Error(`${target} holds other data than ${source}. If it is out of date, delete its files`);
     if (method === "resync" && !now.hasData)
@@ -139,18 +140,11 @@ async function leaveConsensus(
 
 /** Empties a node's volume if it holds an incomplete copy. Requires the lease. */
 export async function discardIncompleteCopy(member: GateMember, connections: ConnectionPool): Promise<void> {
-  const script = `[ ! -e ${marker} ] || { find . -mindepth 1 ! -name ${marker} -delete; rm ${marker}; }`;
-  await new Ledger(member, connections).run("clearing", script);
-}
-
-async function copy(source: Ledger, target: Ledger, sizeKiB: number): Promise<void> {
-  logProgress(`waiting for the copy of ${mebibytes(sizeKiB)} from ${source} to ${target}`);
-  await target.run("marking", `touch ${marker}; sync .`);
-  await source.copyTo(target);
-  logProgress(`waiting for the checksums of ${source} and ${target}`);
-  const [expected, found] = await Promise.all([source.checksum(), target.checksum()]);
-  if (expected !== found) throw new Error(`the copy in ${target} differs from ${source}`);
-  await target.run("completing", `sync -f .; rm ${marker}; sync .`);
+  const { shell } = await new Ledger(member, connections).open();
+  await shell(
+    `[ ! -e ${stagingDirectory} ] || { find . -mindepth 1 ! -name ${stagingDirectory} -delete; rmdir ${stagingDirectory}; }`,
+    { timeoutSeconds: noLimit },
+  );
 }
 
 function mebibytes(kibibytes: number): string {
@@ -180,7 +174,7 @@ class Ledger {
       "set -eu",
       `mounted=$(${list} -a); running=$(${list}); echo "\${mounted:-no} \${running:-no}"`,
       `at=$(${volumeDirectory(this.#volume)}) && cd "$at" 2>/dev/null || exit 0`,
-      `if [ -z "$(ls -A)" ]; then echo no; else echo yes; fi`,
+      `if [ -z "$(ls -A)" ] || [ -e ${stagingDirectory} ]; then echo no; else echo yes; fi`,
       "du -sk . 2>/dev/null | cut -f1; df -Pk . | awk 'NR == 2 { print $4 }'",
     ].join("\n");
     const printed = await this.#connections.runAsRoot(
@@ -198,44 +192,11 @@ class Ledger {
     };
   }
 
-  /** Runs a script in the volume's directory, without a time limit. */
-  async run(action: string, script: string, streams = {}): Promise<string> {
-    const server = asHost(this.#member.server);
-    const command = `set -eu; export LC_ALL=C; at=$(${volumeDirectory(this.#volume)}); cd "\${at:?}"; ${script}`;
-    const connection = await this.#connections.to(server);
-    const result = await connection.exec(asRoot(server.ssh.user, command), {
-      ...streams,
-      timeoutSeconds: noLimit,
-    });
-    return outputOf(server.name, `${action} volume ${this.#volume}`, result);
+  open(): Promise<CopiedVolume> {
+    return dockerVolume(asHost(this.#member.server), this.#volume, this.#connections);
   }
 
-  /** Returns one digest of the names and contents of all files. @throws Error if one is a link or a special file */
-  checksum(): Promise<string> {
-    return this.run(
-      "verifying",
-      `[ -z "$(find . ! -type f ! -type d)" ] || { echo "it contains a link or a special file" >&2; exit 1; }
-sums=$(find . -type f ! -name ${marker} -exec sha256sum {} +); printf '%s\\n' "$sums" | sort | sha256sum`,
-    );
-  }
-
-  /** Copies the files. Between servers, they pass through this machine, because servers cannot log in to each other. */
-  async copyTo(target: Ledger): Promise<void> {
-    if (target.#member.server.name === this.#member.server.name) {
-      await target.run("filling", `from=$(${volumeDirectory(this.#volume)}); cp -a "\${from:?}/." .`);
-      return;
-    }
-    const stream = new PassThrough();
-    const failed = new AbortController();
-    const { signal } = failed;
-    const onStdout = (chunk: Buffer) => new Promise((resolve) => stream.write(chunk, resolve));
-    try {
-      await Promise.all([
-        this.run("reading", "tar -cf - .", { onStdout, signal }).then(() => stream.end()),
-        target.run("filling", "tar -xf - --numeric-owner --no-same-permissions", { stdin: stream, signal }),
-      ]);
-    } finally {
-      failed.abort();
-    }
+  async checksums() {
+    return checksums((await this.open()).shell, ".");
   }
 }

@@ -11,7 +11,7 @@ import type { Action } from "../action.js";
 import { runContainerAction } from "../gates/container-action.js";
 import { confirmationMs } from "../gates/observe-members.js";
 import { createUpLease, withLease } from "../records/lease.js";
-import { readStoredState, refuseHibernated } from "../records/stored-state.js";
+import { readStoredState } from "../records/stored-state.js";
 import type { GateMember } from "../specs.js";
 import {
   applyMembership,
@@ -53,16 +53,14 @@ export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly so
           ),
         );
       for (const member of reachable) await createDirectory(member, directories[member.name], connections);
-      const withUpLease = (work: () => Promise<unknown>) => {
-        refuseHibernated(quorum, found);
-        return withLease(createUpLease(quorum), connections, "give back", work);
-      };
+      const withUpLease = (work: () => Promise<unknown>) =>
+        withLease(createUpLease(quorum), connections, "give back", work);
       // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
       const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
       if (!hasData && !move && previousVersion === undefined && found.unreachable.size === 0) return;
-      const empty = reachable.filter(
-        ({ server, volumes }) => found.kept.get(server.name)?.volumes[volumes[0] ?? ""] === "empty",
-      );
+      const empty = reachable
+        .filter(({ name }) => move?.method !== "copy" || move.to.name !== name)
+        .filter(({ server, volumes }) => found.kept.get(server.name)?.volumes[volumes[0] ?? ""] === "empty");
       // Without the lease, the copy might belong to an update that is still running.
       if (empty.length > 0)
         await withUpLease(() =>

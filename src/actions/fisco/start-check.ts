@@ -25,8 +25,8 @@ import type { FiscoPlan, PartnerNode } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { WaitError, waitUntil } from "../gates/wait.js";
-import { hasPartnerOverride, partnerOverride } from "../partners.js";
 import { volumeState } from "../records/bootstrap-marker.js";
+import { acceptance, acceptedIn } from "../risks.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
 
@@ -107,13 +107,13 @@ async function compareWithPartners(
   const node = nodes.find(({ name }) => name === chosen?.name);
   const problems = node ? await fetchBlocks(node, others) : ["no ledger of this stack can be read"];
   if (problems.length === 0) return;
-  if (!hasPartnerOverride(stack))
+  if (!acceptedIn(stack).includes("partner-fork"))
     throw new Error(
       [
         "The nodes were not started: another owner may have blocks that they lack.",
         ...problems.map((problem) => `  ${problem}`),
         'Next: ask the partners to start their nodes, and run the command again; see "Recover the founder\'s ledgers" in docs/guides/partners-fisco.md.',
-        `Only if no node was restored from a backup or a disk snapshot, run it with ${partnerOverride(stack)}`,
+        `Only if no node was restored from a backup or a disk snapshot, run it with ${acceptance(stack, "partner-fork")}`,
       ].join("\n"),
     );
   for (const problem of problems) logWarning(problem);
@@ -181,7 +181,7 @@ async function synchronize(
   }).catch((error: unknown) => {
     throw new Error(
       `The nodes were not started: ${targets.join(", ")} did not fetch the blocks up to ${height} from ${source} (${messageOf(error)}).\n` +
-        `Next: check the p2p ports. If one of these nodes still runs with old certificates, stop it: npx consortium stop NODE --force --stack ${stack}\n` +
+        `Next: check the p2p ports. If one of these nodes still runs with old certificates, stop it: npx consortium stop NODE --accept outage --stack ${stack}\n` +
         'Then run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
     );
   });
@@ -242,7 +242,7 @@ class ProbedNode {
           return { ...node(), ...(await this.#identity()), height: 0, empty: true };
         if (this.#status === "absent" && !this.#source)
           throw new Error(
-            "its container does not exist. If the network is hibernated, run npx consortium wake --force first. Then run pulumi up --refresh",
+            "its container does not exist. If the network is hibernated, run npx consortium wake --accept lower-heights first. Then run pulumi up --refresh",
           );
         if (this.#status === "restarting") {
           this.#crashLooping = true;

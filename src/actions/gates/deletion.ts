@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,20 +23,6 @@ export const allowed = "allowed";
 /** Returns the path of the Unix socket on which a network's Pulumi program listens during an update. */
 export function deletionSocket(network: string): string {
   return join(tmpdir(), `consortium-${network}.sock`);
-}
-
-/** Returns the path of the Pulumi program's PID file. */
-export function programFile(network: string): string {
-  return `${deletionSocket(network)}.pid`;
-}
-
-/** Returns the ID of the running Pulumi program, in the format of `currentProcessId`, or undefined if unknown. */
-export function runningProgram(network: string): string | undefined {
-  try {
-    return readFileSync(programFile(network), "utf8") || undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 /**

@@ -55,14 +55,3 @@ export function watchedQuorum(
     ...(shared && { shared }),
   };
 }
-
-/**
- * The environment variable that lists the members that an update must leave unchanged. `consortium replace` sets it
- * until the rebuilt member can vote.
- */
-export const heldVariable = "CONSORTIUM_HELD_MEMBERS";
-
-/** Returns the names of the members that this update leaves unchanged. */
-export function heldMembers(): string[] {
-  return process.env[heldVariable]?.split(",").filter(Boolean) ?? [];
-}

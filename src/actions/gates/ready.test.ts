@@ -5,14 +5,7 @@ import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Health } from "../../topology/quorum/rules.js";
 import type { BootstrapMarker, StoredQuorumState } from "../records/bootstrap-marker.js";
-import { hibernationFile } from "../records/hibernation.js";
-import { refuseHibernated } from "../records/stored-state.js";
-import {
-  refuseConcurrentChanges,
-  refuseDataLoss,
-  refuseMigrating,
-  requireAppendOnlyMembers,
-} from "./ready.js";
+import { refuseConcurrentChanges, refuseDataLoss, requireAppendOnlyMembers } from "./ready.js";
 import { quorum } from "./testing.js";
 
 const markerFor = (...names: string[]): BootstrapMarker => ({

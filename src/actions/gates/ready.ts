@@ -7,18 +7,12 @@ import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
 import type { Action } from "../action.js";
 import { loadQuorumProbe } from "../probes.js";
 import { createUpLease, withLease } from "../records/lease.js";
-import { migrationFile } from "../records/migration.js";
 import type { StoredStateByServer } from "../records/record-store.js";
-import {
-  bootstrapMarkersIn,
-  isBootstrapping,
-  readStoredState,
-  refuseHibernated,
-} from "../records/stored-state.js";
+import { bootstrapMarkersIn, isBootstrapping, readStoredState } from "../records/stored-state.js";
+import { runningUpdate } from "../running-update.js";
 import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { runContainerAction } from "./container-action.js";
-import { heldMembers } from "./member.js";
 import { observe } from "./observe.js";
 import { WaitError, waitUntil } from "./wait.js";
 import { failureText } from "./wait-or-explain.js";
@@ -36,8 +30,6 @@ export const ready: Action<
     withRuntime(async (runtime, connections) => {
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
-      refuseHibernated(quorum, found);
-      refuseMigrating(quorum, found);
       const { rules } = await loadQuorumProbe(quorum.kind);
       const names = quorum.members.map(({ name }) => name);
       if (isBootstrapping(found))
@@ -111,7 +103,9 @@ async function waitUntilReplaceable(
     logProgress: (line) => logProgress(`waiting ${line}`),
     probe: async () => {
       health = await observe(quorum, runtime);
-      const changing = changingMembers(quorum, health).filter((name) => !heldMembers().includes(name));
+      const changing = changingMembers(quorum, health).filter(
+        (name) => !runningUpdate(quorum.network).mode?.held?.includes(name),
+      );
       const observed = health;
       refuseConcurrentChanges(
         alone,
@@ -173,23 +167,6 @@ function startingMembers(quorum: GateQuorum, health: Health) {
   return quorum.members
     .filter((member) => isStarting(member.name) && !isUp(member, health))
     .map(({ name }) => ({ member: name, condition: whyDown({ name }, health) }));
-}
-
-/**
- * Fails if a migration is in progress, even if the migration command is not running at the moment.
- * @throws Error with the remedy.
- */
-export function refuseMigrating(
-  quorum: GateQuorum,
-  { kept }: StoredStateByServer,
-  command = "pulumi up",
-): void {
-  const servers = [...kept].filter(([, { migrating }]) => migrating).map(([server]) => server);
-  if (servers.length === 0) return;
-  throw new Error(
-    `${quorum.name}: a migration of the network is not finished (${migrationFile(quorum.stack)} on ${servers.join(", ")}); nothing was changed.\n` +
-      `Next: npx consortium status shows the command that resumes the migration or rolls it back (--back). Then run ${command} again.`,
-  );
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { KubernetesObject } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
+import { ignoring } from "../../runtime/kubernetes/errors.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { changeRecords, type Records, readRecords, recordIn } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
@@ -18,6 +19,10 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
         const { taken, set } = planAcquire(records, names, { holder, seconds, now: Date.now() });
         found = taken;
         return set;
+      }).catch((error: unknown) => {
+        // A restore starts without records, and a renewal acquires the lease once they exist.
+        if (!quorums.every(({ isOptional }) => isOptional)) throw error;
+        return ignoring(404)(error);
       });
       return [{ server: cluster.context, ...found }];
     },

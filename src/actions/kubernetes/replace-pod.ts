@@ -8,7 +8,7 @@ import { type GateSecrets, withClient } from "../gates/client-port.js";
 import { waitUntilStoppable } from "../gates/quorum-check.js";
 import { waitUntil } from "../gates/wait.js";
 import { createUpLease, withLease } from "../records/lease.js";
-import { isBootstrapping, readStoredState, refuseHibernated } from "../records/stored-state.js";
+import { isBootstrapping, readStoredState } from "../records/stored-state.js";
 import type { GateQuorum } from "../specs.js";
 
 /** A member whose StatefulSet was created or changed. */
@@ -32,7 +32,6 @@ export const replacePod: Action<ReplacePodSpec, GateSecrets, { readonly containe
       if (previous?.container === container) return { container };
       const quorum = withClient(rest.quorum, secrets);
       const kept = await readStoredState(quorum, connections);
-      refuseHibernated(quorum, kept);
       await waitUntilObserved(pod, quorum.deadlineSeconds);
       const { workload, pod: old } = await findPod(pod);
       if (old && old.metadata?.annotations?.[specAnnotation] !== spec) {

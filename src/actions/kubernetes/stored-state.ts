@@ -39,7 +39,6 @@ export async function readStoredStateInCluster(
         volumes: volumesOf(member, records, claims, pods[index]),
         accepted: records[acceptedKey(member.name)] ? [member.name] : [],
         ...(stamp ? { stamp } : {}),
-        ...(records.hibernation ? { hibernated: true } : {}),
       },
     ]),
   );

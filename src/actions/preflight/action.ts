@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { lostServerVariable } from "../../topology/monitoring/roles.js";
 import type { Action } from "../action.js";
+import { runningUpdate } from "../running-update.js";
 import type { PreflightSpec } from "../specs.js";
 import type { PullLogin } from "./check-images.js";
 import { countReports, openReports, renderReports, worst } from "./report.js";
@@ -22,7 +22,9 @@ export const preflight: Action<
   PreflightResult
 > = {
   async run({ servers: all }, { login }, previous) {
-    const servers = all.filter(({ server }) => server.name !== process.env[lostServerVariable]);
+    const servers = all.filter(
+      ({ server, network = "" }) => server.name !== runningUpdate(network).mode?.lostServer,
+    );
     const due = dueServers(servers, previous);
     const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));
     const open = openReports(reports);

@@ -1,9 +1,7 @@
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import { incompleteMarker, volumeDirectory } from "../../runtime/volume-directory.js";
+import { stagingDirectory, volumeDirectory } from "../../runtime/volume-directory.js";
 import type { GateMember, GateQuorum } from "../specs.js";
-import { hibernationFile } from "./hibernation.js";
-import { isMigrating } from "./migration.js";
 
 /** A quorum's bootstrap marker, stored on each member's server. After bootstrap, members are replaced one at a time. */
 export interface BootstrapMarker {
@@ -27,10 +25,6 @@ export interface StoredQuorumState {
   readonly volumes: Readonly<Record<string, "absent" | "empty" | "data">>;
   /** Members that the operator has allowed to start with an empty volume. */
   readonly accepted: readonly string[];
-  /** Set if the network is hibernated and `wake` has not yet verified its block heights. */
-  readonly hibernated?: true;
-  /** A network-wide migration is in progress. */
-  readonly migrating?: true;
 }
 
 /** Returns a script that records the operator's consent to start a member with an empty volume. */
@@ -58,8 +52,6 @@ export function readScript(quorum: GateQuorum, volumes: readonly string[], root 
   return [
     "set -eu",
     `if [ -f ${quote(`${kept}.json`)} ]; then echo "stamp $(cat ${quote(`${kept}.json`)})"; fi`,
-    `if [ -f ${quote(hibernationFile(quorum.stack, root))} ]; then echo hibernated yes; fi`,
-    `if ${isMigrating(quorum.stack, root)}; then echo migrating yes; fi`,
     ...quorum.members.map(
       ({ name }) =>
         `if [ -e ${quote(`${kept}.accept-empty-${name}`)} ]; then echo accepted ${quote(name)}; fi`,
@@ -73,7 +65,7 @@ export function readScript(quorum: GateQuorum, volumes: readonly string[], root 
 export function volumeState(volume: string): string {
   return [
     `if at=$(${volumeDirectory(volume)} 2>/dev/null); then`,
-    `if [ -n "$(ls -A "$at" 2>/dev/null)" ] && [ ! -e "$at/${incompleteMarker}" ]; then echo data; else echo empty; fi`,
+    `if [ -n "$(ls -A "$at" 2>/dev/null)" ] && [ ! -e "$at/${stagingDirectory}" ]; then echo data; else echo empty; fi`,
     "else echo absent; fi",
   ].join("\n");
 }
@@ -82,13 +74,12 @@ export function volumeState(volume: string): string {
 export function parseStoredState(printed: string): StoredQuorumState {
   const volumes: Record<string, "absent" | "empty" | "data"> = {};
   const accepted: string[] = [];
-  const state: { stamp?: BootstrapMarker; hibernated?: true; migrating?: true } = {};
+  const state: { stamp?: BootstrapMarker } = {};
   for (const line of printed.split("\n")) {
     const at = line.indexOf(" ");
     const [word, rest] = [line.slice(0, at), line.slice(at + 1)];
     if (word === "stamp") state.stamp = JSON.parse(rest) as BootstrapMarker;
     else if (word === "accepted") accepted.push(rest);
-    else if (word === "hibernated" || word === "migrating") state[word] = true;
     else if (word === "absent" || word === "empty" || word === "data") volumes[rest] = word;
   }
   return { volumes, accepted, ...state };

@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { Hibernation } from "./hibernation.js";
 import { parseRecord, readRecordScript, writeRecordScript } from "./server-record.js";
 
 let root = "";

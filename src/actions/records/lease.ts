@@ -5,7 +5,7 @@ import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { currentProcessId, hasExited } from "../../runtime/process-id.js";
 import { currentScope, logProgress } from "../../runtime/scope.js";
 import { unlessAborted } from "../../runtime/ssh/on-abort.js";
-import { runningProgram } from "../gates/deletion.js";
+import { hasRunner, runningUpdate } from "../running-update.js";
 import type { GateQuorum } from "../specs.js";
 import type { Holder } from "./lease-scripts.js";
 import { recordStoreOf } from "./open.js";
@@ -42,9 +42,9 @@ export function createCommandLease(command: string, { stack, quorums }: Omit<Lea
 
 /** Creates the lease of `pulumi up`, shared by its gates. Pulumi's own lock allows only one `up` per stack. */
 export function createUpLease(quorum: GateQuorum): Lease {
-  const program = runningProgram(quorum.network);
+  const { process: program, mode } = runningUpdate(quorum.network);
   const holder = { ...holderOf("pulumi up", "pulumi-up"), ...(program ? { process: program } : {}) };
-  return { stack: quorum.stack, quorums: [quorum], holder };
+  return { stack: quorum.stack, quorums: [quorum], holder, ...(mode && { inherited: mode }) };
 }
 
 function holderOf(command: string, id: string): Holder {
@@ -63,6 +63,10 @@ export async function withLease<T>(
   after: "give back" | "pass on",
   work: () => Promise<T>,
 ): Promise<T> {
+  if (lease.inherited) {
+    if (!hasRunner(lease.inherited)) throw new LeaseError(lostText);
+    return work();
+  }
   const members = lease.quorums.flatMap((quorum) => quorum.members);
   const store = recordStoreOf({ stack: lease.stack, members }, connections);
   const term = { until: 0 };

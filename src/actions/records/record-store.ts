@@ -2,6 +2,7 @@ import type { ServerOutput } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
 import type { SshError } from "../../runtime/ssh/index.js";
+import type { UpdateMode } from "../../state/journal.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
@@ -59,6 +60,8 @@ export interface Lease {
   /** An optional quorum is leased on the servers that respond. Its holder counts the other members as down. */
   readonly quorums: readonly (Pick<WatchedQuorum, "name" | "members"> & { readonly isOptional?: boolean })[];
   readonly holder: Holder;
+  /** Set if the runner of this update holds the lease already. */
+  readonly inherited?: UpdateMode;
 }
 
 /** A lease was refused or lost. */
@@ -69,8 +72,7 @@ export interface StoredStateByServer {
   readonly kept: ReadonlyMap<string, StoredQuorumState>;
   /** Unreachable servers, with the reason. */
   readonly unreachable: ReadonlyMap<string, SshError>;
-  /** The path of the hibernation record, if it is a file. */
-  readonly hibernationFile?: string;
+
   /** Set if a volume's state is only assumed until its member has tried to start. */
   readonly provisional?: true;
 }

@@ -9,7 +9,6 @@ import { quote, type SshError } from "../../runtime/ssh/index.js";
 import { stateDirectory, storedPaths } from "../../runtime/stored-names.js";
 import type { GateQuorum } from "../specs.js";
 import { parseStoredState, readScript, type StoredQuorumState, writeScript } from "./bootstrap-marker.js";
-import { hibernationFile } from "./hibernation.js";
 import { acquireScript, parseAcquireResult, releaseScript } from "./lease-scripts.js";
 import {
   type Lease,
@@ -126,7 +125,7 @@ async function readQuorumState(
         `${server}: the bootstrap marker of ${quorum.name} belongs to another network (${stamp.network}, expected ${quorum.network}). ` +
           `Use the Pulumi state that created that network, or remove that network from this server first. The data of two networks must not be mixed`,
       );
-  return { kept, unreachable, hibernationFile: hibernationFile(quorum.stack) };
+  return { kept, unreachable };
 }
 
 /** A server's output, or the reason for its failure. */

@@ -36,22 +36,3 @@ export function isBootstrapping(found: StoredStateByServer): boolean {
     { cause },
   );
 }
-
-/**
- * Fails if the network is hibernated. The services are stopped intentionally, and replacing one of them would start it
- * on its own, before its block height has been compared with the recorded one.
- * @throws Error with the remedy.
- */
-export function refuseHibernated(
-  quorum: GateQuorum,
-  { kept, hibernationFile }: StoredStateByServer,
-  command = "pulumi up",
-): void {
-  const servers = [...kept].filter(([, { hibernated }]) => hibernated).map(([server]) => server);
-  if (servers.length === 0) return;
-  const where = hibernationFile ? ` (${hibernationFile} on ${servers.join(", ")})` : "";
-  throw new Error(
-    `${quorum.name}: the network is hibernated${where}; nothing was changed.\n` +
-      `Next: npx consortium wake   then run ${command} again.`,
-  );
-}

@@ -1,11 +1,11 @@
 import type { CaRotation } from "../../config/ca-rotation.js";
+import { table } from "../../operations/text/table.js";
 import { logProgress } from "../../runtime/scope.js";
 import { nextPhase, phaseCount } from "../../topology/ca-rotation.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { extendedHelp, extensionsFor, fromOption } from "../command-extension.js";
 import { certificateCommands, certificateExtensions } from "../networks.js";
-import { writeSetting } from "../operations/edit-stack-file.js";
-import { table } from "../output/table.js";
+import { writeSetting } from "../stack-file/edit-stack-file.js";
 
 const listDetails = `
 Reads the certificates from the Pulumi state, without contacting any server. Each has one of these statuses:

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { fail, pass, warn, withSubject } from "../../actions/preflight/report.js";
+import { resolveStack } from "../../operations/stack/stack-ref.js";
 import { checkoutPath } from "../checkout.js";
-import { resolveStack } from "../operations/stack-ref.js";
 import { isNoStack, preflightDocument, preflightExitStatus, preflightText } from "./check.js";
 
 const valid = pass("clock", "right", "within 1 s of this machine");

@@ -6,16 +6,16 @@ import {
   type Verdict,
   worst,
 } from "../../actions/preflight/report.js";
+import { type ExitStatus, UsageError } from "../../operations/errors.js";
+import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
+import { callBackend } from "../../operations/stack/pulumi.js";
+import { loadPlanAndSettings, type StackRef } from "../../operations/stack/stack-ref.js";
+import { operationsOf } from "../../operations/target.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { type Paint, plain, type Style, table } from "../../operations/text/table.js";
 import { lastLines } from "../../runtime/process.js";
 import { networkOf, type StateExport } from "../../state/export.js";
-import { type ExitStatus, UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { callBackend } from "../operations/pulumi.js";
-import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
-import { joinLines } from "../output/output.js";
-import { type Paint, plain, type Style, table } from "../output/table.js";
-import { operationsOf } from "../target.js";
 
 const details = `
 Runs the preflight checks of pulumi up on the servers that host the selected services. The checks cover SSH login,

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { InvalidArgumentError } from "commander";
-import { UsageError } from "../cli-command.js";
+import { UsageError } from "../../operations/errors.js";
 import type { CliCommand } from "../command.js";
 
 export const dashboard: CliCommand<{ readonly port?: number }> = {

@@ -1,3 +1,12 @@
+import type { NetworkDrift } from "../../operations/command-hooks.js";
+import type { ExitStatus } from "../../operations/errors.js";
+import { commandHooks } from "../../operations/networks.js";
+import { refuseStaleComparison } from "../../operations/stack/current-state.js";
+import { callBackend } from "../../operations/stack/pulumi.js";
+import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { operationsOf } from "../../operations/target.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { type Paint, plain, table } from "../../operations/text/table.js";
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { networkOf, outputsOf, type StateExport } from "../../state/export.js";
@@ -5,16 +14,7 @@ import { certificateDrift } from "../../topology/drift/certificates.js";
 import { sortDrift } from "../../topology/drift/compare.js";
 import { byName } from "../../topology/names.js";
 import { leafLifetime } from "../../topology/networks.js";
-import type { ExitStatus } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import type { NetworkDrift } from "../command-hooks.js";
-import { commandHooks } from "../networks.js";
-import { refuseStaleComparison } from "../operations/current-state.js";
-import { callBackend } from "../operations/pulumi.js";
-import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { joinLines } from "../output/output.js";
-import { type Paint, plain, table } from "../output/table.js";
-import { operationsOf } from "../target.js";
 
 const details = `
 Compares the deployed resources with the Pulumi state from the last pulumi up, without changing anything. It reports:

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { openRecordStore } from "../../actions/records/open.js";
 import { recordLocationOf } from "../../actions/records/record-store.js";
+import { eventFile, type OperationEvent, readEvents } from "../../operations/event-file.js";
+import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { type Paint, plain, table } from "../../operations/text/table.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { logProgress } from "../../runtime/scope.js";
 import { byName } from "../../topology/names.js";
 import type { CliCommand } from "../command.js";
-import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";
-import { loadDeployedPlan } from "../operations/stack-ref.js";
 import { sinceOption } from "../output/since.js";
-import { type Paint, plain, table } from "../output/table.js";
 
 const details = (audited: readonly string[]) => `
 The audit log is the file .consortium/events.jsonl next to the stack file. Each entry records the time, user, host,

@@ -1,15 +1,15 @@
 import { serverOf } from "../../actions/gates/member.js";
+import { UsageError } from "../../operations/errors.js";
+import { selectionHelp, selectService } from "../../operations/selection.js";
+import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { operationsOf } from "../../operations/target.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { noLimit } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { selectionHelp, selectService } from "../operations/selection.js";
-import { loadDeployedPlan } from "../operations/stack-ref.js";
-import { operationsOf } from "../target.js";
 
 const details = `
 Standard input, output and error are passed through unchanged. No TTY is allocated. If you press Ctrl-C or the output

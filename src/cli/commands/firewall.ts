@@ -3,6 +3,10 @@ import { isIP } from "node:net";
 import { join } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
 import { readStackFile } from "../../config/load.js";
+import { UsageError } from "../../operations/errors.js";
+import { selectServices } from "../../operations/selection.js";
+import { loadPlan, requireServerTarget, type StackRef } from "../../operations/stack/stack-ref.js";
+import { table } from "../../operations/text/table.js";
 import { firewalldOf } from "../../topology/firewall/firewalld.js";
 import { addressOrNetwork } from "../../topology/firewall/network.js";
 import { nftablesOf, nftablesUnitOf } from "../../topology/firewall/nftables.js";
@@ -14,11 +18,7 @@ import {
 } from "../../topology/firewall/openings.js";
 import { type Policy, policies, publishedText } from "../../topology/firewall/policy.js";
 import { ufwOf } from "../../topology/firewall/ufw.js";
-import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { selectServices } from "../operations/selection.js";
-import { loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
-import { table } from "../output/table.js";
 
 const details = `
 Generates each server's inbound rules from the stack file, without contacting any server. The rules identify sources by

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { planForget } from "../../operations/recovery/forget.js";
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { useLimits } from "../../runtime/testing.js";
 import { storedAction, storedCommand } from "../../state/testing.js";
-import { planForget } from "./forget.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });
 

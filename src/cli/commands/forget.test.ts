@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type ForgetRequest, forgetRefusals } from "./forget.js";
+import type { ForgetRequest } from "../../operations/recovery/forget.js";
+import { forgetRefusals } from "../../operations/recovery/forget.js";
 
 describe("forget refusal", () => {
   const machine = { host: "10.0.0.14", port: 22, user: "root", hostKey: "ssh-ed25519 OLD comment" };
@@ -53,11 +54,11 @@ describe("forget refusal", () => {
       title: "forget refuses a server with protected volumes",
       question: { protectedNames: ["prod-kafka4-data"] },
       reasons: [
-        "protected resources on the server: prod-kafka4-data. Pass --with-volumes if their data is permanently lost",
+        "protected resources on the server: prod-kafka4-data. Pass --accept data-loss if their data is permanently lost",
       ],
     },
     {
-      title: "a server with protected volumes is forgotten with --with-volumes",
+      title: "a server with protected volumes is forgotten with --accept data-loss",
       question: { protectedNames: ["prod-kafka4-data"], unreplicated: ["peers-Org1"], withVolumes: true },
       reasons: [],
     },
@@ -65,7 +66,7 @@ describe("forget refusal", () => {
       title: "forget refuses a server with a whole quorum, even if no volume is protected",
       question: { unreplicated: ["peers-Org1"] },
       reasons: [
-        expect.stringMatching(/^no other server has a replica of peers-Org1, .* Pass --with-volumes/),
+        expect.stringMatching(/^no other server has a replica of peers-Org1, .* Pass --accept data-loss/),
       ],
     },
   ])("$title", ({ question, reasons }) =>

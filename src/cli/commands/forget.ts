@@ -1,19 +1,6 @@
-import { once } from "node:events";
-import type { SpecOf } from "../../actions/registry.js";
-import type { ReadySpec, ServiceReadySpec } from "../../actions/specs.js";
-import { isUnreachable } from "../../runtime/connection-pool.js";
-import type { Host } from "../../runtime/host.js";
-import { limits } from "../../runtime/limits.js";
-import { logProgress } from "../../runtime/scope.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
-import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
-import { appliedResources, appliedSpecs } from "../../state/applied.js";
-import { nameIn, resourcesOf, type StateExport } from "../../state/export.js";
-import type { Change, CliCommand, Outcome } from "../command.js";
-import { readCurrentState } from "../operations/current-state.js";
-import { forgetServer, saveStateBackup, serversIn, teardownSpecIn } from "../operations/forget-state.js";
-import { editState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
-import { joinLines, listText } from "../output/output.js";
+import { forgetOperation } from "../../operations/recovery/forget.js";
+import { planOperation } from "../../operations/runner.js";
+import type { CliCommand } from "../command.js";
 
 const details = `
 Use this command when a server is permanently lost, so that pulumi up and pulumi destroy stop trying to reach it.
@@ -30,7 +17,7 @@ The command fails if:
   - the server still responds, to this machine or to another server
   - the stack file still assigns services to the server, and its hostKey is unchanged
   - none of the servers that are connected to it responds, which can mean that your workstation is offline
-  - the server has protected volumes or data without a replica, and --with-volumes is missing
+  - the server has protected volumes or data without a replica, and --accept data-loss is missing
 
 Afterwards, run pulumi up. If an existing quorum member would start with an empty data volume, the update fails and
 prints a command that you can run to accept the data loss. See docs/guides/teardown.md.
@@ -38,269 +25,22 @@ prints a command that you can run to accept the data loss. See docs/guides/teard
 Examples:
   npx consortium forget k4 --stack prod --dry-run
   npx consortium forget k4 --stack prod
-  npx consortium forget k4 --stack prod --with-volumes --yes --json
+  npx consortium forget k4 --stack prod --accept data-loss --yes --json
 
 Exit status:
   0  the server was removed from the state
   1  a precondition failed
   2  the state could not be read or written`;
 
-const lostNode =
-  "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium replace SERVICE --with-data";
-
-/** The removed resources, or the reasons for a refusal. */
-export interface ForgetReport {
-  readonly stack: string;
-  readonly server: string;
-  /** Whether the state was changed. False after a refusal and in a dry run. */
-  readonly done: boolean;
-  /** URNs of the resources to remove. */
-  readonly removed: readonly string[];
-  /** The preconditions that failed. */
-  readonly refused: readonly string[];
-  /** Path of the backup of the previous state. */
-  readonly backup?: string;
-}
-
-export const forget: CliCommand<{ readonly withVolumes?: true }> = {
+export const forget: CliCommand = {
   name: "forget",
   summary: "Remove a lost server from the state",
   description: "Remove a permanently lost server from the Pulumi state. SSH access is not required.",
   details,
-  needs: "stack",
-  configure: (command) =>
-    command
-      .argument("<server>", "server name in the stack file")
-      .option("--with-volumes", "accept the loss of protected volumes, and of data without a replica"),
+  needs: "plan",
+  configure: (command) => command.argument("<server>", "server name in the stack file"),
   dryRun: "list the resources without removing them from the state",
   json: "print the result as JSON {stack, server, done, removed, refused, backup}",
-  async run({ stackRef, options }, server: string) {
-    const plan = requireServerTarget(await loadPlan(stackRef), lostNode);
-    const state = await readCurrentState(stackRef, {
-      ...plan,
-      servers: plan.servers.filter(({ name }) => name !== server),
-    });
-    return planForget(state, { stackRef, server, planned: plan.servers }, options);
-  },
+  accepts: ["data-loss"],
+  run: (invocation, server: string) => planOperation(forgetOperation, server, invocation),
 };
-
-/** The stack and the server to forget. */
-interface ForgetTarget {
-  readonly stackRef: StackRef;
-  readonly server: string;
-  /** The servers to which the stack file assigns services. */
-  readonly planned: readonly Host[];
-}
-
-/** Plans the removal of a server from the state, or reports the reasons for refusing. */
-export async function planForget(
-  state: StateExport,
-  { stackRef, server, planned }: ForgetTarget,
-  options: { readonly withVolumes?: true },
-): Promise<Outcome> {
-  const { servers = [], formerServers = [] } = teardownSpecIn(state);
-  const known = [...servers, ...formerServers].find(({ name }) => name === server)?.ssh;
-  const forgotten = forgetServer(state, server);
-  const reasons = forgetRefusals({
-    server,
-    known,
-    named: planned.find(({ name }) => name === server)?.ssh,
-    answering: known
-      ? await probeLostServer(known, probeSourcesOf(state, server, planned))
-      : { kind: "nothing" },
-    protectedNames: forgotten.removed.filter(({ protect }) => protect).map(({ urn }) => nameIn(urn)),
-    unreplicated: unreplicatedOn(state, server),
-    withVolumes: options.withVolumes === true,
-  });
-  const removed = reasons.length > 0 ? [] : forgotten.removed.map(({ urn }) => urn);
-  const report: ForgetReport = { stack: stackRef.stack, server, done: false, refused: reasons, removed };
-  if (reasons.length > 0) {
-    logProgress(listText(`cannot forget server ${server} of stack ${stackRef.stack}:`, reasons));
-    return { report, status: 1 };
-  }
-  const resources = forgotten.removed.map(
-    ({ urn, type, protect }) => `${type.split(":").at(-1)} ${nameIn(urn)}${protect ? ", protected" : ""}`,
-  );
-  const title = `stack ${stackRef.stack}: remove these resources from the state (the disks of ${server} are not modified):`;
-  logProgress(listText(title, resources));
-  const change: Change = {
-    confirm: { question: "Type the server's name to forget it:", answer: server },
-    audit: { server },
-    async apply() {
-      const backup = saveStateBackup(stackRef, `forget-${server}`, state);
-      await editState(stackRef, (current) => forgetServer(current, server).state, state);
-      const text = joinLines(
-        `Removed ${server} from the state. Backup of the previous state: ${backup}`,
-        `Next: pulumi up --stack ${stackRef.stack}`,
-      );
-      return { report: { ...report, done: true, backup }, text };
-    },
-  };
-  return { report, change };
-}
-
-/** Returns the quorums and services whose data only this server has. Their markers are lost too, so no update notices. */
-function unreplicatedOn(state: StateExport, server: string): string[] {
-  const quorums = appliedResources<ReadySpec>(resourcesOf(state), "gate:Ready")
-    .map(({ spec }) => spec.quorum)
-    .filter(({ members }) => members.every((member) => member.server.name === server));
-  const services = appliedResources<ServiceReadySpec>(resourcesOf(state), "gate:Service")
-    .map(({ spec }) => spec)
-    .filter((service) => service.data && service.server.name === server);
-  return [...quorums, ...services].map(({ name }) => name);
-}
-
-/** Probes the server's last known address. A missing response is conclusive only if another server responds. */
-async function probeLostServer(
-  target: SshTarget,
-  sources: readonly ProbeSource[],
-): Promise<ServerProbeResult> {
-  if (target.jump && (await tryLogin(target.jump)) !== undefined)
-    return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };
-  const failure = await tryLogin(target);
-  if (failure === undefined) return { kind: "the server" };
-  if (failure.failure === "host-key") return { kind: "another machine" };
-  if (!isUnreachable(failure)) return { kind: "unknown", reason: messageOf(failure) };
-  if (sources.length === 0) return { kind: "nothing" };
-  const found = await Promise.all(sources.map((source) => probeFrom(source, target)));
-  const reason = found.find((one) => typeof one === "object")?.reached;
-  if (reason)
-    return {
-      kind: "unknown",
-      reason: `${reason}, so the server is unreachable only from this machine or the jump host`,
-    };
-  if (found.includes("no response")) return { kind: "nothing" };
-  return {
-    kind: "unknown",
-    reason: `the servers that are connected to it (${sources.map(({ name }) => name).join(", ")}) do not respond either; this machine may be offline. If they are lost too, remove their services from the stack file`,
-  };
-}
-
-/** A server from which another one is probed, with the ports to probe there. */
-interface ProbeSource extends Host {
-  readonly endpoints: readonly { readonly address: string; readonly port: number }[];
-}
-
-/**
- * Returns the servers that connect to this one, or that it connects to. A firewall may block all others, so their
- * probes prove nothing. If the stack file retains none of the connected machines, returns all other servers.
- */
-function probeSourcesOf(state: StateExport, server: string, planned: readonly Host[]): ProbeSource[] {
-  const preflights = appliedSpecs<SpecOf<"gate:Preflight">>(resourcesOf(state), "gate:Preflight").flatMap(
-    ({ servers }) => servers,
-  );
-  const connection = (from: string, to: string) =>
-    preflights.find((spec) => spec.server.name === from)?.dials.find(({ name }) => name === to);
-  const own = preflights.find((spec) => spec.server.name === server);
-  // Every service port counts, also one that only applications use. The advertised address may differ from the SSH host.
-  const listening =
-    own?.services.flatMap(({ ports }) => ports.filter(({ address }) => !address.startsWith("127."))) ?? [];
-  const ports = own ? [...new Set([own.server.ssh.port, ...listening.map(({ port }) => port)])] : [];
-  const endpoints = ports.map((port) => ({ address: own?.server.address ?? "", port }));
-  const others = serversIn(state)
-    .filter(({ name }) => name !== server)
-    .map((host) => ({ ...host, endpoints }));
-  const connected = others.filter(({ name }) => connection(name, server) ?? connection(server, name));
-  const isRetained = ({ name, ssh }: Host) =>
-    planned.some((one) => one.name === name && keyOf(one.ssh) === keyOf(ssh));
-  return connected.some(isRetained) ? connected : others;
-}
-
-/** Probes the target's SSH port and service ports from another server. Many sites block SSH between servers. */
-async function probeFrom(
-  { name, ssh, endpoints }: ProbeSource,
-  target: SshTarget,
-): Promise<{ readonly reached: string } | "no response" | "not probed"> {
-  const connection = await dial(ssh).catch(() => undefined);
-  if (!connection) return "not probed";
-  const banner = async () => {
-    const socket = await connection.connectTcp(target.host, target.port);
-    const [greeting] = await once(socket, "data", { signal: AbortSignal.timeout(limits.openSeconds * 1000) });
-    if (!String(greeting).startsWith("SSH-")) throw new Error("not an SSH server");
-    return `${name} still receives an SSH banner from ${target.host}`;
-  };
-  const services = endpoints.map(async ({ address, port }) => {
-    (await connection.connectTcp(address, port)).destroy();
-    return `${name} can still connect to ${address}:${port}`;
-  });
-  try {
-    return { reached: await Promise.any([banner(), ...services]) };
-  } catch (error) {
-    // A server that prohibits forwarding has not probed anything.
-    const isProhibited = (error as AggregateError).errors.some(
-      (one) => one instanceof SshError && one.failure === "prohibited",
-    );
-    return isProhibited ? "not probed" : "no response";
-  } finally {
-    await connection.close();
-  }
-}
-
-/** Tries to log in to a server and returns the error, if any. */
-async function tryLogin(target: SshTarget): Promise<SshError | undefined> {
-  try {
-    await (await dial(target)).close();
-    return undefined;
-  } catch (error) {
-    if (error instanceof SshError) return error;
-    throw error;
-  }
-}
-
-/** The result of probing a server's last known address. */
-type ServerProbeResult =
-  /** The address does not respond, but another server of the stack does. */
-  | { readonly kind: "nothing" }
-  /** A machine with a different host key responds. */
-  | { readonly kind: "another machine" }
-  /** The original server responds, whether or not the login succeeds. */
-  | { readonly kind: "the server" }
-  /** Inconclusive, e.g. because no server responds. */
-  | { readonly kind: "unknown"; readonly reason: string };
-
-/** The inputs for deciding whether a server may be forgotten. */
-export interface ForgetRequest {
-  readonly server: string;
-  /** Its last known SSH target; undefined if it is not in the state. */
-  readonly known: SshTarget | undefined;
-  /** The server's SSH target in the stack file; undefined if the file assigns no services to the server. */
-  readonly named: SshTarget | undefined;
-  readonly answering: ServerProbeResult;
-  /** Names of protected resources that would be removed. */
-  readonly protectedNames: readonly string[];
-  /** Names of the quorums and services with data that run only on the server. */
-  readonly unreplicated: readonly string[];
-  readonly withVolumes: boolean;
-}
-
-/** Returns all reasons why a server may not be forgotten, each with a remedy. */
-export function forgetRefusals(question: ForgetRequest): string[] {
-  const { server, known, named, answering, protectedNames, unreplicated, withVolumes } = question;
-  if (!known) return [`server ${server} is not in the state`];
-  const reasons: string[] = [];
-  if (answering.kind === "the server")
-    reasons.push(
-      `${server} is reachable: remove its services from the stack file and run pulumi up to delete them. To delete their data, see npx consortium volumes`,
-    );
-  if (answering.kind === "unknown")
-    reasons.push(`cannot determine whether ${server} is lost: ${answering.reason}`);
-  if (named && keyOf(named) === keyOf(known))
-    reasons.push(
-      `the stack file still assigns services to ${server} with the lost machine's host key: move them to another server, ` +
-        "or set hostKey to the new machine's key",
-    );
-  if (protectedNames.length > 0 && !withVolumes)
-    reasons.push(
-      `protected resources on the server: ${protectedNames.join(", ")}. Pass --with-volumes if their data is permanently lost`,
-    );
-  if (unreplicated.length > 0 && !withVolumes)
-    reasons.push(
-      `no other server has a replica of ${unreplicated.join(", ")}, and the next update would use empty volumes. Data that only this server had remains only in backups (docs/guides/backup.md). Pass --with-volumes to accept the loss`,
-    );
-  return reasons;
-}
-
-/** Returns the host key without its comment. */
-function keyOf({ hostKey }: SshTarget): string {
-  return hostKey.split(" ").slice(0, 2).join(" ");
-}

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { imagesScript, parseImages } from "../../operations/inspect/images-read.js";
+import { selectServices } from "../../operations/selection.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import { imagesScript, parseImages } from "../operations/inspect/images-read.js";
-import { selectServices } from "../operations/selection.js";
 import { imageRows, imagesText } from "./images.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });

@@ -1,15 +1,15 @@
+import type { ServerImage, ServerImages } from "../../operations/inspect/images-read.js";
+import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
+import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { operationsOf } from "../../operations/target.js";
+import { sizeText } from "../../operations/text/size.js";
+import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { exportImages } from "../images/export.js";
 import { pin } from "../images/pin.js";
-import type { ServerImage, ServerImages } from "../operations/inspect/images-read.js";
-import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadDeployedPlan } from "../operations/stack-ref.js";
-import { reportUnanswered } from "../operations/unreachable.js";
-import { sizeText } from "../output/size.js";
-import { type Cell, type Paint, plain, table } from "../output/table.js";
-import { operationsOf } from "../target.js";
+import { reportUnanswered } from "../output/unreachable.js";
 
 const details = `
 Shows each container's configured image name, repository digest, image ID, architecture and size. The sum of the sizes

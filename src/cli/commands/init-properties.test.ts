@@ -5,10 +5,10 @@ import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { loadStack, readStackFile } from "../../config/load.js";
+import { UsageError } from "../../operations/errors.js";
 import { checkStack } from "../../topology/check.js";
 import { fixturePackage } from "../../topology/wefe/testing/stack.js";
-import { UsageError } from "../cli-command.js";
-import { collectAnswers } from "../operations/init-answers.js";
+import { collectAnswers } from "../stack-file/init-answers.js";
 import { writeStarter } from "./init.js";
 
 const folder = mkdtempSync(join(tmpdir(), "consortium-init-"));

@@ -6,7 +6,7 @@ import { stringify } from "yaml";
 import type { Finding } from "../../config/findings.js";
 import { newKey } from "../../runtime/ssh/test-server.js";
 import { thirteenServers } from "../../topology/testing/stack.js";
-import { collectAnswers, type InitOptions } from "../operations/init-answers.js";
+import { collectAnswers, type InitOptions } from "../stack-file/init-answers.js";
 import { buildInitReport, withHostKeys, writeStarter } from "./init.js";
 import { validateFile } from "./validate.js";
 

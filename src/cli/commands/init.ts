@@ -2,13 +2,17 @@ import { writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
 import { loadStack, readStackFile } from "../../config/load.js";
+import { UsageError } from "../../operations/errors.js";
+import type { Outcome } from "../../operations/outcome.js";
+import { currentProject, findProject } from "../../operations/stack/project.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import { tryRun } from "../../runtime/process.js";
 import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
 import { checkStack } from "../../topology/check.js";
 import { starterText } from "../../topology/starter/text.js";
 import { root } from "../checkout.js";
-import { UsageError } from "../cli-command.js";
-import type { CliCommand, Outcome } from "../command.js";
+import type { CliCommand } from "../command.js";
 import { addExtensionOptions, extendedHelp } from "../command-extension.js";
 import { initializers } from "../networks.js";
 import {
@@ -16,11 +20,8 @@ import {
   collectAnswers,
   type InitOptions,
   openTerminalPrompt,
-} from "../operations/init-answers.js";
-import { projectFiles, requireNoConflict, workflowFiles, writeFiles } from "../operations/scaffold.js";
-import { joinLines } from "../output/output.js";
-import { table } from "../output/table.js";
-import { currentProject, findProject } from "../project.js";
+} from "../stack-file/init-answers.js";
+import { projectFiles, requireNoConflict, workflowFiles, writeFiles } from "../stack-file/scaffold.js";
 
 const introduction = `
 Assigns a network's services to servers, and writes the minimum size of each server into the stack file. Unless the

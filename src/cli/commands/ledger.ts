@@ -1,7 +1,11 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { UsageError } from "../../operations/errors.js";
+import type { Outcome } from "../../operations/outcome.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import type { DescribedBlock } from "../../topology/model/ledger.js";
-import { UsageError } from "../cli-command.js";
-import type { CliCommand, Outcome } from "../command.js";
+import type { CliCommand } from "../command.js";
 import {
   addExtensionOptions,
   extendedHelp,
@@ -9,9 +13,6 @@ import {
   rejectForeignOptions,
 } from "../command-extension.js";
 import { ledgerReaders } from "../networks.js";
-import type { StackRef } from "../operations/stack-ref.js";
-import { joinLines } from "../output/output.js";
-import { table } from "../output/table.js";
 
 interface LedgerOptions {
   readonly network?: string;

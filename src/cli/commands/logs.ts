@@ -1,6 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { InvalidArgumentError } from "commander";
 import { serverOf } from "../../actions/gates/member.js";
+import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
+import { loadDeployedPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { joinLines } from "../../operations/text/lines.js";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { LogLine, LogRange } from "../../runtime/docker/logs.js";
@@ -11,10 +14,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { traitsOf } from "../../topology/networks.js";
 import { groupedBy } from "../../topology/services-on.js";
 import type { CliCommand } from "../command.js";
-import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadDeployedPlan, type StackRef } from "../operations/stack-ref.js";
 import { byTime, logPrefix, logRenderer, matches, type SourcedLine } from "../output/log-text.js";
-import { joinLines } from "../output/output.js";
 import { sinceOption } from "../output/since.js";
 
 const details = `

@@ -2,6 +2,10 @@ import { randomBytes } from "node:crypto";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
+import { UsageError } from "../../operations/errors.js";
+import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../../operations/inspect/notifications.js";
+import { loadPlan, readOutput } from "../../operations/stack/stack-ref.js";
+import { listText } from "../../operations/text/lines.js";
 import { failFast } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { sanitize } from "../../runtime/sanitize.js";
@@ -9,11 +13,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { alertSubjectOf, grafanaDashboard, ruleGroupsOf } from "../../topology/monitoring/alerts.js";
 import { scrapeConfig } from "../../topology/monitoring/plan.js";
 import type { TlsFiles } from "../../topology/monitoring/types.js";
-import { UsageError } from "../cli-command.js";
 import type { CliCommand, ParentCommand } from "../command.js";
-import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../operations/inspect/notifications.js";
-import { loadPlan, readOutput } from "../operations/stack-ref.js";
-import { listText } from "../output/output.js";
 
 const exportFiles: CliCommand<{ readonly withKey?: true }> = {
   name: "export",

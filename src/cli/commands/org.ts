@@ -1,4 +1,6 @@
 import { Option } from "commander";
+import { fingerprintOption } from "../../operations/stack/exchange.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { validDays } from "../../topology/exchange.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import {
@@ -9,8 +11,6 @@ import {
   rejectForeignOptions,
 } from "../command-extension.js";
 import { partnerExtensions } from "../networks.js";
-import { fingerprintOption } from "../operations/exchange.js";
-import type { StackRef } from "../operations/stack-ref.js";
 
 type Part = "export" | "import";
 

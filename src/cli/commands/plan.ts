@@ -4,21 +4,21 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { readBuilds } from "../../artifacts/images/builds.js";
 import { readers } from "../../artifacts/networks.js";
 import { loadStack, throwOnErrors } from "../../config/load.js";
+import { UsageError } from "../../operations/errors.js";
+import { currentProject, readSettings } from "../../operations/stack/project.js";
 import type { CheckedStack } from "../../topology/check.js";
 import type { ResolvedBuild } from "../../topology/images/build.js";
 import { byName } from "../../topology/names.js";
 import { isPlanFile, type PlanSource, planFiles } from "../../topology/plan-text/plan-text.js";
-import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
+import { unifiedDiff } from "../output/unified-diff.js";
 import {
   compareWithPlan,
   lockName,
   lockText,
   substituteInventory,
   substitutePath,
-} from "../operations/committed-plan.js";
-import { unifiedDiff } from "../output/unified-diff.js";
-import { currentProject, readSettings } from "../project.js";
+} from "../stack-file/committed-plan.js";
 
 const details = `
 Writes each server's configuration to plans/<stack>/<server>.yaml and network-wide settings to plans/<stack>/network.md.

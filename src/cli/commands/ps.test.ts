@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { selectServices } from "../../operations/selection.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import { selectServices } from "../operations/selection.js";
 import { psRows, psText } from "./ps.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });

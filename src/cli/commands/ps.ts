@@ -1,15 +1,15 @@
+import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
+import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { operationsOf } from "../../operations/target.js";
+import { formatDuration } from "../../operations/text/duration.js";
+import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Observation } from "../../topology/status/observed.js";
 import type { CliCommand } from "../command.js";
-import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadDeployedPlan } from "../operations/stack-ref.js";
-import { reportUnanswered } from "../operations/unreachable.js";
-import { formatDuration } from "../output/duration.js";
-import { type Cell, type Paint, plain, table } from "../output/table.js";
-import { operationsOf } from "../target.js";
+import { reportUnanswered } from "../output/unreachable.js";
 
 const details = `
 Lists the container of each service in the stack file, and any other containers that have the stack's label. To check

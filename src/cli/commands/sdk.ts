@@ -1,7 +1,9 @@
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { Option } from "commander";
-import { UsageError } from "../cli-command.js";
+import { UsageError } from "../../operations/errors.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { joinLines } from "../../operations/text/lines.js";
 import type { CliCommand } from "../command.js";
 import {
   addExtensionOptions,
@@ -12,8 +14,6 @@ import {
   rejectForeignOptions,
 } from "../command-extension.js";
 import { bundleExporters } from "../networks.js";
-import type { StackRef } from "../operations/stack-ref.js";
-import { joinLines } from "../output/output.js";
 
 const introduction = `
 Writes the configuration and credentials of one organisation's application, and a README with a sample program. Key

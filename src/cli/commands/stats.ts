@@ -1,12 +1,12 @@
+import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
+import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { operationsOf } from "../../operations/target.js";
+import type { StatsReport } from "../../operations/target-operations.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { sizeText } from "../../operations/text/size.js";
+import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import type { CliCommand } from "../command.js";
-import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadDeployedPlan } from "../operations/stack-ref.js";
-import { reportUnanswered } from "../operations/unreachable.js";
-import { joinLines } from "../output/output.js";
-import { sizeText } from "../output/size.js";
-import { type Cell, type Paint, plain, table } from "../output/table.js";
-import { operationsOf } from "../target.js";
-import type { StatsReport } from "../target-operations.js";
+import { reportUnanswered } from "../output/unreachable.js";
 
 const details = `
 For each service, shows CPU usage, memory usage, resource limits and total disk I/O since the container started.

@@ -1,8 +1,8 @@
+import { collectStatus } from "../../operations/inspect/collect-status.js";
+import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
+import { loadDeployedPlan, withSharedState } from "../../operations/stack/stack-ref.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
-import { collectStatus } from "../operations/inspect/collect-status.js";
-import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadDeployedPlan, withSharedState } from "../operations/stack-ref.js";
 import { statusText } from "../output/status-text.js";
 
 const details = `

@@ -8,14 +8,14 @@ import {
   renderFindingsAsJson,
 } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
+import type { ExitStatus } from "../../operations/errors.js";
+import { readSettings } from "../../operations/stack/project.js";
+import { operationsOf } from "../../operations/target.js";
+import { joinLines } from "../../operations/text/lines.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import type { CheckedStack } from "../../topology/check.js";
-import type { ExitStatus } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { compareWithPlan, substituteInventory } from "../operations/committed-plan.js";
-import { joinLines } from "../output/output.js";
-import { readSettings } from "../project.js";
-import { operationsOf } from "../target.js";
+import { compareWithPlan, substituteInventory } from "../stack-file/committed-plan.js";
 
 const details = `
 The command does not contact any server, read secrets or run Pulumi. If the stack file references a vendor package,

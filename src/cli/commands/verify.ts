@@ -1,6 +1,7 @@
+import { UsageError } from "../../operations/errors.js";
+import type { Outcome } from "../../operations/outcome.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { UsageError } from "../cli-command.js";
-import type { CliCommand, Outcome } from "../command.js";
+import type { CliCommand } from "../command.js";
 import {
   addExtensionOptions,
   type CommonVerifyOptions,

@@ -1,21 +1,11 @@
-import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
-import { logProgress } from "../../runtime/scope.js";
-import { networkOf } from "../../state/export.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { qualifiedName, volumeUse } from "../../operations/inspect/volume-use.js";
+import { deleteVolumesOperation, readVolumes } from "../../operations/recovery/delete-volumes.js";
+import { planOperation } from "../../operations/runner.js";
+import { loadPlan } from "../../operations/stack/stack-ref.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import { byName } from "../../topology/names.js";
-import type { Change, CliCommand, Outcome, ParentCommand } from "../command.js";
-import { readCurrentState } from "../operations/current-state.js";
-import { collectStatus } from "../operations/inspect/collect-status.js";
-import {
-  qualifiedName,
-  reasonsToKeepVolumes,
-  selectUnused,
-  volumeUse,
-} from "../operations/inspect/volume-use.js";
-import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { joinLines, listText } from "../output/output.js";
-import { table } from "../output/table.js";
-import { operationsOf } from "../target.js";
+import type { CliCommand, ParentCommand } from "../command.js";
 
 const listDetails = `
 Lists the stack's Docker volumes or PersistentVolumeClaims, also on servers that the stack no longer uses. Each has one
@@ -39,7 +29,7 @@ const deleteDetails = `
 Deletes the named volumes, which must be listed as unused by npx consortium volumes list. Their data cannot be recovered.
 If the same name exists on several servers, write SERVER/NAME.
 
-The command fails while a service with data is unhealthy or catching up, or a migration is in progress, because an
+The command fails while a service with data is unhealthy or catching up, or an operation is unfinished, because an
 unused volume may then hold the last copy of that data. After the last volume on a server that the stack no longer uses
 is deleted, the stack's ownership record and other files on that server are deleted too.
 
@@ -51,11 +41,6 @@ Exit status:
   0  the volumes were deleted
   1  a precondition failed, and nothing was deleted
   2  the Pulumi state, the cluster or a server in use could not be queried`;
-
-async function readVolumes(stackRef: StackRef, plan: Plan) {
-  const state = await readCurrentState(stackRef, plan);
-  return { network: networkOf(state), ...(await operationsOf(plan).findVolumes(stackRef, state)) };
-}
 
 const list: CliCommand = {
   name: "list",
@@ -87,53 +72,13 @@ const remove: CliCommand = {
   summary: "Delete unused volumes",
   description: "Delete the volumes of removed or moved services. This cannot be undone.",
   details: deleteDetails,
-  needs: "stack",
+  needs: "plan",
   requiresStackName: true,
   configure: (command) => command.argument("<volumes...>", "NAME or SERVER/NAME"),
   dryRun: "check the preconditions without deleting anything",
   json: "print the result as JSON {stack, removed, refused, done}; progress goes to stderr",
-  async run({ stackRef }, names: readonly string[]) {
-    const plan = await loadPlan(stackRef);
-    const report = { stack: stackRef.stack, removed: [], refused: [], done: false };
-    const refusal = (refused: readonly string[]): Outcome => {
-      logProgress(
-        listText(`cannot delete volumes of stack ${stackRef.stack}; nothing was deleted:`, refused),
-      );
-      return { report: { ...report, refused }, status: 1 };
-    };
-    const first = await planDeletion(stackRef, plan, names);
-    if (first.refused.length > 0) return refusal(first.refused);
-    const removed = first.selected.map(qualifiedName);
-    logProgress(listText(`stack ${stackRef.stack}: permanently delete these volumes:`, removed));
-    const change: Change = {
-      confirm: { question: "Type the stack's name to confirm the deletion:", answer: stackRef.label },
-      audit: { removed },
-      async apply() {
-        // An update may have added the service back while the prompt was open.
-        const { refused, run } = await planDeletion(stackRef, plan, removed);
-        if (refused.length > 0) return refusal(refused);
-        await run();
-        return { report: { ...report, removed, done: true }, text: `Deleted ${removed.join(", ")}\n` };
-      },
-    };
-    return { report: { ...report, removed }, change };
-  },
+  run: (invocation, names: readonly string[]) => planOperation(deleteVolumesOperation, names, invocation),
 };
-
-async function planDeletion(stackRef: StackRef, plan: Plan, names: readonly string[]) {
-  const found = await readVolumes(stackRef, plan);
-  const { selected, refused } = selectUnused(names, found.volumes, found.network);
-  const stateful = plan.services.filter((service) => service.volumes.length > 0);
-  const [observed, status] = await Promise.all([
-    ConnectionPool.during((connections) => operationsOf(plan).inspect(connections, stateful, []), failFast),
-    collectStatus(stackRef, plan, stateful),
-  ]);
-  return {
-    selected,
-    refused: [...refused, ...reasonsToKeepVolumes(stateful, observed, status)],
-    run: () => found.remove(selected),
-  };
-}
 
 export const volumes: ParentCommand = {
   name: "volumes",

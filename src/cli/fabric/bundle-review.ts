@@ -1,6 +1,13 @@
 /** The checks of `org import` that need Fabric's protobuf modules. */
 
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { selectNamed } from "../../operations/fabric/caller.js";
+import { channelClient } from "../../operations/fabric/channel-client.js";
+import { configSpecs } from "../../operations/fabric/drift.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import { fromFile, projectPath, replacementLines } from "../../operations/stack/exchange.js";
+import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
+import { firstLine } from "../../operations/text/lines.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -25,13 +32,6 @@ import { peerOrganizationPolicies } from "../../topology/fabric/blocks/policy/po
 import { readBundle, readInvitation } from "../../topology/fabric/bundle.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import type { FabricPlan, Partner, PlanWithFabric } from "../../topology/fabric/types.js";
-import { fromFile, projectPath, replacementLines } from "../operations/exchange.js";
-import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { firstLine } from "../output/output.js";
-import { selectNamed } from "./caller.js";
-import { channelClient } from "./channel-client.js";
-import { configSpecs } from "./drift.js";
-import { readOperations } from "./operations.js";
 
 const mspOf = ({ msp }: Partner) => readMsp(Buffer.from(msp, "base64"));
 

@@ -3,6 +3,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { UsageError } from "../../operations/errors.js";
+import { runPulumi } from "../../operations/stack/pulumi.js";
+import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
 import { nameIn, resourcesOf, revealSecrets } from "../../state/export.js";
 import { caLabel } from "../../topology/ca-rotation.js";
 import { enroll } from "../../topology/fabric/pki/certificate.js";
@@ -11,9 +14,6 @@ import { organizationOf } from "../../topology/fabric/pki/revocation.js";
 import { casOf } from "../../topology/fabric/pki/rotation.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";
 import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
-import { UsageError } from "../cli-command.js";
-import { runPulumi } from "../operations/pulumi.js";
-import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 
 /** The certificates of a stack. */
 export interface CertificateInventory {

@@ -1,6 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { suggestion } from "../../config/findings.js";
+import type { Change, Outcome } from "../../operations/outcome.js";
+import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
 import {
@@ -10,9 +12,7 @@ import {
   mergeRevocations,
   organizationOf,
 } from "../../topology/fabric/pki/revocation.js";
-import type { Change, Outcome } from "../command.js";
-import { writeSetting } from "../operations/edit-stack-file.js";
-import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { writeSetting } from "../stack-file/edit-stack-file.js";
 import type { CertificateInventory } from "./certs-inventory.js";
 
 /** The planned effect of revoking an identity. */

@@ -1,12 +1,12 @@
+import { UsageError } from "../../operations/errors.js";
+import { selectNamed } from "../../operations/fabric/caller.js";
+import { loadPlan } from "../../operations/stack/stack-ref.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
 import { identitiesOf, mergeRevocations, organizationOf } from "../../topology/fabric/pki/revocation.js";
 import { cannotRekeyOrderer, cannotRotateCa, rotationOf } from "../../topology/fabric/pki/rotation.js";
 import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
 import { byName } from "../../topology/names.js";
-import { UsageError } from "../cli-command.js";
 import type { CertificateExtension } from "../command-extension.js";
-import { loadPlan } from "../operations/stack-ref.js";
-import { selectNamed } from "./caller.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
 import { planRevocation, type RevocationPlan, revokeIdentity } from "./certs-revoke.js";
 

@@ -3,24 +3,25 @@ import { readFile } from "node:fs/promises";
 import { text } from "node:stream/consumers";
 import type { Command } from "commander";
 import type { RequestFailure } from "../../actions/fabric/organization-client.js";
-import { contentOf } from "../../topology/fabric/chaincode/definition.js";
-import { byName } from "../../topology/names.js";
-import { UsageError } from "../cli-command.js";
-import type { CliCommand, Outcome, ParentCommand } from "../command.js";
-import type { StackRef } from "../operations/stack-ref.js";
-import { joinLines, quotedText } from "../output/output.js";
-import { table } from "../output/table.js";
+import { UsageError } from "../../operations/errors.js";
 import {
   asCaller,
   type CallerOptions,
-  callerOptions,
   membersOf,
   onlyChannel,
   selectCaller,
   selectChannels,
   selectNamed,
-} from "./caller.js";
-import { readOperations } from "./operations.js";
+} from "../../operations/fabric/caller.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import type { Outcome } from "../../operations/outcome.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
+import { joinLines, quotedText } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
+import { contentOf } from "../../topology/fabric/chaincode/definition.js";
+import { byName } from "../../topology/names.js";
+import type { CliCommand, ParentCommand } from "../command.js";
+import { callerOptions } from "./caller-options.js";
 
 interface CallOptions extends CallerOptions {
   readonly transient?: string;

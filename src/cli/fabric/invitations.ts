@@ -5,6 +5,21 @@ import { queryPeerHeight } from "../../actions/fabric/peers.js";
 import type { JoinSpec } from "../../actions/fabric/specs.js";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
+import { UsageError } from "../../operations/errors.js";
+import { asCaller, selectCaller, selectNamed } from "../../operations/fabric/caller.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import type { Outcome } from "../../operations/outcome.js";
+import {
+  exportOutcome,
+  fingerprintPrompt,
+  fromFile,
+  partnersDirectory,
+  projectPath,
+  replacementLines,
+  sealedText,
+} from "../../operations/stack/exchange.js";
+import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
+import { joinLines, listText } from "../../operations/text/lines.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { appliedSpecs } from "../../state/applied.js";
 import { resourcesOf } from "../../state/export.js";
@@ -29,22 +44,7 @@ import { invitationUsable } from "../../topology/fabric/rules/partners.js";
 import type { Invitation } from "../../topology/fabric/types.js";
 import { sha256 } from "../../topology/formats/sha256.js";
 import { runRules } from "../../topology/rules/rule.js";
-import { UsageError } from "../cli-command.js";
-import type { Outcome } from "../command.js";
-import { writeSetting } from "../operations/edit-stack-file.js";
-import {
-  exportOutcome,
-  fingerprintPrompt,
-  fromFile,
-  partnersDirectory,
-  projectPath,
-  replacementLines,
-  sealedText,
-} from "../operations/exchange.js";
-import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { joinLines, listText } from "../output/output.js";
-import { asCaller, selectCaller, selectNamed } from "./caller.js";
-import { readOperations } from "./operations.js";
+import { writeSetting } from "../stack-file/edit-stack-file.js";
 import { aliasesIn, loadFabric, type NodeOptions, publishedNodes } from "./org.js";
 
 /** Writes an invitation for an organisation that is a member. @throws UsageError */

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { unprotectKafka } from "../../operations/fabric/migration/migrate.js";
 import type { StateExport } from "../../state/export.js";
 import {
   type MigrationDirection,
@@ -7,7 +8,6 @@ import {
   type Progress,
   remainingPhases,
 } from "../../topology/fabric/migration/phases.js";
-import { runPhases, unprotectKafka } from "./migrate.js";
 
 describe("run phases", () => {
   /** State that persists across runs: the record on the servers and the completed phases, in order. */

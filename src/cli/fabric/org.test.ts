@@ -5,6 +5,8 @@ import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
+import { partnerHeightRefusals } from "../../operations/partner-heights.js";
+import { resolveStack } from "../../operations/stack/stack-ref.js";
 import { storedAction, storedRecord } from "../../state/testing.js";
 import { bundleText, invitationText } from "../../topology/fabric/blocks/testing/bundles.js";
 import { organization, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
@@ -22,8 +24,6 @@ import { podsOf } from "../../topology/kubernetes/pods.js";
 import { policySpec } from "../../topology/kubernetes/traffic.js";
 import { hasCluster } from "../../topology/model/plan.js";
 import { bigServer } from "../../topology/rules/testing/stack.js";
-import { partnerHeightRefusals } from "../operations/partner-heights.js";
-import { resolveStack } from "../operations/stack-ref.js";
 import { fabricPartners } from "./org.js";
 
 const folder = mkdtempSync(join(tmpdir(), "org-"));

@@ -5,6 +5,19 @@ import { Option } from "commander";
 import { parse } from "yaml";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireDistinct, requireOwnHosts } from "../../artifacts/fabric/partners.js";
+import { UsageError } from "../../operations/errors.js";
+import { selectNamed } from "../../operations/fabric/caller.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import {
+  exportOutcome,
+  fingerprintPrompt,
+  fromFile,
+  partnersDirectory,
+  projectPath,
+  sealedText,
+} from "../../operations/stack/exchange.js";
+import { exportState, loadPlanAndSettings, type StackRef } from "../../operations/stack/stack-ref.js";
+import { joinLines, listText } from "../../operations/text/lines.js";
 import { outputsOf } from "../../state/export.js";
 import { InvalidFileError, requireUnexpired, seal } from "../../topology/exchange.js";
 import type { PublicOrganization } from "../../topology/fabric/blocks/index.js";
@@ -14,21 +27,8 @@ import { nodeOUs } from "../../topology/fabric/material.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import { certificatesIn } from "../../topology/formats/certificate-summary.js";
 import { sha256 } from "../../topology/formats/sha256.js";
-import { UsageError } from "../cli-command.js";
 import type { PartnerExtension } from "../command-extension.js";
-import { writeSetting } from "../operations/edit-stack-file.js";
-import {
-  exportOutcome,
-  fingerprintPrompt,
-  fromFile,
-  partnersDirectory,
-  projectPath,
-  sealedText,
-} from "../operations/exchange.js";
-import { exportState, loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
-import { joinLines, listText } from "../output/output.js";
-import { selectNamed } from "./caller.js";
-import { readOperations } from "./operations.js";
+import { writeSetting } from "../stack-file/edit-stack-file.js";
 
 /** Options that describe the nodes of an owner who uses other tools. */
 export interface NodeOptions {
@@ -225,11 +225,11 @@ admission; afterwards, only the partner changes them. Import a bundle again when
       ...(change && {
         change: {
           ...change,
-          async apply(withLease) {
+          async apply() {
             if (mspDir !== undefined)
               for (const [path, content] of [...files, ["config.yaml", nodeOUs] as const])
                 writePublicFile(join(mspDir, path), content);
-            return { ...(await change.apply(withLease)), notice: joinLines(warnings) };
+            return { ...(await change.apply()), notice: joinLines(warnings) };
           },
         },
       }),

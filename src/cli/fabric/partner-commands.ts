@@ -1,6 +1,7 @@
 /** The commands `channel` and `proposal`. Their implementations are loaded on demand, with Fabric's protobuf modules. */
+
+import { fingerprintOption } from "../../operations/stack/exchange.js";
 import type { CliCommand, ParentCommand } from "../command.js";
-import { fingerprintOption } from "../operations/exchange.js";
 import type { AcceptOptions } from "./invitations.js";
 import { hostAliasOption } from "./org.js";
 import type { SignOptions } from "./proposals.js";

@@ -1,4 +1,5 @@
 /** Reviews, signs and submits the channel updates that owners exchange. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -12,6 +13,14 @@ import {
 import { serverOf } from "../../actions/gates/member.js";
 import { probeTls } from "../../actions/tls-over.js";
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { UsageError } from "../../operations/errors.js";
+import { selectNamed } from "../../operations/fabric/caller.js";
+import { type ConnectedStack, channelClient } from "../../operations/fabric/channel-client.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import type { Change, Outcome } from "../../operations/outcome.js";
+import { fromFile, projectPath } from "../../operations/stack/exchange.js";
+import { firstLine, joinLines, listText } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { InvalidFileError } from "../../topology/exchange.js";
 import { configDiff } from "../../topology/fabric/blocks/changes/config-diff.js";
@@ -37,14 +46,6 @@ import {
 } from "../../topology/fabric/blocks/partners.js";
 import { parseEndpoint, refersTo } from "../../topology/fabric/endpoints.js";
 import { declaredOrganizations, objectionsTo } from "../../topology/fabric/proposal-review.js";
-import { UsageError } from "../cli-command.js";
-import type { Change, Outcome } from "../command.js";
-import { fromFile, projectPath } from "../operations/exchange.js";
-import { firstLine, joinLines, listText } from "../output/output.js";
-import { table } from "../output/table.js";
-import { selectNamed } from "./caller.js";
-import { type ConnectedStack, channelClient } from "./channel-client.js";
-import { readOperations } from "./operations.js";
 
 type Stack = Omit<ConnectedStack, "operations">;
 type Print = (text: string) => void;

@@ -1,11 +1,11 @@
 import { Option } from "commander";
 import type { Operations } from "../../actions/fabric/specs.js";
+import { UsageError } from "../../operations/errors.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import { readOutput } from "../../operations/stack/stack-ref.js";
 import type { ConnectionProfile } from "../../topology/fabric/profile.js";
 import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-bundle.js";
-import { UsageError } from "../cli-command.js";
 import type { BundleExporter } from "../command-extension.js";
-import { readOutput } from "../operations/stack-ref.js";
-import { readOperations } from "./operations.js";
 
 const help = `
 Writes the connection profile, one user's certificate and key, and the peer and orderer CA certificates.

@@ -10,6 +10,10 @@ import { createServer, type Server } from "node:tls";
 import type { Operations } from "../../actions/fabric/specs.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { type TlsClient, tlsOver } from "../../actions/tls-over.js";
+import { UsageError } from "../../operations/errors.js";
+import { selectNamed } from "../../operations/fabric/caller.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import { loadPlan } from "../../operations/stack/stack-ref.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
@@ -19,11 +23,7 @@ import { mspCaFiles, nodeOUs } from "../../topology/fabric/material.js";
 import { loopbackCertificate } from "../../topology/fabric/pki/certificate.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { loadPlan } from "../operations/stack-ref.js";
-import { selectNamed } from "./caller.js";
-import { readOperations } from "./operations.js";
 
 const details = `
 Starts your shell, or the program after --, with the environment that Fabric's peer and osnadmin need. Install these

@@ -1,13 +1,19 @@
 import { Option } from "commander";
 import type { PeerReading } from "../../actions/fabric/chaincode/verification.js";
 import type { Call, OperatedChannel, Operations } from "../../actions/fabric/specs.js";
+import { UsageError } from "../../operations/errors.js";
+import {
+  asCaller,
+  membersOf,
+  selectCaller,
+  selectChannels,
+  selectNamed,
+} from "../../operations/fabric/caller.js";
+import { readOperations } from "../../operations/fabric/operations.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import { Deadline, poll } from "../../runtime/poll.js";
-import { UsageError } from "../cli-command.js";
 import type { Verdict, Verifier } from "../command-extension.js";
-import { joinLines } from "../output/output.js";
-import { table } from "../output/table.js";
-import { asCaller, membersOf, selectCaller, selectChannels, selectNamed } from "./caller.js";
-import { readOperations } from "./operations.js";
 
 const help = `
 Compares the hash of each channel's highest block, and the response to each chaincode's \`check\`, on all peers. Each

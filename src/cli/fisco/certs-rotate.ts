@@ -1,15 +1,15 @@
+import { UsageError } from "../../operations/errors.js";
+import { loadChain } from "../../operations/fisco/load-chain.js";
+import type { Change, Outcome } from "../../operations/outcome.js";
+import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress } from "../../runtime/scope.js";
 import { networkOf, resourcesOf } from "../../state/export.js";
 import { phaseOutOfOrder } from "../../topology/ca-rotation.js";
 import { appliedKeys, appliedRotation, recordedCertificates } from "../../topology/fisco/history.js";
 import { isShared } from "../../topology/fisco/partners/plan.js";
 import { isAir } from "../../topology/fisco/release.js";
-import { UsageError } from "../cli-command.js";
-import type { Change, Outcome } from "../command.js";
 import type { CertificateExtension } from "../command-extension.js";
-import { writeSetting } from "../operations/edit-stack-file.js";
-import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { loadChain } from "./load-chain.js";
+import { writeSetting } from "../stack-file/edit-stack-file.js";
 
 export const fiscoCertificates: CertificateExtension = {
   key: "fisco",

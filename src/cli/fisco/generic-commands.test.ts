@@ -9,6 +9,9 @@ import { parseFacts } from "../../actions/preflight/facts.js";
 import { factsScript } from "../../actions/preflight/facts-script.js";
 import { preflightSpec } from "../../actions/preflight/specs.js";
 import { link } from "../../actions/preflight/testing.js";
+import { ledgersOf } from "../../operations/inspect/heights.js";
+import { inspectionScript } from "../../operations/inspect/server-inspection.js";
+import { selectServices } from "../../operations/selection.js";
 import { desiredByPlan } from "../../topology/drift/from-plan.js";
 import { firewallsOf } from "../../topology/firewall/openings.js";
 import { settingsOf } from "../../topology/fisco/testing/chain.js";
@@ -16,9 +19,6 @@ import { planNetwork } from "../../topology/plan.js";
 import { serverFile } from "../../topology/plan-text/server-file.js";
 import { wavesOf } from "../../topology/waves.js";
 import { logFilesNotice } from "../commands/logs.js";
-import { ledgersOf } from "../operations/hibernation.js";
-import { inspectionScript } from "../operations/inspect/server-inspection.js";
-import { selectServices } from "../operations/selection.js";
 
 /* The generic commands on a 3.x chain whose observer has its ledger on another disk. */
 

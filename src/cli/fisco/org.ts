@@ -3,6 +3,25 @@ import { resolve } from "node:path";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { ConfigurationError } from "../../config/load.js";
+import { UsageError } from "../../operations/errors.js";
+import type { Change, Outcome } from "../../operations/outcome.js";
+import {
+  exportOutcome,
+  fingerprintPrompt,
+  fromFile,
+  partnersDirectory,
+  projectPath,
+  replacementLines,
+} from "../../operations/stack/exchange.js";
+import { readSettings } from "../../operations/stack/project.js";
+import {
+  exportState,
+  loadPlanAndSettings,
+  type StackRef,
+  withSharedState,
+} from "../../operations/stack/stack-ref.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import { resourcesOf, revealSecrets } from "../../state/export.js";
 import { InvalidFileError, isSealedBy, kindOf, requireUnexpired, seal } from "../../topology/exchange.js";
 import { requestedKey } from "../../topology/fisco/certificates/certificate.js";
@@ -20,22 +39,8 @@ import { invitationOf } from "../../topology/fisco/partners/plan.js";
 import type { FiscoPlan, Invitation, JoinRequest } from "../../topology/fisco/types.js";
 import { isSameKey } from "../../topology/formats/certificate-summary.js";
 import { sha256 } from "../../topology/formats/sha256.js";
-import { UsageError } from "../cli-command.js";
-import type { Change, Outcome } from "../command.js";
 import type { PartnerExtension } from "../command-extension.js";
-import { writeSetting } from "../operations/edit-stack-file.js";
-import {
-  exportOutcome,
-  fingerprintPrompt,
-  fromFile,
-  partnersDirectory,
-  projectPath,
-  replacementLines,
-} from "../operations/exchange.js";
-import { exportState, loadPlanAndSettings, type StackRef, withSharedState } from "../operations/stack-ref.js";
-import { joinLines } from "../output/output.js";
-import { table } from "../output/table.js";
-import { readSettings } from "../project.js";
+import { writeSetting } from "../stack-file/edit-stack-file.js";
 
 /** `org` for a FISCO BCOS 3.x chain. */
 export const fiscoPartners: PartnerExtension<object, object> = {

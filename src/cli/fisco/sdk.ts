@@ -1,4 +1,7 @@
 import { Option } from "commander";
+import { UsageError } from "../../operations/errors.js";
+import { loadChain } from "../../operations/fisco/load-chain.js";
+import { readOutput } from "../../operations/stack/stack-ref.js";
 import { isAir } from "../../topology/fisco/release.js";
 import {
   type AdminAccount,
@@ -6,10 +9,7 @@ import {
   type SdkCredentials,
   sdkBundle,
 } from "../../topology/fisco/sdk-bundle.js";
-import { UsageError } from "../cli-command.js";
 import type { BundleExporter } from "../command-extension.js";
-import { readOutput } from "../operations/stack-ref.js";
-import { loadChain } from "./load-chain.js";
 
 const help = `
 Writes config.toml, which lists the agency's sealers and observers, and the agency's SDK certificate and key in conf/.

@@ -1,6 +1,7 @@
-import { rpcOf } from "../../actions/fisco/sealer.js";
 import { submit } from "../../actions/fisco/submit.js";
-import { gateMember, serverOf } from "../../actions/gates/member.js";
+import { loadChain, nodesOf } from "../../operations/fisco/load-chain.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
@@ -11,11 +12,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
 import { type ChainIdentity, hashCall } from "../../topology/fisco/transactions.js";
 import type { FiscoNode } from "../../topology/fisco/types.js";
-import type { Plan } from "../../topology/model/plan.js";
 import type { CommonVerifyOptions, Verdict, Verifier } from "../command-extension.js";
-import { joinLines } from "../output/output.js";
-import { table } from "../output/table.js";
-import { loadChain } from "./load-chain.js";
 
 const help = `
 Compares the hash of the highest block that all sealers and observers have. The transaction of --write computes a hash
@@ -67,16 +64,6 @@ export const fiscoVerifier: Verifier<object> = {
     };
   },
 };
-
-/** Returns the sealers and observers. */
-export function nodesOf(plan: Plan, nodes: readonly FiscoNode[], runtime: Runtime): VerifiedNode[] {
-  return nodes.flatMap(({ name, agency, role }) => {
-    const service = plan.services.find((one) => one.name === name);
-    if (!service || role === "free") return [];
-    const member = gateMember(service, serverOf(plan, service));
-    return [{ name, agency, role, rpc: async () => rpcOf(await runtime.to(member), member) }];
-  });
-}
 
 /**
  * Reads every node's hash of one block: the highest that all responding nodes have or, with `write`, the block of a new

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { UsageError } from "../cli-command.js";
+import { UsageError } from "../../operations/errors.js";
 
 /** A GitHub repository and its access token. */
 export interface Repository {

@@ -6,14 +6,14 @@ import { Option } from "commander";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { parseCpuType } from "../../config/cpu-type.js";
 import type { LoadedSettings } from "../../config/load.js";
+import { UsageError } from "../../operations/errors.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { sizeText } from "../../operations/text/size.js";
+import { table } from "../../operations/text/table.js";
 import { blockBytes, fileHeader } from "../../topology/formats/tar-header.js";
 import { type Descriptor, digestOf } from "../../topology/images/manifest.js";
 import { registrySources, requiredImages } from "../../topology/images/sources.js";
-import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { joinLines } from "../output/output.js";
-import { sizeText } from "../output/size.js";
-import { table } from "../output/table.js";
 import { loadStackImages, pinImages, writeLock } from "./lock.js";
 import type { Manifest, RemoteImage } from "./remote-image.js";
 

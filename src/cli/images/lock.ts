@@ -3,11 +3,11 @@ import { resolve } from "node:path";
 import { readMirrorCa } from "../../artifacts/ca-files.js";
 import { imageLockText, type LockedImage } from "../../config/image-lock.js";
 import { type LoadedSettings, loadStack, throwOnErrors } from "../../config/load.js";
+import { UsageError } from "../../operations/errors.js";
+import { findProject, readSettings } from "../../operations/stack/project.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { checkStack } from "../../topology/check.js";
 import { type ImageSource, pullReference, registrySources } from "../../topology/images/sources.js";
-import { UsageError } from "../cli-command.js";
-import type { StackRef } from "../operations/stack-ref.js";
-import { findProject, readSettings } from "../project.js";
 import { loginsOf } from "./logins.js";
 import type { RemoteImage } from "./remote-image.js";
 

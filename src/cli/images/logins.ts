@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { z } from "zod";
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import type { ImageSettings } from "../../config/schema.js";
+import { runPulumi } from "../../operations/stack/pulumi.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { tryRun } from "../../runtime/process.js";
 import { registryHost } from "../../topology/images/reference.js";
-import { runPulumi } from "../operations/pulumi.js";
-import type { StackRef } from "../operations/stack-ref.js";
 
 /** Credentials for a registry. */
 export interface Login {

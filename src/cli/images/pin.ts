@@ -1,9 +1,9 @@
+import { UsageError } from "../../operations/errors.js";
+import { joinLines } from "../../operations/text/lines.js";
+import { table } from "../../operations/text/table.js";
 import { shortId } from "../../topology/images/catalogue.js";
 import { pulledSources, pullReference } from "../../topology/images/sources.js";
-import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { joinLines } from "../output/output.js";
-import { table } from "../output/table.js";
 import { loadStackImages, pinImages, writeLock } from "./lock.js";
 
 const details = `

@@ -5,12 +5,12 @@ import { checkServerIdentity, type PeerCertificate, rootCertificates } from "nod
 import { Agent } from "@npmcli/agent";
 import { downloadLayer, registryCall } from "@snyk/docker-registry-v2-client";
 import { z } from "zod";
+import { UsageError } from "../../operations/errors.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { MirrorCa } from "../../topology/context.js";
 import { type Descriptor, digestOf, mediaTypes } from "../../topology/images/manifest.js";
 import { imageName, registryHost } from "../../topology/images/reference.js";
-import { UsageError } from "../cli-command.js";
 import type { Login } from "./logins.js";
 
 /** How the operator's machine accesses registries. */

@@ -1,10 +1,10 @@
+import { formatDuration } from "../../operations/text/duration.js";
+import { sizeText } from "../../operations/text/size.js";
+import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { byName } from "../../topology/names.js";
 import { networkStatusRules } from "../../topology/status/evaluate.js";
 import type { CertificateStatus, StatusReport } from "../../topology/status/report.js";
-import { formatDuration } from "./duration.js";
-import { sizeText } from "./size.js";
-import { type Cell, type Paint, plain, table } from "./table.js";
 
 /** Formats the report as text: services, quorums, ledgers, disks, certificates, then findings. */
 export function statusText(report: StatusReport, paint: Paint = plain): string {
@@ -23,6 +23,7 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
       `  action: ${action}`,
     ]),
     report.skippedChecks.map((what) => sanitize(`not shown: ${what}`)),
+    (report.hibernated ? [] : (report.next ?? [])).slice(0, 1).map((command) => sanitize(`Next: ${command}`)),
     [verdict(report, paint)],
   ];
   return `${blocks

@@ -2,12 +2,12 @@ import { Duplex, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { readRecordScript, writeRecordScript } from "../../actions/records/server-record.js";
 import type { StackInput } from "../../config/schema.js";
+import type { CommandContext } from "../../operations/command-context.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection, ExecOptions, ExecResult } from "../../runtime/ssh/index.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import type { CommandContext } from "../operations/command-context.js";
 
 /** The state of a container and, for a ZooKeeper server, its mode. */
 export interface Container {

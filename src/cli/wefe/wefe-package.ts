@@ -1,11 +1,11 @@
 import { dirname, relative, resolve } from "node:path";
 import { stringify } from "yaml";
 import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
+import { findProject } from "../../operations/stack/project.js";
+import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import type { VendorPort } from "../../topology/wefe/package/types.js";
 import type { CliCommand } from "../command.js";
-import { type Cell, type Paint, plain, table } from "../output/table.js";
-import { findProject } from "../project.js";
 import { type PackageReport, readWefePackage } from "./wefe-package-read.js";
 
 const details = `

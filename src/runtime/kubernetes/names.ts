@@ -21,3 +21,6 @@ export const initContainerName = (container: string): string => `prepare-${conta
 
 /** The init container's exit status when a volume that previously held data is now empty. */
 export const emptiedStatus = 3;
+
+/** Returns the key of the record with the time until which a backup keeps a pod from starting, in seconds since 1970. */
+export const pausedKey = (pod: string): string => `paused.${pod}`;

@@ -21,7 +21,7 @@ export function containerDrift({ stack, containers }: Desired, observed: ActualS
         "run pulumi up --refresh to recreate the container with its existing volume",
       );
     return [
-      ...(server.power === "awake" ? stateOf(stack, desired, found) : []),
+      ...(server.isInOperation ? [] : stateOf(stack, desired, found)),
       ...changes(desired, found),
       ...files(desired, server.files[desired.name] ?? {}),
     ];

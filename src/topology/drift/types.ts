@@ -136,8 +136,8 @@ export interface ActualServer {
   readonly holds: Readonly<Record<string, boolean>>;
   /** The network ID in each bootstrap marker, by quorum. */
   readonly bootstrapped: Readonly<Record<string, string>>;
-  /** In any state but `awake`, containers may have been stopped intentionally by `hibernate` or `migrate`. */
-  readonly power: "awake" | "hibernated" | "migrating";
+  /** Set if an unfinished operation, such as a hibernation, may have stopped containers. */
+  readonly isInOperation?: boolean;
 }
 
 /** The observed state by server. */

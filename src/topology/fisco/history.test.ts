@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { StoredResource } from "../../state/stored-resource.js";
 import { storedAction, storedCommand } from "../../state/testing.js";
-import { restoreMarkerType } from "../model/restore-marker.js";
 import { planNetwork } from "../plan.js";
 import {
   type ChainRecord,

@@ -2,11 +2,11 @@ import { isDeepStrictEqual } from "node:util";
 import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import { appliedResources, commandSpecs } from "../../state/applied.js";
+import { restoreIn } from "../../state/journal.js";
 import type { StoredResource } from "../../state/stored-resource.js";
 import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
 import { type CertificateSummary, fingerprintOf } from "../formats/certificate-summary.js";
 import type { Plan } from "../model/plan.js";
-import { isBeforeStart, restoreMarkerIn } from "../model/restore-marker.js";
 import type { PlannedService } from "../model/service.js";
 import { byName, volumeName } from "../names.js";
 import { requestedKey } from "./certificates/certificate.js";
@@ -320,8 +320,8 @@ function stayingSealers(fisco: FiscoPlan, state: State): FiscoNode[] {
  */
 function withPossibleKeys(fisco: FiscoPlan, state: State): FiscoPlan {
   if (!fisco.rotatedKeys) return fisco;
-  const [marker, applied] = [restoreMarkerIn(state), appliedKeys(state)];
-  if (isBeforeStart(marker) && !marker?.services) return { ...fisco, rotatedKeys: applied };
+  const [restore, applied] = [restoreIn(state), appliedKeys(state)];
+  if (restore?.isOfNetwork && restore.isBeforeStart) return { ...fisco, rotatedKeys: applied };
   const [last, rekeyed] = [storedRecord(state), rekeyedNodes(fisco, state)];
   const sealers = fisco.nodes.filter(({ name, role }) => role === "sealer" && rekeyed.includes(name));
   // A sealer whose rotation has started cannot be the one.

@@ -3,6 +3,7 @@ import {
   filledKey,
   initContainerName,
   objectName,
+  pausedKey,
   recordsName,
 } from "../../runtime/kubernetes/names.js";
 import { quote } from "../../runtime/ssh/quote.js";
@@ -88,7 +89,7 @@ export function containerOf(service: PlannedService, image: PodImage) {
 /**
  * Returns the init container of a service with data. Kubernetes starts pods without running the gates, so the init
  * container fails if a volume has lost its data. It also copies the image directories that the service writes to, and
- * the planned files in those directories, to the scratch volume.
+ * the planned files in those directories, to the scratch volume. It waits while a backup saves the volumes.
  */
 export function initContainerFor(service: PlannedService, image: PodImage) {
   const { writes = [] } = traitsOf(service.role);
@@ -97,6 +98,7 @@ export function initContainerFor(service: PlannedService, image: PodImage) {
   const copy = (path: string) => quote(`/scratch/${service.container}${path}`);
   const script = [
     "set -e",
+    'while [ -n "$PAUSED" ] && [ "$(date +%s)" -lt "$PAUSED" ]; do trap "exit 1" TERM; sleep 1; done',
     ...guarded.map(
       ({ path }, index) =>
         `[ -z "$FILLED_${index}" ] || ls -A ${quote(path)} | grep -q . || { echo ${quote(`${path} has held data and is empty`)}; exit ${emptiedStatus}; }`,
@@ -113,9 +115,12 @@ export function initContainerFor(service: PlannedService, image: PodImage) {
     ...common(service, image),
     name: initContainerName(service.container),
     command: ["sh", "-c", script.join("\n")],
-    env: guarded.map(({ name }, index) => ({
-      name: `FILLED_${index}`,
-      valueFrom: { configMapKeyRef: { name: recordsName, key: filledKey(objectName(name)), optional: true } },
+    env: [
+      ...guarded.map(({ name }, index) => [`FILLED_${index}`, filledKey(objectName(name))] as const),
+      ["PAUSED", pausedKey(service.server)] as const,
+    ].map(([name, key]) => ({
+      name,
+      valueFrom: { configMapKeyRef: { name: recordsName, key, optional: true } },
     })),
     volumeMounts: [
       ...dataMounts(service),

@@ -63,6 +63,3 @@ export function isMonitoringOnly({ services }: Pick<Plan, "services">, server: s
 
 /** The Pulumi type of the monitoring component. */
 export const monitoringType = "consortium:monitoring:Monitoring";
-
-/** The variable with which a repair names the unreachable monitoring server that its update excludes. */
-export const lostServerVariable = "CONSORTIUM_LOST_SERVER";

@@ -103,7 +103,10 @@ export const commonAlarms = {
     action:
       "run npx consortium logs SERVICE; if a change caused the crash, revert the change and run pulumi up",
   },
-  stopped: { cause: "the container was stopped manually", action: "run npx consortium start SERVICE" },
+  stopped: {
+    cause: "an operator or an interrupted command has stopped the container",
+    action: "run npx consortium start SERVICE",
+  },
   restarted: {
     cause: "the container exited and was restarted in the last 10 minutes",
     action:
@@ -115,7 +118,7 @@ export const commonAlarms = {
   },
   "backup-overdue": {
     cause:
-      "the scheduled backup failed or did not run, or none was created since the set-up or the last restore",
+      "the scheduled backup failed or did not run, or none was created since the set-up, a restore, or a change of keys or revocations",
     action: "run npx consortium backup create, and check the schedule",
   },
   "certificate-expiry": {

@@ -1,5 +1,8 @@
 /** The observed state of a network as plain data. Readers collect it; the rules in this directory evaluate it. */
+
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
+import type { Journal } from "../../state/journal.js";
+import { entryOf } from "../../state/journal.js";
 import type { Health, Quorum } from "../quorum/rules.js";
 
 /** Usage of a file system that holds data. */
@@ -23,20 +26,12 @@ export interface ObservedCertificate {
   readonly notAfter: string;
 }
 
-/** The hibernation record (`npx consortium hibernate`), stored on every server. */
+/** The start of a hibernation. */
 export interface ObservedHibernation {
   /** ISO 8601. */
   readonly since: string;
   /** The initiator, as `user@host`. */
   readonly by: string;
-}
-
-/** The migration record (`npx consortium migrate`), stored on every server. */
-export interface ObservedMigration extends ObservedHibernation {
-  /** The direction, e.g. `to raft` or `back`. */
-  readonly direction: string;
-  /** The most recently started phase, or `done`. */
-  readonly phase: string;
 }
 
 /** The observed state of one server or pod. */
@@ -50,10 +45,7 @@ export interface ObservedServer {
   readonly containers: readonly ObservedContainer[];
   readonly disks: readonly ObservedDisk[];
   readonly certificates: readonly ObservedCertificate[];
-  /** The hibernation record of the network that owns the server. Absent if the network is not hibernated. */
-  readonly sleep?: ObservedHibernation;
-  /** The record of that network's migration. Absent when there was none. */
-  readonly migration?: ObservedMigration;
+
   /** The error if Docker does not respond. Containers and certificates are then missing. */
   readonly engineProblem?: string;
 }
@@ -94,12 +86,13 @@ export interface Observation {
   readonly failedQueries?: readonly string[];
   /** The non-secret stack outputs. Absent if they could not be read. */
   readonly outputs?: PublicOutputs;
+  /** Absent if it could not be read. */
+  readonly journal?: Journal | undefined;
   readonly now: Date;
 }
 
-/** Returns the latest hibernation record of a network, or undefined if it is awake. */
-export function hibernationOf({ servers }: Pick<Observation, "servers">): ObservedHibernation | undefined {
-  return Object.values(servers)
-    .flatMap(({ sleep }) => sleep ?? [])
-    .sort((a, b) => (a.since < b.since ? 1 : -1))[0];
+/** Returns the hibernation of a network, or undefined if it is awake. */
+export function hibernationOf({ journal }: Pick<Observation, "journal">): ObservedHibernation | undefined {
+  const entry = journal && entryOf(journal, "hibernate");
+  return entry && { since: entry.since, by: entry.by };
 }

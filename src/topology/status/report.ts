@@ -45,6 +45,15 @@ export interface DiskStatus extends Omit<ObservedDisk, "volumes"> {
   readonly level: Level;
 }
 
+/** An operation or a rotation that is running, was interrupted, or waits. */
+export interface UnfinishedWork {
+  readonly kind: string;
+  readonly phase: string;
+  readonly message: string;
+  /** The command that continues it. */
+  readonly next: string;
+}
+
 /** The status of a network. Each network type adds its own parts, such as `kafka`. */
 export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly stack: string;
@@ -72,4 +81,7 @@ export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly alarms: Alarms;
   /** Skipped checks, with the reason. */
   readonly skippedChecks: readonly string[];
+  readonly unfinished?: readonly UnfinishedWork[];
+  /** The commands that lead to a healthy network, the most urgent first. */
+  readonly next?: readonly string[];
 }

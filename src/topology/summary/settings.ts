@@ -12,7 +12,7 @@ const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 /** Settings that are never shown, even if the stack file has them in plain text. */
 const credential =
-  /^(images\.credentials\.password|backup\.(password|key|env\..*)|monitoring\.alertmanagerConfig)$/;
+  /^(images\.credentials\.password|backup\.(prune\.)?(password|key|env\..*)|monitoring\.alertmanagerConfig)$/;
 
 const isScalar = (value: unknown) => typeof value !== "object" && value !== undefined;
 

@@ -4,7 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { ignoringPartners } from "../../../dev/lab/partners/owner.js";
 import { checkoutPath, root } from "../../../src/cli/checkout.js";
-import { loadPlan, resolveStack } from "../../../src/cli/operations/stack-ref.js";
+import { loadPlan, resolveStack } from "../../../src/operations/stack/stack-ref.js";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import { seal } from "../../../src/topology/exchange.js";
 import { onHost } from "../../e2e/support/hosts.js";
@@ -174,7 +174,7 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       await inFounderVolumes(
         (node) => `find . -mindepth 1 -delete; cp -a /tmp/${node}/. .; rm -r /tmp/${node}`,
       );
-      await agency.consortium("stop", "node*", "--force", "--yes");
+      await agency.consortium("stop", "node*", "--accept=outage", "--yes");
       await expectOutput(founder, "start --yes", "is not connected to shop/node0", "exit status 1");
       findings.expectOutput(
         await testEnv.pulumiError("up", "--refresh", "--yes"),
@@ -188,7 +188,7 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
     },
     async "outage: the founder starts its intact nodes while the agency is down"() {
       await stopFounder();
-      await agency.consortium("stop", "node*", "--force", "--yes");
+      await agency.consortium("stop", "node*", "--accept=outage", "--yes");
       await ignoringPartners(founder.name, () => founder.consortium("start", "--yes"));
       await agency.consortium("start", "--yes");
       await expectHealthy(founder);

@@ -100,7 +100,7 @@ const restored: Scenario = {
   async run({ testEnv: { stack, hosts }, testEnv, findings }) {
     const stale = [0, 1, 2];
     const all = [...stale, 3];
-    const stop = () => stack.consortium("stop", "role:fisco-node", "--force", "--yes");
+    const stop = () => stack.consortium("stop", "role:fisco-node", "--accept=outage", "--yes");
     const refusal = (command: string) => stack.consortium(command).then(() => "", String);
     const containersNamed = async (name: string) =>
       Object.values(await onHosts(`docker ps -aq -f 'name=${name}'`, hosts)).join("");

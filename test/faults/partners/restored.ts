@@ -54,13 +54,13 @@ export const partnersRestored: Scenario = {
 
       findings.expectOutput(
         (await bank.attempt("consortium", "hibernate", "--yes")).stderr,
-        "--ignore-partners",
+        "--accept=partner-outage",
       );
-      await bank.run("consortium", "hibernate", "--ignore-partners", "--yes");
+      await bank.run("consortium", "hibernate", "--accept=partner-outage", "--yes");
       const unconfirmed = await bank.attempt("consortium", "wake", "--yes");
       findings.expectOutput(unconfirmed.stdout + unconfirmed.stderr, "channel trade: their height is");
       await ignoringPartners("bank", () => bank.run("consortium", "wake", "--yes"));
-      await bank.run("consortium", "stop", "orderer*", "--force", "--yes");
+      await bank.run("consortium", "stop", "orderer*", "--accept=outage", "--yes");
       // Deleting the partner from the stack file does not skip the check.
       const stackFile = join(bank.folder, "Pulumi.bank.yaml");
       const written = await readFile(stackFile);
@@ -75,7 +75,7 @@ export const partnersRestored: Scenario = {
       await insurer.run("consortium", "hibernate", "--yes");
       await transfer(bank);
       await insurer.run("consortium", "wake", "--yes");
-      const restore = ["restore", "latest", "--discard-data", "--fenced", "--yes"];
+      const restore = ["restore", "latest", "--discard-data", "--accept=unreachable-servers", "--yes"];
       await insurer.run("consortium", ...restore);
       const height = await heightOf(insurer);
       findings.expect(height === (await heightOf(bank)), "the insurer's peer has not caught up");

@@ -11,11 +11,10 @@ import { ensureImages } from "../../../dev/lab/images/build.js";
 import { runOnMachine } from "../../../dev/lab/kubernetes/on-machine.js";
 import { status as clusterStatus } from "../../../dev/lab/kubernetes/status.js";
 import { status } from "../../../dev/lab/status.js";
-import type { ListedBackup, Manifest } from "../../../src/cli/backup/catalog.js";
-import { stagingDirectory } from "../../../src/cli/backup/staging.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
+import type { ListedBackup, Manifest } from "../../../src/operations/backup/catalog.js";
 import { run } from "../../../src/runtime/process.js";
-import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
+import { stagingDirectory, volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
@@ -194,12 +193,12 @@ export async function checkDamage(
   const refusal = async (...options: string[]) =>
     (await testEnv.stack.tryConsortium("restore", "latest", "--dry-run", ...options)).stderr;
   const first = await refusal();
-  findings.expectOutput(first, "pass --skip-check");
+  findings.expectOutput(first, "pass --accept damaged-repository");
   findings.expect(
     !first.includes("To give up"),
     "a restore from a damaged repository advises to delete data",
   );
-  findings.expectOutput(await refusal("--skip-check"), "still has containers or volumes");
+  findings.expectOutput(await refusal("--accept=damaged-repository"), "still has containers or volumes");
   await rm(damaged);
   backend.signal("SIGHUP");
 }
@@ -215,7 +214,7 @@ export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegEx
     const { code, stderr } = await stack.tryConsortium("restore", "latest", "--yes", ...options);
     return code === 1 ? stderr : "";
   };
-  const survivors = await refusal("--fenced");
+  const survivors = await refusal("--accept=unreachable-servers");
   findings.expectOutput(survivors, "still has containers or volumes");
   for (const [line] of survivors.matchAll(/\S+: the backup has at least.*/g)) {
     findings.note(line);
@@ -240,10 +239,10 @@ export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegEx
   await loseState();
   await testEnv.replaceHosts(findings.logProgress);
   await prepareNodes(testEnv);
-  findings.expectOutput(await refusal(), "then pass --fenced");
+  findings.expectOutput(await refusal(), "then pass --accept unreachable-servers");
 
   const begun = Date.now();
-  const restore = documented("disaster-recovery.md", /--fenced/);
+  const restore = documented("disaster-recovery.md", /--accept unreachable-servers/);
   const when = (line: string) => /: restoring /.test(line);
   const killed = await interruptCommand(stack, { when, delayMs: 500, how: "kill" }, ...restore);
   if (killed.at === undefined) throw new Error(`the restore was not killed\n${killed.text}`);

@@ -2,7 +2,7 @@ import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { ensureImages } from "../../../dev/lab/images/build.js";
-import type { Manifest } from "../../../src/cli/backup/catalog.js";
+import type { Manifest } from "../../../src/operations/backup/catalog.js";
 import { run } from "../../../src/runtime/process.js";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
@@ -188,7 +188,7 @@ async function dataDiskAndRotation({ testEnv, findings }: ScenarioContext) {
 
 const restoreInPlace = (id: string) => [
   ...documented("disaster-recovery.md", /--discard-data/, { "20261227T210041Z": id }),
-  "--fenced",
+  "--accept=unreachable-servers",
 ];
 
 const restoreRestarted: Scenario = {
@@ -236,8 +236,8 @@ const restoreRestarted: Scenario = {
         findings.expect(isDeepStrictEqual(before, await testEnv.containers()), "containers were deleted");
 
         await testEnv.replaceHosts(findings.logProgress);
-        findings.expectOutput(await failure("restore", damaged, "--fenced", "--yes"), "restoring bar.org5");
-        findings.expectOutput(await failure("restore", older, "--fenced", "--yes"), "with --discard-data");
+        findings.expectOutput(await failure("restore", damaged, "--accept=unreachable-servers", "--yes"), "restoring bar.org5");
+        findings.expectOutput(await failure("restore", older, "--accept=unreachable-servers", "--yes"), "with --discard-data");
         await stack.consortium(...restoreInPlace(older));
         await expectAccess(stage, stolen, ["mychannel"], "denied");
 
@@ -277,7 +277,7 @@ const restoredWithoutState: Scenario = {
       // Follows "Restore only the state" and "Stale state".
       await stack.tryConsortium(...documented("disaster-recovery.md", /--state/));
       await stack.pulumi("refresh", "--yes", "--skip-preview", "--stack", stack.name);
-      await stack.consortium("repair", "--accept-stale-state", "--yes");
+      await stack.consortium("repair", "--accept=stale-state", "--yes");
       await testEnv.up();
       // No node runs, the orderers' volumes are gone, and one peer's block file is damaged.
       const { services } = await testEnv.plan();
@@ -292,7 +292,7 @@ const restoredWithoutState: Scenario = {
       );
       const printed = await refusal();
       const remedy = /revoked only in a channel.* Run npx consortium (.*)/.exec(printed)?.[1];
-      const ignore = /cannot be checked for revocations.* pass (--ignore-ledger \S+)/.exec(printed)?.[1];
+      const ignore = /cannot be checked for revocations.* pass (--accept unread-ledger:\S+)/.exec(printed)?.[1];
       if (!remedy || !ignore) throw new Error(`the restore was not refused: ${printed}`);
       await stack.consortium(...remedy.split(" "), "--yes");
       findings.expectOutput(await refusal(), `the ledgers of ${damaged.name} cannot be checked`);
@@ -306,7 +306,7 @@ const restoredWithoutState: Scenario = {
       );
       findings.expect(at !== undefined, "the restore was not killed");
       await testEnv.pulumiError("up", "--yes", "--skip-preview");
-      await stack.consortium("restore", "latest", "--fenced", "--yes");
+      await stack.consortium("restore", "latest", "--accept=unreachable-servers", "--yes");
       await expectAccess(stage, stolen, ["mychannel"], "denied");
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
     }),

@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
-import type { Manifest } from "../../../src/cli/backup/catalog.js";
+import type { Manifest } from "../../../src/operations/backup/catalog.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import type { BackupServer } from "../../support/backup-server.js";
 import { retryUntil } from "../../support/load/load.js";

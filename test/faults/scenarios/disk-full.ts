@@ -1,6 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
-import type { StartReport } from "../../../src/cli/commands/start.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { Scenario } from "../scenario.js";

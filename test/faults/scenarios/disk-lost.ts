@@ -1,6 +1,6 @@
 import { downHosts } from "../../../dev/lab/down.js";
 import { up as labUp } from "../../../dev/lab/hosts.js";
-import type { ReplaceReport } from "../../../src/cli/commands/replace.js";
+import type { ReplaceReport } from "../../../src/operations/recovery/replace.js";
 import { applyChange } from "../changes.js";
 import { organizationOf } from "../edits.js";
 import { episodeScenario } from "../episodes.js";
@@ -92,7 +92,7 @@ export const raftMachineLost: Scenario = episodeScenario(
           promise: undefined,
           logProgress: findings.logProgress,
         });
-        await testEnv.stack.consortium("forget", "s3", "--with-volumes", "--yes");
+        await testEnv.stack.consortium("forget", "s3", "--accept=data-loss", "--yes");
         findings.expectOutput(
           await testEnv.pulumiError("up", "--skip-preview"),
           "npx consortium replace orderer2.example.com",
@@ -123,7 +123,7 @@ export const raftOrdererMoved: Scenario = episodeScenario(
           });
         await downHosts(testEnv.lab, ["s3"], findings.logProgress);
         await adding({ orderer3: "s4" });
-        await testEnv.stack.consortium("forget", "s3", "--with-volumes", "--yes");
+        await testEnv.stack.consortium("forget", "s3", "--accept=data-loss", "--yes");
         findings.expectOutput(
           await testEnv.pulumiError("up", "--skip-preview"),
           "run pulumi up without orderer3.example.com first",

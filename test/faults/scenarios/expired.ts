@@ -88,7 +88,7 @@ export const podsExpired = expired("pods-expired", "kubernetes", "5m");
 export const expiredInHibernation: Scenario = {
   name: "expired-in-hibernation",
   title: "all leaf certificates expire while the network is hibernated",
-  holds: "wake --force and pulumi up --refresh restore the network; nothing is lost",
+  holds: "wake --accept lower-heights and pulumi up --refresh restore the network; nothing is lost",
   starts: "nothing",
   testEnv: "raftKept",
   async run(stage) {
@@ -98,7 +98,7 @@ export const expiredInHibernation: Scenario = {
       load.interrupt(async () => {
         await testEnv.stack.consortium("hibernate", "--yes");
         await sleepUntil(last + 2000);
-        await testEnv.stack.tryConsortium("wake", "--force");
+        await testEnv.stack.tryConsortium("wake", "--accept=lower-heights");
         await renew(stage, "--refresh");
       }),
     );

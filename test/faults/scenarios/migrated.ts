@@ -1,5 +1,5 @@
 import { observe } from "../../../src/actions/gates/observe.js";
-import { quorumWithClient } from "../../../src/cli/operations/command-context.js";
+import { quorumWithClient } from "../../../src/operations/command-context.js";
 import { orderingAfter } from "../../../src/topology/fabric/migration/stack-file.js";
 import { agreedPartitions } from "../../../src/topology/fabric/ordering/kafka/broker-rules.js";
 import { kafkaQuorum } from "../../../src/topology/fabric/ordering/kafka/brokers.js";

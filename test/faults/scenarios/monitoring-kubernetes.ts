@@ -100,7 +100,7 @@ export const kubernetesMonitored: Scenario = {
       nodes.length > 1 && nodes.every((body) => body.includes("ledger_blockchain_height")),
       "a node's metrics are missing",
     );
-    await testEnv.stack.consortium("stop", "orderer0.example.com", "--force", "--yes");
+    await testEnv.stack.consortium("stop", "orderer0.example.com", "--accept=outage", "--yes");
     const begun = Date.now();
     await expectMetrics(/tolerance\{quorum="orderers"\} -1/, /planned_outage\{quorum="orderers"\} 1/);
     findings.note(

@@ -86,7 +86,7 @@ const laggingSurvivor: Episode = {
     const { stack } = stage.testEnv;
     await stack.consortium("stop", orderers[2], "--yes");
     await load.waitForCommits(8, 120);
-    await stack.consortium("stop", "role:orderer", "--force", "--yes");
+    await stack.consortium("stop", "role:orderer", "--accept=outage", "--yes");
     await expectFailure(stage, `recover-quorum --from ${orderers[2]} --yes`, `${peer} has blocks`);
     await stack.consortium("start");
   },
@@ -128,7 +128,7 @@ export const majorityRestored: Episode = {
   interrupts: true,
   async run(stage, load) {
     const { testEnv } = stage;
-    const stop = (...names: string[]) => testEnv.stack.consortium("stop", ...names, "--force", "--yes");
+    const stop = (...names: string[]) => testEnv.stack.consortium("stop", ...names, "--accept=outage", "--yes");
     await stop("role:orderer");
     await runInVolumes(testEnv, orderers, backUp);
     await testEnv.stack.consortium("start");
@@ -169,7 +169,7 @@ export const raftRestored: Scenario = {
   name: "raft-restored",
   title: "all volumes are restored from a backup; then only the orderers are restored and started manually",
   holds:
-    "wake fails immediately, but wake --force proceeds; status reports the fork; the only peer can be replaced",
+    "wake fails immediately, but wake --accept lower-heights proceeds; status reports the fork; the only peer can be replaced",
   starts: "network",
   testEnv: "onePeer",
   async run(stage) {
@@ -183,10 +183,10 @@ export const raftRestored: Scenario = {
     await runInVolumes(testEnv, orderers, restore);
     await expectFailure(stage, "wake", wouldFork);
     await runInVolumes(testEnv, [peer], restore);
-    await stack.consortium(...recommended(await expectFailure(stage, "wake", "older than"), "wake --force"));
+    await stack.consortium(...recommended(await expectFailure(stage, "wake", "older than"), "wake --accept lower-heights"));
     await stack.consortium("verify", "--write");
 
-    await stack.consortium("stop", "role:orderer", "--force", "--yes");
+    await stack.consortium("stop", "role:orderer", "--accept=outage", "--yes");
     await runInVolumes(testEnv, orderers, restore);
     for (const name of orderers) {
       const { server, container } = await testEnv.service(name);
@@ -196,7 +196,7 @@ export const raftRestored: Scenario = {
     await stack.consortium("replace", peer, "--with-data", "--yes");
     await underLoad("raft-restored", stage, () => expectOneChain(stage));
 
-    await stack.consortium("stop", "role:orderer", "role:peer", "--force", "--yes");
+    await stack.consortium("stop", "role:orderer", "role:peer", "--accept=outage", "--yes");
     await runInVolumes(testEnv, orderers, restore);
     await expectFailure(stage, "start", "A peer is ahead");
     await testEnv.loseDisk(peer);

@@ -1,4 +1,3 @@
-import type { RestartReport } from "../../../src/cli/commands/restart.js";
 import { changedContainers, type ObservedContainer } from "../../e2e/support/hosts.js";
 import { changeOrdererLogLevel, type Edit } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";

@@ -128,8 +128,8 @@ const staleState: Episode = {
 
     await restoreOlder();
     await pulumi(testEnv, "refresh", "--yes", "--skip-preview");
-    await testEnv.stack.consortium("repair", "--accept-stale-state", "--dry-run");
-    await testEnv.stack.consortium("repair", "--accept-stale-state", "--yes");
+    await testEnv.stack.consortium("repair", "--accept=stale-state", "--dry-run");
+    await testEnv.stack.consortium("repair", "--accept=stale-state", "--yes");
     await testEnv.configurePermanently(organizationRemoved.edit);
     await testEnv.up();
     await testEnv.stack.consortium("repair", "--dry-run");

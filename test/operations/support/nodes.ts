@@ -2,7 +2,7 @@ import { PassThrough } from "node:stream";
 import { vi } from "vitest";
 import * as fiscoStart from "../../../src/actions/fisco/start-check.js";
 import * as probes from "../../../src/actions/probes.js";
-import { ledgerReaders } from "../../../src/cli/networks.js";
+import { commandHooks } from "../../../src/operations/networks.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as docker from "../../../src/runtime/docker/runtime.js";
 import type { ServiceHandle } from "../../../src/runtime/runtime.js";
@@ -45,7 +45,7 @@ export class FakeNodes {
     });
     // It has its own probes, and its own tests.
     vi.spyOn(fiscoStart, "prepareStart").mockResolvedValue();
-    for (const reader of ledgerReaders)
+    for (const reader of commandHooks)
       vi.spyOn(reader, "blockIn").mockImplementation(
         async (_, ledger, number = 20) => ({ number, hash: `${this.history}-${ledger}-${number}` }) as never,
       );

@@ -1,6 +1,6 @@
 /** The situations in which several kinds of restore are refused. */
 import { vi } from "vitest";
-import { fiscoCommandHooks } from "../../../src/cli/fisco/command-hooks.js";
+import { fiscoCommandHooks } from "../../../src/operations/fisco/command-hooks.js";
 import type { FakeStack, Situation } from "./stack.js";
 
 export const oldServer = { name: "o1", host: "old", machine: "old", planned: false, reason: "timeout" };
@@ -32,7 +32,7 @@ export const ofNetworkRestore: Situation[] = [
   ...ofAnyRestore,
   [
     "a former server is not fenced",
-    "pass --fenced",
+    "pass --accept unreachable-servers",
     ({ storage }) => storage.formerServers.push({ ...oldServer, found: "unreachable" }),
   ],
   [

@@ -6,20 +6,15 @@ import { stringify } from "yaml";
 import type { StoredQuorumState } from "../../../src/actions/records/bootstrap-marker.js";
 import type { RecordStore } from "../../../src/actions/records/record-store.js";
 import * as records from "../../../src/actions/records/servers.js";
-import * as status from "../../../src/cli/operations/inspect/collect-status.js";
 import { createProgram } from "../../../src/cli/program.js";
 import type { StackInput } from "../../../src/config/schema.js";
+import * as status from "../../../src/operations/inspect/collect-status.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import type { StateResource } from "../../../src/state/export.js";
 import { storedAction } from "../../../src/state/testing.js";
 import * as catalogue from "../../../src/topology/images/catalogue.js";
-import {
-  blocksUpdates,
-  restoreMarkerIn,
-  restoreMarkerType,
-} from "../../../src/topology/model/restore-marker.js";
 import { planNetwork } from "../../../src/topology/plan.js";
 import type { StatusFinding } from "../../../src/topology/status/report.js";
 import { settingsOf } from "../../../src/topology/testing/stack.js";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { vi } from "vitest";
-import * as servers from "../../../src/cli/servers/backup.js";
-import type { Job, JobPass, ProbedLocation } from "../../../src/cli/target-operations.js";
+import * as servers from "../../../src/operations/servers/backup.js";
+import type { Job, JobPass, ProbedLocation } from "../../../src/operations/target-operations.js";
 import type { ProcessResult } from "../../../src/runtime/process.js";
 import * as volumes from "../../../src/runtime/volume.js";
 import { sha256 } from "../../../src/topology/formats/sha256.js";

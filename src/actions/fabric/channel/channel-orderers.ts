@@ -4,6 +4,7 @@ import { shortReason } from "../../../runtime/exchange.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { oversizedGroups } from "../../../topology/fabric/blocks/changes/partner-warnings.js";
+import type { UpdateProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
 import { reviewProposal, updateProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
 import {
   authorizeUpdate,
@@ -224,6 +225,15 @@ export class ChannelOrderers {
    */
   async change(config: common.Config, change: ChannelChange): Promise<void> {
     const { what, consenter } = change;
+    const { envelope } = await this.sign(config, change);
+    await this.submit(config, what, envelope);
+    if (consenter !== undefined) this.#added.push(consenter);
+    for (const added of this.#added) await this.#untilFollowing(added);
+  }
+
+  /** Returns a change with all the signatures that it needs. @throws like {@link change} */
+  async sign(config: common.Config, change: ChannelChange): Promise<UpdateProposal> {
+    const { what, consenter } = change;
     const present = config.getChannelGroup();
     if (!present) throw new Error(`the configuration of ${this.#channel} is empty`);
     if (change.leaving) this.reader.requireProven(decidesConsentersOf(present, change.leaving));
@@ -243,9 +253,7 @@ export class ChannelOrderers {
         throw new SignaturesMissingError(`${this.#channel}: ${what}`, file, missing);
       }
     }
-    await this.submit(config, what, proposal.envelope);
-    if (consenter !== undefined) this.#added.push(consenter);
-    for (const added of this.#added) await this.#untilFollowing(added);
+    return proposal;
   }
 
   /**

@@ -1,17 +1,26 @@
+import type { common } from "@hyperledger/fabric-protos";
+import { failFast } from "../../../runtime/connection-pool.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
+import { inParallel } from "../../../runtime/in-parallel.js";
 import { Deadline } from "../../../runtime/poll.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../../runtime/scope.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
 import { openGroups } from "../../../topology/fabric/blocks/changes/partner-warnings.js";
 import { configOf } from "../../../topology/fabric/blocks/index.js";
-import { type PublicOrganization, withCrls } from "../../../topology/fabric/blocks/msp.js";
+import {
+  mspValues,
+  type PublicOrganization,
+  readMsp,
+  withCrls,
+} from "../../../topology/fabric/blocks/msp.js";
+import { revokedSerials } from "../../../topology/fabric/blocks/policy/identity.js";
 import type { CaDatabase } from "../../../topology/fabric/pki/issued.js";
 import { downMembers } from "../../../topology/quorum/health.js";
 import type { Action } from "../../action.js";
 import { observeMembers } from "../../gates/observe-members.js";
 import { waitForHealth } from "../../gates/wait-for-health.js";
-import type { WatchedQuorum } from "../../specs.js";
+import type { GateMember, WatchedQuorum } from "../../specs.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
 import { ordererProbe } from "../probes/ledger.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "../specs.js";
@@ -59,6 +68,61 @@ export const publishCrls: Action<PublishCrlsSpec, ConfigureChannelSecrets> = {
       await publishTo(reported, spec, secrets, runtime);
     }),
 };
+
+/** Returns the names of the nodes whose containers are known to run. */
+export const runningNodes: Action<
+  { readonly nodes: readonly GateMember[] },
+  Record<string, never>,
+  string[]
+> = {
+  run: ({ nodes }) =>
+    withRuntime(async (runtime) => {
+      const states = await Promise.all(
+        nodes.map((node) =>
+          runtime
+            .to(node)
+            .then((one) => one.state())
+            .catch(() => undefined),
+        ),
+      );
+      return nodes.filter((_, index) => states[index]?.status === "running").map(({ name }) => name);
+    }, failFast),
+};
+
+/** Adds CRLs to each channel that can order, whatever else is down. @returns the errors, by channel */
+export const publishCrlsFirst: Action<
+  Omit<PublishCrlsSpec, "managed" | "serials">,
+  ConfigureChannelSecrets,
+  Record<string, string>
+> = {
+  run: (spec, secrets) =>
+    withRuntime(async (runtime) => {
+      const errors: Record<string, string> = {};
+      const publish = async (channel: string) => {
+        const orderers = await orderersOf(channel, spec, secrets, runtime);
+        for (;;) {
+          const { config, root } = configOf(await orderers.configBlock());
+          const to = withCrls(root, spec.organizations);
+          // The channel may have the same serial numbers in other CRLs.
+          if (!to || spec.organizations.every(({ mspId }) => serialsIn(root, mspId) === serialsIn(to, mspId)))
+            return;
+          await orderers.change(config, { what: "CRLs change", to });
+        }
+      };
+      await inParallel(4, Object.keys(spec.genesisHashes), (channel) =>
+        publish(channel).catch((error: unknown) => {
+          errors[channel] = messageOf(error);
+        }),
+      );
+      return errors;
+    }, failFast),
+};
+
+/** Counts the serial numbers that an organisation's CRLs in a channel list. */
+function serialsIn(root: common.ConfigGroup, mspId: string): number {
+  const value = mspValues(root).get(mspId);
+  return new Set(value ? revokedSerials(readMsp(value)) : []).size;
+}
 
 /** Adds the CRLs to each channel. @throws Error that lists the failed channels, after all channels have been tried */
 export async function publishTo(

@@ -1,11 +1,17 @@
+import { existsSync } from "node:fs";
+import type { common } from "@hyperledger/fabric-protos";
 import { withRuntime } from "../../../runtime/create-runtime.js";
+import type { Waiting } from "../../../state/applied.js";
+import type { ChannelChange } from "../../../topology/fabric/blocks/changes/next-change.js";
 import { configOf } from "../../../topology/fabric/blocks/index.js";
 import { withConsenterCertificate } from "../../../topology/fabric/blocks/membership.js";
 import { pemBytes } from "../../../topology/fabric/blocks/msp.js";
 import { refersTo } from "../../../topology/fabric/endpoints.js";
 import type { Action } from "../../action.js";
 import type { ConfigureChannelSecrets } from "../specs.js";
+import type { ChannelOrderers } from "./channel-orderers.js";
 import { adminPortOf } from "./participation.js";
+import { proposalFile, proposalsDirectory, SignaturesMissingError } from "./proposals.js";
 import { orderersOf, type PublishCrlsSpec } from "./publish-crls.js";
 
 export interface RotateConsenterSpec
@@ -14,6 +20,45 @@ export interface RotateConsenterSpec
   readonly name: string;
   /** Its new TLS certificate, PEM. */
   readonly certificate: string;
+  /** Default: the channels that the orderer reports, for which it must be running. */
+  readonly channels?: readonly string[];
+}
+
+/** Calls `visit` with the update that gives a consenter its new certificate, for each of its channels that lacks it. */
+function forEachUpdate(
+  spec: RotateConsenterSpec,
+  secrets: ConfigureChannelSecrets,
+  visit: (update: {
+    orderers: ChannelOrderers;
+    config: common.Config;
+    change: ChannelChange;
+    isVoting: boolean;
+  }) => Promise<"next" | "repeat">,
+): Promise<void> {
+  return withRuntime(async (runtime) => {
+    const orderer = spec.orderers.find(({ name }) => name === spec.name);
+    if (!orderer) throw new Error(`${spec.name} is not an orderer`);
+    const certificate = pemBytes(spec.certificate, `TLS certificate of ${spec.name}`);
+    const admin = adminPortOf(orderer, secrets.clients, runtime);
+    for (const channel of spec.channels ?? (await admin.channels()).others) {
+      const orderers = await orderersOf(channel, spec, secrets, runtime);
+      for (;;) {
+        const { config, root } = configOf(await orderers.configBlock());
+        const change = withConsenterCertificate(root, (address) => refersTo(address, orderer), certificate);
+        if (!change) break;
+        const isVoting = !spec.channels && (await admin.channel(channel))?.consensusRelation === "consenter";
+        if (
+          (await visit({
+            orderers,
+            config,
+            change: { ...change, what: `${spec.name} gets a new TLS certificate` },
+            isVoting,
+          })) === "next"
+        )
+          break;
+      }
+    }
+  });
 }
 
 /**
@@ -22,23 +67,37 @@ export interface RotateConsenterSpec
  */
 export const rotateConsenter: Action<RotateConsenterSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
-    withRuntime(async (runtime) => {
-      const orderer = spec.orderers.find(({ name }) => name === spec.name);
-      if (!orderer) throw new Error(`${spec.name} is not an orderer`);
-      const certificate = pemBytes(spec.certificate, `TLS certificate of ${spec.name}`);
-      const admin = adminPortOf(orderer, secrets.clients, runtime);
-      for (const channel of (await admin.channels()).others) {
-        const orderers = await orderersOf(channel, spec, secrets, runtime);
-        for (;;) {
-          const { config, root } = configOf(await orderers.configBlock());
-          const change = withConsenterCertificate(root, (address) => refersTo(address, orderer), certificate);
-          if (!change) break;
-          if ((await admin.channel(channel))?.consensusRelation === "consenter")
-            throw new Error(
-              `${channel}: ${spec.name} still uses its old TLS key. Run pulumi up without --target`,
-            );
-          await orderers.change(config, { ...change, what: `${spec.name} gets a new TLS certificate` });
-        }
-      }
+    forEachUpdate(spec, secrets, async ({ orderers, config, change, isVoting }) => {
+      if (isVoting)
+        throw new Error(`${spec.name} still uses its old TLS key. Run pulumi up without --target`);
+      await orderers.change(config, change);
+      return "repeat";
     }),
+};
+
+/** The state of the updates for a consenter's next key. It always waits: for signatures, or for the next update. */
+interface KeyProposal extends Waiting {
+  readonly isSigned: boolean;
+  /** The proposals that have the other owners' signatures. */
+  readonly files: readonly string[];
+}
+
+/** Collects the other owners' signatures for {@link rotateConsenter} while the old key is in use. Submits nothing. */
+export const proposeConsenterKey: Action<RotateConsenterSpec, ConfigureChannelSecrets, KeyProposal> = {
+  async run(spec, secrets) {
+    const [waiting, files]: [string[], string[]] = [[], []];
+    await forEachUpdate(spec, secrets, async ({ orderers, config, change: { what, to } }) => {
+      try {
+        files.push(proposalFile(proposalsDirectory, await orderers.sign(config, { what, to })));
+      } catch (error) {
+        if (!(error instanceof SignaturesMissingError)) throw error;
+        waiting.push(error.message);
+      }
+      return "next";
+    });
+    const isSigned = waiting.length === 0;
+    if (isSigned)
+      waiting.push(`the new TLS key of ${spec.name} has all signatures; run pulumi up again to restart it`);
+    return { isSigned, files: files.filter((file) => existsSync(file)), waiting };
+  },
 };

@@ -92,10 +92,10 @@ test.each([
   },
 );
 
-test("wake requires --force if the data predates the hibernation", async () => {
+test("wake requires --accept lower-heights if the data predates the hibernation", async () => {
   const { spec, open } = storedNetwork([old, old, old], [old]);
   expect(await startRefusal({ ...spec, recorded: { o0: { mychannel: 6 } } }, open)).toMatch(
-    /height is 3, but the height at hibernation was 6.*wake --force/s,
+    /height is 3, but the height at hibernation was 6.*wake --accept lower-heights/s,
   );
 });
 

@@ -3,6 +3,7 @@ import { withRuntime } from "../../../runtime/create-runtime.js";
 import { logWarning } from "../../../runtime/scope.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../../runtime/volume.js";
+import { stagingDirectory } from "../../../runtime/volume-directory.js";
 import { isSignedByOrderer } from "../../../topology/fabric/blocks/block-signature.js";
 import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
 import { isConsenter } from "../../../topology/fabric/endpoints.js";
@@ -11,10 +12,10 @@ import { hasRaftLog, quorumSize, usesBrokers } from "../../../topology/fabric/or
 import type { HeightsByService } from "../../../topology/heights.js";
 import { highest } from "../../../topology/quorum/heights.js";
 import type { Action } from "../../action.js";
-import { hasPartnerOverride, partnerOverride } from "../../partners.js";
+import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { isLogged } from "./stored-ledger.js";
-import { findGap, type Gap, hasEntry, readNodes, type StoredNode, stagingDirectory } from "./stored-nodes.js";
+import { findGap, type Gap, hasEntry, readNodes, type StoredNode } from "./stored-nodes.js";
 
 /** Orderers that are about to start. */
 export interface StartCheckSpec extends LedgerVolumes {
@@ -40,7 +41,8 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     );
     // If a majority is already running, skip the slow helper pods and read only the running orderers' volumes.
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
-    const needsConfirmation = spec.hasPartners && running.length === 0 && !hasPartnerOverride(spec.stack);
+    const needsConfirmation =
+      spec.hasPartners && running.length === 0 && !acceptedIn(spec.stack).includes("partner-fork");
     const refusal = await withVolumes(
       connections,
       access,
@@ -112,7 +114,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
   return refusal(
     "their data is older than the hibernation",
     lower,
-    `if you restored a backup and accept losing the later blocks, run: npx consortium wake --force --stack ${spec.stack}`,
+    `if you restored a backup and accept losing the later blocks, run: npx consortium wake --accept lower-heights --stack ${spec.stack}`,
   );
 }
 
@@ -136,7 +138,7 @@ export async function partnerRefusal(
   return [
     "The orderers were not started: all of them are stopped, and they would fork the chain if another owner has later blocks.",
     ...Object.entries(heights).map(([channel, height]) => `  channel ${channel}: their height is ${height}`),
-    `Next: if no server was restored from a backup or a disk snapshot, or no other owner reports a greater height, run the command again with ${partnerOverride(stack)}`,
+    `Next: if no server was restored from a backup or a disk snapshot, or no other owner reports a greater height, run the command again with ${acceptance(stack, "partner-fork")}`,
     'Otherwise, see "Backup and restore" in docs/guides/partners.md.',
   ].join("\n");
 }

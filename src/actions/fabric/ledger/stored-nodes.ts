@@ -16,9 +16,6 @@ export interface StoredNode {
   readonly problem?: string;
 }
 
-/** The directory in an orderer's volume that `recover-quorum` copies data into. It exists only during the copy. */
-export const stagingDirectory = ".incoming";
-
 const chainsDirectory = { orderer: "chains", peer: "ledgersData/chains/chains" };
 
 /**

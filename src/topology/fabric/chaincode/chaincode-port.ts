@@ -1,10 +1,10 @@
 import type { ChaincodeSettings } from "../../../config/fabric/schema.js";
 import type { Finding } from "../../../config/findings.js";
 import { appliedResources, appliedSpecs } from "../../../state/applied.js";
+import { restoreIn } from "../../../state/journal.js";
 import { readRecords } from "../../../state/records.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import { sha256 } from "../../formats/sha256.js";
-import { restoreMarkerIn } from "../../model/restore-marker.js";
 import { chaincodeRecord, chaincodeSubject } from "../history/records.js";
 import type { PlannedChaincode } from "../types.js";
 
@@ -44,7 +44,7 @@ function otherBuilds({ channel, name, build }: PlannedChaincode, state: readonly
   );
   // `forget` removes the approvals while the other servers still run the build. Nothing runs during a restore.
   const record = readRecords(state, chaincodeRecord).get(chaincodeSubject(channel, name));
-  const recorded = record?.approved && !record.removed && !restoreMarkerIn(state) ? [record.approved] : [];
+  const recorded = record?.approved && !record.removed && !restoreIn(state) ? [record.approved] : [];
   return (approvals.length > 0 ? approvals : recorded).filter((one) => one.build !== build);
 }
 

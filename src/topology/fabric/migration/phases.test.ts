@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { agreedRecord, type Phase, type Progress, recordOf, remainingPhases } from "./phases.js";
+import { type Phase, type Progress, recordOf, remainingPhases } from "./phases.js";
 
 const at = (direction: Progress["direction"], phase: Progress["phase"]): Progress => ({ direction, phase });
 

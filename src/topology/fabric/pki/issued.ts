@@ -57,6 +57,8 @@ export interface Issued extends CaDatabase {
   readonly appliedRotations: Readonly<Record<string, CaRotation>>;
   /** Revoked serial numbers that have reached every node and channel. */
   readonly enforced: readonly string[];
+  /** The generation of each orderer's TLS key that its channels know. Default: 1. */
+  readonly knownKeys?: ReadonlyMap<string, number>;
   /** Names of the orderers in the last successful update of any channel. */
   readonly orderers: readonly string[];
 }
@@ -97,6 +99,7 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
     keys,
     tlsKeys,
     otherCertificates,
+    knownKeys: keyGenerations(state, "known"),
     appliedRotations: published[0]?.spec.caRotations ?? {},
     enforced: published.flatMap(({ spec }) => spec.serials),
     orderers: appliedResources<{ orderers: { name: string }[] }>(state, "fabric:ChannelConfig").flatMap(
@@ -118,4 +121,19 @@ export function latestKey({ keys }: Pick<Issued, "keys">, identity: string): Ide
 /** Returns the organisation's domain in `User1@org1.example.com` or `peer0.org1.example.com`. */
 export function domainOf(identity: string): string {
   return identity.replace(/^[^@.]*[@.]/, "");
+}
+
+/** The ends of the names of the records of an orderer's TLS key: the one it has started with, and the one its channels know. */
+export const keyRecordSuffixes = { deployed: "-deployed-key", known: "-consenter-key" } as const;
+
+export type KeyRecord = keyof typeof keyRecordSuffixes;
+
+/** Returns the recorded generations by orderer, including removed orderers. Without a record, the generation is 1. */
+export function keyGenerations(previous: readonly StoredResource[], record: KeyRecord): Map<string, number> {
+  const suffix = keyRecordSuffixes[record];
+  return new Map(
+    previous
+      .filter(({ type, name }) => type.endsWith(":Stash") && name.endsWith(suffix))
+      .map(({ name, outputs }) => [name.slice(0, -suffix.length), Number(outputs.input)]),
+  );
 }

@@ -1,9 +1,14 @@
 /** Rotation of an organisation's CAs and of its nodes' TLS keys. */
+
 import type { CaRotation } from "../../../config/ca-rotation.js";
+import type { StateExport } from "../../../state/export.js";
+import { nameIn, resourcesOf, storedResources } from "../../../state/export.js";
+import type { PendingRotation } from "../../ca-rotation.js";
 import {
   type CaGenerations,
   caGenerations,
   caLabel,
+  pendingCaRotation,
   phaseCount,
   phaseOutOfOrder,
   phaseValues,
@@ -12,8 +17,16 @@ import {
 import { summarize } from "../../formats/certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
+import { foreignMembers } from "../partners.js";
 import type { FabricPlan, PlannedOrganization } from "../types.js";
-import { domainOf, type Issued, latestKey, type RetiredCertificate } from "./issued.js";
+import {
+  caDatabaseName,
+  domainOf,
+  type Issued,
+  issuedIn,
+  latestKey,
+  type RetiredCertificate,
+} from "./issued.js";
 
 /** Returns an organisation's entry. Its name may be a property of Object, such as `constructor`. */
 export function rotationOf(rotations: Issued["caRotations"], organization: string): CaRotation | undefined {
@@ -80,8 +93,63 @@ export function retiredCertificates(fabric: FabricPlan, issued: Issued): Retired
   return [...retired.values()];
 }
 
+/** Returns the orderers whose channels know a TLS key that is retired, or that has a successor. */
+export function orderersToRekey(fabric: FabricPlan, issued: Issued): string[] {
+  const retired = retiredCertificates(fabric, issued).map(({ key }) => key);
+  return fabric.ordering.organizations
+    .flatMap(({ orderers }) => orderers)
+    .filter((name) => {
+      const { generation = 1, fingerprint = "" } = latestKey({ keys: issued.tlsKeys }, name) ?? {};
+      return retired.includes(fingerprint) || generation > (issued.knownKeys?.get(name) ?? 1);
+    });
+}
+
+/** Counts the other owners' orderers in each channel that the stack's orderers serve. */
+export function foreignOrdererCounts(fabric: FabricPlan): number[] {
+  return fabric.channels
+    .filter(({ invitation, addOrderers }) => !invitation || addOrderers)
+    .map((channel) => foreignMembers(fabric, channel).flatMap(({ orderers }) => orderers).length);
+}
+
+/** Returns the rotations and revocations that an update has started, and that have not reached every node and channel. */
+export function pendingRotations(fabric: FabricPlan, state: StateExport): PendingRotation[] {
+  const issued = issuedIn(storedResources(state));
+  const changed = (name: string) =>
+    resourcesOf(state).find(({ urn }) => nameIn(urn) === name)?.modified ?? "";
+  const revoked = issued.revoked.filter(({ serials }) =>
+    serials.some((one) => !issued.enforced.includes(one)),
+  );
+  const identities = [...new Set(revoked.map(({ identity }) => identity))];
+  const nodes = organizationsOf(fabric)
+    .filter(({ domain }) => identities.some((one) => domainOf(one) === domain))
+    .flatMap(({ peers, orderers }) => [...peers, ...orderers])
+    .filter((name) => changed(`${name}-in-sync`) < changed(caDatabaseName));
+  const local = nodes.length > 0 ? `; the local CRL is pending on ${nodes.join(", ")}` : "";
+  const command = "pulumi up";
+  return [
+    ...(revoked.length > 0
+      ? [
+          {
+            phase: "revocation",
+            message: `the revocation of ${identities.join(", ")} is not complete${local}`,
+            command,
+          },
+        ]
+      : []),
+    ...orderersToRekey(fabric, issued).map((name) => ({
+      phase: "key",
+      message: `${name} still needs its new TLS key in its channels`,
+      command,
+    })),
+    ...Object.entries(issued.caRotations ?? {}).flatMap(([name, started]) =>
+      pendingCaRotation(started, rotationOf(issued.appliedRotations, name), name),
+    ),
+  ];
+}
+
 /** Returns why an orderer cannot get a new TLS key, or undefined if it can. */
-export function cannotRekeyOrderer({ ordering }: FabricPlan, issued: Issued) {
+export function cannotRekeyOrderer(fabric: FabricPlan, issued: Issued) {
+  const { ordering } = fabric;
   if (isByzantine(ordering.consensus))
     return {
       message: "a BFT consenter cannot change its keys",
@@ -91,8 +159,12 @@ export function cannotRekeyOrderer({ ordering }: FabricPlan, issued: Issued) {
   // `forget` and `restore` remove the channels' updates from the state, but not the keys.
   const deployed =
     issued.orderers.length > 0 ? issued.orderers : issued.tlsKeys.map(({ identity }) => identity);
+  const [foreign = 0] = foreignOrdererCounts(fabric).sort((a, b) => a - b);
   // Between its restart and the channel update, the consenter has no vote. The others must order that update.
-  if (hasRaftLog(ordering.consensus) && planned.filter((name) => deployed.includes(name)).length < 3)
+  if (
+    hasRaftLog(ordering.consensus) &&
+    planned.filter((name) => deployed.includes(name)).length + foreign < 3
+  )
     return {
       message: "with fewer than 3 deployed orderers, the channels would lose their quorum",
       remedy: "add orderers until there are 3, and run pulumi up first",
@@ -110,12 +182,7 @@ export function cannotRotateCa(fabric: FabricPlan, issued: Issued, organization:
     return undefined;
   const misplaced = phaseOutOfOrder(desired, started);
   if (misplaced) return misplaced;
-  const stillRetired = () => {
-    const retired = retiredCertificates(fabric, issued).map(({ key }) => key);
-    return planned.orderers.some((name) =>
-      retired.includes(latestKey({ keys: issued.tlsKeys }, name)?.fingerprint ?? ""),
-    );
-  };
+  const stillRetired = () => orderersToRekey(fabric, issued).some((name) => planned.orderers.includes(name));
   if (
     steps === 1 &&
     (phaseCount(started) !== phaseCount(rotationOf(issued.appliedRotations, organization)) ||

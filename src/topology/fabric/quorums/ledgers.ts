@@ -205,7 +205,7 @@ function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<P
       if (expected.length > 0)
         return {
           ...refusal(`no other peer serves chaincode ${name}`),
-          remedy: `make sure that ${expected.join(" or ")} has caught up and that its state database and this chaincode are running (npx consortium start 'role:chaincode'). To accept the outage instead: npx consortium stop ${peer} --force`,
+          remedy: `make sure that ${expected.join(" or ")} has caught up and that its state database and this chaincode are running (npx consortium start 'role:chaincode'). To accept the outage instead: npx consortium stop ${peer} --accept outage`,
         };
       warnings.push(`only ${peer} has chaincode ${name}, which is interrupted while that peer is down`);
     }

@@ -1,3 +1,4 @@
+import { entryOf } from "../../../state/journal.js";
 import type { Plan } from "../../model/plan.js";
 import { isUp } from "../../quorum/health.js";
 import { heightsOf, laggingLedgers } from "../../quorum/heights.js";
@@ -6,6 +7,7 @@ import type { Alarms } from "../../status/alarms.js";
 import type { NetworkStatusRules, ObservedQuorums } from "../../status/network-status.js";
 import type { Observation, ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
+import type { Progress } from "../migration/phases.js";
 import { targets } from "../migration/targets.js";
 import { type BftResponse, bftRules } from "../ordering/bft/quorum-rules.js";
 import { bftQuorum } from "../ordering/quorum-size.js";
@@ -169,28 +171,18 @@ function bftLine({ orderers, planned, leaders }: BftStatus): string {
   return `BFT: ${[`${orderers} of ${planned} orderers`, ...each].join("; ")}`;
 }
 
-/** Reports a migration or rollback that is in progress, or complete but not yet reflected in the stack file. */
+/** Reports a migration that is complete, but not yet reflected in the stack file. */
 export function migrationFindings(
   { networks }: Plan,
-  { servers }: Pick<Observation, "servers">,
+  { journal }: Pick<Observation, "journal">,
 ): StatusFinding[] {
   const type = networks.fabric?.ordering.consensus.type;
   const found = Object.entries(targets).find(([, target]) => target.type === type);
   if (!found) return [];
   const [direction, { from, to, command }] = found;
-  const records = Object.values(servers).flatMap(({ migration }) => migration ?? []);
-  const begun = records.find(({ phase }) => phase !== "done");
+  const entry = journal && entryOf<Pick<Progress, "direction">>(journal, "migrate");
+  if (entry?.phase !== "done" || entry.facts.direction !== direction) return [];
   const subject = "ordering";
-  if (begun) {
-    const { phase, since, by } = begun;
-    const [action, resume] =
-      begun.direction === "back"
-        ? [`rolling back from ${to} to ${from}`, `${command} --back`]
-        : [`migrating from ${from} to ${to}`, command];
-    const message = `${action} since ${since} by ${by}, in phase ${phase}; resume with npx consortium ${resume}`;
-    return [{ level: "bad", subject, message }];
-  }
-  if (!records.some((record) => record.direction === direction)) return [];
   const message = `the network runs on ${to}, but the last update deployed ${from}; edit the stack file as npx consortium ${command} prints, and run pulumi up`;
   return [{ level: "bad", subject, message }];
 }

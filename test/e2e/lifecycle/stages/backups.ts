@@ -51,13 +51,13 @@ export const restore: Stage = {
     const peer = "insurer-peer0.insurer.example.com";
     await onHost("n2", `docker rm -fv ${peer} && docker volume rm $(docker volume ls -q -f name=${peer})`);
     await killAtOneOf(context, [/^opening the repository/, /: restoring /], (options) =>
-      interruptCommand(stack, options, ...command(0), "--discard-data", "--fenced"),
+      interruptCommand(stack, options, ...command(0), "--discard-data", "--accept=unreachable-servers"),
     );
     history.discarded = [begun, Date.now()];
     expect(Object.keys(await testEnv.containers()).filter((name) => /^(peer|orderer)/.test(name))).toEqual(
       [],
     );
-    await stack.consortium(...command(0), "--fenced");
+    await stack.consortium(...command(0), "--accept=unreachable-servers");
     // A restored network needs a new backup, and `status` says so.
     delete history.backup;
     await owner.run("consortium", "replace", "peer0.insurer.example.com", "--yes");

@@ -70,7 +70,7 @@ export const serverLost: Stage = {
       code: 1,
       stderr: expect.stringContaining("no other server has a replica of peers-Org5"),
     });
-    await stack.consortium("forget", "s3", "--with-volumes", "--yes");
+    await stack.consortium("forget", "s3", "--accept=data-loss", "--yes");
     const orderer = "orderer1.example.com";
     expect(await testEnv.pulumiError("up", "--yes", "--skip-preview")).toContain(
       `npx consortium replace ${orderer}`,

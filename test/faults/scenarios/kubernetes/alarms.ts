@@ -28,7 +28,7 @@ async function whileStopped(
   script: (volume: string) => string,
 ): Promise<void> {
   const [node, volume] = [await findNode(member), await findVolumePath(member)];
-  await testEnv.stack.consortium("stop", member, "--force", "--yes");
+  await testEnv.stack.consortium("stop", member, "--accept=outage", "--yes");
   await runOnMachine(node, script(volume));
   await kubectlInNamespace(`scale statefulset/${(await testEnv.service(member)).server} --replicas=1`);
 }

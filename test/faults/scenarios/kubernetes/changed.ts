@@ -2,7 +2,7 @@ import { buildFabricImageSet } from "../../../../dev/lab/images/build.js";
 import { couchdbImage } from "../../../../dev/lab/images/couchdb/image.js";
 import { fabricOrderer } from "../../../../dev/lab/images/fabric-orderer/image.js";
 import type { LabImage } from "../../../../dev/lab/images/image.js";
-import type { WakeReport } from "../../../../src/cli/commands/wake.js";
+import type { WakeReport } from "../../../../src/operations/power/hibernation.js";
 import {
   applyChange,
   batchChanged,

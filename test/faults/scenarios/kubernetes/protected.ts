@@ -34,7 +34,7 @@ const claimTerminating: Episode = {
     await kubectlInNamespace(`delete pvc/${testEnv.stack.name}-${objectName(peer)}-ledger --wait=false`);
     const commands = [
       `restart ${peer} --yes`,
-      `stop ${peer} --force --yes`,
+      `stop ${peer} --accept outage --yes`,
       `replace ${peer} --with-data --yes`,
     ];
     for (const command of [...commands, "hibernate --yes", "drift", "check"])

@@ -1,0 +1,55 @@
+/** How an update obeys the journal. */
+
+import * as pulumi from "@pulumi/pulumi";
+import { acceptedIn, acceptVariable } from "../src/actions/risks.js";
+import { hasRunner, publishUpdate } from "../src/actions/running-update.js";
+import { networkIdIn } from "../src/state/applied.js";
+import type { Journal, UpdateMode } from "../src/state/journal.js";
+import { isAmong, journalIn, journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
+import type { State } from "../src/state/records.js";
+import { runError } from "./run-error.js";
+
+/** One value is enough, because a program deploys only one consortium. */
+let mode: UpdateMode | undefined;
+
+/** Returns the mode of this update, if an operation runs it. */
+export const currentMode = () => mode;
+
+/** Returns the members that this update leaves unchanged. */
+export const heldMembers = () => mode?.held ?? [];
+
+/** Checks whether the engine skips the nodes and the gates, so that their results are missing. */
+export const skipsNodes = () => pulumi.runtime.isDryRun() || mode?.scope === "volumes";
+
+/** The network serves during these operations, so a refused update still publishes its revocations. */
+const whileServing = ["replace", "restore-service"];
+
+/**
+ * Reads this update's mode, and refuses an update that is not part of an unfinished operation. A preview only warns.
+ * @returns the refusal, if it must wait for the revocations
+ * @throws pulumi.RunError
+ */
+export function obeyJournal(stack: string, previous: State): pulumi.RunError | undefined {
+  const unfinished = unfinishedIn(journalIn(previous));
+  mode = unfinished.flatMap(({ update }) => update ?? []).find(hasRunner);
+  const network = networkIdIn(previous);
+  if (network && pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun()) publishUpdate(network, mode);
+  const accepted = acceptedIn(stack);
+  if (!mode && accepted.length > 0) void pulumi.log.warn(`${acceptVariable} accepts ${accepted.join(", ")}`);
+  const blocking = unfinished.filter(
+    ({ kind }) => kind !== "migrate" || !accepted.includes("unfinished-operation"),
+  );
+  if (mode || !blocking[0]) return undefined;
+  const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}`;
+  if (pulumi.runtime.isDryRun()) return void pulumi.log.warn(text);
+  if (blocking.every((one) => isAmong(whileServing, one))) return runError(text);
+  throw runError(text);
+}
+
+/** Keeps the journal in the state. */
+export class JournalRecord extends pulumi.ComponentResource {
+  constructor(journal: Journal, opts: pulumi.ComponentResourceOptions) {
+    super(journalType, "journal", {}, opts);
+    this.registerOutputs({ json: JSON.stringify(journal) });
+  }
+}

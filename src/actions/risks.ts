@@ -1,0 +1,53 @@
+/** The checks that an operator can override, with `--accept ID` or with {@link acceptVariable}. */
+
+/** What each ID accepts. */
+export const risks = {
+  outage: "a quorum or a channel becomes unavailable",
+  "data-loss": "protected volumes, and data without a replica, are lost",
+  "unread-ledger": "a ledger is not checked, and what only it has may be lost. Write unread-ledger:SERVICE",
+  "lower-heights": "ledgers are below their heights at hibernation",
+  "stale-state": "the Pulumi state is out of date; keys and containers that it lacks are lost",
+  "pending-changes": "the recovery also applies the changes in the stack file",
+  "damaged-repository": "restic check finds damage, which may affect only other backups",
+  "partial-backup": "the nodes that the backup lacks start empty, without their private data",
+  "unverified-history": "no running node confirms that the backup is of the same chain",
+  "unreachable-servers": "machines that ran this network cannot be inspected, and must never start again",
+  "partner-outage": "other owners lose their quorum, or keys that they need",
+  "partner-fork": "the chain forks if another owner has later blocks",
+  "unfinished-operation": "a migration is unfinished, or the journal cannot be read",
+} as const;
+
+export type Risk = keyof typeof risks;
+
+/**
+ * Its value is `STACK:ID,ID`. It names the stack, so it affects no other. It is no setting, because `pulumi destroy` does
+ * not read the stack file.
+ */
+export const acceptVariable = "CONSORTIUM_ACCEPT";
+
+/** Returns the assignment that accepts a risk. */
+export const acceptance = (stack: string, risk: Risk) => `${acceptVariable}=${stack}:${risk}`;
+
+/** Returns the IDs that the variable accepts for a stack. */
+export function acceptedIn(stack: string): string[] {
+  const value = process.env[acceptVariable] ?? "";
+  return value.startsWith(`${stack}:`)
+    ? value
+        .slice(stack.length + 1)
+        .split(",")
+        .filter(Boolean)
+    : [];
+}
+
+/** Runs `work`, and the programs that it starts, with these IDs accepted. */
+export async function withAccepted<T>(
+  stack: string,
+  ids: readonly string[],
+  work: () => Promise<T>,
+): Promise<T> {
+  const before = process.env[acceptVariable] ?? "";
+  process.env[acceptVariable] = `${stack}:${[...acceptedIn(stack), ...ids].join(",")}`;
+  return work().finally(() => {
+    process.env[acceptVariable] = before;
+  });
+}

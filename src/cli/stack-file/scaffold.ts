@@ -1,0 +1,110 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
+import { UsageError } from "../../operations/errors.js";
+import { findProject, nearest, programExport } from "../../operations/stack/project.js";
+import { checkoutPath } from "../checkout.js";
+
+/** Contents of new files, by path relative to the working directory. */
+export type NewFiles = Readonly<Record<string, string>>;
+
+/**
+ * Returns the files that make a directory a Pulumi project for stack files. None if it already belongs to one.
+ * @throws UsageError if the directory holds another program
+ */
+export function projectFiles(directory: string): NewFiles {
+  const folder = resolve(directory);
+  const project = findProject(folder);
+  if (project?.runsStackFiles) return {};
+  if (project?.folder === folder)
+    throw new UsageError(
+      `${folder} has a Pulumi program of its own, which would ignore a stack file. Choose an empty directory with --out, or use the Consortium component (docs/guides/import.md)`,
+    );
+  const manifest = nearest(folder, ["package.json"]);
+  // Pulumi chooses between `import` and `require` by this field, whatever the file's extension is.
+  const isModule = manifest !== undefined && JSON.parse(readFileSync(manifest, "utf8")).type === "module";
+  const main = existsSync(join(folder, "index.js")) ? "network.js" : "index.js";
+  // A workspace has its packages in a parent directory.
+  const installed = nearest(folder, [join("node_modules", "consortium")]) ?? checkoutPath();
+  const files = {
+    "Pulumi.yaml": [
+      `name: ${
+        basename(folder)
+          .replace(/[^\w.-]/g, "-")
+          .slice(0, 100) || "network"
+      }`,
+      "description: A consortium network",
+      `main: ${main}`,
+      "runtime:",
+      "  name: nodejs",
+      "  options:",
+      "    typescript: false",
+      "plugins:",
+      "  providers:",
+      "    - name: consortium",
+      `      path: ${relative(folder, join(installed, "bin"))}`,
+    ],
+    [main]: [
+      "// Deploys the network that Pulumi.<stack>.yaml describes.",
+      isModule
+        ? `export { default } from "${programExport}";`
+        : `module.exports = async () => (await import("${programExport}")).default;`,
+    ],
+    ...(existsSync(join(folder, ".gitignore")) ? {} : { ".gitignore": ["node_modules/", ".cache/"] }),
+    ...(manifest === join(folder, "package.json") && !existsSync(join(folder, ".npmrc"))
+      ? {
+          ".npmrc": [
+            "# Before npm ci, npx would download and run an unrelated package named consortium.",
+            "yes=false",
+          ],
+        }
+      : {}),
+  };
+  return Object.fromEntries(
+    Object.entries(files).map(([name, lines]) => [
+      relative(".", join(folder, name)),
+      `${lines.join("\n")}\n`,
+    ]),
+  );
+}
+
+/**
+ * Returns the GitHub Actions workflows for the project in a directory.
+ * @throws UsageError if the project is not the root of its repository, where the workflows run their commands
+ */
+export function workflowFiles(directory: string): NewFiles {
+  const folder = resolve(directory);
+  const repository = dirname(nearest(folder, [".git"]) ?? join(folder, ".git"));
+  if (repository !== folder)
+    throw new UsageError(
+      `--github: the workflows need the project in the repository's root, ${repository}. Copy ${checkoutPath("assets/templates", "github")} to .github/ and set working-directory in each job`,
+    );
+  const templates = checkoutPath("assets/templates", "github");
+  return Object.fromEntries(
+    readdirSync(templates, { recursive: true, encoding: "utf8" })
+      .filter((name) => name.endsWith(".yml"))
+      .sort()
+      .map((name) => [
+        relative(".", join(folder, ".github", name)),
+        readFileSync(join(templates, name), "utf8"),
+      ]),
+  );
+}
+
+/** @throws UsageError if one of the files exists with other contents */
+export function requireNoConflict(files: NewFiles): void {
+  const taken = Object.keys(files).filter(
+    (path) => existsSync(path) && readFileSync(path, "utf8") !== files[path],
+  );
+  if (taken.length > 0)
+    throw new UsageError(
+      `these files already exist: ${taken.join(", ")}. Move them, or overwrite them with --force`,
+    );
+}
+
+/** Writes the files and creates their directories. */
+export function writeFiles(files: NewFiles): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  }
+}

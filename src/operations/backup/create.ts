@@ -1,0 +1,198 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { requireLease } from "../../actions/records/lease.js";
+import { openRecordStore } from "../../actions/records/open.js";
+import { recordLocationOf } from "../../actions/records/record-store.js";
+import { inParallel } from "../../runtime/in-parallel.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { versionOf } from "../../state/export.js";
+import { stackRepository } from "../../topology/backup.js";
+import { signalName } from "../../topology/monitoring/signals.js";
+import { wavesOf } from "../../topology/waves.js";
+import type { CommandContext } from "../command-context.js";
+import { StateLockedError } from "../errors.js";
+import type { Operation } from "../operation.js";
+import { cliCommand } from "../operation.js";
+import { startWaves } from "../power/power.js";
+import { readDeployedState } from "../stack/current-state.js";
+import { exportState, loadPlanAndSettings } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import { joinLines, listText } from "../text/lines.js";
+import { sizeText } from "../text/size.js";
+import { table } from "../text/table.js";
+import { keysDigest, latestBackup, readStopped, writeStopped } from "./backup-records.js";
+import type { Manifest } from "./catalog.js";
+import { backupIdAt, missingSnapshots, snapshotOptions } from "./catalog.js";
+import type { BackupPlan } from "./plan.js";
+import { namesOf, planBackup } from "./plan.js";
+import { copyProjectFiles } from "./project-files.js";
+import { openStore } from "./restic.js";
+import type { BackupSource } from "./save-volumes.js";
+import { again, concurrentJobs, saveVolumes } from "./save-volumes.js";
+
+/** A completed backup. */
+export interface CreatedBackup extends Manifest {
+  /** The data that the repositories did not have yet, before compression. */
+  readonly addedBytes: number;
+}
+
+/** Saves the volumes that can be saved now, the state and the project files. It writes nothing to the state. */
+export const backupOperation: Operation<object> = {
+  kind: "backup create",
+  allowedDuring: ["rotation", "replace", "restore-service"],
+  async plan({ stackRef, observed, context, once }) {
+    await once("servers", () => context.connections.excludeUnreachable(context.plan.servers));
+    const { state, network } = await readDeployedState(observed, context.plan);
+    if (state.deployment?.pending_operations?.length)
+      return {
+        refusals: [{ message: new StateLockedError().message, next: cliCommand(stackRef, "repair") }],
+      };
+    const open = () =>
+      once("store", async () => {
+        const store = await openStore(stackRef);
+        await store.repository(stackRepository).exists();
+        return store;
+      });
+    // These are started first, so that a broken repository does not keep them stopped.
+    const left = await readStopped(context);
+    const planned = left.length > 0 ? undefined : await open().then(() => planBackup(context));
+    const { stages = [], warnings = [], gaps = [] } = planned ?? {};
+    const report = {
+      stages: stages.map(({ stopping }) => stopping.map(({ name }) => name)),
+      warnings,
+      gaps,
+      backup: undefined as CreatedBackup | undefined,
+    };
+    const rows = stages.flatMap(({ method, stopping }, index) =>
+      stopping.map(({ name, server }) => [
+        String(index + 1),
+        name,
+        server,
+        method === "one member" ? "all members of its quorum" : "itself",
+      ]),
+    );
+    const save = async (signal: AbortSignal) => {
+      const source = { stackRef, context, state, network, signal, store: await open() };
+      report.backup = await createBackup(source, planned ?? (await planBackup(context)));
+      report.gaps = report.backup.gaps;
+    };
+    return {
+      report,
+      intent: planned
+        ? [
+            `stack ${stackRef.stack}: stop and save these services in order`,
+            ...(rows.length > 0
+              ? table([["", "SERVICE", "SERVER", "RESTORES"], ...rows], { indent: "  " })
+              : []),
+            ...[...warnings, ...gaps.map(gapText)].map((warning) => `warning: ${warning}`),
+          ]
+        : [`stack ${stackRef.stack}: start ${namesOf(left)} after an interrupted backup`],
+      audit: {},
+      lease: { services: [...left, ...stages.flatMap(({ stopping }) => stopping)], others: "all" },
+      phases: [
+        { name: "start-stopped", run: () => startStopped(context) },
+        {
+          name: "save",
+          run: () =>
+            withInterrupt(save).catch((error: unknown) =>
+              Promise.reject(new Error(`${messageOf(error)}\nno backup was created`)),
+            ),
+        },
+      ],
+      async finish() {
+        const { id, addedBytes = 0, blocks = [] } = report.backup ?? {};
+        const isPartial = report.gaps.length > 0;
+        const lines = isPartial
+          ? report.gaps.map(gapText)
+          : blocks.map(({ ledger, number }) => `${ledger}: at least blocks 0 to ${number}`);
+        const title = `backup ${id} is ${isPartial ? "partial" : "complete"}, with ${sizeText(addedBytes)} of new data`;
+        return { text: joinLines(listText(title, lines)), status: isPartial ? 3 : 0 };
+      },
+    };
+  },
+};
+
+const gapText = ({ name, reason }: Manifest["gaps"][number]) => `${name} is not saved: ${reason}`;
+
+/** Turns the first Ctrl-C, SIGTERM or SIGHUP into an abort, so that `work` can start what it has stopped. */
+async function withInterrupt<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const controller = new AbortController();
+  const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+  const release = () => {
+    for (const name of signals) process.off(name, abort);
+  };
+  const abort = () => {
+    release();
+    logProgress("interrupted; starting the stopped services");
+    controller.abort(new Error("the backup was interrupted"));
+  };
+  for (const name of signals) process.on(name, abort);
+  return work(controller.signal)
+    .catch((error: unknown) => {
+      throw controller.signal.aborted ? new Error(`the backup was interrupted: ${messageOf(error)}`) : error;
+    })
+    .finally(release);
+}
+
+/** Starts the services that an interrupted backup left stopped. */
+async function startStopped(context: CommandContext): Promise<void> {
+  const services = await readStopped(context);
+  const operations = await operationsOf(context.plan).backup();
+  await inParallel(concurrentJobs, services, (service) => operations.removeJob(service, context.connections));
+  await startWaves(wavesOf(context.plan, services), context, () => {}, { again });
+  await writeStopped(context, services, "running");
+}
+
+/** @throws Error; no backup exists then */
+async function createBackup(source: BackupSource, planned: BackupPlan): Promise<CreatedBackup> {
+  const {
+    stackRef,
+    context: { plan, connections },
+    state,
+    network,
+    store,
+  } = source;
+  const started = new Date();
+  const about = { id: backupIdAt(started), stack: plan.stack, network };
+  const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
+  try {
+    const { settings } = await loadPlanAndSettings(stackRef);
+    const project = await copyProjectFiles(stackRef, settings, join(staging, "files"));
+    await store.repository(stackRepository).prepare();
+    const { addedBytes, ...saved } = await saveVolumes(source, planned, snapshotOptions(about));
+    const manifest: Manifest = { format: 1, ...about, project, ...saved };
+    const [missing] = await missingSnapshots(store, manifest);
+    if (missing) throw new Error(missing);
+    if (versionOf(await exportState(stackRef)) !== versionOf(state))
+      throw new Error(`the stack was updated during the backup; ${again}`);
+    await writeFile(join(staging, "state.json"), JSON.stringify(state));
+    await writeFile(join(staging, "manifest.json"), JSON.stringify(manifest, null, 2));
+    const isComplete = saved.gaps.length === 0;
+    const tags = `bytes:${saved.snapshots.reduce((sum, one) => sum + one.bytes, 0)},${isComplete ? "complete" : "partial"}`;
+    requireLease();
+    await store
+      .repository(stackRepository)
+      .run(["backup", ...snapshotOptions(about), "--tag", tags, "."], { cwd: staging });
+    const records = openRecordStore(recordLocationOf(plan), connections);
+    if (isComplete) {
+      const writes = [
+        ...records
+          .replicas(latestBackup)
+          .map((replica) => replica.write({ timeMs: started.getTime(), keys: keysDigest(state) })),
+        ...(plan.monitoring ? [records.signal({ [signalName.backup]: started.getTime() })] : []),
+      ];
+      await Promise.all(
+        writes.map((one) =>
+          one.catch((error: unknown) =>
+            logWarning(`status may not know about this backup: ${messageOf(error)}`),
+          ),
+        ),
+      );
+    }
+    return { ...manifest, addedBytes };
+  } finally {
+    await rm(staging, { recursive: true, force: true });
+  }
+}

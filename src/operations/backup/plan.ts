@@ -1,0 +1,128 @@
+/** Decides what a backup can save now. */
+
+import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
+import { channelsOf } from "../../topology/availability/channels.js";
+import type { BackupStage } from "../../topology/backup.js";
+import { backupStages, isOutage, quorumOfService, savedServices } from "../../topology/backup.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { downMembers } from "../../topology/quorum/health.js";
+import { restartOrder } from "../../topology/quorum/restart-order.js";
+import { wavesOf } from "../../topology/waves.js";
+import { servicesOf } from "../../topology/availability/channels.js";
+import type { CommandContext } from "../command-context.js";
+import { queryContainerStates, quorumWithClient } from "../command-context.js";
+import { planRestart } from "../power/rolling-restart.js";
+import type { Manifest } from "./catalog.js";
+
+/** A stage with the services that it stops. */
+export interface PlannedStage extends BackupStage {
+  readonly stopping: readonly PlannedService[];
+  /** The members that are saved instead, in this order, if the snapshot lacks blocks. */
+  readonly fallbacks: readonly PlannedService[];
+}
+
+/** The order of a backup, based on the current health of the network. */
+export interface BackupPlan {
+  readonly stages: readonly PlannedStage[];
+  readonly gaps: Manifest["gaps"];
+  readonly warnings: readonly string[];
+  /** The services that serve. */
+  readonly serving: readonly PlannedService[];
+}
+
+export const namesOf = (services: readonly Pick<PlannedService, "name">[]) =>
+  services.map(({ name }) => name).join(", ");
+
+/** Returns the gaps that a stage leaves if it is not saved. */
+export function gapsOf(plan: Plan, { services }: BackupStage, reason: string): Manifest["gaps"] {
+  return savedServices(plan)
+    .filter((one) => services.includes(one))
+    .map(({ name, server }) => ({ name, server, reason }));
+}
+
+/** Plans a backup, and changes nothing. */
+export async function planBackup(context: CommandContext): Promise<BackupPlan> {
+  const { plan } = context;
+  const faults = await faultsOf(context);
+  const gaps: Manifest["gaps"] = [];
+  const possible: PlannedStage[] = [];
+  for (const stage of backupStages(plan)) {
+    const down = stage.services.flatMap(({ name }) => faults.get(name) ?? []);
+    const [chosen, ...fallbacks] =
+      stage.method === "one member"
+        ? (await followersFirst(stage, context)).filter(({ name }) => !faults.has(name))
+        : [];
+    if (chosen || down.length === 0)
+      possible.push({ ...stage, stopping: chosen ? [chosen] : stage.services, fallbacks });
+    else gaps.push(...gapsOf(plan, stage, down.join("; ")));
+  }
+  const restartOf = (some: readonly PlannedStage[]) =>
+    planRestart(
+      wavesOf(
+        plan,
+        some.flatMap((one) => (isOutage(one) ? [] : one.stopping)),
+      ),
+      context,
+    );
+  const restart = await restartOf(possible);
+  const stages: PlannedStage[] = [];
+  const warnings = restart.refused.length > 0 ? [] : [...restart.warnings];
+  for (const stage of possible) {
+    const own = restart.refused.length > 0 ? await restartOf([stage]) : undefined;
+    if (own?.refused[0]) {
+      gaps.push(...gapsOf(plan, stage, `it cannot be stopped: ${own.refused[0]}`));
+      continue;
+    }
+    stages.push(stage);
+    warnings.push(...(own?.warnings ?? []), ...(isOutage(stage) ? [outageOf(plan, stage)] : []));
+  }
+  return { stages, gaps, warnings, serving: plan.services.filter(({ name }) => !faults.has(name)) };
+}
+
+/** Returns why each service that does not serve cannot be saved. */
+async function faultsOf(context: CommandContext): Promise<Map<string, string>> {
+  const { plan, runtime } = context;
+  const members = plan.quorums.map(async (planned) => {
+    const quorum = quorumWithClient(planned, context);
+    const health = await observeBeforeStop(
+      quorum,
+      quorum.members.map(({ name }) => name),
+      () => observe(quorum, runtime),
+    );
+    return downMembers(quorum, health).map(
+      ({ member, condition }) => [member, `${member}: ${condition}`] as const,
+    );
+  });
+  const containers = plan.services.map(async (service) => {
+    const fault = await queryContainerStates([service], context).then(
+      ({ stopped, absent }) => (stopped.length > 0 ? "is stopped" : absent.length > 0 && "has no container"),
+      () => "is unreachable",
+    );
+    return fault ? [[service.name, `${service.name} ${fault}`] as const] : [];
+  });
+  return new Map<string, string>((await Promise.all([...members, ...containers])).flat());
+}
+
+async function followersFirst({ services }: BackupStage, context: CommandContext): Promise<PlannedService[]> {
+  const planned = services[0] && quorumOfService(context.plan, services[0]);
+  if (!planned) return [];
+  const quorum = quorumWithClient(planned, context);
+  // The order begins with the unhealthy members and ends with the leader.
+  const order = restartOrder(
+    quorum,
+    await observe(quorum, context.runtime),
+    services.map(({ name }) => name),
+  );
+  return [...order.slice(0, -1).reverse(), ...order.slice(-1)].flatMap(({ member }) =>
+    services.filter(({ name }) => name === member),
+  );
+}
+
+function outageOf(plan: Plan, { services }: BackupStage): string {
+  const names = services.map((one) => quorumOfService(plan, one)?.name ?? one.name);
+  const interrupted = channelsOf(plan)
+    .filter((channel) => [...channel.quorums, ...servicesOf(channel)].some((name) => names.includes(name)))
+    .map(({ title }) => `; ${title} is unavailable`);
+  return `outage: ${namesOf(services)} are stopped together, because their data must be of one moment${interrupted.join("")}`;
+}

@@ -1,0 +1,98 @@
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
+import { dirname, join, relative, resolve, sep } from "node:path";
+import { dockerfileName, readBuildContext } from "../../artifacts/images/build-context.js";
+import type { Path } from "../../config/findings.js";
+import type { LoadedSettings } from "../../config/load.js";
+import { stackSchema } from "../../config/schema.js";
+import { metaOf, schemaAt } from "../../config/schema-walk.js";
+import { logWarning } from "../../runtime/scope.js";
+import { requiredImages } from "../../topology/images/sources.js";
+import { findProject } from "../stack/project.js";
+import type { StackRef } from "../stack/stack-ref.js";
+
+/** The files that `init` creates. The whole directory is not saved, because it may hold SSH keys or the passphrase. */
+const scaffolded = [
+  "Pulumi.yaml",
+  "Pulumi.yml",
+  "package.json",
+  "package-lock.json",
+  "index.js",
+  "network.js",
+];
+
+/**
+ * Copies the files that `npm ci` and `pulumi up` read, except credentials and image archives, in their relative positions.
+ * @returns the project directory, relative to `target`
+ */
+export async function copyProjectFiles(
+  stackRef: StackRef,
+  settings: LoadedSettings,
+  target: string,
+): Promise<string> {
+  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
+  const contexts = requiredImages(settings).flatMap(({ build }) => build?.context ?? []);
+  const ownFiles = contexts.flatMap(({ directory: source, dockerfile }) => [
+    join(source, ".dockerignore"),
+    ...("file" in dockerfile ? [resolve(directory, source, dockerfile.file)] : []),
+  ]);
+  const files = [
+    stackRef.file,
+    ...scaffolded.map((name) => join(stackRef.folder, name)),
+    ...localPackages(stackRef.folder),
+    ...[...referencedFiles(settings), ...ownFiles, settings.imageLock?.file ?? ""].map((path) =>
+      resolve(directory, path),
+    ),
+  ].filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
+  const sources = contexts.map((context) => resolve(directory, context.directory));
+  let root = stackRef.folder;
+  while ([...files, ...sources].some((path) => relative(root, path).split(sep)[0] === ".."))
+    root = dirname(root);
+  const copyOf = (path: string) => join(target, relative(root, path));
+
+  for (const context of contexts)
+    for (const { name, kind, content } of await readBuildContext(directory, context)) {
+      const path = copyOf(resolve(directory, context.directory, name));
+      if (name === dockerfileName || existsSync(path)) continue;
+      await mkdir(dirname(path), { recursive: true });
+      if (kind === "symlink") await symlink(content, path);
+      else await writeFile(path, content, { mode: kind === "executable" ? 0o755 : 0o644 });
+    }
+  for (const path of files) await cp(path, copyOf(path), { dereference: true });
+  await mkdir(copyOf(stackRef.folder), { recursive: true });
+  await writeFile(copyOf(join(stackRef.folder, ".npmrc")), npmSettings(stackRef.folder));
+  return relative(root, stackRef.folder);
+}
+
+const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");
+
+/** Returns the package archives that the lock file pins by path. No registry has them. */
+function localPackages(folder: string): string[] {
+  const lock = readIfPresent(join(folder, "package-lock.json"));
+  const paths = [...lock.matchAll(/"resolved": *"file:([^"]+)"/g)].map(([, path = ""]) =>
+    resolve(folder, path),
+  );
+  for (const path of paths.filter((one) => !existsSync(one)))
+    logWarning(
+      `${path} does not exist, so npm ci fails in the backup's project. Restore the file and create another backup`,
+    );
+  return paths;
+}
+
+/** Returns `.npmrc` without credentials. Its last line keeps npx from running an unrelated package named consortium. */
+function npmSettings(folder: string): string {
+  const omitted = /^\s*($|[#;]|yes\s*=|\/\/|_|key\s*=)|:\/\/[^/]*@/;
+  const lines = readIfPresent(join(folder, ".npmrc")).split("\n");
+  return [...lines.filter((line) => !omitted.test(line)), "yes=false", ""].join("\n");
+}
+
+/** Returns the values of the settings that name a file of the project. */
+function referencedFiles(settings: LoadedSettings): string[] {
+  const visit = (value: unknown, path: Path): string[] => {
+    if (typeof value === "object" && value !== null)
+      return Object.entries(value).flatMap(([key, inner]) => visit(inner, [...path, key]));
+    const field = typeof value === "string" ? schemaAt(stackSchema, path, settings) : undefined;
+    return field && metaOf(field).projectFile ? [String(value)] : [];
+  };
+  return visit(settings, []);
+}

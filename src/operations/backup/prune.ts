@@ -1,0 +1,51 @@
+import type { Operation } from "../operation.js";
+import { sizeText } from "../text/size.js";
+import { table } from "../text/table.js";
+import type { ListedBackup } from "./catalog.js";
+import { planPrune, prune } from "./catalog.js";
+import { openStore, storeOf } from "./restic.js";
+
+/** Formats backups as a table. */
+export function backupTable(backups: readonly ListedBackup[]): readonly string[] {
+  return table([
+    ["BACKUP", "NETWORK", "SIZE", ""],
+    ...backups.map(({ id, network, bytes, isPartial }) => [
+      id,
+      network,
+      sizeText(bytes),
+      isPartial ? "partial" : "complete",
+    ]),
+  ]);
+}
+
+/** Deletes the backups that the retention policy does not keep. A restore may be reading one of them. */
+export const pruneOperation: Operation<object> = {
+  kind: "backup prune",
+  allowedDuring: ["rotation", "hibernate", "migrate", "replace", "recover-quorum"],
+  async plan({ stackRef, once }) {
+    const store = await once("store", async () => {
+      const { prune: own, ...settings } = (await openStore(stackRef)).settings;
+      return storeOf({
+        ...settings,
+        repository: own?.repository ?? settings.repository,
+        key: own?.key ?? settings.key,
+        env: { ...settings.env, ...own?.env },
+      });
+    });
+    const report = await once("backups", () => planPrune(store, stackRef.label));
+    const { kept, removed } = report;
+    const intent = [
+      `stack ${stackRef.stack}: keep ${kept.length} of ${kept.length + removed.length} backups`,
+      ...(removed.length > 0 ? ["delete these:", ...backupTable(removed)] : []),
+    ];
+    if (kept.length === 0) return { report, intent };
+    return {
+      report,
+      intent,
+      audit: { backups: removed.map(({ id }) => id) },
+      // restic has its own locks.
+      lease: { services: [], others: "none" },
+      phases: [{ name: "prune", run: () => prune(store, stackRef.label, report) }],
+    };
+  },
+};

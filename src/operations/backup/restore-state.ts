@@ -1,0 +1,46 @@
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { networkOf, resourcesOf } from "../../state/export.js";
+import { journalIn, withJournal } from "../../state/journal.js";
+import { withCurrentContainerIds } from "../inspect/labelled.js";
+import type { Operation } from "../operation.js";
+import { reachableQuorums } from "../operation.js";
+import { refuseStaleComparison } from "../stack/current-state.js";
+import { editState } from "../stack/stack-ref.js";
+import { openRestore } from "./restore-volumes.js";
+
+/** Imports a backup's state into an empty stack. The journal is that of the servers, which may be later. */
+export const restoreStateOperation: Operation<string> = {
+  kind: "restore-state",
+  allowedDuring: "any",
+  async plan(request, id) {
+    const { stackRef, plan, manifest, saved, current } = await openRestore(request, id);
+    const report = { backup: manifest.id, blocks: manifest.blocks };
+    if (networkOf(current) !== undefined)
+      return { report, refusals: ["the stack has a state. To restore the state, use an empty backend"] };
+    const stale = await refuseStaleComparison(plan, saved).then(() => undefined, messageOf);
+    const { journal } = request;
+    const run = async () => {
+      const restored = stale === undefined ? await withCurrentContainerIds(saved, plan.servers) : saved;
+      await editState(
+        stackRef,
+        () =>
+          journal.serial > journalIn(resourcesOf(saved)).serial
+            ? withJournal(restored, journal, new Date())
+            : restored,
+        current,
+      );
+    };
+    return {
+      report,
+      intent: [`stack ${stackRef.stack}: import the state of backup ${manifest.id}`],
+      confirm: false,
+      audit: { backup: manifest.id, state: true },
+      lease: reachableQuorums,
+      phases: [{ name: "import-state", run }],
+      finish: async () => ({
+        text: "the state is restored\n",
+        ...(stale && { notice: `${stale}\n`, status: 1 }),
+      }),
+    };
+  },
+};

@@ -1,0 +1,182 @@
+import { inParallel } from "../../runtime/in-parallel.js";
+import { scaled } from "../../runtime/limits.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
+import type { StateExport } from "../../state/export.js";
+import { channelsOf } from "../../topology/availability/channels.js";
+import { backupMethodOf, isOutage, repositoryOf, savedServices } from "../../topology/backup.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { wavesOf } from "../../topology/waves.js";
+import type { CommandContext } from "../command-context.js";
+import { queryContainerStates, secondsSince } from "../command-context.js";
+import { startWaves, stopWaves } from "../power/power.js";
+import { rollingRestart } from "../power/rolling-restart.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import { sizeText } from "../text/size.js";
+import { writeStopped } from "./backup-records.js";
+import { saveBuiltImages } from "./built-images.js";
+import type { Manifest } from "./catalog.js";
+import { missingBlocks } from "./catalog.js";
+import { catchUp, highestAmong, lastBlocks, waitForHeights } from "./ledgers.js";
+import type { BackupPlan, PlannedStage } from "./plan.js";
+import { gapsOf, namesOf } from "./plan.js";
+import type { BackupStore } from "./restic.js";
+import { VolumeJob } from "./restic.js";
+
+/** The longest that a backend may keep a service stopped. The second pass uploads only the data of a few minutes. */
+const stoppedSeconds = scaled(600);
+
+/** Volumes that are read at the same time. Services that share a server also share its disk. */
+export const concurrentJobs = 4;
+
+export const again = "run npx consortium backup create again";
+
+/** A deployed stack, and where it is saved. */
+export interface BackupSource {
+  readonly stackRef: StackRef;
+  readonly context: CommandContext;
+  readonly state: StateExport;
+  readonly network: string;
+  readonly store: BackupStore;
+  /** Ends the backup after it has started the services that it stopped. */
+  readonly signal: AbortSignal;
+}
+
+/** @param options for `restic backup` */
+export async function saveVolumes(
+  source: BackupSource,
+  { stages, serving, ...planned }: BackupPlan,
+  options: readonly string[],
+) {
+  const { stackRef, context, state, store, signal } = source;
+  const { plan, connections } = context;
+  const site = { plan, connections, state, store };
+  const withData = (services: readonly PlannedService[]) =>
+    services.filter((one) => savedServices(plan).includes(one));
+  // One at a time, to limit memory. A service's upload waits only for its own repository.
+  const prepared = new Map<string, Promise<void>>();
+  const prepare = (name: string) => {
+    if (!prepared.has(name))
+      prepared.set(
+        name,
+        Promise.all(prepared.values()).then(() => store.repository(name).prepare()),
+      );
+    return prepared.get(name);
+  };
+  let addedBytes = 0;
+  const parents = new Map<PlannedService, string>();
+  // The first pass uploads most of the data while the services run. Only the second pass is consistent.
+  const firstPass = (services: readonly PlannedService[]) =>
+    inParallel(
+      concurrentJobs,
+      withData(services).filter((one) => !parents.has(one)),
+      (service) =>
+        VolumeJob.during([service], "running", site, async (jobs) => {
+          for (const job of jobs) {
+            await prepare(job.repository.name);
+            await job.probe();
+            const saved = await job.save(options, { signal });
+            logProgress(`${service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
+            addedBytes += saved.addedBytes;
+            parents.set(service, saved.id);
+          }
+        }),
+    );
+  await firstPass(stages.flatMap(({ stopping }) => stopping));
+  const [snapshots, gaps]: [Manifest["snapshots"], Manifest["gaps"]] = [[], [...planned.gaps]];
+  const withImages = serving.filter((one) => prepared.has(repositoryOf(plan, one)) || gaps.length === 0);
+  for (const { addedBytes: added, ...snapshot } of await saveBuiltImages(
+    { ...site, plan: { ...plan, services: withImages } },
+    options,
+    signal,
+  )) {
+    addedBytes += added;
+    snapshots.push(snapshot);
+  }
+  const initial = await waitForHeights(context, Object.fromEntries(serving.map(({ name }) => [name, {}])));
+  const blocks = await lastBlocks(
+    stackRef,
+    serving.filter((one) => backupMethodOf(plan, one) === "each member"),
+    initial,
+  );
+
+  const secondPass = async (stage: PlannedStage) => {
+    const own: Manifest["snapshots"] = [];
+    const save = async (job: VolumeJob) => {
+      const args = [...options, "--parent", parents.get(job.service) ?? ""];
+      const { addedBytes: added, ...saved } = await job
+        .save(args, { signal, timeoutSeconds: stoppedSeconds })
+        .finally(() => job.close());
+      addedBytes += added;
+      const restored = stage.method === "one member" ? stage.services : [job.service];
+      // A server cannot escape the check by reporting no ledger.
+      const joined = channelsOf(plan).filter(({ nodes }) =>
+        nodes.some(({ name }) => name === job.service.name),
+      );
+      const ledgers = [
+        ...new Set([...Object.keys(highestAmong(restored, initial)), ...joined.map(({ name }) => name)]),
+      ];
+      own.push({
+        repository: job.repository.name,
+        ...saved,
+        services: restored.map(({ name, server }) => ({ name, server })),
+        ledgers,
+      });
+    };
+    await VolumeJob.during(withData(stage.stopping), "stopped", site, (jobs) =>
+      whileStopped(stage, context, () => inParallel(concurrentJobs, jobs, save)),
+    );
+    return own;
+  };
+  for (const [index, stage] of stages.entries()) {
+    let problem: string | undefined;
+    for (const stopping of [stage.stopping, ...stage.fallbacks.map((one) => [one])]) {
+      signal.throwIfAborted();
+      await firstPass(stopping);
+      if (stage.method !== "each member")
+        await catchUp(context, { ...stage, stopping }, stages.slice(0, index), initial);
+      const own = await secondPass({ ...stage, stopping });
+      [problem] = await missingBlocks(store, { snapshots: own, blocks });
+      if (problem === undefined) {
+        snapshots.push(...own);
+        break;
+      }
+      logWarning(`${problem}. Check ${stopping.map(({ server }) => server).join(", ")}, which saved it`);
+    }
+    if (problem !== undefined) gaps.push(...gapsOf(plan, stage, problem));
+  }
+  return { snapshots, gaps, blocks, addedBytes };
+}
+
+/** Stops a stage's services, runs `work`, and starts them again, also if `work` fails. */
+async function whileStopped(
+  { method, stopping }: PlannedStage,
+  given: CommandContext,
+  work: () => Promise<unknown>,
+): Promise<void> {
+  const waves = wavesOf(given.plan, stopping);
+  await writeStopped(given, stopping, "stopping");
+  await (await operationsOf(given.plan).backup()).withSelfRestart(stopping, given, async (context) => {
+    const save = async () => {
+      const begun = Date.now();
+      await work();
+      const { running } = await queryContainerStates(stopping, context);
+      if (running.length > 0) throw new Error(`${namesOf(running)} started while it was saved; ${again}`);
+      logProgress(`${namesOf(stopping)}: saved in ${secondsSince(begun)} s`);
+    };
+    try {
+      if (isOutage({ method }))
+        await stopWaves(waves, context)
+          .then(save)
+          .finally(() => startWaves(waves, context, () => {}, { again }));
+      else await rollingRestart(waves, context, () => {}, new Map(stopping.map(({ name }) => [name, save])));
+    } finally {
+      // If a service is still stopped, the record stays, so that its server or the next backup starts it.
+      await queryContainerStates(stopping, context)
+        .then(({ stopped }) =>
+          stopped.length === 0 ? writeStopped(context, stopping, "running") : undefined,
+        )
+        .catch(() => {});
+    }
+  });
+}

@@ -1,0 +1,155 @@
+import type { TlsClient } from "../actions/tls-over.js";
+import type { Runtime } from "../runtime/runtime.js";
+import type { OpenVolume } from "../runtime/volume.js";
+import type { StateExport } from "../state/export.js";
+import type { PendingRotation } from "../topology/ca-rotation.js";
+import type { Drift } from "../topology/drift/types.js";
+import type { HeightsByService } from "../topology/heights.js";
+import type { DescribedBlock } from "../topology/model/ledger.js";
+import type { Plan } from "../topology/model/plan.js";
+import type { PlannedQuorum } from "../topology/model/quorum.js";
+import type { PlannedService } from "../topology/model/service.js";
+import type { StatusFinding } from "../topology/status/report.js";
+import type { StackRef } from "./stack/stack-ref.js";
+
+/** Client certificates for members of quorums that require one, by the kind of quorum. */
+export type QuorumClients = Readonly<Record<string, TlsClient>>;
+
+/** A failed query and its cause. */
+export interface FailedQuery {
+  readonly what: string;
+  readonly reason: string;
+}
+
+/** Drift in the network's own resources, such as channels. */
+export interface NetworkDrift {
+  readonly drift: readonly Drift[];
+  readonly failedQueries: readonly FailedQuery[];
+  /** Skipped comparisons, each with its reason. */
+  readonly skippedChecks: readonly string[];
+}
+
+/** Drift of the servers or the cluster. */
+export interface TargetDrift extends NetworkDrift {
+  /** Names of the running services. */
+  readonly running: readonly string[];
+}
+
+/** The results of client calls to services. */
+export interface CallResults {
+  /** Services that responded. */
+  readonly answered: readonly string[];
+  /** Errors by service. */
+  readonly unanswered: Readonly<Record<string, string>>;
+  /** Skipped calls, each with its reason. */
+  readonly skippedChecks: readonly string[];
+}
+
+/** A quorum member that is about to be rebuilt. */
+export interface LeavingMember {
+  readonly service: PlannedService;
+  readonly quorum: PlannedQuorum;
+  /** The ledgers of the remaining members. */
+  readonly ledgers: readonly string[];
+  readonly plan: Plan;
+  readonly runtime: Runtime;
+  readonly stackRef: StackRef;
+}
+
+/** The operation that deletes a stopped service's derived data, such as a state database built from blocks. */
+export interface DropOperation {
+  /** A script to run as root on the service's server. */
+  readonly script: string;
+  /** On Kubernetes, a command to run in the service's pod instead of its normal command. */
+  readonly command: readonly string[];
+}
+
+/** The revocations that a restore in place would lose. */
+export interface RevocationCheck {
+  /** A line with a remedy for each. */
+  readonly refused: readonly string[];
+  /** The reason for each service whose ledgers could not be read. */
+  readonly unread: Readonly<Record<string, string>>;
+}
+
+/** The files of a snapshot, which this machine reads from the repository. */
+export interface SavedFiles {
+  /** Absolute; the first volume is `/0`. */
+  readonly paths: readonly string[];
+  read(path: string): Promise<Buffer>;
+}
+
+/** The hooks with which a network type extends the generic commands. */
+export interface CommandHooks {
+  /** The key of the network type. */
+  readonly key: string;
+  /** Like {@link block}, for a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
+  blockIn(
+    stackRef: StackRef,
+    ledger: string,
+    number: number | undefined,
+  ): Promise<DescribedBlock | "unmanaged" | undefined>;
+  /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
+  dropDerived?(stack: string, service: PlannedService): DropOperation | undefined;
+  /** Describes the data of a service that no `running` service has a copy of, e.g. `collection prices of mycc`. */
+  unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
+  /** Returns the state of a backup with the records of the current state that a restore must not undo. */
+  mergeRestored?(saved: StateExport, current: StateExport): StateExport;
+  /** Returns the rotations and revocations that an update has started and not completed. */
+  rotations?(plan: Plan, state: StateExport): PendingRotation[];
+  /** Returns what identifies each revocation in a state. */
+  revocations?(state: StateExport): readonly string[];
+  /** Returns the hash of a block in a node's saved volume, or undefined if it is missing. Omit it for other formats. */
+  savedBlockHash?(files: SavedFiles, ledger: string, number: number): Promise<string | undefined>;
+  /** Names the CAs that a backup trusts, and that were removed or rotated afterwards. */
+  removedCas?(saved: StateExport, current: StateExport): string[];
+  /** Returns a refusal for each rotation in the current state that a restore with this plan would undo. */
+  undoneByRestore?(plan: Plan, current: StateExport): string[];
+  /** Names the ledgers that the stack's nodes order, and that other owners have or once had. */
+  sharedLedgers?(plan: Plan, states: readonly StateExport[]): string[];
+  /** Returns why a backup, or one service of it, must not be restored into a network that has other owners. */
+  sharedRestore?(
+    plan: Plan,
+    states: Readonly<Record<"saved" | "current", StateExport>>,
+    service?: PlannedService,
+  ): string[];
+  /** Returns the outages that other owners would have if the whole stack stopped. */
+  sharedOutage?(plan: Plan, runtime: Runtime): Promise<readonly string[]>;
+  /** Looks for revocations that only the ledgers in the volumes record. */
+  storedRevocations?(plan: Plan, state: StateExport, open: OpenVolume): Promise<RevocationCheck | undefined>;
+  /** Runs before a member restarts. Returns the function that waits until the other nodes have discovered it again. */
+  watchDiscovery?(
+    member: PlannedService,
+    plan: Plan,
+    stack: StackRef,
+    runtime: Runtime,
+  ): Promise<(() => Promise<void>) | undefined>;
+  /** Removes a member from the network before it is rebuilt with new keys. */
+  removeMember?(leaving: LeavingMember): Promise<void>;
+  /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */
+  clients?(plan: Plan, stackRef: StackRef): Promise<QuorumClients | undefined>;
+  /**
+   * Calls services, such as chaincodes, as a client of the network. Returns undefined if the plan has none.
+   * @param running services whose containers are running
+   */
+  call?(
+    plan: Plan,
+    stackRef: StackRef,
+    running: Promise<readonly PlannedService[]>,
+  ): Promise<CallResults> | undefined;
+  /** Inspects services for problems that their gates do not detect. */
+  examine?(
+    plan: Plan,
+    services: readonly PlannedService[],
+    runtime: Runtime,
+    open: OpenVolume,
+  ): Promise<StatusFinding[]>;
+  /** Names the resources that {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
+  driftSubject?(plan: Plan): string | undefined;
+  /**
+   * Compares the resources named by `driftSubject` with the last applied configuration, which it reads from the state
+   * and the decrypted stack outputs.
+   * @param running names of the running services
+   */
+  drift?(plan: Plan, state: StateExport, outputs: unknown, running: readonly string[]): Promise<NetworkDrift>;
+}

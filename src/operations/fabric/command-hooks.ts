@@ -1,0 +1,331 @@
+import type { CalledChaincode } from "../../actions/fabric/chaincode/chaincode-probe.js";
+import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import type {
+  AnchorsSpec,
+  ApproveSpec,
+  ChannelSpec,
+  CommitSpec,
+  JoinSpec,
+} from "../../actions/fabric/specs.js";
+import { serverOf } from "../../actions/gates/member.js";
+import { httpGet } from "../../runtime/exchange.js";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { quote } from "../../runtime/ssh/index.js";
+import { labelKey } from "../../runtime/stored-names.js";
+import { appliedResources, appliedSpecs } from "../../state/applied.js";
+import { resourcesOf, type StateExport, storedResources } from "../../state/export.js";
+import { desiredDefinition } from "../../topology/fabric/chaincode/definition.js";
+import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
+import { parseEndpoint } from "../../topology/fabric/endpoints.js";
+import { sharedOrdering } from "../../topology/fabric/history/known-channels.js";
+import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
+import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
+import { peerCommand } from "../../topology/fabric/peer.js";
+import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import { pendingRotations } from "../../topology/fabric/pki/rotation.js";
+import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
+import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { StatusFinding } from "../../topology/status/report.js";
+import type { CallResults, CommandHooks } from "../command-hooks.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { onOneLine } from "../text/lines.js";
+import { blockIn } from "./blocks.js";
+import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
+import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
+
+/** Fabric's hooks for the generic commands. */
+export const fabricCommandHooks: CommandHooks = {
+  key: "fabric",
+  blockIn,
+  dropDerived: (stack, service) =>
+    service.role === "peer"
+      ? { script: dropDatabases(stack, service), command: dropCommand(service) }
+      : undefined,
+  mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
+  removedCas,
+  rotations: ({ networks: { fabric } }, state) => (fabric ? pendingRotations(fabric, state) : []),
+  revocations(state) {
+    const { revoked, clientCrls = [] } = issuedIn(storedResources(state));
+    return [...revoked.flatMap(({ serials }) => serials), ...clientCrls];
+  },
+  savedBlockHash: async (...args) =>
+    (await import("../../actions/fabric/ledger/stored-ledger.js")).savedBlockHash(...args),
+  // Each state is read separately, because their records have the same names. The empty one yields the plan's channels.
+  sharedLedgers: (plan, states) =>
+    hasFabric(plan)
+      ? [...new Set([[], ...states.map(resourcesOf)].flatMap((state) => sharedOrdering(plan, state)))]
+      : [],
+  async storedRevocations(plan, state, open) {
+    if (!hasFabric(plan)) return undefined;
+    const { compareStoredCrls } = await import("./examine-ledgers.js");
+    return compareStoredCrls(plan, state, open);
+  },
+  unreplicated: ({ networks: { fabric } }, { name }, running) =>
+    fabric ? unreplicatedData(fabric, name, running) : [],
+  async watchDiscovery({ name, role }, plan, stack, runtime) {
+    if (role !== "peer" || !hasFabric(plan)) return undefined;
+    const { discoverySpec, readListings, waitForDiscovery } = await import(
+      "../../actions/fabric/probes/discovery.js"
+    );
+    const operations = await readOperations(stack, outputSeconds).catch(() => undefined);
+    if (!operations)
+      return void logProgress(
+        `warning: discovery of ${name} is not checked, because the stack's secret outputs could not be read`,
+      );
+    const admins = operations.organizations.flatMap(
+      ({ mspId, tlsCaCertificate: tlsCa, identities: { Admin } }) =>
+        Admin ? { mspId, tlsCa, certificate: Admin.certificate, privateKey: Admin.key } : [],
+    );
+    const spec = discoverySpec(plan, name);
+    const before = await readListings(spec, { admins }, runtime);
+    return () => waitForDiscovery({ ...spec, before }, { admins }, runtime);
+  },
+  async removeMember(leaving) {
+    if (leaving.service.role !== "orderer") return;
+    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
+    const { leaveChannels } = await import("./leave-channels.js");
+    await leaveChannels(leaving);
+  },
+  async clients(plan, stackRef) {
+    const consensus = plan.networks.fabric?.ordering.consensus;
+    if (!consensus || !usesBrokers(consensus) || consensus.messagingTls === undefined) return undefined;
+    return (await readOperations(stackRef)).messaging;
+  },
+  call(plan, stackRef, running) {
+    const chaincodes = chaincodesToCall(plan);
+    return chaincodes.length === 0 ? undefined : probeChaincodes(plan, stackRef, chaincodes, running);
+  },
+  async examine(plan, services, runtime, open) {
+    if (!hasFabric(plan)) return [];
+    const { examineLedgers } = await import("./examine-ledgers.js");
+    const peers = services.filter(({ role }) => role === "peer");
+    const selected = services.map(({ name }) => name);
+    const found = [
+      // An unreachable peer already has a finding.
+      ...peers.map((peer) => examinePeer(plan, peer, runtime).catch(() => [])),
+      examineLedgers(ledgerVolumes(plan), selected, { runtime, open }, plan.networks.fabric),
+    ];
+    return (await Promise.all(found)).flat();
+  },
+  driftSubject: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
+  async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
+    if (fabric && running.length === 0)
+      return { drift: [], failedQueries: [], skippedChecks: ["channels, because no service is running"] };
+    const { operations } = outputs as { readonly operations?: StackOperations };
+    if (!operations || !hasFabricOperations(operations)) {
+      const missing = 'channels: the stack output "operations" is missing; complete a pulumi up first';
+      return { drift: [], failedQueries: [], skippedChecks: fabric && !operations ? [missing] : [] };
+    }
+    // Loaded on demand, so that a stack without channels does not load Fabric's protobuf modules.
+    const { detectChannelDrift } = await import("./drift.js");
+    return detectChannelDrift(operations, state, desiredChannels(state), running);
+  },
+};
+
+/** Returns the applied channels from their step specs. A channel can be recreated only with Kafka ordering. */
+export function desiredChannels(state: StateExport): DesiredChannel[] {
+  const specs = <Spec>(type: string) => appliedSpecs<Spec>(resourcesOf(state), type);
+  const channels = [...new Set(specs<JoinSpec>("fabric:ChannelMembership").map(({ channel }) => channel))];
+  return channels.map((channel) => {
+    const own = <Spec extends { readonly channel: string }>(type: string) =>
+      specs<Spec>(type).filter((spec) => spec.channel === channel);
+    const joins = own<JoinSpec>("fabric:ChannelMembership");
+    const approvals = own<ApproveSpec>("fabric:ChaincodeApproval");
+    const createStep = appliedResources<ChannelSpec>(resourcesOf(state), "fabric:ChannelCreation").find(
+      ({ spec }) => spec.channel === channel,
+    );
+    return {
+      name: channel,
+      ...(createStep ? { madeBy: createStep.name } : {}),
+      server: joins[0]?.adminContext.server.name ?? "",
+      anchors: Object.fromEntries(
+        own<AnchorsSpec>("fabric:AnchorPeers").map(({ adminContext: { organization }, anchors }) => [
+          organization.name,
+          { mspId: organization.mspId, anchors: anchors.map(({ host, port }) => `${host}:${port}`) },
+        ]),
+      ),
+      members: Object.fromEntries(
+        joins.map(({ adminContext: { organization, server }, peers }) => [
+          organization.name,
+          { server: server.name, peers: peers.map(({ name }) => name) },
+        ]),
+      ),
+      chaincodes: committedIn(state, channel).map(({ chaincode, shared }) => {
+        // Every organisation installs the same package.
+        const approval = approvals.find(
+          (one) => one.chaincode.name === chaincode.name && one.shared === shared,
+        );
+        return {
+          name: chaincode.name,
+          packageId: approval?.packageId ?? "",
+          ...(approval && approval.chaincode.sequence === undefined ? { derived: true } : {}),
+          ...desiredDefinition(chaincode),
+        };
+      }),
+    };
+  });
+}
+
+/** Returns the commit of each chaincode that took effect. One that waits for other owners is not drift. */
+function committedIn(state: StateExport, channel: string): CommitSpec[] {
+  const commits = appliedResources<CommitSpec>(resourcesOf(state), "fabric:ChaincodeDefinition").flatMap(
+    ({ spec, result }) => (spec.channel === channel && !result.waiting ? [spec] : []),
+  );
+  return commits.filter(
+    ({ shared, chaincode }) =>
+      shared !== "current" ||
+      !commits.some((one) => one.shared === "next" && one.chaincode.name === chaincode.name),
+  );
+}
+
+/** Checks that a peer is connected to an orderer and to its state database. */
+async function examinePeer(
+  plan: PlanWithFabric,
+  peer: PlannedService,
+  runtime: Runtime,
+): Promise<StatusFinding[]> {
+  const service = await runtime.to({ container: peer.container, server: serverOf(plan, peer) });
+  const { status } = await service.state();
+  const subject = peer.name;
+  const message =
+    status === "restarting"
+      ? databaseFailureIn(await service.lastLines())
+      : status === "running" && (await couchdbFailure(service, peer));
+  if (message) return [{ level: "bad", subject, message, alarm: "state-database" }];
+  const { channels, ordering } = plan.networks.fabric;
+  if (status !== "running" || !channels.some(({ peers }) => peers.includes(subject))) return [];
+  // Read the socket table, because peers have no connection metric and their logs vary by version and log level.
+  const { code, stdout } = await service.run(["sh", "-c", "ls -l /proc/1/fd && cat /proc/1/net/tcp*"]);
+  const dialled = connectedPorts(stdout);
+  const foreign = channels
+    .flatMap((channel) => foreignMembers(plan.networks.fabric, channel))
+    .flatMap(({ orderers }) => orderers);
+  const known = [...Object.values(ordering.endpoints), ...foreign.map(parseEndpoint)];
+  if (code !== 0 || known.some(({ port }) => dialled.includes(port))) return [];
+  return [
+    { level: "warn", subject, message: "has no connection to an orderer", alarm: "orderer-unreachable" },
+  ];
+}
+
+/** Returns the remote ports of a process's connections. @param printed its open files, then the socket tables */
+export function connectedPorts(printed: string): number[] {
+  const established = printed.matchAll(/^ *\d+: \S+ \w+:(\w{4}) 01(?: +\S+){5} +(\d+) /gm);
+  return [...established]
+    .filter(([, , inode]) => printed.includes(`socket:[${inode}]`))
+    .map(([, port]) => Number(`0x${port}`));
+}
+
+/** Returns the log line with the database error that made a peer exit, if there is one. */
+export function databaseFailureIn(log: string): string | undefined {
+  return /^(panic|Error): .*(leveldb|couchdb).*/im.exec(log)?.[0].slice(0, 200);
+}
+
+async function couchdbFailure(
+  service: ServiceHandle,
+  { ports, env }: PlannedService,
+): Promise<string | undefined> {
+  const operations = ports.find(({ name }) => name === "operations");
+  if (!operations || env.CORE_LEDGER_STATE_STATEDATABASE !== "CouchDB") return undefined;
+  const socket = await service.dial(operations.address, operations.port);
+  // The peer's /healthz waits up to 30 s for CouchDB to respond.
+  const response = await httpGet(socket, operations.address, "/healthz").catch(() => undefined);
+  return response && !response.body.includes('"component":"couchdb"')
+    ? undefined
+    : "the peer's CouchDB health check fails";
+}
+
+/**
+ * Returns a script that drops a stopped peer's databases, including CouchDB. It runs the peer binary in a temporary
+ * container with the peer's environment, ledger and files. The peer rebuilds the databases from its blocks on startup.
+ */
+export function dropDatabases(stack: string, { container, env }: PlannedService): string {
+  const command = dropCommand({ env });
+  return [
+    "set -eu",
+    `peer=${quote(container)}`,
+    'work="$peer-rebuild"',
+    'docker rm -f "$work" >/dev/null 2>&1 || true',
+    `trap 'docker rm -f "$work" >/dev/null' EXIT`,
+    `image=$(docker inspect --format '{{.Image}}' "$peer")`,
+    `docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' "$peer" |`,
+    '  docker create --name "$work" --env-file /dev/stdin --volumes-from "$peer" --network host --log-driver none \\',
+    `    --label ${quote(`${labelKey.stack}=${stack}`)} --label ${labelKey.role}=admin \\`,
+    `    --cap-drop ALL --security-opt no-new-privileges "$image" ${command.map(quote).join(" ")} >/dev/null`,
+    'docker cp "$peer:/etc/hyperledger/peer" - | docker cp - "$work:/etc/hyperledger"',
+    'docker start --attach "$work"',
+    "",
+  ].join("\n");
+}
+
+/** Returns the peer command that drops its databases. */
+function dropCommand({ env }: Pick<PlannedService, "env">): string[] {
+  return peerCommand("rebuild-dbs", "CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME" in env);
+}
+
+/** Timeout for reading the stack outputs. */
+const outputSeconds = 60;
+
+/** Returns the planned chaincodes per peer, each with its health check call. */
+export function chaincodesToCall({ networks: { fabric }, services }: Plan): CalledChaincode[] {
+  return (fabric?.channels ?? []).flatMap((planned) =>
+    planned.chaincodes.flatMap(({ name, check, services: own }) =>
+      services.flatMap(({ name: service, belongsTo: peer }) =>
+        peer !== undefined && own.includes(service)
+          ? [
+              {
+                service,
+                peer,
+                channel: planned.name,
+                name,
+                ...(check ? { check } : {}),
+                ...(isShared(planned) && { mayWait: true }),
+              },
+            ]
+          : [],
+      ),
+    ),
+  );
+}
+
+/** Calls the running chaincodes in parallel, as a user of each organisation. */
+export async function probeChaincodes(
+  plan: Plan,
+  stackRef: StackRef,
+  chaincodes: readonly CalledChaincode[],
+  running: Promise<readonly PlannedService[]>,
+): Promise<CallResults> {
+  // Loaded on demand, so that a stack without chaincodes does not load Fabric's protobuf modules.
+  const { callChaincodes } = await import("../../actions/fabric/chaincode/chaincode-probe.js");
+  const [reported, services] = await Promise.all([
+    readOperations(stackRef, outputSeconds).catch(() => undefined),
+    running,
+  ]);
+  const requested = chaincodes.filter(({ service }) => services.some(({ name }) => name === service));
+  if (requested.length === 0) return { answered: [], unanswered: {}, skippedChecks: [] };
+  const answered: string[] = [];
+  const unanswered: Record<string, string> = {};
+  if (!reported)
+    return {
+      answered,
+      unanswered,
+      skippedChecks: ["chaincode health: the stack's secret outputs could not be read"],
+    };
+  const calls = reported.organizations.map(async (organization) => {
+    const own = requested.filter(({ peer }) => organization.peers.some(({ name }) => name === peer));
+    const server = services.find(({ name }) => name === own[0]?.service);
+    try {
+      return server ? await callChaincodes(reported, organization, serverOf(plan, server), own) : [];
+    } catch (error) {
+      return `chaincode health of ${organization.name}: ${onOneLine(messageOf(error))}`;
+    }
+  });
+  const results = await Promise.all(calls);
+  for (const [service, problem] of results.flatMap((one) => (typeof one === "string" ? [] : [...one])))
+    if (problem === undefined) answered.push(service);
+    else unanswered[service] = problem;
+  return { answered, unanswered, skippedChecks: results.filter((one) => typeof one === "string") };
+}

@@ -1,0 +1,107 @@
+import { readConfigDrift } from "../../actions/fabric/channel/configure-channel.js";
+import { readChannels } from "../../actions/fabric/channel/read-channels.js";
+import type { ConfigureChannelSpec, Operations } from "../../actions/fabric/specs.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { Deadline } from "../../runtime/poll.js";
+import { appliedSpecs } from "../../state/applied.js";
+import type { StateExport } from "../../state/export.js";
+import { resourcesOf } from "../../state/export.js";
+import {
+  channelDrift,
+  type DesiredChannel,
+  type ObservedChannel,
+} from "../../topology/fabric/drift/channel.js";
+import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
+import { firstLine } from "../text/lines.js";
+
+/** Channel drift, and the organisations or channels that could not be queried. */
+type ChainDrift = Omit<NetworkDrift, "skippedChecks">;
+
+/** Compares the channels' configurations, members and chaincodes with the last applied ones. */
+export async function detectChannelDrift(
+  operations: Operations,
+  state: StateExport,
+  channels: readonly DesiredChannel[],
+  running: readonly string[],
+): Promise<NetworkDrift> {
+  const queries = [configurationDrift(operations, state), chainDrift(operations, channels, running)];
+  const found = (await Promise.all(queries)).flat();
+  const unjoined = operations.channels
+    .filter(({ name, relays }) => relays && !configSpecs(state).some(({ channel }) => channel === name))
+    .map(({ name }) => ({
+      what: `channel ${name}`,
+      reason: "the stack has not finished joining it; run pulumi up",
+    }));
+  return {
+    drift: found.flatMap((one) => one.drift),
+    failedQueries: [...found.flatMap((one) => one.failedQueries), ...unjoined],
+    skippedChecks: [],
+  };
+}
+
+/**
+ * Queries the channels of every organisation whose keys this stack holds, in parallel. Stopped peers are skipped,
+ * because the report already lists them.
+ */
+async function chainDrift(
+  operations: Operations,
+  channels: readonly DesiredChannel[],
+  running: readonly string[],
+): Promise<ChainDrift> {
+  const failedQueries: FailedQuery[] = [];
+  const byOrganization: Record<string, Readonly<Record<string, ObservedChannel>>> = {};
+  await Promise.all(
+    operations.organizations.map(async (organization) => {
+      const own = channels.filter(({ members }) => members[organization.name]);
+      const peers = organization.peers.filter(({ name }) => running.includes(name)).map(({ name }) => name);
+      if (own.length === 0) return;
+      try {
+        byOrganization[organization.name] = await readChannels(
+          operations,
+          organization,
+          own.map(({ name, chaincodes }) => ({ name, chaincodes: chaincodes.map((one) => one.name) })),
+          peers,
+        );
+      } catch (error) {
+        failedQueries.push({ what: `organisation ${organization.name}`, reason: firstLine(error) });
+      }
+    }),
+  );
+  const drift = channels.flatMap((channel) => {
+    const observed = Object.entries(byOrganization).flatMap(([organization, { [channel.name]: one }]) =>
+      one ? [[organization, one] as const] : [],
+    );
+    return channelDrift(channel, Object.fromEntries(observed));
+  });
+  return { drift, failedQueries };
+}
+
+/** Returns the last applied configuration of each channel. */
+export function configSpecs(state: StateExport): ConfigureChannelSpec[] {
+  return appliedSpecs<ConfigureChannelSpec>(resourcesOf(state), "fabric:ChannelConfig");
+}
+
+/** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
+function configurationDrift({ administrators }: Operations, state: StateExport): Promise<ChainDrift[]> {
+  return withRuntime((runtime) =>
+    Promise.all(
+      configSpecs(state).map(async (spec): Promise<ChainDrift> => {
+        const { channel, kind, orderers, relays } = spec;
+        try {
+          const found = await readConfigDrift(spec, administrators, runtime, new Deadline(60));
+          // A missing application channel is not reported here, because the peer queries report it.
+          if (!found && kind === "system") throw new Error("not found on the orderers");
+          return {
+            drift: (found ?? []).map((one) => ({
+              server: (relays?.peers ?? orderers)[0]?.server.name ?? "",
+              ...one,
+            })),
+            failedQueries: [],
+          };
+        } catch (error) {
+          return { drift: [], failedQueries: [{ what: `channel ${channel}`, reason: firstLine(error) }] };
+        }
+      }),
+    ),
+  );
+}

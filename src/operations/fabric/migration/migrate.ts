@@ -1,0 +1,139 @@
+import { readFileSync } from "node:fs";
+import type { StateExport } from "../../../state/export.js";
+import { resourcesOf, withChanges } from "../../../state/export.js";
+import { unappliedNames } from "../../../topology/fabric/history/endpoint-history.js";
+import type { ForwardDirection, Phase, Progress } from "../../../topology/fabric/migration/phases.js";
+import { recordOf, remainingPhases } from "../../../topology/fabric/migration/phases.js";
+import { linesToChange, orderingAfter } from "../../../topology/fabric/migration/stack-file.js";
+import { targets } from "../../../topology/fabric/migration/targets.js";
+import { systemChannelOf } from "../../../topology/fabric/ordering/traits.js";
+import { hasFabric } from "../../../topology/fabric/types.js";
+import type { CommandContext } from "../../command-context.js";
+import { UsageError } from "../../errors.js";
+import type { Operation } from "../../operation.js";
+import { readDeployedState } from "../../stack/current-state.js";
+import type { RawStackConfig, StackRef } from "../../stack/stack-ref.js";
+import { editState, loadPlanAndSettings, requireServerTarget } from "../../stack/stack-ref.js";
+import { joinLines, listText } from "../../text/lines.js";
+import { readOperations } from "../operations.js";
+import { restoreObstacles } from "./channels.js";
+import type { Migration } from "./migration.js";
+import { findMigrationObstacles, phaseHandlers, removeBackups } from "./run.js";
+
+/** Changes the consensus type, or rolls that back. The entry remains, as the proof that the next update needs. */
+export const migrateOperation: Operation<
+  { readonly forward: ForwardDirection; readonly back?: true },
+  Pick<Progress, "direction">
+> = {
+  kind: "migrate",
+  allowedDuring: [],
+  async plan({ stackRef, observed, context, earlier }, { forward, back }) {
+    const { stack } = stackRef;
+    const plan = requireServerTarget(
+      context.plan,
+      "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
+    );
+    const { state, network } = await readDeployedState(observed, plan);
+    const { from, to, command } = targets[forward];
+    const direction = back ? "back" : forward;
+    const { next: edits, ...known } = await loadMigration(forward, stackRef, context);
+    const migration: Migration = { ...known, network };
+    const progress = recordOf(
+      forward,
+      earlier && { ...earlier.facts, phase: earlier.phase as Progress["phase"] },
+    );
+    const left = remainingPhases(direction, progress);
+    if ("refused" in left) return { report: { direction }, refusals: [left.refused] };
+    const { phases } = left;
+    const completed: Phase[] = [];
+    return {
+      report: { direction, phases, completed, edits: back ? [] : edits },
+      intent: [
+        phases.length === 0
+          ? `stack ${stack} already uses ${to}`
+          : `stack ${stack}: migrate ${back ? `back to ${from}` : `from ${from} to ${to}`}: ${phases.join(", ")}`,
+      ],
+      refusals: [
+        ...(progress
+          ? []
+          : [
+              ...(await findMigrationObstacles(migration)),
+              ...unappliedNames(known.target, resourcesOf(state)),
+            ]),
+        ...(phases.includes("restore") ? await restoreObstacles(migration) : []),
+      ],
+      ...(phases.length === 0 && { confirm: false }),
+      auditName: command,
+      audit: { direction, phases },
+      lease: { services: plan.services, others: "none" },
+      journal: {
+        command: back ? `${command} --back` : command,
+        facts: { direction },
+        remains: back ? undefined : { name: "done" },
+      },
+      phases: phases.map((name) => ({
+        name,
+        run: () => phaseHandlers[name](migration).then(() => completed.push(name)),
+      })),
+      async finish() {
+        if (plan.data === "delete") await removeBackups(migration);
+        if (back) return { text: `stack ${stack} was rolled back to ${from}\n` };
+        await editState(stackRef, unprotectKafka);
+        return {
+          text: joinLines(
+            listText(
+              `stack ${stack} now uses ${to}. Edit the stack file as follows and run pulumi up:`,
+              edits,
+            ),
+          ),
+        };
+      },
+    };
+  },
+};
+
+/**
+ * Loads the network's current plan and its plan after the migration.
+ * @throws UsageError if the network does not use the source consensus type, or the outputs have no orderer admins.
+ * ConfigurationError when the migrated network would violate a rule
+ */
+async function loadMigration(
+  direction: ForwardDirection,
+  stackRef: StackRef,
+  context: CommandContext,
+): Promise<Omit<Migration, "network"> & { readonly next: readonly string[] }> {
+  const { from, type } = targets[direction];
+  const consensus = context.plan.networks.fabric?.ordering.consensus;
+  if (consensus?.type !== type)
+    throw new UsageError(
+      `the stack file of ${stackRef.stack} has no Fabric network on ${from}. To resume a migration, restore the stack file that you used to start it`,
+    );
+  const { plan: target } = await loadPlanAndSettings(stackRef, (written) =>
+    migratedStack(direction, written),
+  );
+  if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");
+  const { administrators, channels, orderers } = await readOperations(stackRef);
+  const systemChannel = systemChannelOf(consensus);
+  const { tlsCaCertificate } = orderers;
+  const next = linesToChange(direction, stackRef.component ? "" : readFileSync(stackRef.file, "utf8"));
+  const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
+  return { direction, context, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, next };
+}
+
+/** Returns the stack configuration after the migration. */
+function migratedStack(direction: ForwardDirection, written: RawStackConfig): RawStackConfig {
+  const { ordering, ...fabric } = written.fabric as { readonly ordering: Readonly<Record<string, unknown>> };
+  return { ...written, fabric: { ...fabric, ordering: orderingAfter(direction, ordering) } };
+}
+
+/** Matches the URNs of components that exist only with Kafka ordering. */
+const onlyKafka = /consortium:(fabric:(ZooKeeper|Kafka)|pki:MessagingPki)\$/;
+
+/**
+ * Unprotects the ZooKeeper and Kafka resources, so that `pulumi up` can delete them. Returns undefined if none is
+ * protected. Their volumes are retained on the servers.
+ */
+export function unprotectKafka(state: StateExport): StateExport | undefined {
+  const held = resourcesOf(state).filter(({ urn, protect }) => protect && onlyKafka.test(urn));
+  return held.length === 0 ? undefined : withChanges(state, held, { protect: false });
+}

@@ -1,0 +1,174 @@
+import type { CopiedVolume } from "../../../actions/copy-volume.js";
+import { copyVolume } from "../../../actions/copy-volume.js";
+import { ledgerVolumes } from "../../../actions/fabric/ledger/ledger-volumes.js";
+import { waitUntilQuorumHealthy } from "../../../actions/gates/bootstrap.js";
+import { observe } from "../../../actions/gates/observe.js";
+import { withAccepted } from "../../../actions/risks.js";
+import type { WatchedQuorum } from "../../../actions/specs.js";
+import type { ConnectionPool } from "../../../runtime/connection-pool.js";
+import type { Runtime } from "../../../runtime/runtime.js";
+import { volumeExists, withVolumes } from "../../../runtime/volume.js";
+import { stagingDirectory } from "../../../runtime/volume-directory.js";
+import { resourcesOf } from "../../../state/export.js";
+import { sharedOrdering } from "../../../topology/fabric/history/known-channels.js";
+import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
+import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
+import { raftRules } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
+import { hasFabric } from "../../../topology/fabric/types.js";
+import type { Heights } from "../../../topology/quorum/rules.js";
+import { wavesOf } from "../../../topology/waves.js";
+import { cancelRestarts } from "../../backup/backup-records.js";
+import { quorumWithClient } from "../../command-context.js";
+import { UsageError } from "../../errors.js";
+import type { Operation, OperationPhase } from "../../operation.js";
+import { abandonment, reachableQuorums } from "../../operation.js";
+import { partnerHeightArgs, partnerHeightRefusals } from "../../partner-heights.js";
+import { stopWaves } from "../../power/power.js";
+import { createVolumes, inMode, pendingChanges, runUpdate, stackToRepair } from "../../recovery/update.js";
+import { readDeployedState } from "../../stack/current-state.js";
+import { assess, type Recovery } from "./assess.js";
+
+export interface RecoveryArgs {
+  /** The surviving orderer. */
+  readonly from: string;
+  readonly partnerHeight?: Heights;
+  readonly abandon?: true;
+}
+
+/** Copies a surviving orderer's volume to the others, and starts them with the keys that the channels know. */
+export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
+  kind: "recover-quorum",
+  allowedDuring: [
+    "rotation",
+    "replace",
+    "restore-service:start",
+    "restore:start",
+    "restore:verify",
+    "restore:rotate-keys",
+  ],
+  async plan(request, { from, partnerHeight, abandon }) {
+    if (abandon) return abandonment(request);
+    const { stackRef, observed, context, accepted, earlier } = request;
+    const { plan, connections, runtime } = context;
+    const quorum = plan.quorums.find(({ kind }) => kind === raftRules.kind);
+    if (!quorum || !hasFabric(plan))
+      return {
+        refusals: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recover-quorum.md'],
+      };
+    const volumes = ledgerVolumes(plan);
+    requireOneOf("--from", from, volumes.orderers);
+    const ignored = accepted.flatMap((id) => /^unread-ledger:?(.*)/.exec(id)?.[1] ?? []);
+    for (const peer of ignored) requireOneOf("--accept unread-ledger:", peer, volumes.peers);
+    const updated = await stackToRepair(request);
+    const { state } = await readDeployedState(observed, plan);
+    const channels = plan.networks.fabric.channels.map(({ name }) => name);
+    const recovery = {
+      ...volumes,
+      peers: volumes.peers.filter(({ name }) => !ignored.includes(name)),
+      from,
+      channels,
+    };
+    const { heights, stale, ...found } = await withVolumes(connections, "read", (open) =>
+      assess(recovery, open),
+    );
+    const watched = quorumWithClient(quorum, context);
+    const ordered = channels.filter((channel) => channel in heights);
+    const works = !stale && Object.keys(heights).length > 0 && (await hasQuorum(watched, ordered, runtime));
+    const rebuilt = works ? [] : found.rebuilt;
+    const report = { from, heights, rebuilt };
+    if (works && !earlier)
+      return {
+        report,
+        refusals: [
+          "the orderers have a quorum. To rebuild a single orderer, run npx consortium replace ORDERER",
+        ],
+      };
+    if (!works && found.refused.length > 0) return { report, refusals: found.refused };
+
+    const exist = await Promise.all(volumes.orderers.map((one) => volumeExists(one, connections)));
+    const create: OperationPhase = {
+      name: "volumes",
+      update: inMode(updated, "volumes"),
+      run: (signal) => createVolumes(updated, signal),
+    };
+    const copy: OperationPhase = {
+      name: "copy",
+      async run() {
+        await cancelRestarts(context, quorum.members);
+        await stopWaves(wavesOf(plan, quorum.members), context);
+        await copySurvivor(recovery, connections);
+        // `pulumi up` does not wait for a leader between the members that it creates.
+        await Promise.all(volumes.orderers.map(async (one) => (await runtime.to(one)).remove(one.name)));
+      },
+    };
+    const start: OperationPhase = {
+      name: "start",
+      update: inMode(updated, "recovery"),
+      async run(signal) {
+        await withAccepted(plan.stack, ["partner-fork"], () => runUpdate(updated, signal, "--refresh"));
+        await waitUntilQuorumHealthy(watched, runtime);
+      },
+    };
+    return {
+      report,
+      intent: [
+        `stack ${stackRef.stack}: recover the quorum from ${from}`,
+        ...Object.entries(heights).map(([channel, height]) => `  channel ${channel}: height ${height}`),
+        ...(rebuilt.length > 0
+          ? ["  stop all orderers", `  copy the volume of ${from} to ${rebuilt.join(", ")}`]
+          : []),
+        "  start the orderers with their deployed keys",
+      ],
+      refusals: [
+        ...(works
+          ? []
+          : partnerHeightRefusals(sharedOrdering(plan, resourcesOf(state)), heights, partnerHeight)),
+        ...pendingChanges(stackRef, state),
+      ],
+      confirm: {
+        question: "If you replaced a server, never start the old one again. Type yes to continue:",
+        answer: "yes",
+      },
+      audit: { from, rebuilt },
+      lease: reachableQuorums,
+      journal: { command: `recover-quorum --from ${from}${partnerHeightArgs(partnerHeight)}`, facts: {} },
+      phases: rebuilt.length === 0 ? [start] : exist.every(Boolean) ? [copy, start] : [create, copy, start],
+      finish: async () => ({ notice: "the orderer quorum is restored\n" }),
+    };
+  },
+};
+
+function requireOneOf(option: string, value: string, nodes: readonly { readonly name: string }[]): void {
+  const names = nodes.map(({ name }) => name);
+  if (!names.includes(value)) throw new UsageError(`${option} ${value}: use one of ${names.join(", ")}`);
+}
+
+async function hasQuorum(
+  quorum: WatchedQuorum,
+  channels: readonly string[],
+  runtime: Runtime,
+): Promise<boolean> {
+  const responses = Object.values((await observe(quorum, runtime)).members) as RaftResponse[];
+  return channels
+    .map((channel) => responses.flatMap(({ consents }) => consents?.[channel] ?? []))
+    .every((views) => views.some(({ leads, size }) => leads && views.length >= raftQuorum(size)));
+}
+
+async function copySurvivor(recovery: Recovery, connections: ConnectionPool): Promise<void> {
+  // Compare the ledgers again, because they could still grow until all orderers were stopped.
+  const { refused, rebuilt } = await withVolumes(connections, "read", (open) => assess(recovery, open));
+  if (refused.length > 0) throw new Error(refused.join("\n"));
+  await withVolumes(connections, "write", async (open) => {
+    const volumeOf = async (name: string): Promise<CopiedVolume> => {
+      const volume = recovery.orderers.find((one) => one.name === name);
+      const shell = volume && (await open(volume));
+      if (!shell) throw new Error(`the volume of ${name} is missing`);
+      return { name, shell, server: volume.server.name };
+    };
+    const source = await volumeOf(recovery.from);
+    const targets = await Promise.all(rebuilt.map(volumeOf));
+    // No orderer may start until all have their copy.
+    for (const { shell } of targets) await shell(`mkdir -p ${stagingDirectory}`);
+    for (const target of targets) await copyVolume(source, target, "keep");
+  });
+}

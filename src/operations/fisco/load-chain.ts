@@ -1,0 +1,31 @@
+import { rpcOf } from "../../actions/fisco/sealer.js";
+import { gateMember, serverOf } from "../../actions/gates/member.js";
+import type { VerifiedNode } from "../../cli/fisco/verify.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { pending } from "../../topology/fisco/partners/files.js";
+import type { FiscoNode, FiscoPlan } from "../../topology/fisco/types.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { UsageError } from "../errors.js";
+import { loadPlan, type StackRef } from "../stack/stack-ref.js";
+
+/** Plans a stack that has a chain. @throws ConfigurationError for an invalid stack file, UsageError without a chain */
+export async function loadChain(stackRef: StackRef): Promise<{ plan: Plan; chain: FiscoPlan }> {
+  const plan = await loadPlan(stackRef);
+  const chain = plan.networks.fisco;
+  if (!chain) throw new UsageError(`stack ${stackRef.stack} has no FISCO BCOS chain`);
+  if (chain.invitation === pending)
+    throw new UsageError(
+      `stack ${stackRef.stack} has no nodes yet; import the founder's invitation and run pulumi up`,
+    );
+  return { plan, chain };
+}
+
+/** Returns the sealers and observers. */
+export function nodesOf(plan: Plan, nodes: readonly FiscoNode[], runtime: Runtime): VerifiedNode[] {
+  return nodes.flatMap(({ name, agency, role }) => {
+    const service = plan.services.find((one) => one.name === name);
+    if (!service || role === "free") return [];
+    const member = gateMember(service, serverOf(plan, service));
+    return [{ name, agency, role, rpc: async () => rpcOf(await runtime.to(member), member) }];
+  });
+}

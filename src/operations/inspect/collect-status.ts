@@ -1,0 +1,205 @@
+import { serverOf, watchedQuorum } from "../../actions/gates/member.js";
+import { observe, observeProgress } from "../../actions/gates/observe.js";
+import { probeService } from "../../actions/gates/probe-service.js";
+import { explainLastExit } from "../../actions/gates/wait-or-explain.js";
+import { readyChecksOf } from "../../actions/networks.js";
+import { readJournal } from "../../actions/records/journal.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { sleep } from "../../runtime/poll.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { withVolumes } from "../../runtime/volume.js";
+import { waitingIn } from "../../state/applied.js";
+import { nameIn, outputsOf, resourcesOf, type StateExport } from "../../state/export.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { highestOf, networkStatusRules, statusOf } from "../../topology/status/evaluate.js";
+import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
+import type { StatusFinding, StatusReport } from "../../topology/status/report.js";
+import { settledSeconds } from "../../topology/status/services.js";
+import { backupFindings } from "../backup/backup-records.js";
+import { quorumWithClient } from "../command-context.js";
+import type { CommandHooks, QuorumClients } from "../command-hooks.js";
+import { externalAccessFindings } from "../kubernetes/external-access.js";
+import { commandHooks, readQuorumClients } from "../networks.js";
+import { exportState, type StackRef } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import { notificationFindings } from "./notifications.js";
+import { recommendedCommands, unfinishedWork } from "./unfinished.js";
+
+/** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
+const outputSeconds = 60;
+
+/** Observes the selected services and evaluates their health. */
+export function collectStatus(
+  stackRef: StackRef,
+  plan: Plan,
+  services: readonly PlannedService[],
+): Promise<StatusReport> {
+  return ConnectionPool.during(async (connections) => {
+    const runtime = createRuntime(connections);
+    const inspected = operationsOf(plan).inspect(connections, services, ["disks", "certificates"]);
+    const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
+    const examine = (hooks: CommandHooks) =>
+      withVolumes(
+        connections,
+        "inspect",
+        async (open) => hooks.examine?.(plan, services, runtime, open) ?? [],
+      );
+    // If Pulumi or its state is unavailable, the report lists the skipped checks.
+    const state = exportState(stackRef, outputSeconds).catch(() => undefined);
+    const published = state.then(publicOutputs);
+    const [journal, servers, exitReasons, quorums, unanswered, outputs, called, examined] = await Promise.all(
+      [
+        state.then((known) => readJournal(plan, known, connections)),
+        inspected,
+        inspected.then((observed) => explainExits(runtime, plan, services, observed)),
+        // If the client certificates cannot be read, continue: the probes that need them report the problem.
+        readQuorumClients(plan, stackRef)
+          .catch(() => ({}))
+          .then((clients) => observeQuorums(runtime, plan, services, clients)),
+        probeStandaloneServices(runtime, plan, services),
+        published,
+        Promise.all(commandHooks.flatMap((hooks) => hooks.call?.(plan, stackRef, running) ?? [])),
+        Promise.all([
+          ...commandHooks.map(examine),
+          operationsOf(plan).findings(services),
+          state.then((known) => backupFindings(plan, known, connections)),
+          running.then((known) => notificationFindings(plan, known, runtime)),
+          state.then(waitingFindings),
+          published.then(async (known) => externalAccessFindings(await running, known?.outside)),
+        ]),
+      ],
+    );
+    const observation: Observation = {
+      ...servers,
+      ...quorums,
+      exitReasons,
+      unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
+      answered: called.flatMap(({ answered }) => answered),
+      failedQueries: [
+        ...(servers.failedQueries ?? []),
+        ...called.flatMap(({ skippedChecks }) => skippedChecks),
+      ],
+      ...(outputs ? { outputs } : {}),
+      journal,
+      unreachable: { ...connections.unreachable, ...servers.unreachable },
+      now: new Date(),
+    };
+    const unfinished = unfinishedWork(stackRef, plan, await state, journal);
+    const inProgress = unfinished
+      .filter(({ phase }) => phase !== "hibernated")
+      .map(
+        ({ kind, message }): StatusFinding => ({
+          level: kind === "rotation" ? "warn" : "bad",
+          subject: kind,
+          message,
+        }),
+      );
+    const report = statusOf(plan, services, observation, [...inProgress, ...examined.flat()]);
+    const next = await recommendedCommands(
+      { stackRef, plan, state: await state, connections },
+      report,
+      unfinished,
+    );
+    return { ...report, unfinished, next };
+  }, failFast);
+}
+
+function runs({ server, container }: PlannedService, { servers }: Pick<Observation, "servers">): boolean {
+  return (servers[server]?.containers ?? []).some(
+    ({ name, status: state }) => name === container && state === "running",
+  );
+}
+
+/** Returns the known exit reasons of the services that may be in a crash loop. */
+async function explainExits(
+  runtime: Runtime,
+  plan: Plan,
+  services: readonly PlannedService[],
+  { servers }: Pick<Observation, "servers">,
+): Promise<Record<string, string>> {
+  const restarted = services.filter(({ server, container }) =>
+    servers[server]?.containers.some(
+      ({ name, status: state, restarts, upSeconds = 0 }) =>
+        name === container && state !== "exited" && restarts > 0 && upSeconds < settledSeconds,
+    ),
+  );
+  const reasons = await Promise.all(
+    restarted.map(async (service) => {
+      const reason = await explainLastExit({ ...service, server: serverOf(plan, service) }, runtime);
+      return reason === undefined ? [] : [[service.name, reason] as const];
+    }),
+  );
+  return Object.fromEntries(reasons.flat());
+}
+
+/** Returns the non-secret outputs of the last `pulumi up`. */
+function publicOutputs(state: StateExport | undefined): Observation["outputs"] | undefined {
+  const { certificates, outside } = state ? outputsOf(state) : {};
+  return state && ({ certificates, outside } as Observation["outputs"]);
+}
+
+/** Reports what the last `pulumi up` left to other owners. */
+function waitingFindings(state: StateExport | undefined): StatusFinding[] {
+  return (state ? resourcesOf(state) : []).flatMap((one) =>
+    (waitingIn(one) ?? []).map((line) => ({
+      level: "warn" as const,
+      subject: nameIn(one.urn),
+      message: `${line}; the next pulumi up checks again`,
+    })),
+  );
+}
+
+/** Delay before a lagging ledger is observed again. */
+const catchUpMs = 3000;
+
+/**
+ * Probes the quorums of the selected services as their gates do, and determines the height that each ledger must
+ * reach. Members that require a client certificate get one from `clients`. If a ledger lags, all are queried again
+ * after a delay, because under load the members rarely have the same height at the same moment.
+ */
+async function observeQuorums(
+  runtime: Runtime,
+  plan: Plan,
+  services: readonly PlannedService[],
+  clients: QuorumClients,
+): Promise<Pick<Observation, "quorums" | "heights">> {
+  const chosen = new Set(services.map(({ name }) => name));
+  const quorums = plan.quorums.filter(({ members }) => members.some(({ name }) => chosen.has(name)));
+  const observeOne = async (planned: PlannedQuorum): Promise<ObservedQuorum> => {
+    const health = await observe(quorumWithClient(planned, { plan, clients }), runtime);
+    // The result is printed and recorded, so it must not include the client key used for the probe.
+    return { name: planned.name, quorum: watchedQuorum(plan, planned), health };
+  };
+  const probe = () => Promise.all(quorums.map(observeOne));
+  // Some consensus types need several probes to show that all members make progress.
+  const first = await observeProgress(probe, (all) =>
+    Math.max(0, ...all.map(({ quorum, health }) => health.rules.probeTimeoutMs?.(quorum, health) ?? 0)),
+  );
+  const heights = highestOf(first);
+  const observed = { quorums: first, heights };
+  if (networkStatusRules.every(({ behind }) => !behind?.(plan, observed).length)) return observed;
+  await sleep(catchUpMs);
+  return { quorums: await probe(), heights };
+}
+
+/** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */
+async function probeStandaloneServices(
+  runtime: Runtime,
+  plan: Plan,
+  services: readonly PlannedService[],
+): Promise<Observation["unanswered"]> {
+  const problems = await Promise.all(
+    services.map(async (service) => {
+      const checks = readyChecksOf(service) ?? [];
+      if (checks.length === 0) return [];
+      const { name, container } = service;
+      const server = serverOf(plan, service);
+      const { unmet } = await probeService({ name, container, server, checks }, runtime);
+      return unmet.map(({ condition }): [string, string] => [name, condition]);
+    }),
+  );
+  return Object.fromEntries(problems.flat());
+}

@@ -1,0 +1,109 @@
+/** What is in progress, and the commands that continue it. */
+
+import { isDeepStrictEqual } from "node:util";
+import { watchedQuorum } from "../../actions/gates/member.js";
+import { membersWithDataLoss } from "../../actions/gates/ready.js";
+import { readStoredState } from "../../actions/records/stored-state.js";
+import type { ReadySpec } from "../../actions/specs.js";
+import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import { appliedSpecs } from "../../state/applied.js";
+import type { StateExport } from "../../state/export.js";
+import { networkOf, resourcesOf } from "../../state/export.js";
+import type { Journal } from "../../state/journal.js";
+import { unfinishedIn, unfinishedText } from "../../state/journal.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { quorumRulesOf } from "../../topology/networks.js";
+import type { StatusReport, UnfinishedWork } from "../../topology/status/report.js";
+import { commandHooks } from "../networks.js";
+import type { StackRef } from "../stack/stack-ref.js";
+
+/** Returns the journal's unfinished entries, followed by the rotations that `pulumi up` has yet to complete. */
+export function unfinishedWork(
+  stackRef: StackRef,
+  plan: Plan,
+  state: StateExport | undefined,
+  journal: Journal | undefined,
+): UnfinishedWork[] {
+  const rotations = commandHooks.flatMap((hooks) => (state && hooks.rotations?.(plan, state)) ?? []);
+  return [
+    ...(journal ? unfinishedIn(journal) : []).map((one) => ({
+      kind: one.kind,
+      phase: one.phase,
+      message: unfinishedText(one),
+      next: one.next,
+    })),
+    ...rotations.map(({ phase, message, command }) => {
+      const next = `${command} --stack ${stackRef.stack}`;
+      return { kind: "rotation", phase, message: `${message}. Next: ${next}`, next };
+    }),
+  ];
+}
+
+/** Returns the commands that lead to a healthy network, the most urgent first. */
+export async function recommendedCommands(
+  {
+    stackRef,
+    plan,
+    state,
+    connections,
+  }: {
+    readonly stackRef: StackRef;
+    readonly plan: Plan;
+    readonly state: StateExport | undefined;
+    readonly connections: ConnectionPool;
+  },
+  { services, findings, quorums, heights }: StatusReport,
+  unfinished: readonly UnfinishedWork[],
+): Promise<string[]> {
+  const having = (...alarms: string[]) =>
+    services.filter(({ alarm = "" }) => alarms.includes(alarm)).map(({ service }) => service);
+  const [stopped, missing] = [having("stopped"), having("create-failed", "volume-emptied")];
+  const network = state && networkOf(state);
+  const rebuilds = plan.quorums.map(async (planned) => {
+    const isLost = (quorums.find(({ name }) => name === planned.name)?.tolerates ?? 0) < 0;
+    if (!network || planned.members.every(({ name }) => !missing.includes(name))) return [];
+    const quorum = { ...watchedQuorum(plan, planned), stack: plan.stack, network };
+    const lost = await readStoredState(quorum, connections).then(
+      (found) => membersWithDataLoss(quorum, found),
+      (): string[] => [],
+    );
+    const blocksOf = (name: string) =>
+      Object.values(heights).reduce((sum, ledger) => sum + (ledger[name] ?? 0), 0);
+    const [survivor] = planned.members
+      .map(({ name }) => name)
+      .filter((name) => !lost.includes(name))
+      .sort((a, b) => blocksOf(b) - blocksOf(a));
+    const recovery = isLost && survivor && quorumRulesOf(planned.kind).recovery?.(survivor);
+    const update = "pulumi up --refresh";
+    // With all data present, recreating the containers may restore the quorum.
+    if (recovery) return lost.length > 0 ? [recovery] : [update, recovery];
+    return lost.map((name) => `npx consortium replace ${name}`);
+  });
+  const on = (commands: readonly (string | false)[]) =>
+    commands.flatMap((one) => (one ? `${one} --stack ${stackRef.stack}` : []));
+  const continuing = (isRotation: boolean) =>
+    unfinished.filter(({ kind }) => (kind === "rotation") === isRotation).map(({ next }) => next);
+  const all = [
+    ...on([Boolean(state?.deployment?.pending_operations?.length) && "npx consortium repair"]),
+    ...continuing(false),
+    ...on([
+      stopped.length > 0 && `npx consortium start ${stopped.join(" ")}`,
+      ...(await Promise.all(rebuilds)).flat(),
+      missing.length > 0 && "pulumi up --refresh",
+      state !== undefined && isUpdateUnfinished(state) && "pulumi up",
+    ]),
+    ...continuing(true),
+    ...on([findings.some(({ alarm }) => alarm === "backup-overdue") && "npx consortium backup create"]),
+  ];
+  return [...new Set(all)];
+}
+
+/** Checks whether a quorum's rolling update has passed its first gate, and not its last. */
+function isUpdateUnfinished(state: StateExport): boolean {
+  const [started, completed] = ["gate:Ready", "gate:Healthy"].map((type) =>
+    appliedSpecs<ReadySpec>(resourcesOf(state), type)
+      .flatMap(({ quorum }) => quorum.members.map(({ spec }) => spec))
+      .sort(),
+  );
+  return !isDeepStrictEqual(started, completed);
+}

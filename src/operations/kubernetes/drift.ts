@@ -1,0 +1,101 @@
+import type { KubernetesObject, V1StatefulSet } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { terminatingClaims } from "../../runtime/kubernetes/claims.js";
+import { recordsName } from "../../runtime/kubernetes/names.js";
+import { type ObjectHead, pathOfObject } from "../../runtime/kubernetes/paths.js";
+import { stateIn } from "../../runtime/kubernetes/pod-state.js";
+import { findPod } from "../../runtime/kubernetes/pods.js";
+import { readRecords } from "../../runtime/kubernetes/records.js";
+import { networkOf, resourcesOf, revealSecrets, type StateExport } from "../../state/export.js";
+import { notFromThisState } from "../../topology/drift/host.js";
+import type { Drift } from "../../topology/drift/types.js";
+import { driftedPaths } from "../../topology/kubernetes/as-applied.js";
+import { podsOf } from "../../topology/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { TargetDrift } from "../command-hooks.js";
+import { UsageError } from "../errors.js";
+import { intendedStops } from "../stack/current-state.js";
+import { listStackObjects } from "./labelled.js";
+
+/** Compares a cluster with the objects in a state whose secrets are in plain text. @throws ClusterError */
+export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promise<TargetDrift> {
+  const { target } = plan.cluster;
+  const api = await connectApi(target);
+  const drift: Drift[] = [];
+  const running: string[] = [];
+  const differs = (name: string, expected: string, found: string, remedy: string) =>
+    drift.push({ server: target.context, kind: "object", name, expected, found, remedy });
+  const applied = resourcesOf(state)
+    .filter(({ type }) => type.startsWith("kubernetes:"))
+    .map(({ inputs, outputs }) => ({
+      object: revealSecrets(inputs) as ObjectHead,
+      admitted: revealSecrets(outputs),
+    }));
+  const records = await readRecords(target);
+  const network = networkOf(state);
+  if (records && records.network !== network) {
+    const expected = network === undefined ? "none" : `network ${network}`;
+    differs(`ConfigMap ${recordsName}`, expected, `network ${records.network}`, notFromThisState);
+    // The objects belong to another state, so any other remedy would damage that network.
+    return { drift, running, failedQueries: [], skippedChecks: [] };
+  }
+  if (network === undefined) throw new UsageError("the Pulumi state has no network. Run pulumi up first");
+  if (!records)
+    differs(
+      `ConfigMap ${recordsName}`,
+      "present",
+      "missing",
+      'see "Lost records" in docs/networks/kubernetes.md',
+    );
+  const podNames = plan.cluster.pods.map(({ name }) => name);
+  for (const { name, remedy } of await terminatingClaims(target, podNames))
+    differs(`PersistentVolumeClaim ${name}`, "bound", "being deleted", remedy);
+  const intended = await intendedStops(plan, state);
+  await Promise.all([
+    ...applied.map(async ({ object, admitted }) => {
+      const name = `${object.kind} ${object.metadata.name}`;
+      const live = await api.get<KubernetesObject>(pathOfObject(object));
+      const changed = live ? driftedPaths(object, admitted, live) : [];
+      if (!live) differs(name, "present", "missing", "pulumi up --refresh");
+      if (changed.length > 0)
+        differs(
+          name,
+          "as applied",
+          `changed ${changed.join(", ")}`,
+          "pulumi up --refresh; remove added fields manually",
+        );
+    }),
+    ...podsOf(plan).map(async (pod) => {
+      const found = await findPod(pod);
+      const { status } = stateIn(found, pod.main.container);
+      const revision = found.pod?.metadata?.labels?.["controller-revision-hash"];
+      if (status === "running") running.push(pod.main.name);
+      if (status === "exited" && intended.length === 0)
+        differs(`Pod ${pod.name}`, "running", "stopped", `npx consortium start ${pod.main.name}`);
+      if (revision && revision !== (found.workload as V1StatefulSet | undefined)?.status?.updateRevision)
+        differs(
+          `Pod ${pod.name}`,
+          "current StatefulSet revision",
+          "older revision",
+          `pulumi up --refresh; if the drift remains, npx consortium restart ${pod.main.name}`,
+        );
+    }),
+  ]);
+  const workloads = applied
+    .map(({ object }) => object)
+    .filter(({ kind }) => kind === "StatefulSet" || kind === "Deployment");
+  for (const { name } of await listStackObjects(plan, "StatefulSet", "Deployment"))
+    if (!workloads.some(({ metadata }) => metadata.name === name))
+      differs(
+        name,
+        "absent",
+        "a workload with the stack's label",
+        "pulumi up adopts this workload if the stack file defines it; otherwise delete it",
+      );
+  return {
+    drift,
+    running,
+    failedQueries: [],
+    skippedChecks: intended,
+  };
+}

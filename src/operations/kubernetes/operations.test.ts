@@ -1,0 +1,87 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { Api } from "../../runtime/kubernetes/api.js";
+import type { StateResource } from "../../state/export.js";
+import { clusterPlan } from "../../topology/kubernetes/testing.js";
+import { volumeUse } from "../inspect/volume-use.js";
+import { clusterOperations } from "./operations.js";
+
+const context = "operations-test";
+const operations = clusterOperations(clusterPlan({ "cluster.context": context }));
+const stackRef = { stack: "prod", label: "prod", file: "", folder: "" };
+const namespace = "/api/v1/namespaces/ledger";
+
+const stateOf = (network: string | undefined, ...resources: StateResource[]) => {
+  const id = { urn: "::network-id", type: "random:index/randomId:RandomId", outputs: { hex: network } };
+  return { deployment: { resources: [id, ...resources] } };
+};
+
+/** The API server's objects by path. */
+let objects: Readonly<Record<string, unknown>> = {};
+let folder = "";
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "cluster-operations-"));
+  const kubeconfig = {
+    clusters: [{ name: context, cluster: { server: "https://127.0.0.1:1" } }],
+    users: [{ name: context, user: {} }],
+    contexts: [{ name: context, context: { cluster: context, user: context } }],
+  };
+  writeFileSync(join(folder, "config"), JSON.stringify(kubeconfig));
+  vi.stubEnv("KUBECONFIG", join(folder, "config"));
+  vi.spyOn(Api.prototype, "get").mockImplementation(async (path) => objects[path.replace(/\?.*/, "")]);
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
+
+test("a claim is unused only if neither the stack file, the state nor a pod refers to it", async () => {
+  const claim = (name: string, network = "3f9a") => ({
+    metadata: { name, labels: { "consortium.network": network } },
+  });
+  objects = {
+    [`${namespace}/persistentvolumeclaims`]: {
+      items: [
+        claim("prod-kafka1-data"),
+        claim("stored"),
+        claim("backed-up"),
+        claim("foreign", "beef"),
+        claim("old"),
+      ],
+    },
+    [`${namespace}/pods`]: {
+      items: [
+        { spec: { volumes: [{ persistentVolumeClaim: { claimName: "backed-up" } }, { emptyDir: {} }] } },
+      ],
+    },
+  };
+  const stored = { urn: "", type: "kubernetes:core/v1:PersistentVolumeClaim", inputs: claim("stored") };
+  const { volumes, remove } = await operations.findVolumes(stackRef, stateOf("3f9a", stored));
+  expect(volumes.map((one) => volumeUse(one, "3f9a"))).toEqual([
+    "in use",
+    "in use",
+    "mounted",
+    "other network",
+    "unused",
+  ]);
+  const removed = vi.spyOn(Api.prototype, "remove").mockResolvedValue();
+  await remove(volumes.slice(-1));
+  expect(removed.mock.calls).toEqual([[`${namespace}/persistentvolumeclaims/old`]]);
+});
+
+test.each([
+  { network: undefined, expected: "none" },
+  { network: "beef", expected: "network beef" },
+])(
+  "a namespace that a state with the network $network did not claim is one difference",
+  async ({ network, expected }) => {
+    objects = {
+      [`${namespace}/configmaps/consortium-records`]: { data: { stack: "prod", network: "3f9a" } },
+    };
+    const { drift } = await operations.detectDrift({ state: stateOf(network), missing: undefined });
+    expect(drift).toMatchObject([{ name: "ConfigMap consortium-records", expected, found: "network 3f9a" }]);
+  },
+);

@@ -1,0 +1,110 @@
+import type { Risk } from "../actions/risks.js";
+import type { StateExport } from "../state/export.js";
+import type { Journal, JournalEntry, UpdateMode } from "../state/journal.js";
+import type { CommandContext, LeaseScope } from "./command-context.js";
+import type { EventArguments } from "./event-file.js";
+import type { Change, Outcome } from "./outcome.js";
+import type { StackRef } from "./stack/stack-ref.js";
+
+/** An operation: a change that is not desired state, such as a restart or a restore. `runner.ts` runs it. */
+export interface Operation<Args, Facts = never> {
+  /** Its name in the journal and in the lease. */
+  readonly kind: string;
+  /** The unfinished operations during which it may run, as `KIND` or `KIND:PHASE`. It may always continue itself. */
+  readonly allowedDuring: readonly string[] | "any";
+  /** Observes the network, and changes nothing. Runs before the confirmation, and again under the lease. */
+  plan(request: OperationRequest<Facts>, args: Args): Promise<Procedure<Facts> | Assessment>;
+}
+
+/** What an operation is planned with. */
+export interface OperationRequest<Facts = never> {
+  /** Its reads of the state return the one that the runner has read. Use it in `plan` only. */
+  readonly observed: StackRef;
+  readonly stackRef: StackRef;
+  readonly context: CommandContext;
+  readonly journal: Journal;
+  /** The entry of an earlier run. */
+  readonly earlier: JournalEntry<Facts> | undefined;
+  /** The IDs of `--accept`. */
+  readonly accepted: readonly string[];
+  /** Runs a slow check of something that the confirmation prompt cannot outdate, such as a backup, only once. */
+  once<T>(key: string, check: () => Promise<T>): Promise<T>;
+}
+
+/** A reason not to start. A plain text includes its remedy. */
+export type Refusal =
+  | string
+  | {
+      readonly message: string;
+      /** The ID that turns it into a warning. */
+      readonly accept?: Risk | `unread-ledger:${string}` | undefined;
+      /** The command that removes it. */
+      readonly next?: string | undefined;
+    };
+
+/** The plan of an operation that is refused, or has nothing to do. */
+export interface Assessment {
+  /** What the operation would do, in lines without newlines. */
+  readonly intent?: readonly string[];
+  readonly refusals?: readonly Refusal[];
+  /** Its own fields of the `--json` output. The phases may update them. */
+  readonly report?: object;
+}
+
+/** The plan of an operation with its changes. */
+export interface Procedure<Facts = never> extends Assessment, Pick<Change, "confirm" | "auditName"> {
+  /** What the operator confirms, for the audit log. The runner refuses if it differs under the lease. */
+  readonly audit: EventArguments;
+  readonly lease: LeaseScope;
+  readonly phases: readonly OperationPhase[];
+  /** The phase at which an earlier run is resumed. Default: the first. */
+  readonly resumeAt?: string | undefined;
+  /** Set if an interruption leaves a state that other commands must not touch. */
+  readonly journal?: {
+    /** The arguments of `npx consortium` that continue the operation. */
+    readonly command: string;
+    readonly facts: Facts;
+    /** The entry after the last phase. Default: it is removed. */
+    readonly remains?: Pick<OperationPhase, "name" | "command"> | undefined;
+  };
+  /** The kinds of entry that it removes: with its first entry, or else after its last phase. */
+  readonly ends?: readonly string[];
+  /** Runs after the lease is released. */
+  finish?(): Promise<Pick<Outcome, "text" | "notice" | "status">>;
+}
+
+/** A step of an operation. */
+export interface OperationPhase {
+  readonly name: string;
+  /** Replaces the journal's `command` during this phase. */
+  readonly command?: string;
+  /** A change of the state that is stored together with the phase's entry, and therefore exactly once. */
+  edit?(state: StateExport): StateExport;
+  /** Returns the mode of the `pulumi up` that `run` starts. */
+  update?(): Promise<Omit<UpdateMode, "host" | "pid">>;
+  /** Must be safe to repeat after a kill at any point. @param signal aborted when the lease ends */
+  run?(signal: AbortSignal): Promise<unknown>;
+}
+
+/** The lease of a recovery, which needs no majority. */
+export const reachableQuorums: LeaseScope = { services: [], others: "all" };
+
+/** Returns the command line for these arguments. */
+export const cliCommand = ({ stack }: Pick<StackRef, "stack">, args: string) =>
+  `npx consortium ${args} --stack ${stack}`;
+
+/** Returns the procedure that removes an operation's entry without finishing it. */
+export function abandonment(
+  { stackRef, earlier }: OperationRequest<unknown>,
+  phases: readonly OperationPhase[] = [],
+): Procedure | Assessment {
+  if (!earlier) return { refusals: ["no such operation is unfinished"] };
+  return {
+    intent: [`stack ${stackRef.stack}: give up ${earlier.kind} in phase ${earlier.phase}`],
+    audit: { abandon: true },
+    lease: reachableQuorums,
+    phases,
+    ends: [earlier.kind],
+    finish: async () => ({ text: `Next: pulumi up --refresh --stack ${stackRef.stack}\n` }),
+  };
+}

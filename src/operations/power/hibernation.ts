@@ -1,0 +1,229 @@
+import { WaitError, waitUntil } from "../../actions/gates/wait.js";
+import { logProgress } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { entryOf } from "../../state/journal.js";
+import type { HeightComparison, HeightsByService } from "../../topology/heights.js";
+import { compareHeights, higherOf } from "../../topology/heights.js";
+import { wavesOf } from "../../topology/waves.js";
+import { cancelRestarts } from "../backup/backup-records.js";
+import type { CommandContext } from "../command-context.js";
+import { lostMonitoring, queryContainerStates } from "../command-context.js";
+import { UsageError } from "../errors.js";
+import { ledgersOf, queryHeights } from "../inspect/heights.js";
+import { commandHooks } from "../networks.js";
+import type { Operation, Refusal } from "../operation.js";
+import { cliCommand } from "../operation.js";
+import { operationsOf } from "../target.js";
+import { joinLines, listText } from "../text/lines.js";
+import { table } from "../text/table.js";
+import type { ServiceResult } from "./power.js";
+import { startWaves, stopWaves } from "./power.js";
+
+/** Records the heights of all ledgers in the journal, and stops all services. */
+export const hibernateOperation: Operation<object, HeightsByService> = {
+  kind: "hibernate",
+  allowedDuring: ["rotation"],
+  async plan({ stackRef, context, earlier }) {
+    const [{ stack }, { plan }] = [stackRef, context];
+    const { running, absent } = await queryContainerStates(plan.services, context);
+    if (absent.length === plan.services.length)
+      throw new UsageError(`stack ${stack} is not deployed on any server; run pulumi up`);
+    await operationsOf(plan).requireDurableVolumes(running);
+    const isHibernated = earlier?.phase === "hibernated" && running.length === 0;
+    // An interrupted run has the heights of the services that it stopped.
+    const heights = higherOf(earlier?.facts ?? {}, isHibernated ? {} : await queryHeights(context));
+    const unread = ledgersOf(plan)
+      .flatMap(({ members }) => members.map(({ name }) => name))
+      .filter((name) => heights[name] === undefined);
+    const stopped: ServiceResult[] = [];
+    const report = {
+      since: earlier?.since,
+      heights,
+      unread,
+      services: running.map(({ name }) => name),
+      stopped,
+    };
+    if (isHibernated)
+      return {
+        report,
+        intent: [`stack ${stack} was already hibernated at ${earlier.since} by ${earlier.by}`],
+      };
+    const rows = compareHeights(heights, heights).map(({ service, channel, before }) => [
+      service,
+      channel,
+      String(before),
+    ]);
+    const run = async () => {
+      await cancelRestarts(context, plan.services);
+      await stopWaves(wavesOf(plan, plan.services), context, (done) => stopped.push(done));
+    };
+    return {
+      report,
+      intent:
+        rows.length === 0
+          ? [`stack ${stack}: stop ${running.length} containers; there are no heights to record`]
+          : [
+              `stack ${stack}: record these heights and stop ${running.length} containers`,
+              ...table([["LEDGER", "CHANNEL", "HEIGHT"], ...rows], { indent: "  " }),
+            ],
+      refusals: [
+        ...unread.map(
+          (name): Refusal => ({
+            message: `cannot read the heights of ${name}, so wake could not verify them. Restore the service first`,
+            accept: `unread-ledger:${name}`,
+          }),
+        ),
+        ...(await partnerOutages(context)),
+      ],
+      audit: { services: plan.services.length },
+      lease: { services: plan.services, others: "none" },
+      journal: { command: "hibernate", facts: heights, remains: { name: "hibernated", command: "wake" } },
+      phases: [{ name: "stop", run }],
+      finish: async () => ({
+        text: `stack ${stack} is hibernated; wake it with: ${cliCommand(stackRef, "wake")}\n`,
+      }),
+    };
+  },
+};
+
+async function partnerOutages({ plan, runtime }: CommandContext): Promise<Refusal[]> {
+  const shared = commandHooks.flatMap((hooks) => hooks.sharedLedgers?.(plan, []) ?? []);
+  const outages = await Promise.all(commandHooks.map((hooks) => hooks.sharedOutage?.(plan, runtime) ?? []));
+  return [
+    ...(shared.length > 0 ? [`of ${shared.join(", ")} may be unable to write until this stack wakes`] : []),
+    ...outages.flat().map((outage) => `would lose their quorum: ${outage}`),
+  ].map((impact) => ({
+    message: `the other owners ${impact}. Agree on it with them`,
+    accept: "partner-outage",
+  }));
+}
+
+/** The fields of `wake --json`. */
+export interface WakeReport {
+  readonly started: ServiceResult[];
+  heights: readonly HeightComparison[];
+  awake: boolean;
+  failed?: string;
+}
+
+/** Starts all services, compares their heights with the recorded ones, and ends the hibernation. */
+export const wakeOperation: Operation<object> = {
+  kind: "wake",
+  allowedDuring: ["hibernate", "rotation"],
+  async plan({ stackRef, context, journal, accepted }) {
+    const { stack } = stackRef;
+    const entry = entryOf<HeightsByService>(journal, "hibernate");
+    const report: WakeReport = { started: [], heights: [], awake: false };
+    if (!entry)
+      return {
+        report,
+        refusals: [`stack ${stack} is not hibernated. To start stopped services, run npx consortium start`],
+      };
+    const lost = await lostMonitoring(context);
+    const reachable = context.plan.services.filter((service) => !lost.includes(service));
+    const { absent } = await queryContainerStates(reachable, context);
+    const services = reachable.filter((service) => !absent.includes(service));
+    const [names, { since, facts: recorded }] = [services.map(({ name }) => name), entry];
+    const isLenient = accepted.includes("lower-heights");
+    const next = cliCommand(stackRef, "wake --accept lower-heights");
+    const run = async () => {
+      try {
+        const options = {
+          heights: isLenient ? {} : recorded,
+          again: "run npx consortium wake again to resume",
+        };
+        await startWaves(
+          wavesOf(context.plan, services),
+          context,
+          (done) => report.started.push(done),
+          options,
+        );
+        if (!isLenient) await waitForRecorded(recorded, context, next);
+        report.awake = true;
+      } catch (error) {
+        // A node that cannot start needs an update, which the hibernation would refuse.
+        if (!isLenient) throw error;
+        report.failed = messageOf(error);
+      } finally {
+        report.heights = compareHeights(recorded, await queryHeights(context).catch(() => ({})));
+      }
+    };
+    return {
+      report: Object.assign(report, { since, services: names }),
+      intent: [
+        `stack ${stack}: start ${names.join(", ")}, then compare the block heights with those recorded at ${since}`,
+        ...lost
+          .slice(0, 1)
+          .map(({ server }) => `warning: the monitoring server ${server} is unreachable, and is skipped`),
+      ],
+      refusals:
+        absent.length === 0
+          ? []
+          : [
+              {
+                message: `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. After the hibernation, pulumi up --refresh recreates them with their existing data`,
+                accept: "lower-heights",
+                next,
+              },
+            ],
+      confirm: false,
+      audit: { since },
+      lease: { services, others: "none" },
+      phases: [{ name: "start", run }],
+      ends: ["hibernate"],
+      finish: async () => ({ text: wakeText(stack, report), status: report.awake ? 0 : 1 }),
+    };
+  },
+};
+
+/** Seconds without a height increase after which a ledger is considered stuck. */
+const catchUpSeconds = 30;
+
+async function waitForRecorded(
+  recorded: HeightsByService,
+  context: CommandContext,
+  remedy: string,
+): Promise<void> {
+  await waitUntil({
+    deadlineSeconds: catchUpSeconds,
+    logProgress: (line) => logProgress(`waiting ${line}`),
+    async probe() {
+      const unmet = compareHeights(recorded, await queryHeights(context))
+        .filter(({ kept }) => !kept)
+        .map(({ service, channel, now = 0, before }) => ({
+          member: service,
+          condition: `${channel}: height ${now} of ${before}`,
+        }));
+      return { unmet, restarts: {} };
+    },
+  }).catch((error: unknown) => {
+    if (!(error instanceof WaitError)) throw error;
+    throw new Error(
+      listText(
+        `Heights are lower than at hibernation and are not increasing. If you restored a backup and accept losing the later blocks, run ${remedy}`,
+        error.unmet.map(({ member, condition }) => `${member}: ${condition}`),
+      ),
+    );
+  });
+}
+
+function wakeText(stack: string, { heights, failed }: WakeReport): string {
+  const rows = heights.map(({ service, channel, before, now, kept }) => [
+    service,
+    channel,
+    String(before),
+    String(now ?? "not read"),
+    kept ? "ok" : "LOWER",
+  ]);
+  const lower = heights.filter(({ kept }) => !kept).length;
+  const verified =
+    heights.length === 0
+      ? "no heights were recorded, so none were verified"
+      : `all ${heights.length} heights are verified`;
+  return joinLines(
+    rows.length > 0 && table([["LEDGER", "CHANNEL", "BEFORE", "NOW", ""], ...rows]),
+    failed === undefined
+      ? `stack ${stack} is awake: ${lower > 0 ? `${lower} heights are below their recorded values` : verified}`
+      : `${failed}\nstack ${stack} is no longer hibernated, but not all services have started`,
+  );
+}

@@ -1,0 +1,90 @@
+import { messageOf } from "../../runtime/ssh/errors.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { withMembers } from "../../topology/sidecars.js";
+import { wavesOf } from "../../topology/waves.js";
+import type { CommandContext } from "../command-context.js";
+import { queryContainerStates } from "../command-context.js";
+import { UsageError } from "../errors.js";
+import { commandHooks } from "../networks.js";
+import type { Operation } from "../operation.js";
+import { selectServices } from "../selection.js";
+import { operationsOf } from "../target.js";
+import { table } from "../text/table.js";
+import type { ServiceResult } from "./power.js";
+import { planRestart, rollingRestart } from "./rolling-restart.js";
+import { whileServing } from "./start.js";
+
+/** Restarts services one at a time. */
+export const restartOperation: Operation<{
+  readonly patterns: readonly string[];
+  readonly rebuildState?: true;
+}> = {
+  kind: "restart",
+  allowedDuring: whileServing,
+  async plan({ stackRef: { stack }, context }, { patterns, rebuildState }) {
+    const { plan } = context;
+    const services = withMembers(selectServices(plan, patterns), plan.services);
+    const waves = wavesOf(plan, services);
+    const work = rebuildState ? stateRebuildTasks(services, context) : undefined;
+    const { absent } = await queryContainerStates(services, context);
+    const { order, warnings, refused } = await planRestart(waves, context);
+    const restarted: ServiceResult[] = [];
+    const names = services.map(({ name }) => name);
+    const rows = order.map(({ service, server, quorum, reason, backWhen }, index) => [
+      String(index + 1),
+      service,
+      server,
+      quorum,
+      reason,
+      backWhen,
+    ]);
+    const run = () =>
+      rollingRestart(waves, context, (done) => restarted.push(done), work).catch((error: unknown) => {
+        const left = names.filter((name) => restarted.every(({ service }) => service !== name));
+        throw new Error(
+          `${messageOf(error)}\nrestart aborted; these services were not restarted or are not ready: ${left.join(", ")}`,
+        );
+      });
+    return {
+      report: { order, warnings, restarted },
+      intent: [
+        `stack ${stack}: rolling restart`,
+        ...table([["", "SERVICE", "SERVER", "QUORUM", "REASON", "READY WHEN"], ...rows], { indent: "  " }),
+        ...warnings.map((warning) => `warning: ${warning}`),
+      ],
+      refusals: [
+        ...absent.map(
+          ({ name }) => `the container of ${name} is missing; run pulumi up --refresh to recreate it`,
+        ),
+        ...refused,
+      ],
+      audit: { services: names, ...(rebuildState && { rebuildState }) },
+      lease: { services, others: "same channels" },
+      phases: [{ name: "restart", run }],
+      finish: async () => ({ text: `all ${restarted.length} restarted and ready\n` }),
+    };
+  },
+};
+
+/**
+ * Returns, for each service, the function that drops its state database while it is stopped.
+ * @throws UsageError if a service has no state database
+ */
+function stateRebuildTasks(
+  services: readonly PlannedService[],
+  { plan, connections }: CommandContext,
+): ReadonlyMap<string, () => Promise<void>> {
+  const tasks = new Map<string, () => Promise<void>>();
+  for (const service of services) {
+    const drop = commandHooks
+      .map((hooks) => hooks.dropDerived?.(plan.stack, service))
+      .find((one) => one !== undefined);
+    if (drop) tasks.set(service.name, () => operationsOf(plan).dropState(service, drop, connections));
+  }
+  const without = services.map(({ name }) => name).filter((name) => !tasks.has(name));
+  if (without.length > 0)
+    throw new UsageError(
+      `--rebuild-state applies only to peers; remove ${without.join(", ")} from the selection`,
+    );
+  return tasks;
+}

@@ -1,0 +1,247 @@
+import { observeChannels, waitUntilDispensable } from "../../actions/gates/availability.js";
+import { waitUntilRecovered } from "../../actions/gates/in-sync.js";
+import { serverOf } from "../../actions/gates/member.js";
+import { observe } from "../../actions/gates/observe.js";
+import { describeReadiness, waitUntilServing } from "../../actions/gates/standalone-service.js";
+import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
+import { checkStart, prepareStart } from "../../actions/networks.js";
+import type { WatchedQuorum } from "../../actions/specs.js";
+import { logProgress } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { channelsOf } from "../../topology/availability/channels.js";
+import {
+  faultyServices,
+  outagesOfStopping,
+  outageText,
+  quorumBatches,
+} from "../../topology/availability/evaluate.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { heightsOf } from "../../topology/quorum/heights.js";
+import { mayRestart } from "../../topology/quorum/may-restart.js";
+import { restartOrder } from "../../topology/quorum/restart-order.js";
+import type { Health } from "../../topology/quorum/rules.js";
+import { sidecarsOf } from "../../topology/sidecars.js";
+import type { ChosenMembers, Wave } from "../../topology/waves.js";
+import {
+  type CommandContext,
+  quorumWithClient,
+  runServiceAction,
+  secondsSince,
+  watchedChannels,
+} from "../command-context.js";
+import { operationsOf } from "../target.js";
+import type { ServiceResult } from "./power.js";
+
+/** One service's step in a rolling restart. */
+export interface RestartStep {
+  readonly service: string;
+  readonly server: string;
+  /** The quorum it is a member of; `-` for a service outside a quorum. */
+  readonly quorum: string;
+  /** The reason for its position in the order. */
+  readonly reason: string;
+  /** The condition that its gate waits for before the next restart. */
+  readonly backWhen: string;
+}
+
+/** The plan of a rolling restart, based on the current health of the quorums. */
+export interface RestartPlan {
+  readonly order: readonly RestartStep[];
+  /** Warnings about interruptions that cannot be avoided. */
+  readonly warnings: readonly string[];
+  /** Reasons why the restart must not start. */
+  readonly refused: readonly string[];
+}
+
+const again = "run npx consortium restart again";
+
+/** Plans a rolling restart. Observes every affected quorum once and changes nothing. */
+export async function planRestart(selected: readonly Wave[], context: CommandContext): Promise<RestartPlan> {
+  const { waves, channels, observed } = await faultyFirst(selected, context);
+  const chosen = waves.flatMap(({ services }) => services);
+  const stepOf = (
+    service: PlannedService,
+    quorum: string,
+    reason: string,
+    backWhen = describeReadiness(service),
+  ) => ({
+    service: service.name,
+    server: service.server,
+    quorum,
+    reason,
+    backWhen,
+  });
+  const planQuorum = async ({ quorum: planned, members }: ChosenMembers): Promise<Partial<RestartPlan>> => {
+    const quorum = quorumWithClient(planned, context);
+    const health = await observe(quorum, context.runtime);
+    const sequence = restartOrder(quorum, health, members);
+    const names = sequence.map(({ member }) => member);
+    const permission = mayRestart(quorum, health, names);
+    const order = sequence.flatMap(({ member, reason }) =>
+      chosen
+        .filter(({ name }) => name === member)
+        .flatMap((service) => [
+          ...sidecarsOf(service, chosen).map((one) => stepOf(one, quorum.name, `while ${member} is stopped`)),
+          stepOf(service, quorum.name, reason, health.rules.backWhen),
+        ]),
+    );
+    const ordered = channelsOf(context.plan).filter(({ quorums }) => quorums.includes(quorum.name));
+    const interrupted = ordered.map(({ title }) => `; ${title} is unavailable`).join("");
+    return permission.ok
+      ? { order, warnings: permission.warnings.map((warning) => `${quorum.name}: ${warning}${interrupted}`) }
+      : { order, refused: [`${quorum.name}: ${permission.refused}; ${permission.remedy}`] };
+  };
+  const plans: Partial<RestartPlan>[] = await Promise.all(
+    waves.flatMap(({ quorums, singles }) => [
+      { order: withoutSidecars(singles, chosen).map((service) => stepOf(service, "-", "standalone")) },
+      ...quorums.map(planQuorum),
+    ]),
+  );
+  const independent = withoutSidecars(chosen, chosen);
+  const repaired: string[] = [];
+  for (const { service } of plans.flatMap(({ order = [] }) => order)) {
+    const stopping = independent.some(({ name }) => name === service) ? [service] : [];
+    for (const outage of outagesOfStopping(channels, stopping, { ...observed, repaired }))
+      plans.push({ [outage.repairFirst.length > 0 ? "refused" : "warnings"]: [outageText(outage, service)] });
+    repaired.push(service);
+    // A member's probe reports its contracts as down while a sidecar is down.
+    const member = stopping.length === 0 && chosen.find(({ name }) => name === service)?.belongsTo;
+    repaired.push(
+      ...context.plan.services.flatMap(({ name, belongsTo }) => (belongsTo === member ? name : [])),
+    );
+  }
+  const checks = await Promise.allSettled([
+    operationsOf(context.plan).requireDurableVolumes(chosen),
+    checkStart(context.plan, chosen),
+  ]);
+  const refused = checks.flatMap((check) => (check.status === "rejected" ? messageOf(check.reason) : []));
+  return {
+    order: plans.flatMap(({ order = [] }) => order),
+    warnings: plans.flatMap(({ warnings = [] }) => warnings),
+    refused: [...plans.flatMap((one) => one.refused ?? []), ...refused],
+  };
+}
+
+/** Observes the affected channels, and moves what does not serve to the front of its wave. */
+async function faultyFirst(selected: readonly Wave[], context: CommandContext) {
+  const watched = watchedChannels(
+    selected.flatMap(({ services }) => services),
+    context,
+  );
+  const { channels } = watched;
+  const observed = await observeChannels(watched, context.runtime);
+  const [order, faulty] = [quorumBatches(channels, observed).flat(), faultyServices(channels, observed)];
+  const waves = selected.map((wave) => ({
+    ...wave,
+    quorums: wave.quorums.toSorted((a, b) => order.indexOf(a.quorum.name) - order.indexOf(b.quorum.name)),
+    singles: wave.singles.toSorted((a, b) => Number(faulty.has(b.name)) - Number(faulty.has(a.name))),
+  }));
+  return { waves, channels, observed };
+}
+
+/** Returns the services that restart independently, not as sidecars of a selected member. */
+function withoutSidecars(
+  singles: readonly PlannedService[],
+  chosen: readonly PlannedService[],
+): PlannedService[] {
+  const sidecars = chosen.flatMap((service) => sidecarsOf(service, chosen));
+  return singles.filter((service) => !sidecars.includes(service));
+}
+
+/**
+ * Restarts the services one at a time, wave by wave. In a quorum each member must be in sync before the next restart,
+ * and the order is recomputed from the quorum's health before each one. A member stops before its selected sidecars
+ * restart, and starts after them.
+ * @param reported called after each service has become ready again.
+ * @param whileStopped tasks to run while a service is stopped, by service. The service starts even if its task fails.
+ * @throws Error at the first service that does not recover; the remaining ones are not touched.
+ */
+export async function rollingRestart(
+  waves: readonly Wave[],
+  context: CommandContext,
+  reported: (done: ServiceResult) => void,
+  whileStopped: ReadonlyMap<string, () => Promise<void>> = new Map(),
+): Promise<void> {
+  const chosen = waves.flatMap(({ services }) => services);
+  const restart = async (service: PlannedService, back: () => Promise<void>) => {
+    const discoveries = (await context.watchDiscovery?.(service)) ?? [];
+    await waitUntilDispensable(watchedChannels([service], context), service.name, context.runtime);
+    logProgress(`${service.name} on ${service.server}: restarting`);
+    const begun = Date.now();
+    const sidecars = operationsOf(context.plan).separateSidecars(service, chosen);
+    const work = whileStopped.get(service.name);
+    for (const one of [service, ...sidecars]) await context.silences?.add("maintenance", one);
+    if (sidecars.length === 0 && !work) await runServiceAction("restart", service, context);
+    else {
+      await runServiceAction("stop", service, context);
+      for (const sidecar of sidecars) await restartSingle(sidecar);
+      try {
+        await work?.();
+      } finally {
+        await runServiceAction("start", service, context);
+      }
+    }
+    await back();
+    for (const discovered of discoveries) await discovered?.();
+    const seconds = secondsSince(begun);
+    logProgress(`${service.name} on ${service.server}: ready after ${seconds} s`);
+    reported({ service: service.name, server: service.server, seconds });
+  };
+  const restartSingle = (service: PlannedService) =>
+    restart(service, () =>
+      waitUntilServing(service, serverOf(context.plan, service), again, context.runtime),
+    );
+  for (const { services, quorums, singles } of (await faultyFirst(waves, context)).waves) {
+    await prepareStart(context.plan, services);
+    const named = new Map(services.map((service) => [service.name, service]));
+    for (const service of withoutSidecars(singles, chosen)) await restartSingle(service);
+    for (const chosen of quorums)
+      await restartQuorum(chosen, context, async (member, back) => {
+        const service = named.get(member);
+        if (service) await restart(service, back);
+      });
+  }
+}
+
+async function restartQuorum(
+  { quorum: planned, members }: ChosenMembers,
+  context: CommandContext,
+  restart: (member: string, back: () => Promise<void>) => Promise<void>,
+): Promise<void> {
+  const quorum = quorumWithClient(planned, context);
+  for (let left = members; left.length > 0; ) {
+    const { order, health } = await nextOrder(quorum, left, context);
+    const [member, ...after] = order;
+    if (member === undefined) return;
+    const before = heightsOf(health, member);
+    await restart(member, () =>
+      waitUntilRecovered({ quorum, member, after, before, again }, context.runtime),
+    );
+    left = after;
+  }
+}
+
+/** Waits until the remaining members may be restarted, and returns their order at that time. */
+async function nextOrder(quorum: WatchedQuorum, left: readonly string[], { runtime }: CommandContext) {
+  let observed: { order: string[]; health: Health } | undefined;
+  await waitForQuorum(
+    {
+      title: `${quorum.name}: the next member cannot be restarted`,
+      goal: `${quorum.name}: the next member can be restarted`,
+      quorum,
+      stopping: left,
+      evaluate: (health) => {
+        const order = restartOrder(quorum, health, left).map(({ member }) => member);
+        observed = { order, health };
+        const permission = mayRestart(quorum, health, order);
+        return permission.ok
+          ? []
+          : [{ member: order[0] ?? quorum.name, condition: `${permission.refused}; ${permission.remedy}` }];
+      },
+      again,
+    },
+    runtime,
+  );
+  if (observed === undefined) throw new Error(`${quorum.name} was not observed`);
+  return observed;
+}

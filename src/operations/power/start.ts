@@ -1,0 +1,66 @@
+import { withSidecars } from "../../topology/sidecars.js";
+import { wavesOf } from "../../topology/waves.js";
+import { queryContainerStates } from "../command-context.js";
+import type { Operation } from "../operation.js";
+import { selectServices } from "../selection.js";
+import { joinLines } from "../text/lines.js";
+import type { ServiceResult } from "./power.js";
+import { startWaves } from "./power.js";
+
+/** The operations during which the other services may be started, stopped and restarted. */
+export const whileServing = [
+  "rotation",
+  "replace",
+  "restore-service:start",
+  "recover-quorum:start",
+  "restore:start",
+  "restore:verify",
+  "restore:rotate-keys",
+];
+
+/** Starts the stopped services that match these patterns. */
+export const startOperation: Operation<readonly string[]> = {
+  kind: "start",
+  // A service that is being restored has no container.
+  allowedDuring: [
+    ...whileServing,
+    "restore-service:volumes",
+    "restore-service:download",
+    "restore-service:move",
+  ],
+  async plan({ stackRef: { stack }, context }, patterns) {
+    const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
+    const { stopped, absent: missing } = await queryContainerStates(services, context);
+    const [names, absent] = [stopped.map(({ name }) => name), missing.map(({ name }) => name)];
+    const started: ServiceResult[] = [];
+    const report = { stopped: names, absent, started };
+    const next = `pulumi up --refresh --stack ${stack}`;
+    const message = `cannot start missing containers: ${absent.join(", ")}. Run pulumi up --refresh to recreate them with their existing data`;
+    if (stopped.length === 0)
+      return {
+        report,
+        intent: [`stack ${stack}: nothing to start`],
+        refusals: absent.length > 0 ? [{ message, next }] : [],
+      };
+    const again = "run npx consortium start again to resume";
+    return {
+      report,
+      intent: [`stack ${stack}: to be started: ${names.join(", ")}`],
+      confirm: false,
+      audit: { services: names },
+      // A start must stay possible while another command waits for this service.
+      lease: { services: stopped, others: "none" },
+      phases: [
+        {
+          name: "start",
+          run: () =>
+            startWaves(wavesOf(context.plan, stopped), context, (done) => started.push(done), { again }),
+        },
+      ],
+      finish: async () => ({
+        text: joinLines(`stack ${stack}: ${started.length} started and ready`, absent.length > 0 && message),
+        status: absent.length > 0 ? 1 : 0,
+      }),
+    };
+  },
+};

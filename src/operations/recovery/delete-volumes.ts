@@ -1,0 +1,43 @@
+import { networkOf } from "../../state/export.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { collectStatus } from "../inspect/collect-status.js";
+import { qualifiedName, reasonsToKeepVolumes, selectUnused } from "../inspect/volume-use.js";
+import type { Operation } from "../operation.js";
+import { reachableQuorums } from "../operation.js";
+import { readCurrentState } from "../stack/current-state.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import { listText } from "../text/lines.js";
+
+/** Lists the volumes of a stack whose state is current. */
+export async function readVolumes(stackRef: StackRef, plan: Plan) {
+  const state = await readCurrentState(stackRef, plan);
+  return { network: networkOf(state), ...(await operationsOf(plan).findVolumes(stackRef, state)) };
+}
+
+/** Deletes unused volumes. An unfinished operation may need them for its rollback. */
+export const deleteVolumesOperation: Operation<readonly string[]> = {
+  kind: "volumes delete",
+  allowedDuring: ["rotation"],
+  async plan({ stackRef, context: { plan, connections } }, names) {
+    const found = await readVolumes(stackRef, plan);
+    const { selected, refused } = selectUnused(names, found.volumes, found.network);
+    const stateful = plan.services.filter((service) => service.volumes.length > 0);
+    const [observed, status] = await Promise.all([
+      operationsOf(plan).inspect(connections, stateful, []),
+      collectStatus(stackRef, plan, stateful),
+    ]);
+    const refusals = [...refused, ...reasonsToKeepVolumes(stateful, observed, status)];
+    if (refusals.length > 0) return { report: { removed: [] }, refusals };
+    const removed = selected.map(qualifiedName);
+    return {
+      report: { removed },
+      intent: [listText(`stack ${stackRef.stack}: permanently delete these volumes:`, removed)],
+      confirm: { question: "Type the stack's name to confirm the deletion:", answer: stackRef.label },
+      audit: { removed },
+      lease: reachableQuorums,
+      phases: [{ name: "delete", run: () => found.remove(selected) }],
+      finish: async () => ({ text: `Deleted ${removed.join(", ")}\n` }),
+    };
+  },
+};

@@ -1,0 +1,118 @@
+import { partnerCheck, storedPartnerCheck } from "../../actions/partners.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { componentType, inComponent } from "../../state/component.js";
+import type { StateExport } from "../../state/export.js";
+import { limitedTo, nameIn, resourcesOf } from "../../state/export.js";
+import { unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { formatRecord } from "../../state/records.js";
+import { networkIdUrn } from "../../state/stored-names.js";
+import { UsageError } from "../errors.js";
+import type { Operation, Refusal } from "../operation.js";
+import { reachableQuorums } from "../operation.js";
+import { readCurrentState } from "../stack/current-state.js";
+import { runPulumi } from "../stack/pulumi.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import { listText } from "../text/lines.js";
+
+/** Deletes the data and the keys of a destroyed stack, and with them its journal. */
+export const purgeOperation: Operation<object> = {
+  kind: "purge",
+  allowedDuring: "any",
+  async plan({ stackRef: given, observed, context: { plan }, journal }) {
+    const state = await readCurrentState(observed, plan);
+    const stackRef = limitedTo(state, given);
+    if (!stackRef.component) refuseForeignResources(state);
+    const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(stackRef, state);
+    if (decision.kind === "refuse")
+      return {
+        report: { removed: [] },
+        refusals: [...decision.reasons, destroyFirst(stackRef, workloadTypes)],
+      };
+    refuseDependents(stackRef, state);
+    await refusePartners(state);
+    const { volumes, bridges, others } = decision;
+    const removed = [...volumes, ...bridges].map(({ server, name }) => `${server}/${name}`);
+    return {
+      report: { removed },
+      intent: [
+        `stack ${stackRef.stack}:`,
+        ...volumes.map(({ server, name }) => `  remove volume ${name} on ${server}`),
+        ...bridges.map(({ server, name }) => `  remove Docker network ${name} on ${server}`),
+        ...(volumes.length === 0 ? ["  no volume to remove"] : []),
+        ...others.map(
+          ({ server, name, network }) =>
+            `  skip volume ${name} on ${server}, because it ${network === undefined ? "has no network ID" : `belongs to network ${network}`}`,
+        ),
+        "  unprotect and destroy the network's resources in the state, including keys and the genesis block",
+        ...unfinishedIn(journal).map((one) => `warning: ${unfinishedText(one)}`),
+      ],
+      confirm: { question: "Type the stack's name to confirm the deletion:", answer: stackRef.label },
+      audit: { removed: removed.toSorted() },
+      lease: reachableQuorums,
+      phases: [
+        { name: "delete-volumes", run: () => remove(decision) },
+        { name: "destroy", run: () => destroyProtectedResources(stackRef, state) },
+      ],
+      finish: async () => ({ text: `${stackRef.stack} is purged\n` }),
+    };
+  },
+};
+
+/** @param workloads their resource types, unqualified */
+function destroyFirst({ stack, component }: StackRef, workloads: readonly string[]): Refusal {
+  // --exclude-protected accepts no target, so it would also destroy the other resources of a user's program.
+  const selection = component
+    ? [...workloads.map((type) => `--target '**${componentType}**:${type}::**'`), "--target-dependents"]
+    : ["--exclude-protected"];
+  const next = `pulumi destroy ${selection.join(" ")} --stack ${stack}`;
+  return { message: `Remove the workloads first: ${next}`, next };
+}
+
+/** Without a component, the whole stack is destroyed. @throws UsageError if the program declares other resources */
+function refuseForeignResources(state: StateExport): void {
+  const foreign = resourcesOf(state).filter(({ urn, type, protect }) => {
+    const hasOwnParent = /(::|\$)consortium:\w/.test(urn);
+    const ownPackage = /^(pulumi|command|docker|kubernetes|random|tls):/.test(type);
+    const isOwnRecord = networkIdUrn.test(urn) || nameIn(urn) === formatRecord.name;
+    return !hasOwnParent && (!ownPackage || (protect === true && !isOwnRecord));
+  });
+  if (foreign.length > 0)
+    throw new UsageError(
+      listText(
+        "purge would also destroy these resources of your program. Move them to another stack with pulumi state move:",
+        foreign.map(({ urn }) => urn),
+      ),
+    );
+}
+
+/** The destroy would fail after the volumes are deleted. @throws UsageError if the stack has partners */
+async function refusePartners(state: StateExport): Promise<void> {
+  const spec = storedPartnerCheck(resourcesOf(state));
+  if (spec !== undefined)
+    await partnerCheck.run(spec, {}).catch((error: unknown) => {
+      throw new UsageError(messageOf(error));
+    });
+}
+
+/** A targeted destroy would fail after the volumes are deleted. @throws UsageError if other resources need the network */
+function refuseDependents({ stack }: StackRef, state: StateExport): void {
+  const own = new Set(resourcesOf(state).map(({ urn }) => urn));
+  const dependents = (state.deployment?.resources ?? [])
+    .filter(({ urn, dependencies = [] }) => !own.has(urn) && dependencies.some((one) => own.has(one)))
+    .map(({ urn }) => `pulumi destroy --target '${urn}' --target-dependents --stack ${stack}`);
+  if (dependents.length > 0)
+    throw new UsageError(
+      listText("resources of your program depend on the network. Destroy them first:", dependents),
+    );
+}
+
+async function destroyProtectedResources(stackRef: StackRef, state: StateExport): Promise<void> {
+  const onLine = (line: string) => process.stderr.write(`  ${line}\n`);
+  // The other resources of a user's own program keep their protection.
+  const own = resourcesOf(state).filter((one) => one.protect && inComponent(one));
+  const selected = stackRef.component ? own.map(({ urn }) => urn) : ["--all"];
+  if (selected.length > 0)
+    await runPulumi(["state", "unprotect", ...selected, "--yes", "--non-interactive"], stackRef);
+  await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], { ...stackRef, onLine });
+}

@@ -1,0 +1,76 @@
+import { observe } from "../../actions/gates/observe.js";
+import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
+import { logProgress } from "../../runtime/scope.js";
+import { nameIn, resourcesOf, type StateExport, withChanges } from "../../state/export.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { heightsOfOthers } from "../../topology/quorum/heights.js";
+import { notInSync } from "../../topology/quorum/in-sync.js";
+import { type CommandContext, quorumWithClient } from "../command-context.js";
+import { commandHooks } from "../networks.js";
+import { editState, type StackRef } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
+
+/** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
+export async function prepareRebuild(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  { strategy, volumes }: Pick<Replacement, "strategy"> & { readonly volumes: readonly string[] },
+  { context, stackRef }: { readonly context: CommandContext; readonly stackRef: StackRef },
+): Promise<void> {
+  const { plan, runtime, connections } = context;
+  const quorum = quorumWithClient(planned, context);
+  const health = await observe(quorum, runtime);
+  if (health.rules.afterLoss === "rejoin") {
+    // Members with expired certificates reject channel updates, so leave the removal to `pulumi up`, after renewal.
+    const ledgers = awaitsRenewal(health, service.name)
+      ? []
+      : Object.keys(heightsOfOthers(health, service.name));
+    const leaving = { service, quorum: planned, ledgers, plan, runtime, stackRef };
+    for (const hooks of commandHooks) await hooks.removeMember?.(leaving);
+    logProgress(`${service.name} gets new keys in the next update`);
+    await editState(stackRef, (state) => withNewKeys(state, service.name));
+  }
+  logProgress(`recording the accepted data loss on ${service.server}`);
+  await operationsOf(plan).resetMember({ service, quorum: quorum.name, strategy, volumes }, connections);
+}
+
+/** Waits until the member is in sync and has rejoined all its ledgers. @throws Error with the unmet conditions */
+export async function waitUntilRebuilt(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  context: CommandContext,
+): Promise<void> {
+  const quorum = { ...quorumWithClient(planned, context), deadlineSeconds: 60 };
+  await waitForQuorum(
+    {
+      title: `${service.name} is not ready`,
+      goal: `${service.name} is ready`,
+      quorum,
+      evaluate: (health) => [
+        ...notInSync(quorum, service.name, health, {}),
+        ...missingLedgers(quorum, health, service.name).map((ledger) => ({
+          member: service.name,
+          condition: `has not joined ${health.rules.ledger ?? ""}${ledger}`,
+        })),
+      ],
+      again: `npx consortium replace ${service.name} --stack ${context.plan.stack} --with-data`,
+    },
+    context.runtime,
+  );
+}
+
+/**
+ * Taints a service's keys in the state, so that the next `pulumi up` generates new keys and certificates. The taint
+ * survives interrupted updates. Only the old keys are unprotected.
+ */
+export function withNewKeys(state: StateExport, service: string): StateExport {
+  const keys = resourcesOf(state).filter(
+    (one) =>
+      one.type === "tls:index/privateKey:PrivateKey" &&
+      nameIn(one.urn).startsWith(`${service}-`) &&
+      !one.delete,
+  );
+  return withChanges(state, keys, { protect: false, taint: true });
+}

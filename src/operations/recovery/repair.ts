@@ -1,0 +1,169 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import type { SshHost } from "../../runtime/host.js";
+import { scaled } from "../../runtime/limits.js";
+import { logProgress } from "../../runtime/scope.js";
+import { rootShell } from "../../runtime/shell.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import type { StateExport } from "../../state/export.js";
+import { limitedTo, networkOf, preparationsIn, resourcesOf, withChanges } from "../../state/export.js";
+import { unfinishedIn } from "../../state/journal.js";
+import { markerHashOf } from "../../topology/drift/marker.js";
+import { UsageError } from "../errors.js";
+import type { Labelled } from "../inspect/labelled.js";
+import { listLabelled, removeLabelled } from "../inspect/labelled.js";
+import type { Orphans } from "../inspect/orphans.js";
+import { orphans, stuckImageDeletes } from "../inspect/orphans.js";
+import type { Operation, OperationPhase } from "../operation.js";
+import { reachableQuorums } from "../operation.js";
+import { acceptStaleState, readCurrentState } from "../stack/current-state.js";
+import { callBackend, runPulumi } from "../stack/pulumi.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { editState, exportState } from "../stack/stack-ref.js";
+import { joinLines, listText } from "../text/lines.js";
+
+/** Cleans up after a killed update. Any operation may have run that update. */
+export const repairOperation: Operation<object> = {
+  kind: "repair",
+  allowedDuring: "any",
+  async plan({ stackRef, observed, context: { plan }, accepted, journal }) {
+    const { servers } = plan;
+    const isStale = accepted.includes("stale-state");
+    const state = await (isStale ? exportState(observed) : readCurrentState(observed, plan));
+    const [containers, bridges] = await Promise.all([
+      listLabelled("container", stackRef.label, servers),
+      listLabelled("network", stackRef.label, servers),
+    ]);
+    const found: FoundOrphans = {
+      container: orphans(state, "container", containers),
+      network: orphans(state, "network", bridges),
+    };
+    const phases: OperationPhase[] = [
+      { name: "unlock", run: () => releaseLock(stackRef) },
+      ...kinds.map((kind) => ({
+        name: `remove-${kind}s`,
+        run: () => removeLabelled(kind, found[kind].remove, servers),
+      })),
+      { name: "prepare", run: () => rerunPreparation(state, servers) },
+      { name: "refresh", run: () => refresh(limitedTo(state, stackRef)) },
+    ];
+    if (stuckImageDeletes(state).length > 0)
+      phases.push({ name: "retain-images", run: () => editState(stackRef, retainImagesInUse) });
+    if (isStale) phases.push({ name: "accept-state", run: () => acceptStaleState(plan, state) });
+    return {
+      report: reportOf(stackRef, state, found),
+      intent: [
+        intentText(stackRef, found).trimEnd(),
+        ...(isStale
+          ? ["  accept this state as current; keys that exist only in a newer state remain lost"]
+          : []),
+      ],
+      audit: {
+        removed: kinds
+          .flatMap((kind) => found[kind].remove)
+          .map(({ server, name }) => `${server}/${name}`)
+          .sort(),
+      },
+      lease: reachableQuorums,
+      phases,
+      finish: async () => ({
+        text: `${stackRef.stack} is repaired; run: ${unfinishedIn(journal)[0]?.next ?? "pulumi up"}\n`,
+      }),
+    };
+  },
+};
+
+/** The orphans of a killed update, by kind. */
+type FoundOrphans = Readonly<Record<"container" | "network", Orphans>>;
+
+/** The names used in messages, where "network" alone would mean the blockchain network. */
+const kindNames: Readonly<Record<keyof FoundOrphans, string>> = {
+  container: "container",
+  network: "Docker network",
+};
+const kinds = ["container", "network"] as const;
+
+/** Formats the planned changes. */
+function intentText(stackRef: Pick<StackRef, "stack">, found: FoundOrphans): string {
+  return joinLines(
+    `stack ${stackRef.stack}:`,
+    "  release the state lock",
+    kinds.flatMap((kind) =>
+      found[kind].remove.map(({ server, name }) => `  remove ${kindNames[kind]} ${name} on ${server}`),
+    ),
+    found.container.remove.length === 0 && "  no container to remove",
+    kinds.flatMap((kind) =>
+      found[kind].leave.map(
+        ({ found: { server, name }, reason }) => `  skip ${kindNames[kind]} ${name} on ${server}: ${reason}`,
+      ),
+    ),
+    "  rerun the server preparation script on every server",
+    "  refresh the state and clear pending create operations",
+  );
+}
+
+async function releaseLock(stackRef: StackRef): Promise<void> {
+  const { code, stderr } = await callBackend(["cancel", "--yes"], stackRef);
+  if (code !== 0 && !/not (currently )?locked|no (active )?update|not being updated/i.test(stderr))
+    throw new UsageError(`the state lock could not be released\n${stderr.trim()}`);
+}
+
+async function refresh(stackRef: StackRef): Promise<void> {
+  const args = ["refresh", "--yes", "--clear-pending-creates", "--non-interactive", "--suppress-outputs"];
+  await runPulumi(args, { ...stackRef, onLine: (line) => logProgress(`  ${line}`) });
+}
+
+function retainImagesInUse(state: StateExport): StateExport {
+  return withChanges(state, stuckImageDeletes(state), { retainOnDelete: true });
+}
+
+function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {
+  const entry = (kind: keyof FoundOrphans, { server, name }: Labelled) => ({ kind, server, name });
+  return {
+    stack,
+    network: networkOf(state) ?? null,
+    removed: kinds.flatMap((kind) => found[kind].remove.map((one) => entry(kind, one))),
+    left: kinds.flatMap((kind) =>
+      found[kind].leave.map((one) => ({ ...entry(kind, one.found), reason: one.reason })),
+    ),
+  };
+}
+
+/** Timeout of the preparation script when Docker is already installed. */
+const prepareSeconds = scaled(180);
+
+/** Returns each server's last applied preparation script. Omits a script that writes no marker file. */
+export function preparationScripts(state: StateExport): ReadonlyMap<string, string> {
+  return new Map(
+    preparationsIn(resourcesOf(state)).flatMap(({ server, script }) =>
+      script !== undefined && markerHashOf(script, "prepare") !== undefined ? [[server, script]] : [],
+    ),
+  );
+}
+
+/**
+ * Reruns the idempotent preparation script on all servers in parallel.
+ * @throws UsageError when it fails on a server; the other servers are still prepared.
+ */
+async function rerunPreparation(state: StateExport, servers: readonly SshHost[]): Promise<void> {
+  const scripts = preparationScripts(state);
+  const failures: string[] = [];
+  await Promise.all(
+    servers.map(async ({ name, ssh }) => {
+      const stdin = scripts.get(name);
+      if (stdin === undefined) return;
+      try {
+        const { code, stderr } = await ConnectionPool.during(async (connections) => {
+          const connection = await connections.to({ name, ssh });
+          return connection.exec(rootShell(ssh.user), { stdin, timeoutSeconds: prepareSeconds });
+        });
+        if (code !== 0) failures.push(`${name}: exit status ${code}: ${stderr.trim()}`);
+      } catch (error) {
+        failures.push(`${name}: ${messageOf(error)}`);
+      }
+    }),
+  );
+  if (failures.length > 0)
+    throw new UsageError(
+      listText("the preparation script failed; fix the cause and run the command again", failures),
+    );
+}

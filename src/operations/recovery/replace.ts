@@ -1,0 +1,264 @@
+import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
+import { membersWithDataLoss, refuseDataLoss } from "../../actions/gates/ready.js";
+import { bootstrapMarkersIn, readStoredState } from "../../actions/records/stored-state.js";
+import { poll } from "../../runtime/poll.js";
+import { logProgress } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { quorumRulesOf } from "../../topology/networks.js";
+import { isBroken, isUp } from "../../topology/quorum/health.js";
+import { heightsOf } from "../../topology/quorum/heights.js";
+import type { CommandContext } from "../command-context.js";
+import { quorumWithClient } from "../command-context.js";
+import { UsageError } from "../errors.js";
+import { commandHooks } from "../networks.js";
+import type { Operation, OperationPhase } from "../operation.js";
+import { abandonment, cliCommand } from "../operation.js";
+import { selectService } from "../selection.js";
+import { readDeployedState } from "../stack/current-state.js";
+import { operationsOf } from "../target.js";
+import { prepareRebuild, waitUntilRebuilt } from "./rebuild-member.js";
+import type { Replacement } from "./replacement.js";
+import { planReplacement } from "./replacement.js";
+import { inMode, pendingChanges, runUpdate, stackToRepair } from "./update.js";
+
+/** The result of `replace`. */
+export interface ReplaceReport extends Replacement {
+  readonly service: string;
+  readonly server: string;
+  readonly volumes: readonly string[];
+  /** A description of how the member recovers its data. */
+  readonly refill: string;
+  /** Other members that have lost their data. `pulumi up` continues only when all losses are accepted. */
+  readonly alsoLost: readonly string[];
+}
+
+export interface ReplaceArgs {
+  readonly pattern: string;
+  readonly withData?: true;
+  readonly abandon?: true;
+}
+
+/** Rebuilds a member from the others. The facts are the members that the next update rebuilds together. */
+export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
+  kind: "replace",
+  // Their updates stop at a member that has lost its data.
+  allowedDuring: [
+    "rotation",
+    "restore-service:start",
+    "recover-quorum:start",
+    "restore:start",
+    "restore:verify",
+    "restore:rotate-keys",
+  ],
+  async plan(request, { pattern, withData, abandon }) {
+    if (abandon) return abandonment(request);
+    const { stackRef, observed, context, earlier } = request;
+    const { plan } = context;
+    const service = selectService(plan, pattern);
+    const quorum = quorumOf(service, context);
+    await operationsOf(plan).requireDurableVolumes([service]);
+    const updated = await stackToRepair(request);
+    const { state, network } = await readDeployedState(observed, plan);
+    const isResumed = !withData && earlier?.facts.includes(service.name) === true;
+    const found = await assessMember(service, quorum, context, {
+      network,
+      withData: withData === true,
+      isResumed,
+    });
+    const {
+      strategy,
+      volumes,
+      refill,
+      refused,
+      warnings,
+      alsoLost: [next],
+    } = found;
+    const rebuilt = plan.services.filter((one) => one === service || earlier?.facts.includes(one.name));
+    const forEach = <T>(
+      work: (one: PlannedService, own: PlannedQuorum, context: CommandContext) => Promise<T>,
+    ) => Promise.all(rebuilt.map((one) => work(one, quorumOf(one, context), context)));
+    const command = `replace ${service.name}`;
+    const prepare: OperationPhase = {
+      name: "prepare",
+      command: withData ? `${command} --with-data` : command,
+      run: () => prepareRebuild(service, quorum, found, { context, stackRef }),
+    };
+    const rebuild: OperationPhase = {
+      name: "rebuild",
+      update: async () => ({
+        scope: "recovery",
+        lostServer: updated.lostServer,
+        held: (await forEach(otherVoters)).flat().filter((name) => rebuilt.every((one) => one.name !== name)),
+      }),
+      run: (signal) => runUpdate(updated, signal, "--refresh").then(() => forEach(waitUntilRebuilt)),
+    };
+    // The channels now expect the held members to have what an interrupted update was giving them, such as a new key.
+    const release: OperationPhase = {
+      name: "release-voters",
+      update: inMode(updated, "all"),
+      run: (signal) => runUpdate(updated, signal),
+    };
+    const holdsVoters = rebuilt.some(
+      (one) => quorumRulesOf(quorumOf(one, context).kind).afterLoss === "rejoin",
+    );
+    const data =
+      strategy === "begin" ? "the data in these volumes is missing" : "delete the data in these volumes";
+    const intent = [
+      `stack ${stackRef.stack}: ${strategy === "continue" ? "finish replacing" : "replace"} ${service.name} on ${service.server}`,
+      ...(strategy === "continue"
+        ? []
+        : [`  ${data}: ${volumes.join(", ")}`, `  start ${service.name} with empty volumes; ${refill}`]),
+      "  run pulumi up --refresh",
+      ...warnings.map((warning) => `warning: ${warning}`),
+    ];
+    return {
+      report: found,
+      intent: refused.length > 0 ? [] : intent,
+      refusals: [...refused, ...pendingChanges(stackRef, state)],
+      audit: { service: service.name, strategy },
+      lease: { services: [service], others: "all" },
+      journal: {
+        command,
+        facts: rebuilt.map(({ name }) => name),
+        remains: next ? { name: "waiting", command: `replace ${next}` } : undefined,
+      },
+      phases: [
+        ...(strategy === "continue" ? [] : [prepare]),
+        ...(next ? [] : holdsVoters ? [rebuild, release] : [rebuild]),
+      ],
+      finish: async () => ({
+        notice: next
+          ? `${service.name} will be rebuilt together with ${next}, which has also lost its data.\nNext: ${cliCommand(stackRef, `replace ${next}`)}\n`
+          : `${service.name} is rebuilt\n`,
+      }),
+    };
+  },
+};
+
+/** How long to wait for a starting pod before its volumes are assessed. */
+const podStartSeconds = 60;
+
+/** Inspects a member's volumes and its quorum. @throws UsageError if its server is down */
+async function assessMember(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  context: CommandContext,
+  {
+    network,
+    withData,
+    isResumed,
+  }: { readonly network: string; readonly withData: boolean; readonly isResumed: boolean },
+): Promise<ReplaceReport> {
+  const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
+  let announced = false;
+  // A recreated PVC is assumed to hold data until the member's pod has inspected it, so wait for the pod to start.
+  const [health, kept] = await poll(
+    { pauseMs: 2000 },
+    () =>
+      Promise.all([
+        observeBeforeStop(quorum, [service.name], () => observe(quorum, context.runtime)),
+        readStoredState(quorum, context.connections),
+      ]),
+    ([observed, stored], elapsedMs) => {
+      const isStarting =
+        stored.provisional &&
+        !withData &&
+        observed.members[service.name]?.container.status === "waiting" &&
+        !membersWithDataLoss(quorum, stored).includes(service.name);
+      if (!isStarting || elapsedMs > podStartSeconds * 1000) return true;
+      if (!announced)
+        logProgress(`waiting up to ${podStartSeconds} s for the pod of ${service.name} to start`);
+      announced = true;
+      return false;
+    },
+  );
+  const own = kept.kept.get(service.server);
+  if (!own)
+    throw new UsageError(
+      `${service.server} does not respond, so the state of ${service.name} is unknown; run npx consortium check`,
+    );
+  const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
+  const hasData = volumes.every((volume) => own.volumes[volume] === "data");
+  const replacement = planReplacement({
+    name: service.name,
+    quorum,
+    health,
+    data: hasData ? "there" : "gone",
+    accepted: own.accepted.includes(service.name) || (isResumed && hasData),
+    withData,
+    lost: membersWithDataLoss(quorum, kept),
+    unreplicated: withData ? await unreplicated(service, context) : [],
+  });
+  // Evaluate the gates as if every loss were already accepted.
+  const othersOnServer = Object.entries(own.volumes).filter(([volume]) => !volumes.includes(volume));
+  const emptying =
+    replacement.strategy === "delete and begin" ? { volumes: Object.fromEntries(othersOnServer) } : {};
+  const servers = new Map([...kept.kept, [service.server, { ...own, ...emptying }]]);
+  const lost = membersWithDataLoss(quorum, { ...kept, kept: servers });
+  const accepted = new Map([...servers].map(([name, one]) => [name, { ...one, accepted: lost }]));
+  const gates = [
+    () => refuseDataLoss(quorum, { ...kept, kept: accepted }, health.rules),
+    () => {
+      if (bootstrapMarkersIn(kept).length === 0)
+        throw new Error(`${quorum.name} was never bootstrapped; run pulumi up`);
+    },
+  ].flatMap(refusalOf);
+  const known = [...kept.kept.values()].flatMap((one) => one.accepted);
+  return {
+    ...replacement,
+    refused: [...replacement.refused, ...gates],
+    service: service.name,
+    server: service.server,
+    volumes,
+    refill: health.rules.refill,
+    alsoLost: lost.filter((name) => name !== service.name && !known.includes(name)),
+  };
+}
+
+async function unreplicated(service: PlannedService, context: CommandContext): Promise<string[]> {
+  const up = await Promise.all(
+    context.plan.quorums.map(async (planned) => {
+      const quorum = quorumWithClient(planned, context);
+      const health = await observe(quorum, context.runtime);
+      return quorum.members
+        .filter((member) => isUp(member, health))
+        .map(({ name }) => [name, heightsOf(health, name)] as const);
+    }),
+  );
+  return commandHooks.flatMap(
+    (hooks) => hooks.unreplicated?.(context.plan, service, Object.fromEntries(up.flat())) ?? [],
+  );
+}
+
+/** Returns the members that must not be updated yet, because their votes are needed until `service` can vote. */
+async function otherVoters(
+  service: PlannedService,
+  planned: PlannedQuorum,
+  context: CommandContext,
+): Promise<string[]> {
+  const quorum = quorumWithClient(planned, context);
+  const health = await observe(quorum, context.runtime);
+  if (health.rules.afterLoss !== "rejoin") return [];
+  return quorum.members
+    .map(({ name }) => name)
+    .filter((name) => name !== service.name && !isBroken(quorum, name, health));
+}
+
+function quorumOf(service: PlannedService, { plan }: CommandContext): PlannedQuorum {
+  const found = plan.quorums.find(({ members }) => members.some(({ name }) => name === service.name));
+  if (found) return found;
+  throw new UsageError(
+    `${service.name} has no replicas to rebuild from. Run pulumi up --refresh, which recreates the service and reports any data loss that you must accept`,
+  );
+}
+
+function refusalOf(gate: () => void): string[] {
+  try {
+    gate();
+    return [];
+  } catch (error) {
+    return [messageOf(error)];
+  }
+}

@@ -1,0 +1,103 @@
+/** The updates that recoveries run. */
+
+import { parseJsonFields } from "../../actions/records/lease-scripts.js";
+import { throwOnErrors } from "../../config/load.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
+import type { StateExport, StateResource } from "../../state/export.js";
+import { limitedTo, resourcesOf, versionOf } from "../../state/export.js";
+import type { UpdateMode } from "../../state/journal.js";
+import { lostMonitoring } from "../command-context.js";
+import { UsageError } from "../errors.js";
+import type { OperationRequest, Refusal } from "../operation.js";
+import { requireDeployedSources } from "../stack/pending-builds.js";
+import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { exportState, pendingSettings, updateErrors } from "../stack/stack-ref.js";
+
+/** The settings that say how the network is reached, and those that must never be undone. */
+const appliedInRecovery = /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))\b/;
+
+/** Refuses a stack file whose update would change more than the recovery needs. */
+export function pendingChanges(stackRef: StackRef, state: StateExport): Refusal[] {
+  const lines = pendingSettings(stackRef, resourcesOf(state)).filter((line) => !appliedInRecovery.test(line));
+  const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete`;
+  return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
+}
+
+/**
+ * Returns the stack as a repair updates it: only the network's component, and without an unreachable monitoring server.
+ * @throws UsageError if both apply, because Pulumi cannot combine `--target` and `--exclude`
+ * @throws ConfigurationError if the update would refuse the stack file
+ */
+export async function stackToRepair({
+  stackRef: given,
+  observed,
+  context,
+  once,
+}: OperationRequest<unknown>): Promise<StackRef> {
+  const state = await exportState(observed);
+  return once(`update ${versionOf(state)}`, async () => {
+    await requireDeployedSources(observed);
+    throwOnErrors(given.label, await updateErrors(given, state));
+    const stackRef = limitedTo(state, given);
+    const [lost] = await lostMonitoring(context);
+    if (!lost) return stackRef;
+    if (stackRef.component)
+      throw new UsageError(
+        `the monitoring server ${lost.server} is unreachable, so nothing was changed. Run npx consortium check. If the server is permanently lost, see docs/guides/monitoring.md`,
+      );
+    logWarning(`the monitoring server ${lost.server} is unreachable, so monitoring is not updated`);
+    return { ...stackRef, lostServer: lost.server };
+  });
+}
+
+/** Runs `pulumi up`. Call it in a phase that has a mode. */
+export function runUpdate(stackRef: StackRef, signal: AbortSignal, ...options: string[]): Promise<void> {
+  return streamPulumi({ ...stackRef, signal }, ["up", "--yes", "--skip-preview", ...options]);
+}
+
+/** Returns the `update` of a phase. */
+export const inMode =
+  ({ lostServer }: StackRef, scope: UpdateMode["scope"]) =>
+  async () => ({ scope, lostServer });
+
+/** Prepares the servers, and creates the missing volumes. Call it in the mode `volumes`. */
+export async function createVolumes(stackRef: StackRef, signal: AbortSignal): Promise<void> {
+  logProgress("creating the volumes");
+  await streamPulumi({ ...stackRef, signal }, ["refresh", "--yes", "--skip-preview"]);
+  const { code, stdout, stderr } = await attemptPulumi(["preview", "--json", "--non-interactive"], {
+    ...stackRef,
+    signal,
+  });
+  const { steps = [], diagnostics = [] } = parseJsonFields(stdout) as Preview;
+  const errors = diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
+  if (code !== 0) throw new Error(`pulumi preview failed\n${errors.join("")}${stderr}`);
+  const targets = volumeTargets(steps);
+  if (targets.length > 0) await runUpdate(stackRef, signal, ...targets.flatMap((urn) => ["--target", urn]));
+}
+
+/** The parts of `pulumi preview --json` that are read. */
+interface Preview {
+  readonly steps?: readonly { readonly op: string; readonly newState?: StateResource }[];
+  readonly diagnostics?: readonly Readonly<Record<"severity" | "message", string>>[];
+}
+
+/** Matches the volumes, what a job in them needs, and the resources whose outputs the program cannot run without. */
+const prerequisite =
+  /(:Volume|:PersistentVolumeClaim|Preflight|index:\w*Revision|:RandomPassword|:RandomBytes)::|consortium:(server:Server|kubernetes:Namespace)|[$:]tls:index|:Build::.*-build$/;
+
+/** Returns the URNs to create or update so that the volumes exist. Nothing is deleted, and no node is among them. */
+export function volumeTargets(steps: NonNullable<Preview["steps"]>): string[] {
+  const changing = new Map(
+    steps.flatMap(({ op, newState }) =>
+      op !== "same" && newState ? [[newState.urn, newState] as const] : [],
+    ),
+  );
+  const targets = new Set([...changing.keys()].filter((urn) => prerequisite.test(urn)));
+  for (const urn of targets) {
+    const { dependencies = [], parent = "", provider = "" } = changing.get(urn) ?? {};
+    for (const needed of [...dependencies, parent, provider.replace(/::[^:]*$/, "")])
+      if (changing.has(needed)) targets.add(needed);
+  }
+  return [...targets];
+}

@@ -1,0 +1,270 @@
+/** Runs an operation: plan, confirm, take the lease, plan again, and journal each phase before it starts. */
+
+import { isDeepStrictEqual } from "node:util";
+import { readJournal, replicaLocation, writeReplicas } from "../actions/records/journal.js";
+import { requireLease } from "../actions/records/lease.js";
+import { LeaseError } from "../actions/records/record-store.js";
+import { acceptedIn, withAccepted } from "../actions/risks.js";
+import { caller } from "../runtime/caller.js";
+import { ConnectionPool, failFast } from "../runtime/connection-pool.js";
+import { scaled } from "../runtime/limits.js";
+import { logProgress } from "../runtime/scope.js";
+import { messageOf } from "../runtime/ssh/errors.js";
+import type { StateExport } from "../state/export.js";
+import { resourcesOf } from "../state/export.js";
+import { entryOf, isAmong, journalIn, withJournal } from "../state/journal.js";
+import { StatusError } from "../state/records.js";
+import type { UnfinishedWork } from "../topology/status/report.js";
+import type { CommandContext } from "./command-context.js";
+import { withQuorumLock } from "./command-context.js";
+import { StateLockedError, UsageError } from "./errors.js";
+import { unfinishedWork } from "./inspect/unfinished.js";
+import type {
+  Assessment,
+  Operation,
+  OperationPhase,
+  OperationRequest,
+  Procedure,
+  Refusal,
+} from "./operation.js";
+import { cliCommand } from "./operation.js";
+import type { Change, Outcome } from "./outcome.js";
+import type { StackRef } from "./stack/stack-ref.js";
+import { editState, exportState } from "./stack/stack-ref.js";
+import { joinLines, listText, quotedText } from "./text/lines.js";
+
+/** The command that runs an operation. */
+interface Invocation {
+  readonly stackRef: StackRef;
+  readonly context: CommandContext;
+  readonly options: { readonly accept?: readonly string[] };
+  show(text: string): void;
+}
+
+/** The fields that the `--json` output of every operation has. */
+export interface OperationReport {
+  readonly stack: string;
+  readonly refused: readonly string[];
+  /** Whether all phases have run. */
+  readonly done: boolean;
+  readonly failed?: string;
+  /** The commands that remove a refusal or continue the operation. */
+  readonly next: readonly string[];
+}
+
+/** Plans an operation. @returns its refusals, or the change that runs it */
+export async function planOperation<Args, Facts>(
+  operation: Operation<Args, Facts>,
+  args: Args,
+  { stackRef, context, options, show }: Invocation,
+): Promise<Outcome> {
+  const { stack } = context.plan;
+  const accepted = [...new Set([...(options.accept ?? []), ...acceptedIn(stack)])];
+  const checks = new Map<string, Promise<unknown>>();
+  const once = <T>(key: string, check: () => Promise<T>) =>
+    checks.set(key, checks.get(key) ?? check()).get(key) as Promise<T>;
+  const plan = () =>
+    withAccepted(stack, accepted, () => assess(operation, args, { stackRef, context, accepted, once }));
+  const confirmed = await plan();
+  let { planned } = confirmed;
+  const report = (more: Partial<OperationReport>) => ({
+    stack: stackRef.stack,
+    ...planned.report,
+    refused: [],
+    done: false,
+    next: [],
+    ...more,
+  });
+  const refuse = ({ refused, next }: Pick<OperationReport, "refused" | "next">): Outcome => ({
+    report: report({ refused, next }),
+    notice: joinLines(
+      listText(`stack ${stackRef.stack}: ${operation.kind} is refused; nothing was changed`, refused),
+    ),
+    status: 1,
+  });
+  show(joinLines(planned.intent ?? [], confirmed.warnings));
+  if (confirmed.refused.length > 0) return refuse(confirmed);
+  if (!isProcedure<Facts>(planned)) return { report: report({}) };
+
+  const { audit, lease, confirm, auditName } = planned;
+  const leased = new AbortController();
+  const progress: { next?: string | undefined } = {};
+  const underLease = async (): Promise<() => Promise<Outcome>> => {
+    const current = await plan();
+    const procedure = current.planned;
+    planned = procedure;
+    if (current.refused.length > 0) return async () => refuse(current);
+    if (!isProcedure<Facts>(procedure) || !isDeepStrictEqual(procedure.audit, audit))
+      return async () =>
+        refuse({ refused: ["the network has changed since this command started. Run it again"], next: [] });
+    await withAccepted(stack, accepted, () =>
+      ConnectionPool.during(
+        (connections) =>
+          runPhases(operation.kind, procedure, current.request, {
+            connections,
+            progress,
+            signal: leased.signal,
+          }),
+        failFast,
+      ),
+    );
+    return async () => ({
+      ...(await procedure.finish?.()),
+      report: report({ done: true, next: progress.next ? [progress.next] : [] }),
+    });
+  };
+  const fail = (error: unknown): Outcome => {
+    const next = error instanceof StateLockedError ? cliCommand(stackRef, "repair") : progress.next;
+    const failed = messageOf(error);
+    return {
+      report: report({ failed, next: next ? [next] : [] }),
+      notice: joinLines(
+        quotedText(failed),
+        progress.next !== undefined &&
+          `${operation.kind} is not finished. Fix the cause, then run: ${progress.next}`,
+      ),
+      status: 1,
+    };
+  };
+  const change: Change = {
+    ...(confirm !== undefined && { confirm }),
+    ...(auditName && { auditName }),
+    audit: { ...audit, ...(accepted.length > 0 && { accepted }) },
+    apply: () =>
+      withQuorumLock(auditName ?? operation.kind, lease, context, underLease)
+        .finally(() => leased.abort())
+        .then((finish) => finish(), fail),
+  };
+  return { report: report({}), change };
+}
+
+const isProcedure = <Facts>(planned: Assessment): planned is Procedure<Facts> => "phases" in planned;
+
+/** Reads the journal, plans the operation unless another one excludes it, and applies the accepted IDs. */
+async function assess<Args, Facts>(
+  operation: Operation<Args, Facts>,
+  args: Args,
+  given: Pick<OperationRequest, "stackRef" | "context" | "accepted" | "once">,
+) {
+  const { stackRef, context, accepted } = given;
+  const observed = { ...stackRef, state: exportState(stackRef, scaled(60)) };
+  const state = await observed.state.catch((error: unknown) =>
+    error instanceof StatusError ? Promise.reject(error) : undefined,
+  );
+  const found = await ConnectionPool.during(
+    (connections) => readJournal(context.plan, state, connections),
+    failFast,
+  );
+  const journal = found ?? journalIn([]);
+  const request = { ...given, observed, journal, earlier: entryOf<Facts>(journal, operation.kind) };
+  const refusals: Exclude<Refusal, string>[] = conflicts(
+    operation,
+    unfinishedWork(stackRef, context.plan, state, journal),
+  );
+  if (!found)
+    refusals.push({
+      message:
+        "neither the state nor a majority of the journal's replicas can be read. Run npx consortium check",
+      accept: "unfinished-operation",
+    });
+  const isAccepted = ({ accept }: (typeof refusals)[number]) =>
+    accepted.some((id) => accept === id || accept?.startsWith(`${id}:`));
+  const planned: Assessment = refusals.every(isAccepted) ? await operation.plan(request, args) : {};
+  refusals.push(...(planned.refusals ?? []).map((one) => (typeof one === "string" ? { message: one } : one)));
+  // Writing the journal would drop Pulumi's record of these operations.
+  if (
+    isProcedure(planned) &&
+    planned.journal &&
+    (await observed.state).deployment?.pending_operations?.length
+  )
+    refusals.push({ message: new StateLockedError().message, next: cliCommand(stackRef, "repair") });
+  const open = refusals.filter((one) => !isAccepted(one));
+  return {
+    request,
+    planned,
+    warnings: refusals
+      .filter(isAccepted)
+      .map(({ message, accept }) => `warning: accepted ${accept}: ${message}`),
+    refused: open.map(({ message, accept }) =>
+      accept ? `${message}. To continue anyway, pass --accept ${accept}` : message,
+    ),
+    next: open.flatMap(({ next }) => next ?? []),
+  };
+}
+
+/** A phase of a migration may need a service to be restarted first. */
+const overridable = ["start", "stop", "restart"];
+
+function conflicts(
+  { kind, allowedDuring }: Omit<Operation<never>, "plan">,
+  unfinished: readonly UnfinishedWork[],
+) {
+  return unfinished
+    .filter((one) => allowedDuring !== "any" && !isAmong([kind, ...allowedDuring], one))
+    .map((one) => ({
+      ...one,
+      ...(one.kind === "migrate" &&
+        overridable.includes(kind) && { accept: "unfinished-operation" as const }),
+    }));
+}
+
+interface Execution {
+  /** For the journal's replicas. */
+  readonly connections: ConnectionPool;
+  /** Receives the command that continues the operation. */
+  readonly progress: { next?: string | undefined };
+  readonly signal: AbortSignal;
+}
+
+async function runPhases<Facts>(
+  kind: string,
+  { phases, resumeAt, journal: own, ends = [] }: Procedure<Facts>,
+  { stackRef, observed, context, accepted, earlier, journal: initial }: OperationRequest<Facts>,
+  { connections, progress, signal }: Execution,
+): Promise<void> {
+  const { user, host } = caller();
+  const { since, by } =
+    earlier && earlier.phase !== "done"
+      ? earlier
+      : { since: new Date().toISOString(), by: `${user}@${host}` };
+  let journal = initial;
+  const record = async (phase: OperationPhase | undefined) => {
+    const mode = await phase?.update?.();
+    // What follows a complete operation is another command, with its own IDs.
+    const ids = phase === own?.remains ? [] : accepted.map((id) => `--accept ${id}`);
+    const next = cliCommand(stackRef, [phase?.command ?? own?.command, ...ids].join(" "));
+    const entry = phase && {
+      kind,
+      phase: phase.name,
+      since,
+      by,
+      next,
+      facts: own?.facts,
+      update: mode && { ...mode, host, pid: process.pid },
+    };
+    const others = journal.entries.filter((one) => !isAmong([kind, ...ends], one));
+    const written = { serial: journal.serial + 1, entries: entry ? [...others, entry] : others };
+    const edit = (state: StateExport) => {
+      requireLease();
+      if (journalIn(resourcesOf(state)).serial > journal.serial)
+        throw new LeaseError("another command has changed the journal");
+      return withJournal((phase?.name !== resumeAt && phase?.edit?.(state)) || state, written, new Date());
+    };
+    await editState(stackRef, edit, own && journal === initial ? await observed.state : undefined);
+    journal = written;
+    progress.next = entry?.phase === "done" ? undefined : entry?.next;
+    await writeReplicas(replicaLocation(context.plan), connections, written);
+  };
+  const first = resumeAt === undefined ? 0 : phases.findIndex(({ name }) => name === resumeAt);
+  if (first < 0)
+    throw new UsageError(`${kind} has no phase ${resumeAt}. Use the version of consortium that started it`);
+  for (const phase of phases.slice(first)) {
+    requireLease();
+    if (own) {
+      await record(phase);
+      logProgress(`phase ${phase.name}`);
+    }
+    await phase.run?.(signal);
+  }
+  if (own || ends.length > 0) await record(own?.remains);
+}

@@ -1,0 +1,89 @@
+/** Reads and writes the files that owners exchange, for the commands of all network types. */
+
+import { resolve } from "node:path";
+import { Option } from "commander";
+import { writePublicFile } from "../../artifacts/exchanged-file.js";
+import { InvalidFileError, maxExchangedBytes, type Sealed } from "../../topology/exchange.js";
+import { UsageError } from "../errors.js";
+import type { Change, Outcome } from "../outcome.js";
+import { findProject } from "./project.js";
+import type { StackRef } from "./stack-ref.js";
+
+/** The directory of imported files, relative to the project directory. */
+export const partnersDirectory = "partners";
+
+/** Returns the absolute path of a file that a stack file refers to. */
+export function projectPath({ folder }: StackRef, path: string): string {
+  return resolve(findProject(folder)?.programFolder ?? folder, path);
+}
+
+/** Returns the text of an exchanged JSON file. */
+export const sealedText = (file: Sealed<object>): string => `${JSON.stringify(file, null, 2)}\n`;
+
+/** Runs `read`, and names the file if it is invalid. @throws UsageError */
+export function fromFile<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof InvalidFileError)) throw error;
+    throw new UsageError(`${path}: ${error.message}; nothing was changed. Ask its sender for a new file`);
+  }
+}
+
+/** Returns the outcome of a command that writes a file for another owner. @param subject e.g. `the bundle of Org1` */
+export function exportOutcome(subject: string, path: string, file: Sealed<object>): Outcome {
+  if (sealedText(file).length > maxExchangedBytes)
+    throw new UsageError(
+      `${subject} exceeds the ${maxExchangedBytes / 1024 ** 2} MiB that its recipient accepts; nothing was written`,
+    );
+  const { fingerprint, expires } = file;
+  const report = { file: path, fingerprint, expires };
+  const apply = async () => {
+    writePublicFile(path, sealedText(file));
+    const text = [
+      `wrote ${subject} to ${path}; it has no private key, and expires on ${expires.slice(0, 10)}`,
+      `fingerprint: ${fingerprint}`,
+      "Send the file. Give its recipient the fingerprint by another route, such as a call.\n",
+    ];
+    return { report, text: text.join("\n") };
+  };
+  const change: Change = { confirm: false, audit: { subject, fingerprint }, apply };
+  return { report, text: `write ${subject} to ${path}\n`, change };
+}
+
+/** Returns the option `--fingerprint`. */
+export const fingerprintOption = () =>
+  new Option("--fingerprint <sha256>", "the fingerprint that the sender gave you (default: prompt)");
+
+/**
+ * Returns the prompt for trusting a file. There is none if the operator gave the file's fingerprint.
+ * @throws UsageError if the operator gave another one
+ */
+export function fingerprintPrompt(path: string, found: string, given: string | undefined) {
+  if (given === undefined)
+    return {
+      question: "Did the sender confirm this fingerprint by another route? Type yes:",
+      answer: "yes",
+      withoutTerminal: "Pass --fingerprint with the value that the sender gave you",
+    };
+  if (given.toLowerCase().replaceAll(":", "") === found) return false;
+  throw new UsageError(
+    `${path} has the fingerprint ${found}, not ${given}, so it is not the file that was sent; nothing was changed`,
+  );
+}
+
+/** Returns the lines that tell the operator what changes if a file is replaced, given a description of each version. */
+export function replacementLines(
+  file: string,
+  before: readonly string[],
+  after: readonly string[],
+): string[] {
+  const [was = [], is = []] = [before, after].map((lines) =>
+    lines.map((one) => one.trim().replace(/ +/g, " ")),
+  );
+  const changes = [
+    ...was.flatMap((one) => (is.includes(one) ? [] : `  - ${one}`)),
+    ...is.flatMap((one) => (was.includes(one) ? [] : `  + ${one}`)),
+  ];
+  return [`replaces ${file}${changes.length > 0 ? ":" : ", without changes"}`, ...changes];
+}

@@ -1,0 +1,69 @@
+import { partnerCheckName } from "../../actions/partners.js";
+import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
+import { componentType } from "../../state/component.js";
+import { monitoringType } from "../../topology/monitoring/roles.js";
+import { UsageError } from "../errors.js";
+
+/** Options for running the Pulumi CLI. */
+export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
+  /** The project directory. */
+  readonly folder: string;
+  /** The stack. Default: the selected one. */
+  readonly stack?: string | undefined;
+  /** Limits updates to the `Consortium` component, so that the program's other resources are not changed. */
+  readonly component?: true;
+  /** An unreachable monitoring server. Updates then leave it and all monitoring unchanged. */
+  readonly lostServer?: string;
+}
+
+/** The error for a missing Pulumi CLI. */
+export const pulumiMissing = "pulumi is not on the PATH. Install it: https://www.pulumi.com/docs/install/";
+
+/** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
+export async function attemptPulumi(
+  args: readonly string[],
+  { folder, stack, component, lostServer, ...options }: PulumiOptions,
+): Promise<ProcessResult> {
+  const updates =
+    ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "") && !args.includes("--target");
+  const argv = [
+    "pulumi",
+    ...args,
+    ...(component && updates ? ["--target", `**${componentType}**`] : []),
+    // The partner check depends on the monitoring. Pulumi writes an invalid state if it skips such a dependency.
+    ...(lostServer && updates
+      ? [`**${monitoringType}**`, `**RemoteImage::*-on-${lostServer}`, `**::${partnerCheckName}`].flatMap(
+          (urn) => ["--exclude", urn],
+        )
+      : []),
+    ...(stack === undefined ? [] : ["--stack", stack]),
+  ] as const;
+  const result = await tryRun(argv, { ...options, cwd: folder });
+  return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", pulumiMissing) };
+}
+
+/** Like {@link attemptPulumi}, for a short command that only accesses the backend, such as `stack export`. */
+export function callBackend(args: readonly string[], options: PulumiOptions): Promise<ProcessResult> {
+  return attemptPulumi([...args, "--non-interactive"], { timeoutSeconds: 120, ...options });
+}
+
+/** Like {@link attemptPulumi}, but returns standard output. @throws UsageError when the CLI fails */
+export async function runPulumi(args: readonly string[], options: PulumiOptions): Promise<string> {
+  const { code, stdout, stderr } = await attemptPulumi(args, options);
+  if (code !== 0)
+    throw new UsageError(
+      `pulumi ${args.join(" ")} failed (exit status ${code})\n${lastLines(`${stdout}\n${stderr}`, 8)}`,
+    );
+  return stdout;
+}
+
+/** Matches Pulumi output that is not worth showing: refreshes and unchanged resources. */
+const idle = /^@| (refresh|refreshing|unchanged) \(|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
+
+/** Like {@link runPulumi}, with its progress on stderr. */
+export async function streamPulumi(options: PulumiOptions, args: readonly string[]): Promise<void> {
+  const onLine = (line: string) => {
+    if (!idle.test(line)) process.stderr.write(`  ${line.trim()}\n`);
+  };
+  await runPulumi([...args, "--non-interactive", "--suppress-outputs"], { ...options, onLine });
+}

@@ -1,0 +1,285 @@
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { withDeployedPartners } from "../../actions/partners.js";
+import { checkWithPackages } from "../../artifacts/check.js";
+import { readImageIds } from "../../artifacts/images/ids.js";
+import { planUpdate } from "../../artifacts/plan-update.js";
+import { type Finding, hasErrors } from "../../config/findings.js";
+import { ConfigurationError, type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
+import { stackOfFile } from "../../config/stack-name.js";
+import { scaled } from "../../runtime/limits.js";
+import { lastLines } from "../../runtime/process.js";
+import { logWarning } from "../../runtime/scope.js";
+import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
+import { outputsOf, resourcesOf, type StateExport, storedResources, versionOf } from "../../state/export.js";
+import type { State } from "../../state/records.js";
+import { requireFormat, StatusError } from "../../state/records.js";
+import { appliedSettings } from "../../state/settings.js";
+import { channelsOf } from "../../topology/availability/channels.js";
+import {
+  checkChanges,
+  networkHistory,
+  servingBuilds,
+  unplannedWorkloads,
+  withLocalAccess,
+} from "../../topology/deployed.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { networkTypes } from "../../topology/networks.js";
+import { sshTarget } from "../../topology/plan.js";
+import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
+import { StateLockedError, UsageError } from "../errors.js";
+import { currentProject, findProject, readSettings } from "./project.js";
+import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
+
+/** A stack, its stack file and the project directory in which Pulumi runs. */
+export interface StackRef {
+  /** Name for the Pulumi CLI; may include organisation and project. */
+  readonly stack: string;
+  /** The unqualified stack name, used as a label on containers and volumes. */
+  readonly label: string;
+  readonly file: string;
+  readonly folder: string;
+  /** Set if the network is a component of the user's own program. `file` then has no settings and might not exist. */
+  readonly component?: true;
+  /** An unreachable monitoring server, which updates exclude. */
+  readonly lostServer?: string;
+  /** The state that all reads share; see {@link withSharedState}. */
+  readonly state?: Promise<StateExport>;
+}
+
+/**
+ * Resolves the stack and its file. The file defaults to `Pulumi.<stack>.yaml` in the working directory's project. The
+ * name defaults to the one in the file name, then to the selected stack, which requires Pulumi.
+ * @throws UsageError when the project, the stack or its file is not found.
+ */
+export async function resolveStack(options: {
+  readonly stack?: string;
+  readonly file?: string;
+}): Promise<StackRef> {
+  const given = options.file === undefined ? undefined : resolve(options.file);
+  const project = given === undefined ? currentProject() : (findProject(dirname(given)) ?? findProject("."));
+  const folder = project?.folder ?? dirname(given ?? ".");
+  const stack = options.stack ?? (given && stackOfFile(given)) ?? (await selectedStack(folder));
+  const name = stack.split("/").at(-1) ?? stack;
+  const file = given ?? join(project?.stackFolder ?? folder, `Pulumi.${name}.yaml`);
+  const { component, stack: label } = readSettings(file, stack);
+  if (component) return { stack, label, file, folder, component };
+  if (!existsSync(file)) throw new UsageError(`${file} does not exist; specify the stack file with --file`);
+  return { stack, label: name, file, folder };
+}
+
+/** @throws UsageError when no stack is selected or Pulumi fails */
+async function selectedStack(folder: string): Promise<string> {
+  const requested = ["stack", "--show-name"];
+  const { code, stdout, stderr } = await attemptPulumi(requested, { folder });
+  if (code === 0) return stdout.trim();
+  if (/no stack selected/.test(stderr))
+    throw new UsageError("no stack is selected. Pass --stack or run: pulumi stack select NAME");
+  throw new UsageError(`pulumi ${requested.join(" ")} failed (exit status ${code})\n${lastLines(stderr, 8)}`);
+}
+
+/** The raw `consortium:` values of a stack file. */
+export type RawStackConfig = Readonly<Record<string, unknown>>;
+
+/** Loads and plans a stack file. @throws ConfigurationError with all its errors */
+export async function loadPlan(stackRef: StackRef): Promise<Plan> {
+  return (await loadPlanAndSettings(stackRef)).plan;
+}
+
+/** Rejects a stack that runs on a cluster. @param alternative the alternative to suggest @throws UsageError */
+export function requireServerTarget(plan: Plan, alternative: string): Plan {
+  if (plan.cluster)
+    throw new UsageError(
+      `stack ${plan.stack} runs on a cluster, but this command supports only servers. ${alternative}`,
+    );
+  return plan;
+}
+
+/**
+ * Loads the settings and the plan of a stack file.
+ * @param edit an in-memory edit that is applied first
+ * @throws ConfigurationError with all errors
+ */
+export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: RawStackConfig) => written) {
+  const { label, file } = stackRef;
+  const { raw, findings } = readSettings(file);
+  if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
+  const { loaded, directory } = loadWithLogins(stackRef, edit(raw));
+  const { resources, ...deployed } = await readDeployed(stackRef, loaded, directory);
+  const { valid, findings: all } = await checkWithPackages(
+    { ...loaded, findings: [...findings, ...loaded.findings] },
+    directory,
+    "package",
+    deployed,
+  );
+  throwOnErrors(label, all);
+  if (!valid) throw new UsageError(`${file}: cannot be planned; run npx consortium validate ${file}`);
+  const plan: Plan = {
+    ...withDeployedPartners(valid.plan, resources),
+    deployedChannels: channelsOf(valid.plan, resources),
+  };
+  return { ...valid, plan };
+}
+
+/** Returns the errors with which `pulumi up` would stop on this state before it registers a resource. */
+export async function updateErrors(stackRef: StackRef, state: StateExport): Promise<Finding[]> {
+  const { loaded, directory } = loadWithLogins(stackRef, readSettings(stackRef.file).raw);
+  const previous = storedResources(state);
+  const { findings } = await planUpdate(loaded, directory, previous).then(
+    ({ settings, plan }) => checkChanges(settings, plan, previous, new Date()),
+    (error: unknown) => (error instanceof ConfigurationError ? error : Promise.reject(error)),
+  );
+  return findings.filter(({ severity }) => severity === "error");
+}
+
+/** Loads the settings, and makes all connections use their SSH logins. */
+export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig) {
+  const directory = findProject(folder)?.programFolder ?? folder;
+  const loaded = loadStack(raw, { stack: label, directory });
+  const { settings } = loaded;
+  resolveSshPathsFrom(directory);
+  useLocalLogins(
+    settings && !hasErrors(loaded.findings)
+      ? Object.keys(settings.servers).map((name) => sshTarget(settings, name))
+      : [],
+  );
+  return { loaded, directory };
+}
+
+/**
+ * Returns the deployed plan, for a command that inspects the network, and warns if the stack file differs from it. If the
+ * state has none or cannot be read, returns the stack file's plan.
+ * @throws ConfigurationError if the stack file is invalid, because the SSH logins come from it
+ */
+export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
+  const state = exportState(stackRef, scaled(20));
+  const resources = await state.then(resourcesOf, (error: unknown) => {
+    if (error instanceof StatusError) throw error;
+    return [];
+  });
+  const applied = appliedSettings<Plan>(resources);
+  const { raw, findings } = readSettings(stackRef.file);
+  const { loaded } = applied ? loadWithLogins(stackRef, raw) : {};
+  const settings = loaded?.settings;
+  if (!applied || !settings || hasErrors([...findings, ...loaded.findings]))
+    return loadPlan({ ...stackRef, state });
+  // For example, the build that still serves after a failed upgrade.
+  const [left] = unplannedWorkloads(applied.plan, resources);
+  if (left !== undefined) {
+    logWarning(
+      `the last update is unfinished and has not deleted ${left}, so this command uses the stack file`,
+    );
+    return loadPlan({ ...stackRef, state });
+  }
+  const edited = pendingSettings(stackRef, resources);
+  if (edited.length > 0)
+    logWarning(
+      `the local settings differ from the deployed ones (${edited[0]}${edited.length > 1 ? `, and ${edited.length - 1} more` : ""}). This command shows what is deployed`,
+    );
+  const plan = withLocalAccess(applied.plan, settings);
+  return { ...withDeployedPartners(plan, resources), deployedChannels: channelsOf(plan, resources) };
+}
+
+/** Returns a line for each setting of the stack file that differs from that of a state's last update. */
+export function pendingSettings(stackRef: StackRef, state: State): string[] {
+  const { raw } = readSettings(stackRef.file);
+  const [applied, { settings }] = [appliedSettings(state), loadWithLogins(stackRef, raw).loaded];
+  if (!applied || !settings) return [];
+  return changedSettingLines(applied.settings, JSON.parse(JSON.stringify(comparableSettings(settings, raw))));
+}
+
+/** The stack files that this command planned like new stacks, because their state could not be read. */
+export const plannedWithoutState = new Set<string>();
+
+/** Reads the planning inputs from the state. If the backend is unavailable, the stack is planned like a new one. */
+async function readDeployed(stackRef: StackRef, loaded: LoadedStack, directory: string) {
+  const { ids, unreadable } = await readImageIds(loaded, directory);
+  const hasBuilds = Object.keys(ids).length + unreadable.length > 0;
+  if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key]))
+    return { resources: [] };
+  const state = await exportState(stackRef, scaled(20)).catch((error: unknown) => {
+    if (error instanceof StatusError) throw error;
+    return undefined;
+  });
+  if (!state) plannedWithoutState.add(stackRef.file);
+  const resources = state?.deployment?.resources ?? [];
+  return {
+    resources,
+    imageIds: hasBuilds ? servingBuilds(ids, resources) : {},
+    ...networkHistory(resources),
+  };
+}
+
+async function runExport(
+  stackRef: StackRef,
+  timeoutSeconds: number,
+  ...options: string[]
+): Promise<StateExport> {
+  const args = ["stack", "export", ...options, "--non-interactive"];
+  const state = JSON.parse(await runPulumi(args, { ...stackRef, timeoutSeconds })) as StateExport;
+  requireFormat(state.deployment?.resources ?? [], `the state of stack ${stackRef.stack}`);
+  return state;
+}
+
+/** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */
+export async function exportState(stackRef: StackRef, timeoutSeconds = 120): Promise<StateExport> {
+  return stackRef.state ?? runExport(stackRef, timeoutSeconds);
+}
+
+/**
+ * Returns a stack whose state and outputs are read with one start of the Pulumi CLI. The state is decrypted if
+ * possible, so use it only in commands that neither print nor store it.
+ */
+export function withSharedState(stackRef: StackRef): StackRef {
+  const state = runExport(stackRef, scaled(30), "--show-secrets").catch(() =>
+    exportState(stackRef, scaled(20)),
+  );
+  // The readers report the failure.
+  state.catch(() => {});
+  return { ...stackRef, state };
+}
+
+/** Reads a stack output with its secrets decrypted. @throws UsageError when the stack or the output cannot be read */
+export async function readOutput<Output>(
+  stackRef: StackRef,
+  name: string,
+  timeoutSeconds = 120,
+): Promise<Output> {
+  const shared = await stackRef.state?.then((state) => outputsOf(state)[name]).catch(() => undefined);
+  if (shared !== undefined) return shared as Output;
+  // A component's outputs are not among the stack outputs unless its program exports them.
+  const args = stackRef.component ? ["stack", "export"] : ["stack", "output", name, "--json"];
+  const done = await callBackend([...args, "--show-secrets"], { ...stackRef, timeoutSeconds });
+  const printed = done.code === 0 ? JSON.parse(done.stdout) : undefined;
+  const output = printed && stackRef.component ? outputsOf(printed)[name] : printed;
+  if (output === undefined)
+    throw new UsageError(
+      `cannot read the output "${name}" of stack ${stackRef.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
+    );
+  return output as Output;
+}
+
+/**
+ * Reads the stack's state again, and stores the result of `edit` unless that is undefined. No other code writes the
+ * state. The read and the write are separate calls of the Pulumi CLI.
+ * @param validated the state that the command's checks and prompt were based on, if the edit depends on them
+ * @throws UsageError if the state differs from `validated`, or cannot be written
+ */
+export async function editState(
+  stackRef: StackRef,
+  edit: (current: StateExport) => StateExport | undefined,
+  validated?: StateExport,
+): Promise<void> {
+  const current = await runExport(stackRef, 120);
+  if (validated && versionOf(validated) !== versionOf(current))
+    throw new UsageError(
+      "the state has changed since this command started, and was not overwritten. Run the command again",
+    );
+  const edited = edit(current);
+  if (!edited) return;
+  const stdin = JSON.stringify(edited);
+  const { code, stdout, stderr } = await callBackend(["stack", "import"], { ...stackRef, stdin });
+  if (code !== 0 && /currently locked|update is currently in progress/.test(stderr))
+    throw new StateLockedError();
+  if (code !== 0) throw new UsageError(`the state could not be written and is unchanged\n${stdout}${stderr}`);
+}

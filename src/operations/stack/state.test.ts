@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { componentType } from "../../state/component.js";
+import { limitedTo, networkOf, type StateResource } from "../../state/export.js";
+import { workloadsIn } from "../recovery/purge-decision.js";
+import { withNewKeys } from "../recovery/rebuild-member.js";
+import { forgetServer } from "./forget-state.js";
+
+/* The state of a user's program, whose resources have the same types as the network's, and similar names. */
+
+const resource =
+  (parent: string) =>
+  (type: string, name: string, rest: Partial<StateResource> = {}): StateResource => ({
+    urn: `urn:pulumi:prod::platform::${parent}${type}::${name}`,
+    type,
+    ...rest,
+  });
+const [theirs, ours] = [resource(""), resource(`${componentType}$`)];
+const server = ours("consortium:server:Server", "s1");
+const others = [
+  theirs("random:index/randomId:RandomId", "network-id", { outputs: { hex: "theirs" } }),
+  theirs("tls:index/privateKey:PrivateKey", "orderer0.example.com-proxy-key", { protect: true }),
+  theirs("docker:index/container:Container", "grafana"),
+];
+const resources = [
+  ...others,
+  theirs(componentType, "chain"),
+  ours("random:index/randomId:RandomId", "fabric-id", { outputs: { hex: "ours" } }),
+  server,
+  theirs("command:local:Command", "load-initial-data", { dependencies: [server.urn] }),
+];
+const state = { deployment: { resources } };
+
+test("the program's resources are not mistaken for the network's ID or workloads", () => {
+  expect([networkOf(state), workloadsIn(state)]).toEqual(["ours", []]);
+});
+
+test("replace does not taint the program's keys", () => {
+  expect(withNewKeys(state, "orderer0.example.com")).toEqual(state);
+});
+
+test("forget keeps the program's commands in the state, so that they do not run again", () => {
+  const { removed, state: after } = forgetServer(state, "s1");
+  expect(removed).toEqual([server]);
+  expect(after.deployment?.resources).toHaveLength(resources.length - 1);
+  expect(after.deployment?.resources?.at(-1)?.dependencies).toEqual([]);
+});
+
+test("updates are limited to the component if the state has one", () => {
+  expect([state, { deployment: { resources: others } }].map((one) => limitedTo(one, {}))).toEqual([
+    { component: true },
+    {},
+  ]);
+});

@@ -1,0 +1,114 @@
+/** The journal: the operations that have started and not finished. The runner writes it, and every command reads it. */
+
+import { z } from "zod";
+import type { StateExport } from "./export.js";
+import { nameIn, resourcesOf } from "./export.js";
+import type { State } from "./records.js";
+import { damaged, formatRecord } from "./records.js";
+
+/** The journal is the output of a component, which exists from a stack's first journaled operation on. */
+export const journalType = "consortium:index:Journal";
+
+const updateMode = z.object({
+  /**
+   * - `volumes`: prepares the servers and creates the volumes. No node changes.
+   * - `recovery`: starts the nodes with their deployed keys.
+   * - `all`: an ordinary update.
+   */
+  scope: z.enum(["volumes", "recovery", "all"]),
+  /** The members that the update leaves unchanged. */
+  held: z.array(z.string()).readonly().optional(),
+  /** An unreachable monitoring server, which the update excludes. */
+  lostServer: z.string().optional(),
+  /** The runner's machine and process. The mode and the lease apply only to updates there, while it runs. */
+  host: z.string(),
+  pid: z.int().min(1),
+});
+
+const entry = z.object({
+  kind: z.string(),
+  /** The last phase that has started. An entry with the phase `done` blocks nothing. */
+  phase: z.string(),
+  /** ISO 8601. */
+  since: z.string(),
+  /** `user@host`. */
+  by: z.string(),
+  /** The command that continues the operation. */
+  next: z.string(),
+  /** What the operation must remember. No secrets. */
+  facts: z.unknown(),
+  /** Set if the phase runs `pulumi up`. */
+  update: updateMode.optional(),
+});
+
+/** The journal as the state and its replicas store it. Each write increments `serial`. */
+export const journalSchema = z.object({ serial: z.int().min(0), entries: z.array(entry).readonly() });
+
+export type Journal = z.output<typeof journalSchema>;
+export type UpdateMode = z.output<typeof updateMode>;
+export type JournalEntry<Facts = unknown> = z.output<typeof entry> & { readonly facts: Facts };
+
+/** @throws StatusError if the journal is invalid */
+export function journalIn(state: State): Journal {
+  const json = state.find(({ type }) => type === journalType)?.outputs?.json;
+  try {
+    return json === undefined ? { serial: 0, entries: [] } : journalSchema.parse(JSON.parse(String(json)));
+  } catch {
+    throw damaged("journal", "invalid");
+  }
+}
+
+/** Returns a state with this journal. Its resource has the parent and the protection of the format's record. */
+export function withJournal(state: StateExport, journal: Journal, now: Date): StateExport {
+  const {
+    urn = "",
+    parent,
+    protect,
+  } = resourcesOf(state).find((one) => nameIn(one.urn) === formatRecord.name) ?? {};
+  const resource = {
+    urn: `${urn.replace(/pulumi:index:Stash::.*/, "")}${journalType}::journal`,
+    type: journalType,
+    ...(parent && { parent }),
+    ...(protect && { protect }),
+    modified: now.toISOString(),
+    outputs: { json: JSON.stringify(journal) },
+  };
+  const others = state.deployment?.resources?.filter(({ type }) => type !== journalType) ?? [];
+  return { ...state, deployment: { ...state.deployment, resources: [...others, resource] } };
+}
+
+/** Returns the entry of one kind of operation. */
+export function entryOf<Facts>({ entries }: Journal, kind: string): JournalEntry<Facts> | undefined {
+  return entries.find((one) => one.kind === kind) as JournalEntry<Facts> | undefined;
+}
+
+/** Returns the unfinished entries, latest first. An earlier one may be waiting for a later one. */
+export function unfinishedIn({ entries }: Journal): JournalEntry[] {
+  return entries.filter(({ phase }) => phase !== "done").toReversed();
+}
+
+/** Checks whether an entry is in a list of `KIND` and `KIND:PHASE`. */
+export function isAmong(
+  list: readonly string[],
+  { kind, phase }: Pick<JournalEntry, "kind" | "phase">,
+): boolean {
+  return list.includes(kind) || list.includes(`${kind}:${phase}`);
+}
+
+/** Describes an unfinished entry, with the command that continues it. */
+export function unfinishedText({ kind, phase, since, by, next }: JournalEntry): string {
+  const what =
+    phase === "hibernated" ? "the network is hibernated" : `${kind} is not finished: it is in phase ${phase}`;
+  return `${what} (since ${since.replace(/\.\d+Z$/, "Z")}, by ${by}). Next: ${next}`;
+}
+
+/** Returns the unfinished restore in a state. After its nodes have started, an update follows the usual rules. */
+export function restoreIn(state: State) {
+  const found = journalIn(state).entries.find((one) => isAmong(["restore", "restore-service"], one));
+  return (
+    found && {
+      isOfNetwork: found.kind === "restore",
+      isBeforeStart: !["verify", "rotate-keys", "delete-previous"].includes(found.phase),
+    }
+  );
+}
