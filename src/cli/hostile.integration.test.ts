@@ -62,7 +62,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   events: () => [],
   firewall: () => [],
   forget: () => ["up1"],
-  hibernate: () => ["--dry-run", "--force"],
+  hibernate: () => ["--dry-run", "--accept=unread-ledger"],
   images: () => [],
   init: (folder) => ["--out", join(folder, hostile), "--servers", hostile],
   logs: () => ["kafka1"],

@@ -454,7 +454,7 @@ const mutating: Record<string, Example> = {
   restart: { args: chaincode, shows: chaincode, prompts: true },
   stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
   start: { args: "kafka1", shows: "to be started: kafka1" },
-  hibernate: { args: "--force", shows: "record these heights and stop", prompts: true },
+  hibernate: { args: "--accept=unread-ledger", shows: "record these heights and stop", prompts: true },
   wake: { args: "", shows: "stack dev: start zookeeper1" },
   "backup create": {
     args: "",

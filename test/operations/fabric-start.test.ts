@@ -35,7 +35,7 @@ function withPartner(stack: FakeStack, confirmedStack: string): FakeStack {
     ...stack.resources,
     storedCommand("partner-check", { stack: "dev", partners: ["Insurer"] }),
   ];
-  vi.stubEnv("CONSORTIUM_IGNORE_PARTNERS", confirmedStack);
+  vi.stubEnv("CONSORTIUM_ACCEPT", `${confirmedStack}:partner-fork`);
   return stack;
 }
 
@@ -58,7 +58,7 @@ test("orderers that lack a peer's block are not restarted", async () => {
 test.each(["", "prod"])(
   "with partners, a cold start of dev is refused with the confirmation %j",
   async (name) => {
-    await withPartner(stoppedWith(current), name).expectRefusal(start, "CONSORTIUM_IGNORE_PARTNERS=dev");
+    await withPartner(stoppedWith(current), name).expectRefusal(start, "CONSORTIUM_ACCEPT=dev:partner-fork");
   },
 );
 

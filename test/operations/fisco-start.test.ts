@@ -119,7 +119,7 @@ test.each<[string, string, () => unknown]>([
 
 test("with the operator's confirmation, an unreachable owner is only a warning", async () => {
   foreign = { observers: ["other"] };
-  vi.stubEnv("CONSORTIUM_IGNORE_PARTNERS", "dev");
+  vi.stubEnv("CONSORTIUM_ACCEPT", "dev:partner-fork");
   expect(await stack.expectSuccess(start)).toContain("warning: node0: is not connected to");
 });
 

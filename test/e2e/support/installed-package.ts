@@ -62,7 +62,7 @@ export class PackageUser {
   /** Returns the command line that runs a program as this user. It does not fork, so a signal reaches the program. */
   commandLine(...argv: readonly string[]): Invocation["argv"] {
     const inherited = Object.entries(process.env).filter(([name]) =>
-      /proxy|^npm_config_cafile$|CERT|^(GOGC|NODE_OPTIONS|NODE_COMPILE_CACHE|PULUMI_SKIP_CHECKPOINTS)$|^CONSORTIUM_(IGNORE_PARTNERS|TIMEOUT_FACTOR)$/i.test(
+      /proxy|^npm_config_cafile$|CERT|^(GOGC|NODE_OPTIONS|NODE_COMPILE_CACHE|PULUMI_SKIP_CHECKPOINTS)$|^CONSORTIUM_(ACCEPT|TIMEOUT_FACTOR)$/i.test(
         name,
       ),
     );

@@ -70,7 +70,7 @@ export const partnersRestored: Scenario = {
       findings.expectOutput(started.stdout + started.stderr, "channel trade: their height is");
       await writeFile(stackFile, written);
       const update = await bank.up("--refresh").then(() => "", String);
-      findings.expectOutput(update, "CONSORTIUM_IGNORE_PARTNERS=bank");
+      findings.expectOutput(update, "CONSORTIUM_ACCEPT=bank:partner-fork");
       await ignoringPartners("bank", () => bank.up("--refresh"));
       await insurer.run("consortium", "hibernate", "--yes");
       await transfer(bank);

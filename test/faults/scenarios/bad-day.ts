@@ -162,6 +162,7 @@ export const badDay: Scenario = {
         const { at, text } = await interruptCommand(stack, { when, delayMs: 0, how: "kill" }, ...restore);
         if (at === undefined) throw new Error(`the restore was not killed:\n${text}`);
         await stack.consortium("restore", "latest", "--abandon", "--yes");
+await testEnv.up();
       });
       await stack.consortium(...restore);
       await expectAccess(stage, stolen, ["mychannel"], "denied");

@@ -40,7 +40,7 @@ test.each<[string, Stored[], Stored[], string]>([
 
 test.each<[string, Stored[], string]>([
   ["all three consenters", [old, current, old], "channel mychannel: their height is 6"],
-  ["two of three consenters", [old, old], "CONSORTIUM_IGNORE_PARTNERS=prod"],
+  ["two of three consenters", [old, old], "CONSORTIUM_ACCEPT=prod:partner-fork"],
   ["one of three consenters", [old], "allowed"],
   ["new orderers", ["lost", "lost", "lost"], "allowed"],
   ["an orderer on Kafka", [newChain("kafka")], "their height is 1"],
