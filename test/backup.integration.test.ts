@@ -37,14 +37,31 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
   /** Saves a file with restic. @returns the snapshot's ID */
   async function save(name: string, id: string, network: string, file: string, content: string | Buffer) {
     writeFileSync(join(folder, file), content);
-    const args = ["backup", "--json", "--quiet", ...snapshotOptions({ stack: "prod", network, id }), file];
+    const args = [
+      "backup",
+      "--json",
+      "--quiet",
+      ...snapshotOptions({ stack: "prod", network, id }),
+      "--tag",
+      id.endsWith("p") ? "partial" : "complete",
+      file,
+    ];
     return String(JSON.parse(await store.repository(name).run(args, { cwd: folder })).snapshot_id);
   }
   const saveData = (id: string, network = "n1") => save(owner, id, network, "ledger", randomBytes(100_000));
   async function create(id: string, network = "n1") {
     const services = [{ name: "peer0", server: "s1" }];
     const snapshots = [{ repository: owner, id: await saveData(id, network), bytes: 1, services }];
-    const manifest: Manifest = { format: 1, id, stack: "prod", network, project: "", snapshots, blocks: [] };
+    const manifest: Manifest = {
+      format: 1,
+      id,
+      stack: "prod",
+      network,
+      project: "",
+      snapshots,
+      blocks: [],
+      gaps: [],
+    };
     await save("stack", id, network, "manifest.json", JSON.stringify(manifest));
   }
   const ids = async () => (await listBackups(store, "prod")).map(({ id }) => id);
@@ -121,6 +138,13 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
       "backup:4",
       "backup:5",
     ]);
+  });
+
+  test("never prefers a partial backup to a complete one, and deletes it after the next complete one", async () => {
+    await create("3p");
+    await create("4p");
+    expect((await readBackup(store, "prod", "latest")).manifest.id).toBe("4");
+    expect((await planPrune(store, "prod")).removed.map(({ id }) => id)).toEqual(["3p"]);
   });
 
   test("removes the lock of a killed command", async () => {

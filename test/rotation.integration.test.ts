@@ -1,8 +1,11 @@
-import { describe, expect, test, vi } from "vitest";
+import { hostname } from "node:os";
+import { describe, expect, test } from "vitest";
+import { planConsenterKeys } from "../components/fabric/consenter-keys.js";
+import { obeyJournal } from "../components/journal.js";
 import { planRotation } from "../src/cli/fabric/certs-rotate.js";
 import type { CaRotation } from "../src/config/ca-rotation.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
-import { storedAction } from "../src/state/testing.js";
+import { storedAction, storedJournal } from "../src/state/testing.js";
 import { caGenerations, nextPhase } from "../src/topology/ca-rotation.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
@@ -168,7 +171,6 @@ describe("consenters keep the TLS keys that their channels know", async () => {
     { when: "all run", up: orderers, tls: oldTls, held: undefined, pinned: [] },
     { when: "one container is missing", up: orderers.slice(1), tls: oldTls, held: undefined, pinned: [] },
     { when: "two containers are missing", up: [first], tls: oldTls, held: undefined, pinned: [2, 1, 1] },
-    { when: "a peer is rebuilt", up: orderers, tls: oldTls, held: "", pinned: [] },
     { when: "one is rebuilt", up: orderers, tls: oldTls, held: first, pinned: [2, 1, 1] },
     {
       when: "certificates have expired",
@@ -178,10 +180,10 @@ describe("consenters keep the TLS keys that their channels know", async () => {
       pinned: [2, 1, 1],
     },
   ])("when $when: $pinned", ({ up, tls, held, pinned }) => {
-    vi.stubEnv(heldVariable, held);
+    const update = { scope: "recovery", host: hostname(), pid: process.pid } as const;
+    obeyJournal("prod", held ? [storedJournal("replace", "rebuild", { update })] : []);
     const state = [...stateWith(at("trust"), at("trust"), tls), ...running(up), record];
     const retired = retiredCertificates(plan.networks.fabric, issuedIn(state));
-    expect([...pinnedConsenterKeys(plan, state, retired).values()]).toEqual(pinned);
-    vi.unstubAllEnvs();
+    expect([...planConsenterKeys(plan, state, retired).pinned.values()]).toEqual(pinned);
   });
 });

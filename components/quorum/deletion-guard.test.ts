@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, test, vi } from "vitest";
 import { deletionSocket, requestDeletion } from "../../src/actions/gates/deletion.js";
+import { runningUpdate } from "../../src/actions/running-update.js";
 import type { GateMember } from "../../src/actions/specs.js";
 import { serveDeletions } from "./deletion-guard.js";
 
@@ -31,7 +32,7 @@ test("the running Pulumi program allows or rejects each deletion separately", as
   await expect(request(network)).rejects.toThrow("1 of 3 would be left");
   await request(network, "a removed quorum");
   expect(check.mock.calls).toEqual([[member], [member]]);
-  expect(runningProgram(network)).toMatch(new RegExp(` ${process.pid}$`));
+  expect(runningUpdate(network).process).toMatch(new RegExp(` ${process.pid}$`));
 });
 
 test("a deletion is rejected if the Pulumi program exits during the check", async () => {

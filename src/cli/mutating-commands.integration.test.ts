@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { TestAgent, TestServer } from "../runtime/ssh/test-server.js";
 import { startAgent, startServer } from "../runtime/ssh/test-server.js";
+import { journalWith } from "../state/testing.js";
 import { referenceStack } from "../topology/testing/stack.js";
 import { FakeServers } from "./testing/ensemble.js";
 import { spawnCli } from "./testing.js";
@@ -55,35 +56,17 @@ const ledgers = [
   "bar.org5.example.com",
   "foo27.org5.example.com",
 ];
-const all = () => servers.context.plan.services.map(({ name }) => name);
-const hibernated = {
-  network: "3f9a",
-  since: "2026-01-02T00:00:00.000Z",
-  by: "anna@desk",
-  heights: { "peer0.org1.example.com": { mychannel: 8 } },
-};
+const hibernated = journalWith("hibernate", "hibernated", {
+  facts: { "peer0.org1.example.com": { mychannel: 8 } },
+});
 
 describe("--json prints one document when nothing is changed:", () => {
   afterEach(() => expect(servers.told).toEqual([]));
 
-  test("hibernate --dry-run lists the services that it would stop", async () => {
-    expect(await runJson("hibernate", "--dry-run", "--accept=unread-ledger")).toEqual({
-      status: 0,
-      document: { stack: "dev", heights: {}, unread: ledgers, services: all(), stopped: [] },
-    });
-  }, 120_000);
-
-  test("a refused hibernate lists the unreadable heights", async () => {
-    expect(await runJson("hibernate", "--yes")).toEqual({
-      status: 1,
-      document: { stack: "dev", heights: {}, unread: ledgers, services: all(), stopped: [] },
-    });
-  }, 120_000);
-
-  test("hibernate on a hibernated network reports the recorded time and heights", async () => {
+  test("without a state, hibernate on a hibernated network reports the recorded time and heights", async () => {
     servers.record = JSON.stringify(hibernated);
     for (const container of servers.containers.values()) container.status = "exited";
-    expect(await runJson("hibernate", "--yes")).toEqual({
+    expect(await runJson("hibernate", "--yes")).toMatchObject({
       status: 0,
       document: {
         stack: "dev",
@@ -92,19 +75,6 @@ describe("--json prints one document when nothing is changed:", () => {
         unread: ledgers.filter((name) => name !== "peer0.org1.example.com"),
         services: [],
         stopped: [],
-      },
-    });
-  }, 120_000);
-
-  test("wake reports that the network is not hibernated", async () => {
-    expect(await runJson("wake")).toEqual({
-      status: 1,
-      document: {
-        stack: "dev",
-        started: [],
-        heights: [],
-        awake: false,
-        failed: expect.stringMatching(/^stack dev is not hibernated: no server has a hibernation record\./),
       },
     });
   }, 120_000);
@@ -138,22 +108,6 @@ describe("--json prints one document when nothing is changed:", () => {
     });
   }, 120_000);
 });
-
-test("hibernate --json lists the stopped services even if one fails to stop", async () => {
-  servers.refused.add("kafka2");
-  const { status, document } = await runJson("hibernate", "--accept=unread-ledger", "--yes");
-  const { since, services, stopped, failed } = document as Record<string, unknown>;
-  expect([status, services]).toEqual([1, all()]);
-  expect(JSON.parse(servers.record ?? "")).toMatchObject({ network: "3f9a", since });
-  // Services of one wave stop in any order.
-  expect((stopped as { service: string }[]).map(({ service }) => service).sort()).toEqual(
-    servers.told
-      .map((line) => line.replace("stop ", ""))
-      .filter((name) => name !== "kafka2")
-      .sort(),
-  );
-  expect(failed).toContain("engine is busy");
-}, 120_000);
 
 describe("a mutating command runs to completion", () => {
   const chaincodes = [

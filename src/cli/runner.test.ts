@@ -9,7 +9,7 @@ import { newChain, storedNetwork } from "../actions/fabric/testing/stored-networ
 import { readRecordScript } from "../actions/records/server-record.js";
 import type { StackInput } from "../config/schema.js";
 import type { OpenVolume } from "../runtime/volume.js";
-import { storedCommand } from "../state/testing.js";
+import { journalWith, storedCommand } from "../state/testing.js";
 import {
   channelRoot,
   configSignature,
@@ -69,8 +69,11 @@ vi.mock("../operations/stack/current-state.js", async () => {
     { urn: "::network-id", type: "random:index/randomId:RandomId", outputs: { hex: "3f9a" } },
     testing.storedCommand("teardown", { servers }),
   ];
+  const state = () => ({ deployment: { resources: [...resources, ...stubs.resources] } });
   return {
-    readCurrentState: async () => ({ deployment: { resources: [...resources, ...stubs.resources] } }),
+    readCurrentState: async () => state(),
+    readDeployedState: async () => ({ state: state(), network: "3f9a" }),
+    refuseStaleComparison: async () => {},
   };
 });
 vi.mock("../runtime/ssh/dial.js", () => ({
@@ -146,12 +149,7 @@ beforeEach(async () => {
   stubs.healthy = false;
   servers = new FakeServers();
   servers.containers.set("kafka1", { status: "exited" });
-  servers.record = JSON.stringify({
-    network: "3f9a",
-    since: "2026-01-02T00:00:00.000Z",
-    by: "anna@desk",
-    heights: {},
-  });
+
   writes.length = 0;
 });
 afterEach(async () => {
@@ -263,16 +261,11 @@ function exportCredentials(): void {
 
 /** Records an interrupted migration on every server. */
 function interruptMigration(phase: string): void {
-  const record = {
-    network: "3f9a",
-    since: "2026-01-02T00:00:00.000Z",
-    by: "anna@desk",
-    direction: "to raft",
-    phase,
-  };
-  const reading = readRecordScript("migration", "dev");
-  servers.read = (script) =>
-    script === reading ? `network 3f9a\nrecord ${JSON.stringify(record)}\n` : undefined;
+  servers.record = JSON.stringify(journalWith("migrate", phase, { facts: { direction: "to raft" } }));
+}
+
+function hibernate(): void {
+  servers.record = JSON.stringify(journalWith("hibernate", "hibernated"));
 }
 
 /** Reports a bootstrapped quorum, in which only the volume of `lost` is missing. */
@@ -454,8 +447,8 @@ const mutating: Record<string, Example> = {
   restart: { args: chaincode, shows: chaincode, prompts: true },
   stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
   start: { args: "kafka1", shows: "to be started: kafka1" },
-  hibernate: { args: "--accept=unread-ledger", shows: "record these heights and stop", prompts: true },
-  wake: { args: "", shows: "stack dev: start zookeeper1" },
+  hibernate: { args: "--accept=unread-ledger", shows: "there are no heights to record", prompts: true },
+  wake: { args: "", shows: "stack dev: start zookeeper1", given: hibernate },
   "backup create": {
     args: "",
     shows: "start kafka1 after an interrupted backup",
@@ -653,6 +646,7 @@ test.each([
   async ({ line, status, event }) => {
     servers.elect("LFF");
     servers.refused.add("kafka1");
+    if (line === "wake") hibernate();
     const result = await run(`${line} --json`);
     expect([result.status, JSON.parse(result.stdout)]).toMatchObject([status, { stack: "dev" }]);
     expect([...servers.told, ...writes]).not.toEqual([]);
@@ -669,14 +663,6 @@ test("purge deletes no volume of a stack that has partners", async () => {
 
 test("exec does not parse the options that belong to the command it runs", async () => {
   await expect(run("exec kafka2 tool prune --yes")).rejects.toThrow("put -- before the program");
-});
-
-test("wake --accept lower-heights retains the hibernation record when it cannot acquire the lease", async () => {
-  const { record } = servers;
-  const context = await import("../operations/command-context.js");
-  vi.spyOn(context, "withQuorumLock").mockRejectedValueOnce(new Error("the lease is held"));
-  expect(await run("wake --accept lower-heights")).toMatchObject({ status: 1, stdout: expect.stringContaining("is held") });
-  expect(servers.record).toBe(record);
 });
 
 describe("the help", () => {

@@ -1,4 +1,6 @@
 import { actionCommand } from "./applied.js";
+import type { Journal, JournalEntry } from "./journal.js";
+import { journalType } from "./journal.js";
 
 const stored = (type: string, name: string, outputs: Readonly<Record<string, unknown>>) => ({
   ...{ urn: `urn:pulumi:prod::consortium::${type}::${name}`, name, type },
@@ -15,3 +17,22 @@ export const storedCommand = (action: string, spec: object, name = action) =>
 
 /** Returns a status record, as a state has it. */
 export const storedRecord = (name: string, input: object) => stored("pulumi:index:Stash", name, { input });
+
+/** Returns a journal with one entry. */
+export function journalWith(kind: string, phase: string, more: Partial<JournalEntry> = {}): Journal {
+  const started = { since: "2026-01-02T00:00:00.000Z", by: "anna@desk" };
+  return {
+    serial: 1,
+    entries: [{ kind, phase, ...started, next: `npx consortium ${kind} --stack dev`, facts: {}, ...more }],
+  };
+}
+
+/** Returns the resource of {@link journalWith}. */
+export function storedJournal(...entry: Parameters<typeof journalWith>) {
+  return {
+    urn: "::journal",
+    name: "journal",
+    type: journalType,
+    outputs: { json: JSON.stringify(journalWith(...entry)) },
+  };
+}

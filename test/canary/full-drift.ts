@@ -66,6 +66,5 @@ function driftedServer({ containers }: Desired, server: string): ActualServer {
       holds: {},
       bootstrapped: {},
     },
-    power: "awake",
   };
 }

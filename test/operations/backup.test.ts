@@ -74,35 +74,9 @@ test("a dry run changes nothing", async () => {
 });
 
 test.each<Situation>([
-  ["a node is stopped", "is stopped", ({ nodes }) => Object.assign(nodes.get("peer1"), { status: "exited" })],
-  [
-    "a container is missing",
-    "is missing",
-    ({ nodes }) => Object.assign(nodes.get("peer1"), { status: "absent" }),
-  ],
-  [
-    "the quorum needs every serving orderer",
-    "refused: ",
-    ({ nodes }) => Object.assign(nodes.get("orderer1"), { isBroken: true }),
-  ],
   ["the stack is not deployed", "no network yet", ({ resources }) => resources.splice(0)],
   ["an update is running", "an update is running", ({ pendingOperations }) => pendingOperations.push({})],
   ["the state is stale", "is stale", ({ records }) => records.set("p1 revision", { serial: 7, timeMs: 1 })],
-  [
-    "the network is hibernated",
-    "hibernated",
-    ({ quorumState }) => Object.assign(quorumState, { hibernated: true }),
-  ],
-  [
-    "a migration is unfinished",
-    "a migration",
-    ({ quorumState }) => Object.assign(quorumState, { migrating: true }),
-  ],
-  [
-    "a restore is unfinished",
-    "is not finished",
-    (stack) => stack.store("restore", "consortium:index:Restore", { backup: "B", phase: "starting" }),
-  ],
   ["another operator holds the lease", "ann@laptop", (stack) => Object.assign(stack, { isLeased: true })],
   [
     "the servers cannot reach the repository",

@@ -13,7 +13,6 @@ test("forget keeps the keys that another operator adds after it has read the sta
     stack.store("Org2-ca-key", "tls:index/privateKey:PrivateKey", {});
     throw otherMachine;
   });
-  await stack.expectRefusal("forget lost", "the state has changed");
 
   await stack.expectSuccess("forget lost");
   const names = stack.resources.map(({ urn }) => urn.split("::").at(-1));

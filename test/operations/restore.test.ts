@@ -1,6 +1,8 @@
+import { randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
+import { acceptedIn } from "../../src/actions/risks.js";
 import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js";
 import { ofAnyRestore, ofNetworkRestore, oldServer, shareTrade, staleState } from "./support/refusals.js";
 import { FakeStack, type Situation, stackWithBackup } from "./support/stack.js";
@@ -9,13 +11,12 @@ import { stacks } from "./support/stacks.js";
 /** Returns the phases of the last command: its changes, without repetitions for each node. */
 function phasesOf({ effects }: FakeStack): string[] {
   return effects
-    .matching(/^(import|discard|create|download|move|up)/)
+    .matching(/^(set|discard|create|download|move|up|delete previous)/)
     .map((effect) => effect.replace(/ \w+\d$/, ""))
     .filter((effect, index, all) => effect !== all[index - 1]);
 }
 
-const filling = ["import writing", "create volumes", "download", "import written", "move", "import starting"];
-const starting = ["up", "import running", "import state"];
+const filling = ["create volumes", "download", "move", "up"];
 
 /** All orderers get the same log, and no node gets the inconsistent snapshot of the first pass. */
 const restored = {
@@ -38,11 +39,12 @@ describe("a restore onto new servers", () => {
     const stack = await lostNetwork();
     stack.resources = [];
     expect(await stack.expectSuccess(restore)).toContain("compared block hashes: 2, all equal");
-    expect(phasesOf(stack)).toEqual([...filling, ...starting]);
+    expect(phasesOf(stack)).toEqual(filling);
     expect(Object.fromEntries(stack.storage.contents)).toEqual(restored);
     expect(stack.resources.map(({ urn }) => urn.split("::").at(-1))).toEqual([
       "consortium-dev",
       "network-id",
+      "journal",
     ]);
   });
 
@@ -65,18 +67,14 @@ describe("a restore onto new servers", () => {
     const stack = await lostNetwork();
     shareTrade(stack);
     await stack.expectRefusal(`${restore} --partner-height trade=11`, "forks the chain");
-    expect(process.env.CONSORTIUM_IGNORE_PARTNERS).toBe("");
+    stack.effects.before("up", () => expect(acceptedIn("dev")).toEqual(["partner-fork"]));
     await stack.expectSuccess(`${restore} --partner-height trade=10`);
-    expect(process.env.CONSORTIUM_IGNORE_PARTNERS).toBe("dev");
+    expect(acceptedIn("dev")).toEqual([]);
   });
 
   test.each<Situation>([
     ["a disk is too small", "too little disk space", ({ storage }) => Object.assign(storage, { freeKiB: 1 })],
-    [
-      "the volumes are not created",
-      "did not create the volumes",
-      ({ effects }) => effects.fail("create volumes"),
-    ],
+    ["the volumes are not created", "cannot create volumes", ({ effects }) => effects.fail("create volumes")],
     [
       "data appears in a volume",
       "never overwrites",
@@ -85,13 +83,13 @@ describe("a restore onto new servers", () => {
     [
       "downloaded data disappears",
       "was deleted",
-      ({ effects, storage }) => effects.before("import written", () => storage.staged.clear()),
+      ({ effects, storage }) => effects.before("import move", () => storage.staged.clear()),
     ],
   ])("moves no data and starts no node if %s", async (_, reason, arrange) => {
     const stack = await lostNetwork();
     arrange(stack);
     await stack.expectFailure(restore, reason);
-    expect(stack.effects.matching(/^(move|up|import starting)/)).toEqual([]);
+    expect(stack.effects.matching(/^(move|up|import start)/)).toEqual([]);
   });
 
   test.each<Situation>([
@@ -111,12 +109,11 @@ describe("a restore onto new servers", () => {
     await stack.expectFailure(restore, reason);
   });
 
-  test("applies pending key rotations before it removes its marker", async () => {
+  test("applies pending key rotations before it ends", async () => {
     const stack = await lostNetwork();
     stack.pendingUpdates = 3;
-    stack.effects.before("import state", () => expect(stack.marker?.phase).toBe("running"));
     await stack.expectSuccess(restore);
-    expect(stack.effects.all.slice(-4)).toEqual(["import running", "up", "up", "import state"]);
+    expect(stack.effects.all.slice(-4)).toEqual(["import rotate-keys", "up", "up", "import state"]);
   });
 
   test("deletes a later revision from a reused server", async () => {
@@ -132,12 +129,12 @@ describe("a restore in place", () => {
   const ledgerCheck = () => vi.spyOn(fabricCommandHooks, "storedRevocations");
 
   test.each(["raft", "kafka", "fisco"] as const)(
-    "of %s saves the state and blocks updates before it deletes data",
+    "of %s saves the state, and keeps the data until the restored nodes run",
     async (type) => {
       const stack = await stackWithBackup(stacks[type]);
       const services = stack.storage.contents.size;
       await stack.expectSuccess(restore);
-      expect(phasesOf(stack)).toEqual(["import discarding", "discard", ...filling, ...starting]);
+      expect(phasesOf(stack)).toEqual(["set aside", "discard", ...filling, "delete previous"]);
       expect(stack.storage.contents.size).toBe(services);
       expect(readdirSync(join(stack.folder, ".consortium")).join()).toContain("dev-before-restore");
     },
@@ -153,9 +150,9 @@ describe("a restore in place", () => {
     ...ofNetworkRestore,
     staleState,
     [
-      "only reading all data shows damage",
+      "the previous data does not fit, and only reading all data shows damage",
       "a pack is damaged",
-      ({ storage }) => Object.assign(storage, { damage: "data" }),
+      ({ storage }) => Object.assign(storage, { damage: "data", freeKiB: 1 }),
     ],
     [
       "the servers cannot reach the repository",
@@ -175,7 +172,7 @@ describe("a restore in place", () => {
     [
       "the state changes during the checks",
       "the state has changed",
-      (stack) => ledgerCheck().mockImplementation(async () => void stack.store("new", "any", {})),
+      (stack) => ledgerCheck().mockImplementation(async () => void stack.store(randomUUID(), "any", {})),
     ],
     [
       "a lost state may have had later revocations",
@@ -208,13 +205,13 @@ describe("a restore in place", () => {
       await stack.expectSuccess("backup create");
       revoke(eve);
       stack.effects.fail(effect);
-      await stack.expectFailure(restore, "run the command again, without --discard-data");
+      await stack.expectFailure(restore, "then run: npx consortium restore 2");
 
       await stack.expectSuccess("restore latest");
-      expect(phasesOf(stack).filter((phase) => !/^(import|create)/.test(phase))).toEqual(repeated);
+      expect(phasesOf(stack).filter((phase) => !/^(delete|create)/.test(phase))).toEqual(repeated);
       expect(Object.fromEntries(stack.storage.contents)).toEqual(restored);
-      expect(stack.resources.at(-1)?.outputs).toEqual({ input: { certificates: [], revoked: [eve] } });
-      expect(stack.marker).toBeUndefined();
+      expect(stack.resources.at(-2)?.outputs).toEqual({ input: { certificates: [], revoked: [eve] } });
+      expect(stack.journal).toEqual([]);
     },
   );
 });
@@ -239,8 +236,16 @@ describe("a restore of one service", () => {
     const stack = await lostPeer();
     await stack.expectSuccess(restore);
     expect(stack.effects.all).toEqual([
-      ...["import writing", "delete volumes on p1", "create volumes", "remove peer0", "download peer0"],
-      ...["import written", "move peer0", "import starting", "up --refresh"],
+      ...["import reset", "delete volumes on p1", "import volumes", "pulumi refresh", "create volumes"],
+      ...[
+        "import download",
+        "download peer0",
+        "import move",
+        "move peer0",
+        "import start",
+        "up --refresh",
+        "import state",
+      ],
     ]);
     expect(stack.storage.contents.get("peer0")).toBe("stopped peer0");
   });
@@ -264,6 +269,11 @@ describe("a restore of one service", () => {
       "another history",
       ({ nodes }) => Object.assign(nodes, { history: "fork" }),
     ],
+    [
+      "no node confirms the history",
+      "--accept unverified-history",
+      () => vi.spyOn(fabricCommandHooks, "blockIn").mockRejectedValue(new Error("no peer responds")),
+    ],
     ["the stack has no state", "has no state", ({ resources }) => resources.splice(0)],
   ])("changes nothing if %s", async (_, reason, arrange) => {
     const stack = await lostPeer();
@@ -277,7 +287,7 @@ describe("a restore of one service", () => {
     await stack.expectRefusal("restore latest orderer2.example.com", "must not return with an older log");
   });
 
-  test.each(["import written", "move peer0", "up --refresh"])(
+  test.each(["import move", "move peer0", "up --refresh"])(
     "resumes after a failed %s, and deletes no volume again",
     async (effect) => {
       const stack = await lostPeer();
@@ -291,10 +301,9 @@ describe("a restore of one service", () => {
 
   test("excludes other restores until it is abandoned, which deletes its download", async () => {
     const stack = await lostPeer();
-    stack.effects.fail("import written");
+    stack.effects.fail("import move");
     await stack.run(restore);
-    for (const other of ["restore latest", "restore latest peer1.org1.example.com"])
-      await stack.expectRefusal(other, "the restore of peer0.org1.example.com is not finished");
+    await stack.expectRefusal("restore latest peer1.org1.example.com", "restore-service is not finished");
     await stack.expectSuccess(`${restore} --abandon`);
     expect(stack.effects.all).toEqual(["end job peer0", "import state"]);
     expect(stack.storage.staged.size).toBe(0);

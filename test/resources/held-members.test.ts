@@ -1,9 +1,20 @@
-import { expect, test } from "vitest";
+import { hostname } from "node:os";
+import { expect, test, vi } from "vitest";
+import * as previousState from "../../components/previous-state.js";
+import { storedJournal } from "../../src/state/testing.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 test("changes to the image, environment and labels are ignored only for members whose update is deferred by `replace`", async () => {
-  process.env[heldVariable] = "orderer1.example.com";
+  const update = {
+    scope: "recovery",
+    held: ["orderer1.example.com"],
+    host: hostname(),
+    pid: process.pid,
+  } as const;
+  vi.spyOn(previousState, "readPreviousState").mockResolvedValue([
+    storedJournal("replace", "rebuild", { update }),
+  ]);
   const all = await runProgram("test", referencedStack());
   const ignored = (name: string) => all.find((one) => one.name === `test-${name}`)?.ignoreChanges;
   expect(ignored("orderer1.example.com")).toEqual(

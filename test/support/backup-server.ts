@@ -12,6 +12,8 @@ import { run } from "../../src/runtime/process.js";
 export interface BackupServer {
   /** The value for `backup.repository`. */
   readonly repository: string;
+  /** With the protocol `restic`, `repository` is append-only, and this is the value for `backup.prune`. */
+  readonly prune: { readonly repository: string } | undefined;
   /** The credentials for S3. */
   readonly env: Readonly<Record<string, string>>;
   /** The credentials for SFTP. */
@@ -28,26 +30,30 @@ export interface BackupServer {
 }
 
 /** Starts rclone as a server on a free port, and puts restic on this process's PATH. */
-export async function startBackupServer(protocol: "s3" | "sftp", address: string): Promise<BackupServer> {
+export async function startBackupServer(
+  protocol: "s3" | "sftp" | "restic",
+  address: string,
+): Promise<BackupServer> {
   const tools = await ensureBackupTools(() => {});
   process.env.PATH = `${tools}${delimiter}${process.env.PATH}`;
   const root = await mkdtemp(join(tmpdir(), "consortium-backend-"));
   const directory = join(root, "backups", "network");
   await mkdir(directory, { recursive: true });
-  const { options, ...credentials } = protocol === "s3" ? s3Credentials() : await sftpCredentials(root);
-  const server = spawn("rclone", ["serve", protocol, root, "--addr", `${address}:0`, ...options], {
-    stdio: ["ignore", "ignore", "pipe"],
-  });
-  const exited = once(server, "exit");
-  const endpoint = await new Promise<string>((resolve, reject) => {
-    createInterface({ input: server.stderr }).on("line", (line) => {
-      const [found] = /\d+(\.\d+){3}:\d+/.exec(line) ?? [];
-      if (found) resolve(found);
-    });
-    exited.then(() => reject(new Error("rclone did not start")), reject);
-  });
+  const { options, ...credentials } = await {
+    s3: s3Credentials,
+    sftp: sftpCredentials,
+    restic: () => ({ env: {}, options: ["--append-only"] }),
+  }[protocol](root);
+  const { server, exited, endpoint } = await serve(protocol, root, address, options);
+  const unrestricted = protocol === "restic" ? await serve(protocol, root, "127.0.0.1", []) : undefined;
+  const base = {
+    s3: `s3:http://${endpoint}`,
+    sftp: `sftp://backup@${endpoint}/`,
+    restic: `rest:http://${endpoint}`,
+  };
   return {
-    repository: `${protocol === "s3" ? `s3:http://${endpoint}` : `sftp://backup@${endpoint}/`}/backups/network`,
+    repository: `${base[protocol]}/backups/network`,
+    prune: unrestricted && { repository: `rest:http://${unrestricted.endpoint}/backups/network` },
     ...credentials,
     tools,
     directory,
@@ -57,6 +63,7 @@ export async function startBackupServer(protocol: "s3" | "sftp", address: string
         env: credentials.env,
       }),
     async close() {
+      unrestricted?.server.kill("SIGKILL");
       server.kill("SIGKILL");
       await exited;
       await rm(root, { recursive: true });
@@ -74,4 +81,19 @@ async function sftpCredentials(root: string) {
   for (const path of [client, host]) await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", path]);
   const ssh = { key: await readFile(client, "utf8"), hostKey: await readFile(`${host}.pub`, "utf8") };
   return { env: {}, ssh, options: ["--authorized-keys", `${client}.pub`, "--key", host] };
+}
+
+async function serve(protocol: string, root: string, address: string, options: readonly string[]) {
+  const server = spawn("rclone", ["serve", protocol, root, "--addr", `${address}:0`, ...options], {
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  const exited = once(server, "exit");
+  const endpoint = await new Promise<string>((resolve, reject) => {
+    createInterface({ input: server.stderr }).on("line", (line) => {
+      const [found] = /\d+(\.\d+){3}:\d+/.exec(line) ?? [];
+      if (found) resolve(found);
+    });
+    exited.then(() => reject(new Error("rclone did not start")), reject);
+  });
+  return { server, exited, endpoint };
 }

@@ -111,26 +111,6 @@ test("accepting a loss has no effect in a quorum whose members must never start 
   ).toThrow("If the data is lost: Take it out.");
 });
 
-test("members of a hibernated network are not replaced, and the error gives a remedy", () => {
-  const awake = kept(all, { 1: "data", 2: "data", 3: "data" });
-  expect(() => refuseHibernated(quorum, awake)).not.toThrow();
-  const hibernated = kept(all, { 1: "data", 2: "data", 3: "data" });
-  hibernated.kept.set("k2", { volumes: {}, accepted: [], hibernated: true });
-  const found = { ...hibernated, hibernationFile: hibernationFile("prod") };
-  expect(() => refuseHibernated(quorum, found)).toThrow(
-    "kafka: the network is hibernated (/var/lib/consortium/prod/hibernation.json on k2); nothing was changed.\nNext: npx consortium wake   then run pulumi up again.",
-  );
-});
-
-test("members of a network that is being migrated are not replaced, and the error gives a remedy", () => {
-  const still = kept(all, { 1: "data", 2: "data", 3: "data" });
-  expect(() => refuseMigrating(quorum, still)).not.toThrow();
-  still.kept.set("k2", { volumes: {}, accepted: [], migrating: true });
-  expect(() => refuseMigrating(quorum, still)).toThrow(
-    "kafka: a migration of the network is not finished (/var/lib/consortium/prod/migration.json on k2)",
-  );
-});
-
 test("a member changes if its container is absent or has a different spec", () => {
   const health: Health = {
     rules: brokerRules,

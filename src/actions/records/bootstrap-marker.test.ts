@@ -70,16 +70,6 @@ test("a bootstrap marker is read back unchanged, is readable only by root and le
   expect(statSync(join(bootstrapped, "kafka.json")).mode & 0o777).toBe(0o600);
 });
 
-test("`migrating` is set while migration.json records a phase other than `done`", () => {
-  const file = join(root, "var/lib/consortium/prod/migration.json");
-  const migrating = () => parseStoredState(run(readScript(quorum, [], root))).migrating;
-  expect(migrating()).toBeUndefined();
-  writeFileSync(file, JSON.stringify({ phase: "copy" }));
-  expect(migrating()).toBe(true);
-  writeFileSync(file, JSON.stringify({ phase: "done" }));
-  expect(migrating()).toBeUndefined();
-});
-
 test("each volume is reported as absent, empty or holding data", () => {
   mkdirSync(join(root, "volumes/empty"), { recursive: true });
   mkdirSync(join(root, "volumes/full/version-2"), { recursive: true });

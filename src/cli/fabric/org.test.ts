@@ -63,7 +63,7 @@ async function importing(files: Readonly<Record<string, string>>, path = "sent.j
       { channel: ["trade"], ...options },
       () => {},
     );
-    await outcome.change?.apply((_waves, work) => work());
+    await outcome.change?.apply();
   };
   return {
     run,

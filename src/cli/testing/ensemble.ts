@@ -1,6 +1,6 @@
 import { Duplex, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
-import { readRecordScript, writeRecordScript } from "../../actions/records/server-record.js";
+import { readRecordScript } from "../../actions/records/server-record.js";
 import type { StackInput } from "../../config/schema.js";
 import type { CommandContext } from "../../operations/command-context.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
@@ -25,7 +25,7 @@ export class FakeServers {
   readonly broken = new Set<string>();
   /** Services for which every Docker command fails. */
   readonly refused = new Set<string>();
-  /** The hibernation record, identical on every server. */
+  /** The journal's replica, identical on every server. */
   record: string | undefined;
   /** The output of other read-only scripts. Returns undefined for any other script. */
   read: (script: string) => string | undefined = () => undefined;
@@ -95,18 +95,14 @@ export class FakeServers {
   #runScript(script: string): ExecResult {
     const { stack } = this.context.plan;
     const ok = { code: 0, stdout: "", stderr: "" };
-    if (script === readRecordScript("hibernation", stack)) {
+    if (script === readRecordScript("journal", stack)) {
       const record = this.record === undefined ? "" : `record ${this.record}\n`;
       return { ...ok, stdout: `network 3f9a\n${record}` };
     }
     const stdout = this.read(script);
     if (stdout !== undefined) return { ...ok, stdout };
     this.writes.push(script);
-    if (script.includes("lease-")) return ok;
-    this.record =
-      script === writeRecordScript("hibernation", stack, undefined)
-        ? undefined
-        : /^printf .* '(\{.*\})' >/m.exec(script)?.[1];
+    if (script.includes("journal.json")) this.record = /^printf .* '(\{.*\})' >/m.exec(script)?.[1];
     return ok;
   }
 

@@ -1,9 +1,8 @@
 import { execFileSync } from "node:child_process";
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { writeRecordScript } from "../../actions/records/server-record.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { inspectionScript, parseInspection } from "./server-inspection.js";
@@ -88,16 +87,6 @@ describe("parsing the inspection output", () => {
     );
   });
 
-  test("only a hibernation record of the server's current network is reported", () => {
-    const record = `record {"network":"3f9a","since":"2026-01-02T03:04:05.000Z","by":"anna@desk","heights":{}}`;
-    expect(parseInspection(`network 3f9a\n${record}\n`).sleep).toEqual({
-      since: "2026-01-02T03:04:05.000Z",
-      by: "anna@desk",
-    });
-    expect(parseInspection(`network 77aa\n${record}\n`).sleep).toBeUndefined();
-    expect(parseInspection("network 3f9a\n").sleep).toBeUndefined();
-  });
-
   test("an unexpected line is an error", () => {
     expect(() => parseInspection("sudo: a password is required")).toThrow(
       "unexpected line in the inspection output: sudo",
@@ -159,28 +148,6 @@ esac`);
       "tlsca.org1.example.com",
       "peer0.org1.example.com tls",
     ]);
-  });
-
-  test("reports the hibernation record", () => {
-    mkdirSync(join(bin, "var/lib/consortium/dev"), { recursive: true });
-    writeFileSync(join(bin, "var/lib/consortium/dev/owner"), "3f9a\n");
-    const record = { network: "3f9a", since: "2026-01-02T03:04:05.000Z", by: "anna@desk", heights: {} };
-    execFileSync("sh", ["-s"], { input: writeRecordScript("hibernation", "dev", record, bin) });
-    expect(probe("exit 0").sleep).toEqual({ since: "2026-01-02T03:04:05.000Z", by: "anna@desk" });
-    expect(probe("exit 1")).toMatchObject({
-      engineProblem: "no response within 20 s",
-      sleep: { by: "anna@desk" },
-    });
-  });
-
-  test("reports the migration record", () => {
-    mkdirSync(join(bin, "var/lib/consortium/dev"), { recursive: true });
-    writeFileSync(join(bin, "var/lib/consortium/dev/owner"), "3f9a\n");
-    const begun = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", direction: "to raft", phase: "copy" };
-    execFileSync("sh", ["-s"], {
-      input: writeRecordScript("migration", "dev", { network: "3f9a", ...begun }, bin),
-    });
-    expect(probe("exit 0").migration).toEqual(begun);
   });
 
   test("reports the disk even if the Docker daemon does not respond", () => {

@@ -49,7 +49,6 @@ const valid: ActualServer = {
   stamped: [{ path: "/etc/docker/certs.d/r/ca.crt", stamp: "prepare", stamped: "ca01", now: "ca01" }],
   holds: { "docker.io": true },
   bootstrapped: { kafka: "3f9a" },
-  power: "awake",
 };
 
 const found = (changed: Partial<ActualServer>, wanted = desired) => {
@@ -169,8 +168,8 @@ describe("a container", () => {
   });
 
   test("that is stopped during hibernation is not drift, but a missing one is", () => {
-    expect(found({ ...container({ status: "exited" }), power: "hibernated" })).toEqual([]);
-    expect(found({ containers: {}, power: "hibernated" })).toHaveLength(1);
+    expect(found({ ...container({ status: "exited" }), isInOperation: true })).toEqual([]);
+    expect(found({ containers: {}, isInOperation: true })).toHaveLength(1);
   });
 
   test("that is stopped has the remedy that status gives", () => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { StoredResource } from "../../state/stored-resource.js";
-import { storedAction, storedCommand } from "../../state/testing.js";
+import { storedAction, storedCommand, storedJournal } from "../../state/testing.js";
 import { planNetwork } from "../plan.js";
 import {
   type ChainRecord,
@@ -218,16 +218,13 @@ describe("a node without a container in the state", () => {
 
 describe("key rotation", () => {
   const rotated = update(created.done, initial, { rotatedKeys: { n1: 2 } });
-  const [restoring = [], restored = []] = ["starting", "running"].map((phase) => [
+  const [restoring = [], restored = []] = ["start", "rotate-keys"].map((phase) => [
     ...created.done,
-    { urn: "", name: "", type: restoreMarkerType, outputs: { phase } },
+    storedJournal("restore", phase),
   ]);
   const all = { n1: 2, n2: 2, n3: 2, n4: 2 };
   const allRotated = update(created.done, initial, { rotatedKeys: all });
-  const restoringOne = [
-    ...rotated.failed,
-    { urn: "", name: "", type: restoreMarkerType, outputs: { services: ["n2"] } },
-  ];
+  const restoringOne = [...rotated.failed, storedJournal("restore-service", "start")];
 
   test.each([
     { given: "one node", state: created.done, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { journalWith } from "../../state/testing.js";
 import { ensemble } from "../quorum/testing.js";
 import { statusOf } from "./evaluate.js";
 import type { ObservedQuorum } from "./observed.js";
@@ -6,14 +7,14 @@ import { findings, healthyObservation, healthyServers, plan, quorum } from "./te
 
 describe("a hibernated network", () => {
   const sleep = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk" };
-  /** Returns all servers with stopped containers and the hibernation record. */
+  const journal = journalWith("hibernate", "hibernated", sleep);
+  /** Returns all servers with stopped containers. */
   const hibernated = () =>
     Object.fromEntries(
       Object.entries(healthyServers()).map(([name, one]) => [
         name,
         {
           ...one,
-          sleep,
           containers: one.containers.map(({ upSeconds, ...rest }) => ({
             ...rest,
             status: "exited",
@@ -28,7 +29,7 @@ describe("a hibernated network", () => {
     const report = statusOf(
       plan,
       plan.services,
-      healthyObservation({ servers: hibernated(), quorums: [stopped] }),
+      healthyObservation({ servers: hibernated(), quorums: [stopped], journal }),
     );
     expect(report.findings).toEqual([]);
     expect(report).toMatchObject({ healthy: false, hibernated: sleep });
@@ -48,6 +49,7 @@ describe("a hibernated network", () => {
           k2: { ...k2, containers: [] },
           p1: { ...p1, containers: p1.containers.map((one) => ({ ...one, status: "running" })) },
         },
+        journal,
         unreachable: { k1: "cannot be reached" },
       }),
     ).toEqual([
@@ -56,18 +58,5 @@ describe("a hibernated network", () => {
       "bad peer0.org1.example.com on p1: is running although the network is hibernated; run npx consortium wake",
       "bad mycc-mychannel-peer0.org1.example.com on p1: is running although the network is hibernated; run npx consortium wake",
     ]);
-  });
-
-  test("the latest hibernation record is used if the servers' records differ", () => {
-    const { k1, ...servers } = hibernated();
-    if (!k1) throw new Error("no such server");
-    const later = { since: "2026-02-02T03:04:05.000Z", by: "ben@desk" };
-    expect(
-      statusOf(
-        plan,
-        plan.services,
-        healthyObservation({ servers: { ...servers, k1: { ...k1, sleep: later } } }),
-      ).hibernated,
-    ).toEqual(later);
   });
 });

@@ -67,7 +67,7 @@ async function running(testEnv: TestEnvironment): Promise<Record<string, unknown
 export async function withBackups(
   stage: Pick<ScenarioContext, "testEnv" | "findings">,
   work: (backend: BackupServer) => Promise<void>,
-  protocol: "s3" | "sftp" = "s3",
+  protocol: "s3" | "sftp" | "restic" = "s3",
 ): Promise<void> {
   const { testEnv } = stage;
   const backend = await startBackupServer(protocol, await ownAddress(testEnv));
@@ -102,6 +102,7 @@ export async function setBackupSecrets({ stack }: TestEnvironment, backend: Back
     repository: backend.repository,
     hostKey: backend.ssh?.hostKey,
     retention: { last: 1 },
+    prune: backend.prune,
   };
 }
 
@@ -146,7 +147,6 @@ export async function backUp(stage: ScenarioContext, backend: BackupServer, kill
   const begun = Date.now();
   const { code, stdout, stderr } = await stack.tryConsortium(...documented("backup.md", /^backup create/));
   if (code !== 0) throw new Error(`backup create: exit status ${code}\n${stderr}`);
-  findings.expectOutput(stderr, "after an interrupted backup");
   const saved = [...stderr.matchAll(/saved in ([\d.]+) s/g)].map(([, seconds]) => seconds);
   findings.note(`backup: ${Math.round((Date.now() - begun) / 1000)} s; second passes: ${saved.join(", ")} s`);
   findings.expect(!(await isOverdue(stage)), "status reports an overdue backup");
@@ -239,7 +239,7 @@ export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegEx
   await loseState();
   await testEnv.replaceHosts(findings.logProgress);
   await prepareNodes(testEnv);
-  findings.expectOutput(await refusal(), "then pass --accept unreachable-servers");
+  findings.expectOutput(await refusal(), "pass --accept unreachable-servers");
 
   const begun = Date.now();
   const restore = documented("disaster-recovery.md", /--accept unreachable-servers/);

@@ -1,5 +1,7 @@
 /** Faults that arrive while another operation is unfinished, or while a server is down. */
 
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import type { Manifest } from "../../../src/operations/backup/catalog.js";
@@ -136,6 +138,20 @@ async function serverDown(stage: ScenarioContext, stolen: readonly Credentials[]
   await testEnv.up();
 }
 
+/** The servers' endpoint deletes nothing. `prune` has its own, and removes the snapshots of the first passes. */
+async function appendOnly(
+  { testEnv, findings }: ScenarioContext,
+  { repository, directory }: BackupServer,
+): Promise<void> {
+  const snapshots = () => readdirSync(join(directory, "shared", "snapshots"));
+  const { status } = await fetch(`${repository.slice("rest:".length)}/shared/snapshots/${snapshots()[0]}`, {
+    method: "DELETE",
+  });
+  findings.expect(status === 403, `the append-only repository answered a deletion with ${status}`);
+  await testEnv.stack.consortium("backup", "prune", "--yes");
+  findings.expect(snapshots().length === 1, `prune has left ${snapshots().length} snapshots of orderers`);
+}
+
 export const badDay: Scenario = {
   name: "bad-day",
   title:
@@ -152,21 +168,26 @@ export const badDay: Scenario = {
     });
     await testEnv.up();
     const stolen = await steal(testEnv, ["Eve@org5.example.com", "foo27.org5.example.com-identity"]);
-    await withBackups(stage, async (backend) => {
-      await killedBackup(stage, backend);
-      await dishonestServer(stage);
-      await serverDown(stage, stolen);
-      const restore = ["restore", "latest", "--discard-data", "--yes"];
-      await underLoad("bad-day", stage, async () => {
-        const when = (line: string) => line.includes(": restoring ");
-        const { at, text } = await interruptCommand(stack, { when, delayMs: 0, how: "kill" }, ...restore);
-        if (at === undefined) throw new Error(`the restore was not killed:\n${text}`);
-        await stack.consortium("restore", "latest", "--abandon", "--yes");
-await testEnv.up();
-      });
-      await stack.consortium(...restore);
-      await expectAccess(stage, stolen, ["mychannel"], "denied");
-      findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
-    });
+    await withBackups(
+      stage,
+      async (backend) => {
+        await killedBackup(stage, backend);
+        await dishonestServer(stage);
+        await serverDown(stage, stolen);
+        await appendOnly(stage, backend);
+        const restore = ["restore", "latest", "--discard-data", "--yes"];
+        await underLoad("bad-day", stage, async () => {
+          const when = (line: string) => line.includes(": restoring ");
+          const { at, text } = await interruptCommand(stack, { when, delayMs: 0, how: "kill" }, ...restore);
+          if (at === undefined) throw new Error(`the restore was not killed:\n${text}`);
+          await stack.consortium("restore", "latest", "--abandon", "--yes");
+          await testEnv.up();
+        });
+        await stack.consortium(...restore);
+        await expectAccess(stage, stolen, ["mychannel"], "denied");
+        findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+      },
+      "restic",
+    );
   },
 };

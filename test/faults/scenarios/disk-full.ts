@@ -1,5 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
+import type { ServiceResult } from "../../../src/operations/power/power.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { Scenario } from "../scenario.js";
@@ -40,7 +41,7 @@ export const diskFull: Scenario = {
       await load.waitForCommits(1, 120);
       await healFaults(testEnv.lab, [host]);
       // Docker stops restarting a container after it fails to write the container's own files.
-      const { started } = await testEnv.stack.consortium<StartReport>("start");
+      const { started } = await testEnv.stack.consortium<{ started: ServiceResult[] }>("start");
       findings.note(
         `npx consortium start started: ${started.map((one) => one.service).join(", ") || "nothing"}`,
       );

@@ -1,6 +1,7 @@
 import { downHosts } from "../../../dev/lab/down.js";
 import { up as labUp } from "../../../dev/lab/hosts.js";
 import type { ReplaceReport } from "../../../src/operations/recovery/replace.js";
+import type { OperationReport } from "../../../src/operations/runner.js";
 import { applyChange } from "../changes.js";
 import { organizationOf } from "../edits.js";
 import { episodeScenario } from "../episodes.js";
@@ -28,7 +29,11 @@ export const raftDisksLost: Scenario = {
             `npx consortium replace ${name}`,
           );
         const begun = Date.now();
-        const { done } = await testEnv.stack.consortium<ReplaceReport>("replace", name, "--yes");
+        const { done } = await testEnv.stack.consortium<ReplaceReport & OperationReport>(
+          "replace",
+          name,
+          "--yes",
+        );
         findings.expect(done, `${name} did not recover`);
         took.push(`${name} ${Math.round((Date.now() - begun) / 1000)} s`);
         await load.waitForCommits(2, 120);

@@ -1,3 +1,5 @@
+import type { ServiceResult } from "../../../src/operations/power/power.js";
+import type { RestartPlan } from "../../../src/operations/power/rolling-restart.js";
 import { changedContainers, type ObservedContainer } from "../../e2e/support/hosts.js";
 import { changeOrdererLogLevel, type Edit } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
@@ -84,7 +86,9 @@ export const restartedByCommand: Scenario = {
     const { testEnv, findings } = stage;
     await underLoad("restarted-by-command", stage, async () => {
       const begun = Date.now();
-      const { order, restarted } = await testEnv.stack.consortium<RestartReport>("restart", "*", "--yes");
+      const { order, restarted } = await testEnv.stack.consortium<
+        RestartPlan & { restarted: ServiceResult[] }
+      >("restart", "*", "--yes");
       findings.note(
         `order: ${order.map(({ service, reason }) => `${service} (${reason})`).join(", ")}; ${Math.round((Date.now() - begun) / 1000)} s`,
       );

@@ -1,6 +1,8 @@
 /** The situations in which several kinds of restore are refused. */
+
 import { vi } from "vitest";
 import { fiscoCommandHooks } from "../../../src/operations/fisco/command-hooks.js";
+import * as stackRefs from "../../../src/operations/stack/stack-ref.js";
 import type { FakeStack, Situation } from "./stack.js";
 
 export const oldServer = { name: "o1", host: "old", machine: "old", planned: false, reason: "timeout" };
@@ -9,6 +11,16 @@ export const shareTrade = (stack: FakeStack) =>
   stack.store("trade-sharing-status", "pulumi:index:Stash", { input: { started: true } });
 
 export const ofAnyRestore: Situation[] = [
+  [
+    "a snapshot lacks the blocks of the manifest",
+    "lacks block 4 of audit",
+    ({ storage }) => storage.junk.add("peer0"),
+  ],
+  [
+    "the stack file has a pending change",
+    "--accept pending-changes",
+    () => vi.spyOn(stackRefs, "pendingSettings").mockReturnValue(["tier: trial → economy"]),
+  ],
   [
     "the state has another network",
     "the state has network beef",
@@ -32,7 +44,7 @@ export const ofNetworkRestore: Situation[] = [
   ...ofAnyRestore,
   [
     "a former server is not fenced",
-    "pass --accept unreachable-servers",
+    "--accept unreachable-servers",
     ({ storage }) => storage.formerServers.push({ ...oldServer, found: "unreachable" }),
   ],
   [

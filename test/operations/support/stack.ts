@@ -3,16 +3,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
 import { stringify } from "yaml";
+import { currentMode, obeyJournal } from "../../../components/journal.js";
+import * as preflight from "../../../src/actions/preflight/run.js";
 import type { StoredQuorumState } from "../../../src/actions/records/bootstrap-marker.js";
 import type { RecordStore } from "../../../src/actions/records/record-store.js";
 import * as records from "../../../src/actions/records/servers.js";
 import { createProgram } from "../../../src/cli/program.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import * as status from "../../../src/operations/inspect/collect-status.js";
+import type { OperationReport } from "../../../src/operations/runner.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import type { StateResource } from "../../../src/state/export.js";
+import { journalIn } from "../../../src/state/journal.js";
 import { storedAction } from "../../../src/state/testing.js";
 import * as catalogue from "../../../src/topology/images/catalogue.js";
 import { planNetwork } from "../../../src/topology/plan.js";
@@ -60,8 +64,6 @@ export class FakeStack {
 
   constructor(input: StackInput = stacks.raft) {
     useSimulatedTime();
-    // A restore sets it for its whole process.
-    vi.stubEnv("CONSORTIUM_IGNORE_PARTNERS", "");
     onTestFinished(() => rmSync(this.folder, { recursive: true }));
     const settings = Object.entries({ ...input, backup: { ...backup, password: { secure: "v1:secret" } } });
     const config = Object.fromEntries(settings.map(([key, value]) => [`consortium:${key}`, value]));
@@ -87,12 +89,14 @@ export class FakeStack {
       );
       return "";
     });
+    vi.spyOn(ConnectionPool.prototype, "excludeUnreachable").mockResolvedValue();
+    vi.spyOn(preflight, "runPreflight").mockResolvedValue({ server: "", rows: [] });
     vi.spyOn(status, "collectStatus").mockResolvedValue({ findings: this.findings } as never);
   }
 
-  /** The unfinished restore in the state. */
-  get marker() {
-    return restoreMarkerIn(this.resources);
+  /** The journal's entries in the state, as `KIND:PHASE`. */
+  get journal(): string[] {
+    return journalIn(this.resources).entries.map(({ kind, phase }) => `${kind}:${phase}`);
   }
 
   /** Adds a resource to the state, or replaces it. */
@@ -111,7 +115,7 @@ export class FakeStack {
   }
 
   /** Runs a command with `--yes`. Afterwards, {@link effects} has only the changes of this command. */
-  async run(line: string): Promise<{ readonly status: number; readonly output: string }> {
+  async run(line: string) {
     this.effects.clear();
     let status = 2;
     const error = await createProgram((code) => {
@@ -119,7 +123,11 @@ export class FakeStack {
     })
       .parseAsync([...line.split(" "), "--file", this.file, "--yes"], { from: "user" })
       .then(() => "", messageOf);
-    return { status, output: `${this.#output()}${error}` };
+    const output = `${this.#output()}${error}`;
+    const report: OperationReport & Record<string, unknown> = JSON.parse(
+      /^\{$.*^\}$/ms.exec(output)?.[0] ?? "{}",
+    );
+    return { status, output, report };
   }
 
   async expectSuccess(line: string): Promise<string> {
@@ -144,6 +152,12 @@ export class FakeStack {
     const [command, subcommand, name = ""] = args;
     const json = (value: unknown) => succeeded(JSON.stringify(value));
     if (command === "up") return this.#up(args);
+    if (["refresh", "cancel", "destroy", "state"].includes(command ?? "")) {
+      this.effects.record(`pulumi ${command}`);
+      return succeeded();
+    }
+    if (command === "preview" && subcommand === "--json")
+      return json({ steps: [{ op: "create", newState: { urn: "docker:Volume::ledger" } }] });
     if (command === "preview") return { ...succeeded(), code: this.pendingUpdates > 0 ? 1 : 0 };
     if (command === "whoami") return json({ url: "s3://state" });
     if (command === "config") return json({ objectValue: backup });
@@ -152,28 +166,18 @@ export class FakeStack {
       return json({ deployment: { resources: this.resources, pending_operations: this.pendingOperations } });
     if (subcommand !== "import") return { code: 1, stdout: "", stderr: `no fake for ${args.join(" ")}` };
     const { resources } = JSON.parse(stdin).deployment;
-    this.effects.record(`import ${restoreMarkerIn(resources)?.phase ?? "state"}`);
+    this.effects.record(`import ${journalIn(resources).entries.at(-1)?.phase ?? "state"}`);
     this.resources = resources;
     return succeeded();
   }
 
   async #up(args: readonly string[]): Promise<processes.ProcessResult> {
-    const { marker } = this;
-    if (marker && blocksUpdates(marker)) {
-      const create = async () => {
-        this.effects.record("create volumes");
-        return { resOpFailedEvent: { metadata: { type: "consortium:gate:Restore" } } };
-      };
-      const event = await create().catch((error) => ({
-        diagnosticEvent: { severity: "error", message: messageOf(error) },
-      }));
-      return { code: 1, stdout: JSON.stringify(event), stderr: "" };
-    }
-    this.effects.record(args.includes("--refresh") ? "up --refresh" : "up");
-    this.pendingUpdates--;
-    this.resources = this.resources.filter(
-      ({ type, urn }) => type !== restoreMarkerType || args.includes(urn),
-    );
+    // Throws like the program if an operation forgets to state its mode.
+    expect(obeyJournal("dev", this.resources)).toBeUndefined();
+    const isForVolumes = currentMode()?.scope === "volumes";
+    expect(args.includes("--target")).toBe(isForVolumes);
+    this.effects.record(isForVolumes ? "create volumes" : args.includes("--refresh") ? "up --refresh" : "up");
+    if (!isForVolumes) this.pendingUpdates--;
     return succeeded();
   }
 
@@ -203,7 +207,8 @@ export class FakeStack {
           name: server,
           read: async () => ({ network: "3f9a", record: this.records.get(`${server} ${name}`) as never }),
           write: async (value) => {
-            this.effects.record(`${value ? "write" : "delete"} record ${name} on ${server}`);
+            if (name !== "journal")
+              this.effects.record(`${value ? "write" : "delete"} record ${name} on ${server}`);
             this.records.set(`${server} ${name}`, value);
           },
         })),

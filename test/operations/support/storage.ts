@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { vi } from "vitest";
+import { fabricCommandHooks } from "../../../src/operations/fabric/command-hooks.js";
 import * as servers from "../../../src/operations/servers/backup.js";
 import type { Job, JobPass, ProbedLocation } from "../../../src/operations/target-operations.js";
 import type { ProcessResult } from "../../../src/runtime/process.js";
@@ -31,6 +32,10 @@ export class FakeStorage {
   freeKiB = 1_000_000;
   /** The content of each service's volumes: `live`, or the source of a restored snapshot. Empty ones have no entry. */
   readonly contents = new Map<string, string>();
+  /** The data that a restore has set aside. */
+  readonly previous = new Map<string, string>();
+  /** The services whose snapshots have no blocks. */
+  readonly junk = new Set<string>();
   readonly staged = new Map<string, string>();
   /** Servers that ran the network, and that the stack file no longer has. */
   readonly formerServers: ProbedLocation[] = [];
@@ -56,6 +61,13 @@ export class FakeStorage {
           };
         }),
       ],
+      withSelfRestart: (_services, context, work) => work(context),
+      previousData: {
+        exists: async () => this.previous.size > 0,
+        setAside: async () => this.#move("set aside", this.contents, this.previous),
+        moveBack: async () => this.#move("move back", this.previous, this.contents),
+        remove: async () => this.#move("delete previous", this.previous, new Map()),
+      },
       discard: async () => {
         effects.record("discard");
         this.contents.clear();
@@ -64,6 +76,11 @@ export class FakeStorage {
         deployment: { resources: deployment?.resources?.filter(({ type }) => !/^docker:/.test(type)) ?? [] },
       }),
     });
+    vi.spyOn(volumes, "volumeExists").mockResolvedValue(true);
+    vi.spyOn(fabricCommandHooks, "savedBlockHash").mockImplementation(
+      async ({ paths: [service = ""] }, ledger, number) =>
+        this.junk.has(service) ? undefined : `hash-${ledger}-${number}`,
+    );
     vi.spyOn(volumes, "withVolumes").mockImplementation((_connections, _access, work) =>
       work(
         async ({ name }) =>
@@ -73,10 +90,21 @@ export class FakeStorage {
     );
   }
 
+  #move(effect: string, from: Map<string, string>, to: Map<string, string>): void {
+    this.#effects.record(effect);
+    for (const [name, content] of from) to.set(name, content);
+    from.clear();
+  }
+
   /** Runs restic on the operator's machine. */
   restic([command, ...args]: readonly string[], repository: string, cwd = ""): ProcessResult {
     const own = this.snapshots.filter((one) => one.repository === repository);
     if (command === "snapshots") return succeeded(JSON.stringify(own));
+    if (command === "ls")
+      return succeeded(
+        JSON.stringify({ type: "file", path: own.find(({ id }) => id === args[2])?.source.split(" ")[1] }),
+      );
+    if (command === "prune") this.#effects.record("prune");
     if (command === "dump") return succeeded(own.find(({ id }) => id === args[1])?.files?.[args[2] ?? ""]);
     const isDamaged = this.damage === "structure" || (this.damage === "data" && args.includes("--read-data"));
     if (command === "check" && isDamaged) return { code: 1, stdout: "", stderr: "a pack is damaged" };
@@ -91,7 +119,7 @@ export class FakeStorage {
   #save(snapshot: Omit<Snapshot, "id" | "tags">, command: string): string {
     this.#effects.record(`save ${snapshot.source}`);
     const id = sha256(`${snapshot.source} ${this.snapshots.length}`);
-    this.snapshots.push({ ...snapshot, id, tags: command.match(/(network|backup):\w+/g) ?? [] });
+    this.snapshots.push({ ...snapshot, id, tags: command.match(/(network|backup):\w+|partial/g) ?? [] });
     return id;
   }
 
@@ -122,7 +150,7 @@ export class FakeStorage {
 
   #shell(name: string, script: string): string {
     const staged = this.staged.get(name);
-    if (script.includes("df -Pk")) return `0\n/dev/sda 0 0 ${this.freeKiB}`;
+    if (script.includes("df -Pk")) return `${this.contents.has(name) ? 4 : 0}\n/dev/sda 0 0 ${this.freeKiB}`;
     if (script.includes("entries=$(ls -A)")) return this.contents.get(name) ?? "";
     if (staged === undefined) return "";
     if (script.includes("echo staged")) return "staged";

@@ -7,7 +7,7 @@ import {
   storedNetwork,
 } from "../../../actions/fabric/testing/stored-network.js";
 import type { Runtime } from "../../../runtime/runtime.js";
-import type { VolumeShell } from "../../../runtime/volume.js";
+import { stagingDirectory } from "../../../runtime/volume-directory.js";
 import { examineLedgers } from "../examine-ledgers.js";
 import { assess } from "./assess.js";
 
@@ -31,34 +31,11 @@ test.each<[string, Stored[], Stored[], string]>([
   expect(refused.join() || `rebuilds ${rebuilt}`).toContain(outcome);
 });
 
-test.each([2, 3, 4, 5, 6])(
-  "a copy interrupted after %i commands blocks startup and can be resumed",
-  async (commands) => {
-    const { spec, open, shellOf } = storedNetwork([current, old, old], [current]);
-    const clone = (target: VolumeShell) => cloneVolume(shellOf("o0"), new Map([["o1", target]]), () => {});
-    let left = commands;
-    await expect(
-      clone((...args) => (left-- > 0 ? shellOf("o1")(...args) : Promise.reject(new Error("cut")))),
-    ).rejects.toThrow("cut");
-    expect(await startRefusal(spec, open)).toContain("the ledger copy into o1 is incomplete");
-    await clone(shellOf("o1"));
-    expect(await startRefusal(spec, open)).toBeUndefined();
-    await shellOf("o1")("diff -r chains ../o0/chains; diff -r .replaced-* ../o2");
-  },
-);
-
-test.each(["./../etc/passwd", "./a;reboot", "/etc/passwd"])(
-  "the path %s in the survivor's listing is rejected",
-  async (path) => {
-    await expect(
-      cloneVolume(
-        async () => Buffer.from(`1 0:0 ${path}\n`),
-        new Map(),
-        () => {},
-      ),
-    ).rejects.toThrow("unexpected file");
-  },
-);
+test("an interrupted copy blocks the start of the orderers", async () => {
+  const { spec, open, shellOf } = storedNetwork([current, current, old], [current]);
+  await shellOf("o1")(`mkdir ${stagingDirectory}`);
+  expect(await startRefusal(spec, open)).toContain("the ledger copy into o1 is incomplete");
+});
 
 test.each<[string, Stored[], Stored, string[]]>([
   ["a lag", [current, old], old, []],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { journalWith } from "../../../state/testing.js";
 import type { Health } from "../../quorum/rules.js";
 import { toleranceFindings } from "../../status/evaluate.js";
 import type { ObservedQuorum } from "../../status/observed.js";
@@ -59,32 +60,28 @@ describe("migration", () => {
     ),
   };
 
-  /** Returns the status messages for servers with these records. */
-  const statusMessages = (file: keyof typeof plans, direction: string, ...phases: readonly string[]) => {
-    const observed = { containers: [], disks: [], certificates: [] };
-    const servers = phases.map((phase, nth) => [
-      `s${nth}`,
-      { ...observed, migration: { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", direction, phase } },
-    ]);
-    return migrationFindings(plans[file], healthyObservation({ servers: Object.fromEntries(servers) })).map(
-      ({ message }) => message,
-    );
-  };
-
-  test("a migration is reported until it is done and the stack file is updated", () => {
-    expect(statusMessages("kafka", "to raft")).toEqual([]);
-    expect(statusMessages("kafka", "to raft", "done", "open")).toEqual([
-      "migrating from Kafka to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase open; resume with npx consortium migrate raft",
-    ]);
-    expect(statusMessages("kafka", "to raft", "done", "done")).toEqual([
-      "the network runs on Raft, but the last update deployed Kafka; edit the stack file as npx consortium migrate raft prints, and run pulumi up",
-    ]);
-    expect(statusMessages("etcdraft", "to raft", "done", "done")).toEqual([]);
-    expect(statusMessages("etcdraft", "back", "start")).toEqual([
-      "rolling back from BFT to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; resume with npx consortium migrate bft --back",
-    ]);
-    expect(statusMessages("etcdraft", "to bft", "done")).toEqual([
-      "the network runs on BFT, but the last update deployed Raft; edit the stack file as npx consortium migrate bft prints, and run pulumi up",
-    ]);
-  });
+  test.each([
+    { file: "kafka", direction: "to raft", phase: "open", reported: [] },
+    {
+      file: "kafka",
+      direction: "to raft",
+      phase: "done",
+      reported: ["the network runs on Raft, but the last update deployed Kafka"],
+    },
+    { file: "etcdraft", direction: "to raft", phase: "done", reported: [] },
+    {
+      file: "etcdraft",
+      direction: "to bft",
+      phase: "done",
+      reported: ["the network runs on BFT, but the last update deployed Raft"],
+    },
+  ] as const)(
+    "on $file, a migration $direction in phase $phase is reported as $reported",
+    ({ file, direction, phase, reported }) => {
+      const journal = journalWith("migrate", phase, { facts: { direction } });
+      expect(migrationFindings(plans[file], { journal }).map(({ message }) => message.split(";")[0])).toEqual(
+        reported,
+      );
+    },
+  );
 });

@@ -7,14 +7,14 @@ import { parseRecord, readRecordScript, writeRecordScript } from "./server-recor
 
 let root = "";
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), "hibernation "));
+  root = mkdtempSync(join(tmpdir(), "journal "));
   mkdirSync(join(root, "var/lib/consortium/prod"), { recursive: true });
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
 const run = (script: string) => execFileSync("sh", ["-s"], { input: script, encoding: "utf8" });
 
-const record: Hibernation = {
+const record = {
   network: "3f9a",
   since: "2026-01-02T03:04:05.000Z",
   by: "o'neil@desk",
@@ -23,27 +23,27 @@ const record: Hibernation = {
 
 test("a record with special characters is read back unchanged, and only its owner may read it", () => {
   writeFileSync(join(root, "var/lib/consortium/prod/owner"), "3f9a\n");
-  run(writeRecordScript("hibernation", "prod", record, root));
-  expect(parseRecord<Hibernation>(run(readRecordScript("hibernation", "prod", root)))).toEqual({
+  run(writeRecordScript("journal", "prod", record, root));
+  expect(parseRecord(run(readRecordScript("journal", "prod", root)))).toEqual({
     network: "3f9a",
     record,
   });
   const folder = join(root, "var/lib/consortium/prod");
-  expect(readdirSync(folder).sort()).toEqual(["hibernation.json", "owner"]);
-  expect(statSync(join(folder, "hibernation.json")).mode & 0o777).toBe(0o600);
+  expect(readdirSync(folder).sort()).toEqual(["journal.json", "owner"]);
+  expect(statSync(join(folder, "journal.json")).mode & 0o777).toBe(0o600);
 });
 
-test("a provisioned server that is not hibernated has no hibernation record", () => {
+test("a provisioned server has no record at first", () => {
   writeFileSync(join(root, "var/lib/consortium/prod/owner"), "3f9a\n");
-  expect(parseRecord<Hibernation>(run(readRecordScript("hibernation", "prod", root)))).toEqual({
+  expect(parseRecord(run(readRecordScript("journal", "prod", root)))).toEqual({
     network: "3f9a",
   });
-  expect(parseRecord<Hibernation>("")).toEqual({});
+  expect(parseRecord("")).toEqual({});
 });
 
 test("removing a record is idempotent", () => {
-  run(writeRecordScript("hibernation", "prod", record, root));
-  run(writeRecordScript("hibernation", "prod", undefined, root));
-  run(writeRecordScript("hibernation", "prod", undefined, root));
-  expect(parseRecord<Hibernation>(run(readRecordScript("hibernation", "prod", root)))).toEqual({});
+  run(writeRecordScript("journal", "prod", record, root));
+  run(writeRecordScript("journal", "prod", undefined, root));
+  run(writeRecordScript("journal", "prod", undefined, root));
+  expect(parseRecord(run(readRecordScript("journal", "prod", root)))).toEqual({});
 });

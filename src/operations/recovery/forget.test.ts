@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
-import type { ForgetRequest } from "../../operations/recovery/forget.js";
-import { forgetRefusals } from "../../operations/recovery/forget.js";
+import type { Refusal } from "../operation.js";
+import type { ForgetRequest } from "./forget.js";
+import { forgetRefusals } from "./forget.js";
 
 describe("forget refusal", () => {
   const machine = { host: "10.0.0.14", port: 22, user: "root", hostKey: "ssh-ed25519 OLD comment" };
@@ -11,10 +12,9 @@ describe("forget refusal", () => {
     answering: { kind: "nothing" },
     protectedNames: [],
     unreplicated: [],
-    withVolumes: false,
   };
 
-  test.each<{ title: string; question: Partial<ForgetRequest>; reasons: string[] }>([
+  test.each<{ title: string; question: Partial<ForgetRequest>; reasons: Refusal[] }>([
     { title: "an unreachable server that is not in the stack file is forgotten", question: {}, reasons: [] },
     {
       title: "a server can be forgotten if another machine now uses its address",
@@ -53,20 +53,16 @@ describe("forget refusal", () => {
     {
       title: "forget refuses a server with protected volumes",
       question: { protectedNames: ["prod-kafka4-data"] },
-      reasons: [
-        "protected resources on the server: prod-kafka4-data. Pass --accept data-loss if their data is permanently lost",
-      ],
-    },
-    {
-      title: "a server with protected volumes is forgotten with --accept data-loss",
-      question: { protectedNames: ["prod-kafka4-data"], unreplicated: ["peers-Org1"], withVolumes: true },
-      reasons: [],
+      reasons: [{ message: "protected resources on the server: prod-kafka4-data", accept: "data-loss" }],
     },
     {
       title: "forget refuses a server with a whole quorum, even if no volume is protected",
       question: { unreplicated: ["peers-Org1"] },
       reasons: [
-        expect.stringMatching(/^no other server has a replica of peers-Org1, .* Pass --accept data-loss/),
+        {
+          message: expect.stringMatching(/^no other server has a replica of peers-Org1, /),
+          accept: "data-loss",
+        },
       ],
     },
   ])("$title", ({ question, reasons }) =>

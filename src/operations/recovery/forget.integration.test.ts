@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { planForget } from "../../operations/recovery/forget.js";
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { useLimits } from "../../runtime/testing.js";
 import { storedAction, storedCommand } from "../../state/testing.js";
+import { planForget } from "./forget.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });
 
@@ -12,21 +12,6 @@ beforeEach(() => {
 afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
-});
-
-test("a refusal is reported as JSON with its reasons", async () => {
-  const stackRef = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  const meant = { stackRef, server: "k9", planned: [] };
-  expect(await planForget({}, meant, {})).toEqual({
-    status: 1,
-    report: {
-      stack: "acme/prod",
-      server: "k9",
-      done: false,
-      refused: ["server k9 is not in the state"],
-      removed: [],
-    },
-  });
 });
 
 test("forget fails if the server is unreachable through the jump host but reachable from another server", async () => {
@@ -45,9 +30,8 @@ test("forget fails if the server is unreachable through the jump host but reacha
   ];
   const state = { deployment: { resources: [storedCommand("teardown", { servers })] } };
   const stackRef = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  const { report, ...rest } = await planForget(state, { stackRef, server: "k1", planned: [] }, {});
-  expect(rest).toEqual({ status: 1 });
-  expect(JSON.stringify(report)).toContain("k2 still receives an SSH banner");
+  const { refusals } = await planForget(state, { stackRef, server: "k1", planned: [] });
+  expect(JSON.stringify(refusals)).toContain("k2 still receives an SSH banner");
 });
 
 test.each([
@@ -85,11 +69,7 @@ test.each([
     ];
     const stackRef = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
     const planned = servers.filter(({ name }) => retained.includes(name));
-    const { report } = await planForget(
-      { deployment: { resources } },
-      { stackRef, server: "k1", planned },
-      {},
-    );
-    expect(report).toMatchObject({ refused: refused ? [expect.stringContaining(refused)] : [] });
+    const { refusals } = await planForget({ deployment: { resources } }, { stackRef, server: "k1", planned });
+    expect(refusals).toEqual(refused ? [expect.stringContaining(refused)] : []);
   },
 );

@@ -14,22 +14,26 @@ const replacement: ProbedLocation = {
 };
 const former = { name: "s1", host: "10.0.1.1", machine: "old", planned: false };
 const lost: ProbedLocation = { ...former, found: "unreachable", reason: "timed out" };
-const marker = { backup: "B", machines: ["new"], phase: "writing" } as const;
+const marker = { backup: "B", machines: ["new"], phase: "download" } as const;
 const safe: RestoreRequest = {
-  manifest: { id: "B", snapshots: [{ repository: "shared", id: "1", bytes: 1, services }] },
+  manifest: { id: "B", gaps: [], snapshots: [{ repository: "shared", id: "1", bytes: 1, services }] },
   services,
-  servers: [lost, replacement],
+  servers: [replacement],
   marker: undefined,
-  fenced: true,
+
   discardData: false,
 };
 
 test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }>([
-  { given: "fenced former servers", request: {}, refused: [] },
-  { given: "no confirmation of the fencing", request: { fenced: false }, refused: ["then pass --accept unreachable-servers"] },
+  { given: "only new servers", request: {}, refused: [] },
+  {
+    given: "an unreachable former server",
+    request: { servers: [lost, replacement] },
+    refused: ["unreachable-servers"],
+  },
   {
     given: "an empty former server, without confirmation",
-    request: { fenced: false, servers: [{ ...former, found: "nothing" }, replacement] },
+    request: { servers: [{ ...former, found: "nothing" }, replacement] },
     refused: [],
   },
   {
@@ -49,12 +53,12 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
   },
   {
     given: "a new server with data",
-    request: { servers: [lost, { ...replacement, found: "data" }] },
+    request: { servers: [{ ...replacement, found: "data" }] },
     refused: ["s1 (10.0.2.1) still has containers or volumes"],
   },
   {
     given: "the data of an interrupted restore",
-    request: { marker, servers: [lost, { ...replacement, found: "data" }] },
+    request: { marker, servers: [{ ...replacement, found: "data" }] },
     refused: [],
   },
   {
@@ -65,7 +69,7 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
   {
     given: "restored volumes, and a stack file that names yet another server",
     request: {
-      marker: { ...marker, phase: "written" },
+      marker: { ...marker, phase: "move" },
       servers: [
         { ...replacement, planned: false, found: "data" },
         { ...replacement, host: "10.0.3.1", machine: "third" },
@@ -85,8 +89,8 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
     given: "--discard-data, and data of an interrupted restore of another backup",
     request: {
       discardData: true,
-      marker: { ...marker, backup: "A", phase: "starting" },
-      servers: [lost, { ...replacement, found: "data" }],
+      marker: { ...marker, backup: "A", phase: "start" },
+      servers: [{ ...replacement, found: "data" }],
     },
     refused: [],
   },
@@ -101,7 +105,7 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
     refused: ["the stack file lacks node0 on s1", "the backup lacks node0 on s2"],
   },
 ])("with $given, the refusals are $refused", ({ request, refused }) => {
-  expect(restoreRefusals({ ...safe, ...request })).toEqual(
+  expect(restoreRefusals({ ...safe, ...request }).map((one) => JSON.stringify(one))).toEqual(
     refused.map((text) => expect.stringContaining(text)),
   );
 });

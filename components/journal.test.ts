@@ -1,0 +1,28 @@
+import { hostname } from "node:os";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { storedJournal } from "../src/state/testing.js";
+import { currentMode, obeyJournal } from "./journal.js";
+
+const own = { scope: "recovery", host: hostname(), pid: process.pid } as const;
+
+test.each([
+  { entry: storedJournal("migrate", "done"), outcome: "runs" },
+  { entry: storedJournal("migrate", "copy"), outcome: "is refused" },
+  { entry: storedJournal("migrate", "copy"), accept: "dev:unfinished-operation", outcome: "runs" },
+  { entry: storedJournal("migrate", "copy"), accept: "prod:unfinished-operation", outcome: "is refused" },
+  { entry: storedJournal("restore", "download"), accept: "dev:unfinished-operation", outcome: "is refused" },
+  { entry: storedJournal("hibernate", "hibernated"), outcome: "is refused" },
+  { entry: storedJournal("replace", "waiting"), outcome: "only revokes" },
+  { entry: storedJournal("restore", "start", { update: own }), outcome: "runs in recovery" },
+  { entry: storedJournal("restore", "start", { update: { ...own, host: "other" } }), outcome: "is refused" },
+  { entry: storedJournal("restore", "start", { update: { ...own, pid: 2 ** 30 } }), outcome: "is refused" },
+])("an update $outcome (case %#)", ({ entry, accept, outcome }) => {
+  vi.stubEnv("CONSORTIUM_ACCEPT", accept);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const obey = () =>
+    obeyJournal("dev", [entry])
+      ? "only revokes"
+      : ["runs", ...(currentMode() ? ["in", currentMode()?.scope] : [])].join(" ");
+  if (outcome === "is refused") expect(obey).toThrow("Next: npx consortium ");
+  else expect(obey()).toBe(outcome);
+});

@@ -1,0 +1,104 @@
+/** Backups and restores while a node is down or dishonest. */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
+import type { Manifest } from "../../src/operations/backup/catalog.js";
+import { shortName } from "./support/effects.js";
+import { FakeStack, stackWithBackup } from "./support/stack.js";
+
+const create = "backup create --json";
+
+async function partialBackup(stack: FakeStack): Promise<Manifest> {
+  vi.advanceTimersByTime(60_000);
+  const { status, report } = await stack.run(create);
+  expect(status).toBe(3);
+  expect(stack.effects.matching(/record backup on/)).toEqual([]);
+  return report.backup as Manifest;
+}
+
+const names = ({ gaps }: Manifest) => gaps.map(({ name }) => shortName(name));
+
+test.each([
+  { node: "peer1", fault: { status: "exited" }, gaps: ["peer1", "peer0"], stopped: ["stop orderer2"] },
+  {
+    node: "orderer1",
+    fault: { status: "absent" },
+    gaps: ["orderer0", "orderer1", "orderer2"],
+    stopped: ["stop peer0", "stop peer1"],
+  },
+  {
+    node: "orderer1",
+    fault: { isBroken: true },
+    gaps: ["orderer0", "orderer1", "orderer2"],
+    stopped: ["stop peer0", "stop peer1"],
+  },
+])(
+  "with $node $fault, a backup stops only what the network can spare, and names $gaps",
+  async ({ node, fault, gaps, stopped }) => {
+    const stack = new FakeStack();
+    Object.assign(stack.nodes.get(node), fault);
+    expect(names(await partialBackup(stack))).toEqual(gaps);
+    expect(stack.effects.matching(/^stop/)).toEqual(stopped);
+  },
+);
+
+test("another orderer is saved if the first one's snapshot lacks the blocks", async () => {
+  const stack = new FakeStack();
+  stack.storage.junk.add("orderer2");
+  expect(await stack.expectSuccess(create)).toContain("Check o3, which saved it");
+  await stack.expectSuccess("restore latest --discard-data");
+  expect(stack.storage.contents.get("orderer2")).toBe("stopped orderer1");
+});
+
+test("a backup without an orderer is never restored, but its revocations are", async () => {
+  const stack = new FakeStack();
+  const revoke = (...revoked: object[]) =>
+    stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { certificates: [], revoked } });
+  revoke();
+  await stack.expectSuccess(create);
+  revoke({ identity: "Eve@org1.example.com", key: "sha256:1", serials: ["0a"] });
+  stack.nodes.get("orderer1").status = "exited";
+  const { id } = await partialBackup(stack);
+  stack.resources = [];
+  stack.storage.contents.clear();
+  await stack.expectRefusal(`restore ${id} --accept partial-backup`, "cannot be restored without orderer0");
+  expect(await stack.expectSuccess("restore latest")).toContain(
+    "revoked after the latest backup is valid again",
+  );
+  expect(JSON.stringify(stack.resources)).toContain("Eve@org1.example.com");
+});
+
+test("a peer that a backup lacks starts empty, if the operator accepts that", async () => {
+  const stack = new FakeStack();
+  stack.storage.junk.add("peer1");
+  const { id } = await partialBackup(stack);
+  await stack.expectRefusal("restore latest --discard-data", "no complete backup");
+  await stack.expectRefusal(`restore ${id} --discard-data`, "--accept partial-backup");
+  await stack.expectSuccess(`restore ${id} --discard-data --accept partial-backup`);
+  expect(stack.storage.contents.has("peer1")).toBe(false);
+  expect(readFileSync(join(stack.folder, ".consortium/events.jsonl"), "utf8")).toContain(
+    '"accepted":["partial-backup"]',
+  );
+});
+
+test.each(["set aside", "discard", "download peer1", "up", "import delete-previous"])(
+  "a restore in place that cannot %s returns to the previous data, also after a second attempt",
+  async (effect) => {
+    const stack = await stackWithBackup();
+    for (const _ of [1, 2]) {
+      stack.effects.fail(effect);
+      await stack.expectFailure("restore latest --discard-data", `cannot ${effect}`);
+    }
+    await stack.expectSuccess("restore latest --abandon");
+    expect([...stack.storage.contents.values()]).toEqual(Array(5).fill("live"));
+    expect(stack.journal).toEqual([]);
+  },
+);
+
+test("the previous data stays if the restored ledgers have other hashes", async () => {
+  const stack = await stackWithBackup();
+  stack.nodes.history = "fork";
+  await stack.expectFailure("restore latest --discard-data", "are not verified");
+  expect(stack.storage.previous.size).toBe(5);
+});

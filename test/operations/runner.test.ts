@@ -1,0 +1,159 @@
+/** What holds for every operation. */
+
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test, vi } from "vitest";
+import type { OperationPhase, Procedure } from "../../src/operations/operation.js";
+import { journalWith, storedJournal } from "../../src/state/testing.js";
+import { type Example, examples } from "./support/examples.js";
+import { FakeStack } from "./support/stack.js";
+
+async function arranged({ input, given }: Example): Promise<FakeStack> {
+  vi.restoreAllMocks();
+  const stack = new FakeStack(input);
+  await given?.(stack);
+  return stack;
+}
+
+/** Passes each plan of an operation through `change`, with the number of the call. */
+function intercept(
+  { operation }: Example,
+  change: (planned: Procedure<unknown>, call: number) => Procedure<unknown>,
+) {
+  const { plan } = operation;
+  let calls = 0;
+  return vi
+    .spyOn(operation, "plan")
+    .mockImplementation(async (...args) => change((await plan(...args)) as Procedure<unknown>, ++calls));
+}
+
+const worldOf = ({ journal, nodes, storage, resources }: FakeStack) => ({
+  journal,
+  down: nodes.down(),
+  data: [storage.contents, storage.previous, storage.staged].map((one) => Object.fromEntries(one)),
+  state: resources.map(({ urn }) => urn),
+});
+
+test("every operation has an example", () => {
+  const root = join(import.meta.dirname, "../../src/operations");
+  const kinds = readdirSync(root, { recursive: true, encoding: "utf8" })
+    .filter((path) => path.endsWith(".ts"))
+    .flatMap(
+      (path) =>
+        readFileSync(join(root, path), "utf8").match(
+          /(?<=kind: ")[^"]+(?=",\s+(\/\/.*\s+)?allowedDuring)/g,
+        ) ?? [],
+    );
+  expect(new Set(examples.map(({ operation }) => operation.kind))).toEqual(new Set(kinds));
+});
+
+describe.each(examples)("$line", { timeout: 120_000 }, (example) => {
+  const { line } = example;
+
+  test("writes nothing in a dry run, after a refusal before or under the lease, or without the lease", async () => {
+    const stack = await arranged(example);
+    const before = worldOf(stack);
+    await stack.expectSuccess(`${line} --dry-run`);
+    expect(stack.effects.all).toEqual([]);
+    for (const refusing of [1, 2]) {
+      const spy = intercept(example, (planned, call) =>
+        call === refusing ? { ...planned, refusals: ["not now"] } : planned,
+      );
+      await stack.expectRefusal(line, "not now");
+      spy.mockRestore();
+    }
+    stack.isLeased = true;
+    if (line !== "backup prune") await stack.expectRefusal(line, "ann@laptop");
+    expect(worldOf(stack)).toEqual(before);
+  });
+
+  test("converges after a kill after each phase, with the command that it recommends", async () => {
+    const reference = await arranged(example);
+    let names: string[] = [];
+    intercept(example, (planned) => {
+      names = planned.phases.map(({ name }) => name);
+      return planned;
+    });
+    await reference.expectSuccess(line);
+    expect(names).not.toEqual([]);
+    for (const name of names) {
+      const stack = await arranged(example);
+      const killed = (phase: OperationPhase): OperationPhase => ({
+        ...phase,
+        async run(signal) {
+          await phase.run?.(signal);
+          throw new Error("killed");
+        },
+      });
+      const spy = intercept(example, (planned) => ({
+        ...planned,
+        phases: planned.phases.map((one) => (one.name === name ? killed(one) : one)),
+      }));
+      const { report } = await stack.run(`${line} --json`);
+      expect(report).toMatchObject({ done: false, failed: "killed" });
+      spy.mockRestore();
+      const { output } = await stack.run(report.next[0]?.replace("npx consortium ", "") ?? line);
+      expect(worldOf(stack), `after ${name}: ${output}`).toEqual(worldOf(reference));
+    }
+  });
+});
+
+const always = ["restore", "restore-state", "forget", "repair", "purge"];
+const power = ["start", "stop", "restart"];
+const recoveries = ["replace", "recover-quorum", "restore-service"];
+
+test.each([
+  { entry: "hibernate:hibernated", allowed: ["hibernate", "wake", "stop", "backup prune"] },
+  { entry: "migrate:copy", allowed: ["migrate", "backup prune"] },
+  { entry: "replace:rebuild", allowed: [...power, ...recoveries, "backup create", "backup prune"] },
+  { entry: "recover-quorum:copy", allowed: ["recover-quorum", "backup prune"] },
+  { entry: "recover-quorum:start", allowed: [...power, ...recoveries, "backup prune"] },
+  { entry: "restore-service:download", allowed: ["restore-service", "start", "backup create"] },
+  { entry: "restore-service:start", allowed: [...power, ...recoveries, "backup create"] },
+  { entry: "restore:download", allowed: [] },
+  { entry: "restore:start", allowed: [...power, "replace", "recover-quorum"] },
+  {
+    entry: "rotation:trust",
+    allowed: [
+      ...power,
+      ...recoveries,
+      "hibernate",
+      "wake",
+      "backup create",
+      "backup prune",
+      "volumes delete",
+    ],
+  },
+])("during $entry, only the declared operations run", { timeout: 120_000 }, async ({ entry, allowed }) => {
+  const stack = new FakeStack();
+  const [kind = "", phase = ""] = entry.split(":");
+  if (kind === "rotation")
+    stack.store("fabric-ca-database", "pulumi:index:Stash", {
+      input: { certificates: [], caRotations: { Org1: { generation: 2, phase } } },
+    });
+  else stack.resources.push(storedJournal(kind, phase));
+  const ran = new Set<string>();
+  for (const { line, operation } of examples) {
+    vi.spyOn(operation, "plan").mockResolvedValue({});
+    const { status, report } = await stack.run(`${line} --json`);
+    if (status === 0) ran.add(operation.kind);
+    else
+      expect(report.next).toEqual([
+        `${kind === "rotation" ? "pulumi up" : `npx consortium ${kind}`} --stack dev`,
+      ]);
+  }
+  expect(ran).toEqual(new Set([...allowed, ...always]));
+});
+
+test.each([
+  { replicas: ["o1"], status: 0 },
+  { replicas: ["o1", "o2"], status: 1 },
+])(
+  "with a migration that only $replicas record, a restart exits with $status",
+  async ({ replicas, status }) => {
+    const stack = new FakeStack();
+    for (const server of replicas) stack.records.set(`${server} journal`, journalWith("migrate", "copy"));
+    expect(await stack.run("restart role:orderer")).toMatchObject({ status });
+    await stack.expectSuccess("restart role:orderer --accept unfinished-operation");
+  },
+);

@@ -1,0 +1,212 @@
+/** A run of each operation on a {@link FakeStack}. */
+import { expect, vi } from "vitest";
+import { currentMode } from "../../../components/journal.js";
+import * as copies from "../../../src/actions/copy-volume.js";
+import * as startChecks from "../../../src/actions/fabric/ledger/start-check.js";
+import type { StackInput } from "../../../src/config/schema.js";
+import { backupOperation } from "../../../src/operations/backup/create.js";
+import { pruneOperation } from "../../../src/operations/backup/prune.js";
+import { restoreOperation } from "../../../src/operations/backup/restore.js";
+import { restoreServiceOperation } from "../../../src/operations/backup/restore-service.js";
+import { restoreStateOperation } from "../../../src/operations/backup/restore-state.js";
+import { fabricCommandHooks } from "../../../src/operations/fabric/command-hooks.js";
+import * as channels from "../../../src/operations/fabric/migration/channels.js";
+import { migrateOperation } from "../../../src/operations/fabric/migration/migrate.js";
+import * as migration from "../../../src/operations/fabric/migration/run.js";
+import * as recovery from "../../../src/operations/fabric/recovery/assess.js";
+import { recoverQuorumOperation } from "../../../src/operations/fabric/recovery/run.js";
+import * as labelled from "../../../src/operations/inspect/labelled.js";
+import type { Operation } from "../../../src/operations/operation.js";
+import { hibernateOperation, wakeOperation } from "../../../src/operations/power/hibernation.js";
+import { restartOperation } from "../../../src/operations/power/restart.js";
+import { startOperation } from "../../../src/operations/power/start.js";
+import { stopOperation } from "../../../src/operations/power/stop.js";
+import { deleteVolumesOperation } from "../../../src/operations/recovery/delete-volumes.js";
+import { forgetOperation } from "../../../src/operations/recovery/forget.js";
+import { purgeOperation } from "../../../src/operations/recovery/purge.js";
+import { repairOperation } from "../../../src/operations/recovery/repair.js";
+import { replaceOperation } from "../../../src/operations/recovery/replace.js";
+import * as target from "../../../src/operations/target.js";
+import type { TargetOperations } from "../../../src/operations/target-operations.js";
+import * as ssh from "../../../src/runtime/ssh/index.js";
+import { storedCommand, storedJournal } from "../../../src/state/testing.js";
+import type { Phase } from "../../../src/topology/fabric/migration/phases.js";
+import type { PlannedService } from "../../../src/topology/model/service.js";
+import { shortName } from "./effects.js";
+import type { FakeStack } from "./stack.js";
+import { stacks } from "./stacks.js";
+
+export interface Example {
+  readonly line: string;
+  readonly operation: Operation<never, unknown>;
+  /** Default: Fabric on Raft. */
+  readonly input?: StackInput;
+  /** Causes the situation that the operation is for. */
+  given?(stack: FakeStack): unknown;
+}
+
+const { operationsOf } = target;
+
+function withTarget(changes: Partial<Record<keyof TargetOperations, unknown>>): void {
+  vi.spyOn(target, "operationsOf").mockImplementation((plan) => Object.assign(operationsOf(plan), changes));
+}
+
+const backUp = (stack: FakeStack) => stack.expectSuccess("backup create");
+
+function loseDisk(stack: FakeStack): void {
+  const names = [0, 1, 2].map((index) => `orderer${index}.example.com`);
+  const volumes: Record<string, "data" | "absent"> = Object.fromEntries(
+    names.map((name, index) => [`dev-${name}-ledger`, index === 2 ? "absent" : "data"]),
+  );
+  const members = Object.fromEntries(names.map((name) => [name, { server: "", volumes: [] }]));
+  stack.quorumState = { volumes, stamp: { network: "3f9a", since: "", members } };
+  stack.nodes.get("orderer2").status = "absent";
+  vi.spyOn(fabricCommandHooks, "removeMember").mockImplementation(async () =>
+    stack.effects.record("leave channels"),
+  );
+  stack.effects.before("up --refresh", () => {
+    expect(currentMode()).toMatchObject({ scope: "recovery", held: names.slice(0, 2) });
+    volumes[`dev-${names[2]}-ledger`] = "data";
+    stack.nodes.get("orderer2").status = "running";
+  });
+}
+
+function loseQuorum({ nodes, storage, effects }: FakeStack): void {
+  const rebuilt = ["orderer1.example.com", "orderer2.example.com"];
+  for (const name of rebuilt) nodes.get(name).status = "absent";
+  vi.spyOn(recovery, "assess").mockResolvedValue({
+    heights: { trade: 10 },
+    rebuilt,
+    refused: [],
+    stale: false,
+  });
+  vi.spyOn(copies, "copyVolume").mockImplementation(async (from, to) => {
+    expect(nodes.get(from.name).status).toBe("exited");
+    storage.contents.set(shortName(to.name), `copy of ${from.name}`);
+  });
+  effects.before("up --refresh", () => {
+    expect(currentMode()?.scope).toBe("recovery");
+    for (const name of nodes.down()) nodes.get(name).status = "running";
+  });
+}
+
+/** The phases are stubs that leave a trace. The scenario `kafka-migrated` kills the real ones. */
+function allowMigration(stack: FakeStack): void {
+  stack.outputs.operations = { organizations: [], channels: [], orderers: {} };
+  vi.spyOn(migration, "findMigrationObstacles").mockResolvedValue([]);
+  vi.spyOn(channels, "restoreObstacles").mockResolvedValue([]);
+  for (const phase of Object.keys(migration.phaseHandlers) as Phase[])
+    vi.spyOn(migration.phaseHandlers, phase).mockImplementation(
+      async () => void stack.storage.contents.set(phase, "ran"),
+    );
+}
+
+export const examples: readonly Example[] = [
+  {
+    line: "start",
+    operation: startOperation,
+    given: ({ nodes }) => Object.assign(nodes.get("peer1"), { status: "exited" }),
+  },
+  { line: "stop peer1.org1.example.com", operation: stopOperation },
+  { line: "restart role:orderer", operation: restartOperation },
+  { line: "hibernate", operation: hibernateOperation },
+  {
+    line: "wake",
+    operation: wakeOperation,
+    given(stack) {
+      // The fake volumes have no block files.
+      vi.spyOn(startChecks, "checkStart").mockResolvedValue();
+      return stack.expectSuccess("hibernate");
+    },
+  },
+  { line: "backup create", operation: backupOperation },
+  { line: "backup prune", operation: pruneOperation, given: backUp },
+  { line: "restore latest --discard-data", operation: restoreOperation, given: backUp },
+  {
+    line: "restore latest --abandon",
+    operation: restoreOperation,
+    async given(stack) {
+      await backUp(stack);
+      stack.effects.fail("up");
+      await stack.run("restore latest --discard-data");
+    },
+  },
+  {
+    line: "restore latest peer0.org1.example.com",
+    operation: restoreServiceOperation,
+    given: (stack) => backUp(stack).then(() => stack.storage.contents.delete("peer0")),
+  },
+  {
+    line: "restore latest --state",
+    operation: restoreStateOperation,
+    async given(stack) {
+      vi.spyOn(labelled, "withCurrentContainerIds").mockImplementation(async (state) => state);
+      await backUp(stack);
+      stack.resources = [];
+    },
+  },
+  { line: "replace orderer2.example.com", operation: replaceOperation, given: loseDisk },
+  {
+    line: "recover-quorum --from orderer0.example.com",
+    operation: recoverQuorumOperation,
+    given: loseQuorum,
+  },
+  { line: "migrate raft", operation: migrateOperation, input: stacks.kafka, given: allowMigration },
+  {
+    line: "migrate raft --back",
+    operation: migrateOperation,
+    input: stacks.kafka,
+    given(stack) {
+      allowMigration(stack);
+      stack.resources.push(storedJournal("migrate", "switch", { facts: { direction: "to raft" } }));
+    },
+  },
+  {
+    line: "forget lost",
+    operation: forgetOperation,
+    given(stack) {
+      stack.resources.push(
+        storedCommand("teardown", {
+          servers: [{ name: "lost", ssh: { host: "192.0.2.1", hostKey: "ssh-ed25519 AAAA" } }],
+        }),
+      );
+      stack.store("lost", "consortium:server:Server", {});
+      vi.spyOn(ssh, "dial").mockRejectedValue(new ssh.SshError("host-key", "another machine"));
+    },
+  },
+  {
+    line: "repair",
+    operation: repairOperation,
+    given: () => vi.spyOn(labelled, "listLabelled").mockResolvedValue([]),
+  },
+  {
+    line: "purge --stack dev",
+    operation: purgeOperation,
+    given: ({ storage }) =>
+      withTarget({
+        findRetained: async () => ({
+          decision: { kind: "purge", volumes: [], bridges: [], others: [] },
+          remove: async () => storage.contents.clear(),
+        }),
+      }),
+  },
+  {
+    line: "volumes delete old --stack dev",
+    operation: deleteVolumesOperation,
+    given: ({ effects }) =>
+      withTarget({
+        findVolumes: async () => ({
+          volumes: [{ server: "p1", name: "old", network: "3f9a" }],
+          remove: async () => effects.record("delete old"),
+        }),
+        inspect: async (_: unknown, services: readonly PlannedService[]) => ({
+          servers: Object.fromEntries(
+            services.map(({ server, container }) => [
+              server,
+              { containers: [{ name: container, status: "running" }] },
+            ]),
+          ),
+        }),
+      }),
+  },
+];
