@@ -57,6 +57,7 @@ vi.mock("../runtime/process.js", async (original) => ({
 }));
 vi.mock("../runtime/volume.js", async (original) => ({
   ...(await original<object>()),
+  volumeExists: async () => true,
   withVolumes(_connections: unknown, access: string, work: (open: unknown) => unknown) {
     if (access === "write") writes.push("open the volumes for writing");
     return work(stubs.open);

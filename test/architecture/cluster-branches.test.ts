@@ -8,7 +8,8 @@ const root = join(import.meta.dirname, "../..");
 
 /** The files of the CLI, the steps and the components that are not part of a Kubernetes implementation. */
 const generic = [...importsOf(root)].filter(
-  ([file]) => /^(src\/cli|src\/actions|components)\//.test(file) && !file.includes("/kubernetes/"),
+  ([file]) =>
+    /^(src\/cli|src\/operations|src\/actions|components)\//.test(file) && !file.includes("/kubernetes/"),
 );
 
 /** Files that select an implementation of an interface, with their number of references. */
@@ -46,6 +47,8 @@ const otherReferences = {
   "components/revision.ts": 1,
   // The implementation for servers narrows the type of its argument.
   "src/operations/servers/operations.ts": 1,
+  // So does a migration, which runs only on servers.
+  "src/operations/fabric/migration/run.ts": 1,
   // So do the steps of FISCO BCOS, which runs only on servers.
   "src/actions/fisco/move.ts": 3,
   "src/actions/fisco/prepare.ts": 2,

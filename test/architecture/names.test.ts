@@ -39,7 +39,7 @@ function comparesConsensusType(node: ts.Node): boolean {
 
 test("code branches on the traits of a consensus type, not on its name", () => {
   // Exempt: migrations and `init`, which must refer to specific consensus types.
-  const exempt = /^src\/(topology\/fabric\/(ordering|migration|starter)|cli\/fabric\/migration)\//;
+  const exempt = /^src\/(topology\/fabric\/(ordering|migration|starter)|operations\/fabric\/migration)\//;
   expect(violations(exempt, comparesConsensusType)).toEqual([]);
 });
 

@@ -12,6 +12,7 @@ import { rotationWithPartner } from "./partners/rotation.js";
 import { threeOwners } from "./partners/three-owners.js";
 import { randomFabric } from "./random/fabric.js";
 import { randomFisco, randomFiscoLifecycle } from "./random/fisco.js";
+import { overlapScenarios } from "./random/overlap-scenarios.js";
 import { randomPartners } from "./random/partners.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged, behindNat } from "./scenarios/addresses.js";
@@ -71,6 +72,7 @@ import {
 import { kafkaRotated, rotated } from "./scenarios/rotated.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { stockSshd } from "./scenarios/stock-sshd.js";
+import { totalLoss } from "./scenarios/total-loss.js";
 import { wefeBackup } from "./scenarios/wefe-backup.js";
 import { wefePartners } from "./scenarios/wefe-partners.js";
 
@@ -108,6 +110,7 @@ export const scenarios: readonly Scenario[] = [
   raftRestored,
   diskLostInRotation,
   badDay,
+  totalLoss,
   couchdbChanged,
   persistence,
   expiredInHibernation,
@@ -159,6 +162,7 @@ export const scenarios: readonly Scenario[] = [
   rotationWithPartner,
   randomPartners,
   threeOwners,
+  ...overlapScenarios,
   ...backupScenarios,
   wefeBackup,
   wefePartners,

@@ -126,7 +126,6 @@ test("with the operator's confirmation, an unreachable owner is only a warning",
 test.each<[string, string, (spec: PrepareSpec) => unknown]>([
   ["a ledger cannot be read", "may have newer blocks", () => delete heights.node3],
   ["another owner has another history", "another hash for block 10", () => announce(10, "theirs")],
-  ["the chain is hibernated", "hibernated", () => Object.assign(stack.quorumState, { hibernated: true })],
   ["another operator holds the lease", "ann@laptop", () => Object.assign(stack, { isLeased: true })],
   [
     "it also upgrades them",

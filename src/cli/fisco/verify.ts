@@ -1,4 +1,5 @@
 import { submit } from "../../actions/fisco/submit.js";
+import type { VerifiedNode } from "../../operations/fisco/load-chain.js";
 import { loadChain, nodesOf } from "../../operations/fisco/load-chain.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
@@ -9,20 +10,13 @@ import { Deadline, poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
 import { type ChainIdentity, hashCall } from "../../topology/fisco/transactions.js";
-import type { FiscoNode } from "../../topology/fisco/types.js";
 import type { CommonVerifyOptions, Verdict, Verifier } from "../command-extension.js";
 
 const help = `
 Compares the hash of the highest block that all sealers and observers have. The transaction of --write computes a hash
 in a system contract, from a new account, and changes no contract's state. The command needs the stack file and SSH
 access, but no Pulumi secrets.`;
-
-/** A sealer or observer to query. */
-export interface VerifiedNode extends Pick<FiscoNode, "name" | "agency" | "role"> {
-  rpc(): Promise<NodeRpc>;
-}
 
 /** A node's response. `hash` is that of the compared block; `problem` is set if a query failed. */
 interface Reading extends Omit<VerifiedNode, "rpc"> {

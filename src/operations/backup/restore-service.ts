@@ -3,7 +3,6 @@
 import { serverOf } from "../../actions/gates/member.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { platformOf } from "../../runtime/create-runtime.js";
-import { asHost } from "../../runtime/pod.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { volumeExists, withVolumes } from "../../runtime/volume.js";
 import { stagingDirectory } from "../../runtime/volume-directory.js";
@@ -52,7 +51,7 @@ export const restoreServiceOperation: Operation<
     const {
       stackRef,
       observed,
-      context: { plan, connections },
+      context: { plan, connections, runtime },
       earlier,
     } = request;
     const service = selectService(plan, pattern);
@@ -94,12 +93,9 @@ export const restoreServiceOperation: Operation<
             { service: one, quorum, volumes, strategy: "delete and begin" },
             connections,
           );
-        else
-          await connections.runAsRoot(
-            asHost(serverOf(plan, one)),
-            `removing ${one.name}`,
-            `! command -v docker >/dev/null || docker rm -f -v ${quote(one.container)}`,
-          );
+        // A new server has neither the container nor Docker.
+        else if (await volumesExist(plan, [one], connections))
+          await (await runtime.to({ ...one, server: serverOf(plan, one) })).remove(one.name);
       }
     };
     const intent = [

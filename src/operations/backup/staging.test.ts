@@ -23,7 +23,7 @@ function volumeWith(...files: string[]) {
   return { cwd, run: (script: string) => spawnSync("sh", ["-euc", script], { cwd, encoding: "utf8" }) };
 }
 
-const staged = (name: string) => `.consortium-restore/0/${name}`;
+const staged = (name: string) => `.consortium-incoming/0/${name}`;
 
 test.each([
   { files: [], found: "" },
@@ -55,6 +55,6 @@ test("nothing is moved if an entry exists already", () => {
     status: 1,
     stderr: "data already has ledger, which a restore never overwrites. Move it out of the volume\n",
   });
-  expect(readdirSync(cwd).sort()).toEqual([".consortium-restore", "ledger"]);
+  expect(readdirSync(cwd).sort()).toEqual([".consortium-incoming", "ledger"]);
   expect(readFileSync(join(cwd, "ledger"), "utf8")).toBe("ledger");
 });

@@ -1,7 +1,7 @@
 import { rpcOf } from "../../actions/fisco/sealer.js";
 import { gateMember, serverOf } from "../../actions/gates/member.js";
-import type { VerifiedNode } from "../../cli/fisco/verify.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
 import { pending } from "../../topology/fisco/partners/files.js";
 import type { FiscoNode, FiscoPlan } from "../../topology/fisco/types.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -28,4 +28,9 @@ export function nodesOf(plan: Plan, nodes: readonly FiscoNode[], runtime: Runtim
     const member = gateMember(service, serverOf(plan, service));
     return [{ name, agency, role, rpc: async () => rpcOf(await runtime.to(member), member) }];
   });
+}
+
+/** A sealer or observer to query. */
+export interface VerifiedNode extends Pick<FiscoNode, "name" | "agency" | "role"> {
+  rpc(): Promise<NodeRpc>;
 }

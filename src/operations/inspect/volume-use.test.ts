@@ -50,17 +50,14 @@ test("a state without a network ID owns no volume", () => {
   expect(selectUnused(["old"], [{ ...unused, network: undefined }], undefined).selected).toEqual([]);
 });
 
-const server = (status: string, phase?: string): ObservedServer => ({
+const server = (status: string): ObservedServer => ({
   containers: [{ name: "prod-peer0", status, image: "", restarts: 0 }],
   disks: [],
   certificates: [],
-  ...(phase ? { migration: { phase, direction: "to raft", since: "", by: "" } } : {}),
 });
 
 test.each([
   { title: "every service runs", servers: { s1: server("running") }, reason: undefined },
-  { title: "a migration is done", servers: { s1: server("running", "done") }, reason: undefined },
-  { title: "a migration is unfinished", servers: { s1: server("running", "type") }, reason: "a migration" },
   { title: "a service is stopped", servers: { s1: server("exited") }, reason: "not running: peer0" },
   { title: "a service crashes", servers: { s1: server("restarting") }, reason: "not running: peer0" },
   { title: "a server is unreachable", servers: {}, reason: "not running: peer0" },

@@ -14,8 +14,9 @@ import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState, pendingSettings, updateErrors } from "../stack/stack-ref.js";
 
-/** The settings that say how the network is reached, and those that must never be undone. */
-const appliedInRecovery = /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))\b/;
+/** The settings that say how the network is reached, those that must never be undone, and secrets, which cannot be compared. */
+const appliedInRecovery =
+  /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))\b|: changed$/;
 
 /** Refuses a stack file whose update would change more than the recovery needs. */
 export function pendingChanges(stackRef: StackRef, state: StateExport): Refusal[] {

@@ -7,6 +7,7 @@ import type { StatusReport } from "../../../src/topology/status/report.js";
 import { FabricTarget } from "../../support/load/fabric.js";
 import { retryUntil } from "../../support/load/load.js";
 import { requireRevoked, userOf } from "../random/invariants.js";
+import type { Findings } from "../result.js";
 import type { Scenario } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 import { admitInsurer, createOwner, expectNoChanges, mergedOperations, reviewAndSign } from "./steps.js";
@@ -22,14 +23,31 @@ async function statusOf(owner: Owner): Promise<StatusReport & FabricStatus> {
 async function complete(owner: Owner, signer: Owner): Promise<void> {
   for (let round = 0; round < 8; round++) {
     const output = await owner.up();
-    const file = /waits for .+? to sign (\S+\.pb)/.exec(output)?.[1];
-    if (file === undefined && !output.includes("run pulumi up again")) return;
-    if (file === undefined) continue;
-    const received = await owner.send(file, signer);
-    await reviewAndSign(signer, received);
-    await copyFile(join(signer.folder, received), join(owner.folder, file));
+    if (!(await signAndReturn(output, owner, signer)) && !output.includes("run pulumi up again")) return;
   }
   throw new Error(`${owner.name} still waits`);
+}
+
+/** Signs the proposal that an output waits for, and returns the file to its owner. @returns whether there is one */
+export async function signAndReturn(output: string, owner: Owner, signer: Owner): Promise<boolean> {
+  const file = /waits for .+? to sign \S*?(proposals\/\S+\.pb)/.exec(output)?.[1];
+  if (file === undefined) return false;
+  const received = await owner.send(file, signer);
+  await reviewAndSign(signer, received);
+  await copyFile(join(signer.folder, received), join(owner.folder, file));
+  return true;
+}
+
+/** Deploys a bank with three consenters, and an insurer with one. */
+export async function orderTogether(findings: Findings): Promise<readonly [Owner, Owner]> {
+  const [bank, insurer] = [await createOwner("bank"), await createOwner("insurer")];
+  await bank.set("organizations.Bank.users", ["User1", "Eve"]);
+  await insurer.set("organizations.Insurer.orderers", { orderer0: "n2" });
+  await Promise.all([bank.up(), insurer.up()]);
+  await admitInsurer({ bank, insurer, findings });
+  await insurer.set("channels.trade.addOrderers", true);
+  await complete(insurer, bank);
+  return [bank, insurer];
 }
 
 export const rotationWithPartner: Scenario = {
@@ -41,13 +59,7 @@ export const rotationWithPartner: Scenario = {
   starts: "nothing",
   testEnv: "partners",
   async run({ findings }) {
-    const [bank, insurer] = [await createOwner("bank"), await createOwner("insurer")];
-    await bank.set("organizations.Bank.users", ["User1", "Eve"]);
-    await insurer.set("organizations.Insurer.orderers", { orderer0: "n2" });
-    await Promise.all([bank.up(), insurer.up()]);
-    await admitInsurer({ bank, insurer, findings });
-    await insurer.set("channels.trade.addOrderers", true);
-    await complete(insurer, bank);
+    const [bank, insurer] = await orderTogether(findings);
     const operations = () => mergedOperations([bank, insurer]);
     const [own, foreign] = await Promise.all(
       [bank, insurer].map(async (one) => (await mergedOperations([one])).orderers.nodes[0]?.name ?? ""),

@@ -1,0 +1,144 @@
+import { objectName } from "../../../src/runtime/kubernetes/names.js";
+import type { PlannedService } from "../../../src/topology/model/service.js";
+import { onHost } from "../../e2e/support/hosts.js";
+import { FabricTarget } from "../../support/load/fabric.js";
+import { kubectlInNamespace } from "../cluster.js";
+import { organizationOf } from "../edits.js";
+import type { EnvironmentName } from "../environments.js";
+import { orderTogether, signAndReturn } from "../partners/rotation.js";
+import { expectNoChanges, logOf, mergedOperations } from "../partners/steps.js";
+import type { Scenario } from "../scenario.js";
+import { withBackups } from "../scenarios/backup-steps.js";
+import { summaryText, type TestEnvironment } from "../test-environment.js";
+import { underLoad } from "../under-load.js";
+import { requireRevoked, userOf } from "./invariants.js";
+import type { OperatedStack } from "./overlap.js";
+import { runOverlapping } from "./overlap.js";
+
+const cli = (args: string) => `npx consortium ${args}`;
+const applied = (args: string) => [cli(args), "pulumi up"];
+
+const common = [
+  [cli("restart role:orderer")],
+  [cli("replace MEMBER --with-data")],
+  applied("certs rotate orderer1.example.com"),
+];
+
+/** Faults on servers. An operation may have removed the container already. */
+function dockerFaults(
+  find: (member: string) => Promise<Pick<PlannedService, "server" | "container">>,
+): OperatedStack["faults"] {
+  const fault = (script: (container: string) => string) => async (member: string) => {
+    const { server, container } = await find(member);
+    await onHost(server, `${script(container)} || true`);
+  };
+  return {
+    stop: fault((container) => `docker kill ${container}`),
+    "remove container": fault((container) => `docker rm -fv ${container}`),
+    "lose disk": fault(
+      (container) =>
+        `docker rm -fv ${container}; docker volume rm $(docker volume ls -q -f name=${container}-)`,
+    ),
+  };
+}
+
+function podFaults({ stack }: TestEnvironment): OperatedStack["faults"] {
+  const fault = (line: (name: string) => string) => (member: string) =>
+    kubectlInNamespace(line(objectName(member))).catch(() => {});
+  return {
+    stop: fault((name) => `scale statefulset/${name} --replicas=0`),
+    "remove workload": fault((name) => `delete statefulset/${name}`),
+    "lose disk": fault((name) => `delete pvc/${stack.name}-${name}-ledger pod/${name}-0 --timeout=60s`),
+  };
+}
+
+const described = {
+  title:
+    "faults and a second operation arrive inside restarts, rebuilds, rotations and other operations, under load",
+  holds:
+    "the recommended commands heal the network without a loop; no transaction is lost; revoked keys stay revoked",
+  starts: "nothing",
+} as const;
+
+function overlapping(on: EnvironmentName): Scenario {
+  const name = `overlap-${on}`;
+  return {
+    ...described,
+    name,
+    testEnv: on,
+    async run(stage) {
+      const { testEnv, findings } = stage;
+      const { stack } = testEnv;
+      await testEnv.configurePermanently((config) => {
+        organizationOf(config, "Org5").users = ["User1", "Eve"];
+      });
+      await testEnv.up();
+      const members = (await testEnv.plan()).quorums
+        .filter((one) => one.members.length > 1)
+        .flatMap((one) => one.members);
+      const operated: OperatedStack = {
+        log: stack.log,
+        spawn: async (program, args) =>
+          program === "pulumi"
+            ? stack.spawnPulumi(...args, "--stack", stack.name)
+            : stack.spawnConsortium(...args),
+        // With one peer per organisation, no combination deletes the last copy of its private data.
+        members: members.map((one) => one.name).filter((one) => !one.startsWith("bar.")),
+        faults: testEnv.onCluster
+          ? podFaults(testEnv)
+          : dockerFaults(
+              async (member) => members.find((one) => one.name === member) ?? testEnv.service(member),
+            ),
+        operations: [
+          ...common,
+          [cli("backup create")],
+          [cli("hibernate")],
+          applied("certs rotate-ca OrdererOrg"),
+          applied("certs revoke Eve@org5.example.com"),
+        ],
+      };
+      const eve = userOf(await testEnv.operations(), "Org5", "Eve");
+      await withBackups(stage, async () => {
+        await underLoad(name, stage, (load) =>
+          runOverlapping(operated, stage, async () => {
+            await load.waitForCommits(5, 180);
+            const operations = await testEnv.operations();
+            if (userOf(operations, "Org5", "Eve").key !== eve.key) await requireRevoked(operations, [eve]);
+          }),
+        );
+      });
+      findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+    },
+  };
+}
+
+const withPartners: Scenario = {
+  ...described,
+  name: "overlap-partners",
+  testEnv: "partners",
+  async run(stage) {
+    const { findings } = stage;
+    const [bank, insurer] = await orderTogether(findings);
+    const operated: OperatedStack = {
+      log: logOf(bank.name),
+      spawn: (program, args) => bank.spawn(program, ...args),
+      members: [0, 1, 2].map((index) => `orderer${index}.example.com`),
+      faults: dockerFaults(async (member) => ({ server: "n1", container: `bank-${member}` })),
+      operations: [...common, applied("certs revoke Eve@bank.example.com")],
+      answer: (output) => signAndReturn(output, bank, insurer),
+    };
+    const testEnv = { loadTarget: () => new FabricTarget(() => mergedOperations([bank, insurer])) };
+    await underLoad("overlap-partners", { testEnv, findings }, (load) =>
+      runOverlapping(operated, stage, () => load.waitForCommits(5, 180)),
+    );
+    await expectNoChanges([bank, insurer], findings);
+    for (const owner of [insurer, bank]) await owner.destroy();
+  },
+};
+
+export const overlapScenarios: readonly Scenario[] = [
+  overlapping("raft"),
+  overlapping("kafka"),
+  overlapping("kubernetes"),
+  withPartners,
+];

@@ -1,0 +1,159 @@
+/**
+ * The randomised test in which things overlap: a fault and a second operation arrive inside an operation. To heal, it runs
+ * only the commands in the JSON of `status` and of failed commands.
+ */
+
+import { parseJsonFields } from "../../../src/actions/records/lease-scripts.js";
+import type { StatusReport } from "../../../src/topology/status/report.js";
+import type { LabStack } from "../../e2e/support/stack.js";
+import type { InterruptedRun, InterruptOptions } from "../interrupt.js";
+import { interruptProcess } from "../interrupt.js";
+import type { ScenarioContext } from "../scenario.js";
+import { pickRandom } from "../seeded-random.js";
+
+/** A stack, as its operator sees it. Command lines start with `npx consortium` or `pulumi`. */
+export interface OperatedStack {
+  readonly log: string;
+  spawn(
+    program: "consortium" | "pulumi",
+    args: readonly string[],
+  ): Promise<ReturnType<LabStack["spawnPulumi"]>>;
+  /** The members that faults may hit. */
+  readonly members: readonly string[];
+  readonly faults: Readonly<Record<string, (member: string) => Promise<unknown>>>;
+  /** Each operation is a list of commands, and the last one is overlapped. `MEMBER` stands for a random member. */
+  readonly operations: readonly (readonly string[])[];
+  /** Lets other owners do what an update's output waits for. @returns whether they did anything */
+  answer?(output: string): Promise<boolean>;
+}
+
+const secondOperations = [
+  "npx consortium restart MEMBER",
+  "npx consortium stop MEMBER",
+  "npx consortium start",
+  "npx consortium replace MEMBER --with-data",
+  "pulumi up",
+];
+
+/** An operator interrupts a command that has waited this long for a member that is down. */
+const patienceSeconds = 30;
+
+/** Runs a command line without prompts. @returns also the commands that its JSON recommends */
+async function execute(stack: OperatedStack, line: string, interruption?: InterruptOptions) {
+  const [program, ...args] = line.replace(/^npx | --stack \S+/g, "").split(" ");
+  const options =
+    program === "pulumi"
+      ? ["--yes", "--skip-preview", "--non-interactive", "--suppress-outputs"]
+      : args[0] === "status"
+        ? ["--json"]
+        : ["--json", "--yes"];
+  const child = await stack.spawn(program === "pulumi" ? program : "consortium", [...args, ...options]);
+  let stdout = "";
+  child.stdout.on("data", (chunk) => {
+    stdout += chunk;
+  });
+  const run = await interruptProcess(
+    child,
+    interruption ?? { when: () => false, delayMs: 0, how: "kill" },
+    stack.log,
+  );
+  const report = parseJsonFields(stdout) as Partial<StatusReport>;
+  // Pulumi's own error has no JSON. docs/guides/troubleshooting.md gives this remedy.
+  const next = run.text.includes("is currently locked") ? ["npx consortium repair"] : (report.next ?? []);
+  return { ...run, report, next };
+}
+
+/** Follows the recommendations until the network is healthy and up to date. @returns the commands. @throws Error */
+async function heal(stack: OperatedStack): Promise<string[]> {
+  const history: string[] = [];
+  let [failed, remedies, isUpdated, idleSince]: [string[], readonly string[], boolean, number] = [
+    [],
+    [],
+    false,
+    Date.now(),
+  ];
+  while (history.length < 16) {
+    const { report, next } = await execute(stack, "npx consortium status");
+    // The next phase of a CA rotation and a backup are operations of their own.
+    const open = [...remedies, ...next]
+      .filter((one) => !/certs rotate-ca|backup create/.test(one))
+      .map((one) => one.replace(/ --stack \S+/, ""));
+    if (report.healthy && open.length === 0 && isUpdated) return history;
+    // The stack file may have an edit that no update has seen.
+    const line: string | undefined = [...open, ...(report.healthy && !isUpdated ? ["pulumi up"] : [])].find(
+      (one) => !failed.includes(one),
+    );
+    if (line === undefined) {
+      // Nodes may still be catching up.
+      if (Date.now() < idleSince + 120_000) continue;
+      throw new Error(
+        `no remedy is left after ${history.join("; ")}\n${JSON.stringify(report.findings, null, 1)}`,
+      );
+    }
+    const run = await execute(stack, line);
+    history.push(`${line.replace("npx consortium ", "")}${run.code === 0 ? "" : " (failed)"}`);
+    const isAnswered = await stack.answer?.(run.text);
+    failed = run.code === 0 || isAnswered ? [] : [...failed, line];
+    isUpdated ||= run.code === 0 && line.startsWith("pulumi up");
+    [remedies, idleSince] = [run.next, Date.now()];
+  }
+  throw new Error(`the remedies form a loop: ${history.join("; ")}`);
+}
+
+/** Runs rounds of four steps: an operation, a fault inside it, a second operation inside it, and the healing. */
+export async function runOverlapping(
+  stack: OperatedStack,
+  { chance, findings, seed, steps = 16 }: ScenarioContext,
+  afterRound: () => Promise<void>,
+): Promise<void> {
+  const rows: string[][] = [];
+  const note = (step: string, outcome: string) => {
+    rows.push([String(rows.length + 1), step.replaceAll("npx consortium ", ""), outcome]);
+    findings.logProgress(rows.at(-1)?.join(" | ") ?? "");
+  };
+  const shuffled = stack.operations
+    .map((one) => ({ one, rank: chance() }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ one }) => one);
+  for (let round = 0; rows.length < steps; round++) {
+    const withMember = (line: string) => line.replace("MEMBER", pickRandom(chance, stack.members));
+    const lines = (shuffled[round % shuffled.length] ?? []).map(withMember);
+    const second = withMember(pickRandom(chance, secondOperations));
+    const [[fault, inject], member] = [
+      pickRandom(chance, Object.entries(stack.faults)),
+      pickRandom(chance, stack.members),
+    ];
+    const [at, isKilled] = [1 + Math.floor(chance() * 3), chance() < 0.6];
+    for (const line of lines.slice(0, -1)) {
+      const { code, text } = await execute(stack, line);
+      if (code !== 0) throw new Error(`${line} failed on a healthy network:\n${text.slice(-2000)}`);
+    }
+    const isStuck = (line: string) => Number(/waiting.*after (\d+) s/.exec(line)?.[1]) >= patienceSeconds;
+    const overlap = () =>
+      inject(member).then(() => execute(stack, second, { when: isStuck, delayMs: 0, how: "ctrl-c" }));
+    let overlapped: ReturnType<typeof overlap> | undefined;
+    let [count, moment] = [0, "its end"];
+    const when = (line: string) => {
+      if (overlapped) return isStuck(line);
+      if (
+        !/^phase |: restarting|: saved in|stopped after|(Container|PodRevision) \S+ (created|deleted|updated)/.test(
+          line,
+        ) ||
+        ++count < at
+      )
+        return false;
+      [moment, overlapped] = [line.trim().slice(0, 90), overlap()];
+      overlapped.catch(() => {});
+      return isKilled;
+    };
+    const first = await execute(stack, lines.at(-1) ?? "", { when, delayMs: 1500, how: "kill" });
+    const outcomeOf = (run: InterruptedRun) =>
+      run.at === undefined ? `exit status ${run.code}` : "interrupted";
+    note(lines.join("; "), outcomeOf(first));
+    note(`fault: ${fault} ${member}`, `at ${moment}`);
+    note(`meanwhile: ${second}`, outcomeOf(await (overlapped ?? overlap())));
+    note("heal", (await heal(stack)).join("; "));
+    await afterRound();
+  }
+  findings.detail({ title: `Steps of seed ${seed}`, header: ["", "step", "outcome"], rows });
+}
