@@ -19,6 +19,9 @@ export interface PoolPolicy extends DialPolicy {
 /** The policy of read-only commands, in which a failed server must not delay the others. */
 export const failFast: PoolPolicy = { ...interactiveDialPolicy, failFast: true };
 
+/** The servers that {@link ConnectionPool.excludeUnreachable} has excluded, by name. */
+const excluded = new Map<string, SshError>();
+
 /** The connections of one step or command. Each is opened on first use. */
 export class ConnectionPool {
   readonly #connections = new Map<string, Promise<Connection>>();
@@ -36,7 +39,7 @@ export class ConnectionPool {
 
   /** @throws SshError if the server is unreachable or its host key does not match. */
   to(server: SshHost): Promise<Connection> {
-    const known = this.#unreachable.get(server.name);
+    const known = excluded.get(server.name) ?? this.#unreachable.get(server.name);
     if (known) return Promise.reject(known);
     if (!this.#policy.failFast) return this.#connect(server);
     return this.#connect(server).catch((cause: unknown) => {
@@ -46,12 +49,14 @@ export class ConnectionPool {
     });
   }
 
-  /** Connects to these servers now. Each later use of one that does not respond soon fails at once. */
+  /** Connects to these servers now. Until this pool is closed, no pool tries one again that has not responded. */
   async excludeUnreachable(servers: readonly SshHost[]): Promise<void> {
     await Promise.all(
       servers.map((server) =>
         this.#connect(server, interactiveDialPolicy).catch((error: unknown) => {
-          if (isUnreachable(error)) this.#unreachable.set(server.name, error);
+          if (!isUnreachable(error)) return;
+          excluded.set(server.name, error);
+          this.#end.signal.addEventListener("abort", () => excluded.delete(server.name));
         }),
       ),
     );
