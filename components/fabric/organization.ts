@@ -85,7 +85,8 @@ export class Organization extends pulumi.ComponentResource {
             },
           ]),
         ),
-        pinned: args.pinned, proposing: args.proposing,
+        pinned: args.pinned,
+        proposing: args.proposing,
       },
       this,
     );

@@ -97,6 +97,8 @@ export interface CommandHooks {
   mergeRestored?(saved: StateExport, current: StateExport): StateExport;
   /** Returns the rotations and revocations that an update has started and not completed. */
   rotations?(plan: Plan, state: StateExport): PendingRotation[];
+  /** Returns why a service would not fully recover from a restart now. */
+  restartObstacle?(plan: Plan, state: StateExport, service: PlannedService): string | undefined;
   /** Returns what identifies each revocation in a state. */
   revocations?(state: StateExport): readonly string[];
   /** Returns the hash of a block in a node's saved volume, or undefined if it is missing. Omit it for other formats. */

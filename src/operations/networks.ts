@@ -1,4 +1,6 @@
+import type { StateExport } from "../state/export.js";
 import type { Plan } from "../topology/model/plan.js";
+import type { PlannedService } from "../topology/model/service.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
@@ -14,4 +16,15 @@ export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoC
 export async function readQuorumClients(plan: Plan, stackRef: StackRef): Promise<QuorumClients> {
   const found = await Promise.all(commandHooks.map((hooks) => hooks.clients?.(plan, stackRef)));
   return Object.assign({}, ...found);
+}
+
+/** Returns why these services would not fully recover from a restart now. */
+export function restartObstacles(
+  plan: Plan,
+  state: StateExport,
+  services: readonly PlannedService[],
+): string[] {
+  return services.flatMap((one) =>
+    commandHooks.flatMap((hooks) => hooks.restartObstacle?.(plan, state, one) ?? []),
+  );
 }

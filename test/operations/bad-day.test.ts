@@ -102,3 +102,11 @@ test("the previous data stays if the restored ledgers have other hashes", async 
   await stack.expectFailure("restore latest --discard-data", "are not verified");
   expect(stack.storage.previous.size).toBe(5);
 });
+
+test("no peer stops while the revocation of a peer is pending", async () => {
+  const stack = new FakeStack();
+  const revoked = [{ identity: "peer1.org1.example.com", key: "sha256:1", serials: ["0a"] }];
+  stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { certificates: [], revoked } });
+  expect(names(await partialBackup(stack))).toEqual(["peer0", "peer1"]);
+  await stack.expectRefusal("restart peer0.org1.example.com", "may not discover the other peers");
+});

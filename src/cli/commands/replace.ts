@@ -26,8 +26,8 @@ Examples:
 
 Exit status:
   0  the member was rebuilt
-  1  a precondition failed
-  2  a query or pulumi up failed`;
+  1  a precondition or a phase failed
+  2  a query failed`;
 
 export const replace: CliCommand<Omit<ReplaceArgs, "pattern">> = {
   name: "replace",

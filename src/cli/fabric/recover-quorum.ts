@@ -23,8 +23,8 @@ Examples:
 
 Exit status:
   0  the quorum was recovered
-  1  a precondition failed
-  2  invalid usage, or a recovery step failed`;
+  1  a precondition or a phase failed
+  2  invalid usage, or a query failed`;
 
 export const recoverQuorum: CliCommand<RecoveryArgs> = {
   name: "recover-quorum",

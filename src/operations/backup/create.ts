@@ -57,7 +57,7 @@ export const backupOperation: Operation<object> = {
       });
     // These are started first, so that a broken repository does not keep them stopped.
     const left = await readStopped(context);
-    const planned = left.length > 0 ? undefined : await open().then(() => planBackup(context));
+    const planned = left.length > 0 ? undefined : await open().then(() => planBackup(context, state));
     const { stages = [], warnings = [], gaps = [] } = planned ?? {};
     const report = {
       stages: stages.map(({ stopping }) => stopping.map(({ name }) => name)),
@@ -75,7 +75,7 @@ export const backupOperation: Operation<object> = {
     );
     const save = async (signal: AbortSignal) => {
       const source = { stackRef, context, state, network, signal, store: await open() };
-      report.backup = await createBackup(source, planned ?? (await planBackup(context)));
+      report.backup = await createBackup(source, planned ?? (await planBackup(context, state)));
       report.gaps = report.backup.gaps;
     };
     return {

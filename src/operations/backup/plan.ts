@@ -1,7 +1,8 @@
 /** Decides what a backup can save now. */
 
 import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
-import { channelsOf } from "../../topology/availability/channels.js";
+import type { StateExport } from "../../state/export.js";
+import { channelsOf, servicesOf } from "../../topology/availability/channels.js";
 import type { BackupStage } from "../../topology/backup.js";
 import { backupStages, isOutage, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -9,9 +10,9 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { downMembers } from "../../topology/quorum/health.js";
 import { restartOrder } from "../../topology/quorum/restart-order.js";
 import { wavesOf } from "../../topology/waves.js";
-import { servicesOf } from "../../topology/availability/channels.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient } from "../command-context.js";
+import { restartObstacles } from "../networks.js";
 import { planRestart } from "../power/rolling-restart.js";
 import type { Manifest } from "./catalog.js";
 
@@ -42,13 +43,14 @@ export function gapsOf(plan: Plan, { services }: BackupStage, reason: string): M
 }
 
 /** Plans a backup, and changes nothing. */
-export async function planBackup(context: CommandContext): Promise<BackupPlan> {
+export async function planBackup(context: CommandContext, state: StateExport): Promise<BackupPlan> {
   const { plan } = context;
   const faults = await faultsOf(context);
   const gaps: Manifest["gaps"] = [];
   const possible: PlannedStage[] = [];
   for (const stage of backupStages(plan)) {
     const down = stage.services.flatMap(({ name }) => faults.get(name) ?? []);
+    if (down.length === 0) down.push(...restartObstacles(plan, state, stage.services));
     const [chosen, ...fallbacks] =
       stage.method === "one member"
         ? (await followersFirst(stage, context)).filter(({ name }) => !faults.has(name))

@@ -192,7 +192,7 @@ async function abandonServices(request: OperationRequest<ServiceFacts>, services
 }
 
 /** Returns the services that must be restored together with this one, or the reason why it cannot be restored alone. */
-export function restoredWith(plan: Plan, service: PlannedService): PlannedService[] | string {
+function restoredWith(plan: Plan, service: PlannedService): PlannedService[] | string {
   const method = backupMethodOf(plan, service);
   if (method === "with owner")
     return savedServices(plan).filter(

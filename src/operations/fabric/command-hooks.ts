@@ -23,7 +23,7 @@ import { sharedOrdering } from "../../topology/fabric/history/known-channels.js"
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
-import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import { issuedIn, pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import { pendingRotations } from "../../topology/fabric/pki/rotation.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
@@ -48,6 +48,19 @@ export const fabricCommandHooks: CommandHooks = {
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
   rotations: ({ networks: { fabric } }, state) => (fabric ? pendingRotations(fabric, state) : []),
+  // Gossip drops a whole batch of identities if one is revoked (gossip/gossip/certstore.go), and the revoked peer's
+  // organisation keeps sending that one until it has its local CRLs.
+  restartObstacle({ services }, state, { name, role }) {
+    if (role !== "peer") return undefined;
+    const peers = services.filter((one) => one.role === "peer").map((one) => one.name);
+    const revoked = pendingRevocations(issuedIn(storedResources(state))).find(({ identity }) =>
+      peers.includes(identity),
+    );
+    return (
+      revoked &&
+      `${name} may not discover the other peers again until pulumi up has completed the revocation of ${revoked.identity}`
+    );
+  },
   revocations(state) {
     const { revoked, clientCrls = [] } = issuedIn(storedResources(state));
     return [...revoked.flatMap(({ serials }) => serials), ...clientCrls];

@@ -1,7 +1,7 @@
 import type { Operations } from "../../actions/fabric/specs.js";
 import type { StateExport } from "../../state/export.js";
 import { nameIn, resourcesOf, revealSecrets, storedResources } from "../../state/export.js";
-import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import { issuedIn, pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import { summarize } from "../../topology/formats/certificate-summary.js";
 import { UsageError } from "../errors.js";
 import { readSettings } from "../stack/project.js";
@@ -27,10 +27,8 @@ export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): 
 
 /** Replaces revoked admins. An update that fails after it has published their revocation leaves the outputs as they were. */
 function withCurrentAdmins(operations: Operations, state: StateExport): Operations {
-  const { revoked, enforced } = issuedIn(storedResources(state));
-  const pending = revoked.filter(
-    ({ identity, serials }) =>
-      identity.startsWith("Admin@") && serials.some((one) => !enforced.includes(one)),
+  const pending = pendingRevocations(issuedIn(storedResources(state))).filter(({ identity }) =>
+    identity.startsWith("Admin@"),
   );
   if (pending.length === 0) return operations;
   const stored = (name: string) =>

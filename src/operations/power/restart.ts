@@ -5,9 +5,10 @@ import { wavesOf } from "../../topology/waves.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates } from "../command-context.js";
 import { UsageError } from "../errors.js";
-import { commandHooks } from "../networks.js";
+import { commandHooks, restartObstacles } from "../networks.js";
 import type { Operation } from "../operation.js";
 import { selectServices } from "../selection.js";
+import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { table } from "../text/table.js";
 import type { ServiceResult } from "./power.js";
@@ -21,7 +22,7 @@ export const restartOperation: Operation<{
 }> = {
   kind: "restart",
   allowedDuring: whileServing,
-  async plan({ stackRef: { stack }, context }, { patterns, rebuildState }) {
+  async plan({ stackRef: { stack }, observed, context }, { patterns, rebuildState }) {
     const { plan } = context;
     const services = withMembers(selectServices(plan, patterns), plan.services);
     const waves = wavesOf(plan, services);
@@ -57,6 +58,10 @@ export const restartOperation: Operation<{
           ({ name }) => `the container of ${name} is missing; run pulumi up --refresh to recreate it`,
         ),
         ...refused,
+        ...restartObstacles(plan, await exportState(observed).catch(() => ({})), services).map((message) => ({
+          message,
+          accept: "outage" as const,
+        })),
       ],
       audit: { services: names, ...(rebuildState && { rebuildState }) },
       lease: { services, others: "same channels" },

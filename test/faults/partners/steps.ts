@@ -147,7 +147,10 @@ export async function expectDestroyRefused(owner: Owner, findings: Findings): Pr
   const before = await urns();
   for (const flags of [[], ["--exclude-protected"], ["--run-program"]]) {
     const { stdout } = await owner.attempt("pulumi", "destroy", "--yes", "--skip-preview", ...flags);
-    findings.expectOutput(stdout, `run the command again with CONSORTIUM_ACCEPT=${owner.name}:partner-outage`);
+    findings.expectOutput(
+      stdout,
+      `run the command again with CONSORTIUM_ACCEPT=${owner.name}:partner-outage`,
+    );
     const after = await urns();
     const deleted = before.filter((urn) => !after.includes(urn));
     findings.expect(deleted.length === 0, `destroy ${flags} has deleted ${deleted}`);

@@ -236,8 +236,14 @@ const restoreRestarted: Scenario = {
         findings.expect(isDeepStrictEqual(before, await testEnv.containers()), "containers were deleted");
 
         await testEnv.replaceHosts(findings.logProgress);
-        findings.expectOutput(await failure("restore", damaged, "--accept=unreachable-servers", "--yes"), "restoring bar.org5");
-        findings.expectOutput(await failure("restore", older, "--accept=unreachable-servers", "--yes"), "with --discard-data");
+        findings.expectOutput(
+          await failure("restore", damaged, "--accept=unreachable-servers", "--yes"),
+          "restoring bar.org5",
+        );
+        findings.expectOutput(
+          await failure("restore", older, "--accept=unreachable-servers", "--yes"),
+          "with --discard-data",
+        );
         await stack.consortium(...restoreInPlace(older));
         await expectAccess(stage, stolen, ["mychannel"], "denied");
 
@@ -292,7 +298,9 @@ const restoredWithoutState: Scenario = {
       );
       const printed = await refusal();
       const remedy = /revoked only in a channel.* Run npx consortium (.*)/.exec(printed)?.[1];
-      const ignore = /cannot be checked for revocations.* pass (--accept unread-ledger:\S+)/.exec(printed)?.[1];
+      const ignore = /cannot be checked for revocations.* pass (--accept unread-ledger:\S+)/.exec(
+        printed,
+      )?.[1];
       if (!remedy || !ignore) throw new Error(`the restore was not refused: ${printed}`);
       await stack.consortium(...remedy.split(" "), "--yes");
       findings.expectOutput(await refusal(), `the ledgers of ${damaged.name} cannot be checked`);

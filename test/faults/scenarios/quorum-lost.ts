@@ -128,7 +128,8 @@ export const majorityRestored: Episode = {
   interrupts: true,
   async run(stage, load) {
     const { testEnv } = stage;
-    const stop = (...names: string[]) => testEnv.stack.consortium("stop", ...names, "--accept=outage", "--yes");
+    const stop = (...names: string[]) =>
+      testEnv.stack.consortium("stop", ...names, "--accept=outage", "--yes");
     await stop("role:orderer");
     await runInVolumes(testEnv, orderers, backUp);
     await testEnv.stack.consortium("start");
@@ -183,7 +184,9 @@ export const raftRestored: Scenario = {
     await runInVolumes(testEnv, orderers, restore);
     await expectFailure(stage, "wake", wouldFork);
     await runInVolumes(testEnv, [peer], restore);
-    await stack.consortium(...recommended(await expectFailure(stage, "wake", "older than"), "wake --accept lower-heights"));
+    await stack.consortium(
+      ...recommended(await expectFailure(stage, "wake", "older than"), "wake --accept lower-heights"),
+    );
     await stack.consortium("verify", "--write");
 
     await stack.consortium("stop", "role:orderer", "--accept=outage", "--yes");

@@ -137,3 +137,8 @@ export function keyGenerations(previous: readonly StoredResource[], record: KeyR
       .map(({ name, outputs }) => [name.slice(0, -suffix.length), Number(outputs.input)]),
   );
 }
+
+/** Returns the revocations that have not reached every node and channel. */
+export function pendingRevocations({ revoked, enforced }: Issued): Revocation[] {
+  return revoked.filter(({ serials }) => serials.some((one) => !enforced.includes(one)));
+}

@@ -25,6 +25,7 @@ import {
   type Issued,
   issuedIn,
   latestKey,
+  pendingRevocations,
   type RetiredCertificate,
 } from "./issued.js";
 
@@ -116,9 +117,7 @@ export function pendingRotations(fabric: FabricPlan, state: StateExport): Pendin
   const issued = issuedIn(storedResources(state));
   const changed = (name: string) =>
     resourcesOf(state).find(({ urn }) => nameIn(urn) === name)?.modified ?? "";
-  const revoked = issued.revoked.filter(({ serials }) =>
-    serials.some((one) => !issued.enforced.includes(one)),
-  );
+  const revoked = pendingRevocations(issued);
   const identities = [...new Set(revoked.map(({ identity }) => identity))];
   const nodes = organizationsOf(fabric)
     .filter(({ domain }) => identities.some((one) => domainOf(one) === domain))

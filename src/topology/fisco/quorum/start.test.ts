@@ -59,7 +59,9 @@ test.each([
 
 test("the start is rejected unless at least one node has reached the height recorded at hibernation", () => {
   const recorded = { node0: { "group 1": 9 } };
-  expect(planStart(nodes("5 5"), "demo", recorded).refused).toContain("wake --accept lower-heights --stack demo");
+  expect(planStart(nodes("5 5"), "demo", recorded).refused).toContain(
+    "wake --accept lower-heights --stack demo",
+  );
   expect(planStart(nodes("5 9"), "demo", recorded).refused).toBeUndefined();
 });
 
