@@ -157,3 +157,11 @@ test.each([
     await stack.expectSuccess("restart role:orderer --accept unfinished-operation");
   },
 );
+
+test("repair removes an entry from an imported state if the servers know that it was finished", async () => {
+  const stack = await arranged(examples.find(({ line }) => line === "repair") ?? expect.unreachable());
+  stack.resources.push(storedJournal("hibernate", "hibernated"));
+  for (const server of ["o1", "o2"]) stack.records.set(`${server} journal`, { serial: 2, entries: [] });
+  await stack.expectSuccess("repair");
+  expect(stack.journal).toEqual([]);
+});

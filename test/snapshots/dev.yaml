@@ -115,7 +115,7 @@ pulumi:index:Stash:
   orderers-version-status: a710c7327d432f46
   peers-Org1-version-status: b6a147f1e87e7272
   peers-Org5-version-status: ebfddb13dacc4563
-  status-format: b10ac3e37aefc475
+  status-format: c65c7d9b27dd4045
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

@@ -155,7 +155,7 @@ pulumi:index:Stash:
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
-  status-format: b10ac3e37aefc475
+  status-format: c65c7d9b27dd4045
   system-channel-channel-status: e451b9090a54731b
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c

@@ -31,11 +31,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 2a5086e5b501e880
+  preflight: e2c84625e6fe362a
 consortium:gate:Healthy:
-  orderers-healthy: 4bd95e6deb524e41
-  peers-Org1-healthy: 0cc368e66fae78ea
-  peers-Org5-healthy: 71ca1a8fb4738f19
+  orderers-healthy: a4c8d2a441086383
+  peers-Org1-healthy: 3ad91113b4f61aaa
+  peers-Org5-healthy: 60ffac298c0cad47
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -44,9 +44,9 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: 6e085a397a550312
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
-  orderers-ready: 8a4f9db5ed953bda
-  peers-Org1-ready: 8406f67edc33f9ae
-  peers-Org5-ready: 2a25866b8bc64943
+  orderers-ready: d428db4c43cdfdb0
+  peers-Org1-ready: 44232a718168fd5c
+  peers-Org5-ready: 6bf6c6ad50b1228b
 consortium:gate:Service:
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
@@ -58,23 +58,23 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 4aea911d66a47280
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: fd9646beed0c4ef9
-  foo27.org5.example.com-pod: bbb6a86f145334a4
-  orderer0.example.com-pod: 886491e12ee2802e
-  orderer1.example.com-pod: 4dc7131595355762
-  orderer2.example.com-pod: c382ced20000a51f
-  peer0.org1.example.com-pod: afc9be89387216fc
+  bar.org5.example.com-pod: 962e5f7bae9ba661
+  foo27.org5.example.com-pod: cbc5b324c2a8856e
+  orderer0.example.com-pod: dc5454bb61544575
+  orderer1.example.com-pod: 85590daa2f134d9b
+  orderer2.example.com-pod: cebf6148e9cacabf
+  peer0.org1.example.com-pod: bc2065be7624f801
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 517e7feb28292050
-  foo27-org5-example-com: 703cecc926efd6f5
-  orderer0-example-com: edc478c1189d2fc9
-  orderer1-example-com: bd0679f85d9c3396
-  orderer2-example-com: e708edbd563fdf7d
-  peer0-org1-example-com: 7ca699826c0fa6a7
+  bar-org5-example-com: d9e8bf7b16255563
+  foo27-org5-example-com: b983ce2e0cded009
+  orderer0-example-com: 497620bc908e3720
+  orderer1-example-com: cf9e29462ff3a03d
+  orderer2-example-com: f1ee351f2d9019fa
+  peer0-org1-example-com: 1a6bbf278da1432d
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -130,17 +130,17 @@ pulumi:index:Stash:
   orderers-version-status: aa906d9540166dff
   peers-Org1-version-status: 4c7275efa41153e4
   peers-Org5-version-status: 4c7275efa41153e4
-  status-format: b10ac3e37aefc475
+  status-format: c65c7d9b27dd4045
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: a9dff304781c8d90
+  bar-org5-example-com-revision: 917d6669a720bb6d
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 8c7c42ce79cf2183
-  orderer0-example-com-revision: 77d9b59e5bbb6b9c
-  orderer1-example-com-revision: eae9a4e4fc63e4ff
-  orderer2-example-com-revision: e6c2bba01e7e0f76
-  peer0-org1-example-com-revision: 71c9f55b79aed882
+  foo27-org5-example-com-revision: 2a742b7b47b1a9e3
+  orderer0-example-com-revision: 8214662bf32f3e35
+  orderer1-example-com-revision: 38dea363b2c094c6
+  orderer2-example-com-revision: ac55e4413d2fd446
+  peer0-org1-example-com-revision: d2f6329f36c44fa6
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

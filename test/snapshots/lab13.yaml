@@ -166,7 +166,7 @@ pulumi:index:Stash:
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
-  status-format: b10ac3e37aefc475
+  status-format: c65c7d9b27dd4045
   system-channel-channel-status: ba874b420363d687
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9

@@ -161,7 +161,7 @@ pulumi:index:Stash:
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
-  status-format: b10ac3e37aefc475
+  status-format: c65c7d9b27dd4045
   system-channel-channel-status: 2c13aaf13703c1ec
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe

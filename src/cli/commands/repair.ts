@@ -14,6 +14,7 @@ the state and cause name conflicts in the next pulumi up. This command does the 
   5. Reruns the server preparation script, which restores each server's ownership record, registry certificate and
      marker files.
   6. Runs pulumi refresh and clears pending create operations. Also clears pending deletes for images that are in use.
+  7. Copies the journal from the servers if the state has an older one.
 
 On Kubernetes, only steps 3 and 6 are needed, because the next update adopts orphaned objects.
 

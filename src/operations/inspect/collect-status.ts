@@ -99,7 +99,7 @@ export function collectStatus(
       );
     const report = statusOf(plan, services, observation, [...inProgress, ...examined.flat()]);
     const next = await recommendedCommands(
-      { stackRef, plan, state: await state, connections },
+      { stackRef, plan, state: await state, journal, connections },
       report,
       unfinished,
     );

@@ -5,15 +5,15 @@ import { watchedQuorum } from "../../actions/gates/member.js";
 import { membersWithDataLoss } from "../../actions/gates/ready.js";
 import { readStoredState } from "../../actions/records/stored-state.js";
 import type { ReadySpec } from "../../actions/specs.js";
-import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { appliedSpecs } from "../../state/applied.js";
 import type { StateExport } from "../../state/export.js";
 import { networkOf, resourcesOf } from "../../state/export.js";
 import type { Journal } from "../../state/journal.js";
-import { unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { journalIn, unfinishedIn, unfinishedText } from "../../state/journal.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import type { StatusReport, UnfinishedWork } from "../../topology/status/report.js";
+import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import type { StackRef } from "../stack/stack-ref.js";
 
@@ -39,19 +39,15 @@ export function unfinishedWork(
   ];
 }
 
+interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
+  readonly stackRef: StackRef;
+  readonly state: StateExport | undefined;
+  readonly journal: Journal | undefined;
+}
+
 /** Returns the commands that lead to a healthy network, the most urgent first. */
 export async function recommendedCommands(
-  {
-    stackRef,
-    plan,
-    state,
-    connections,
-  }: {
-    readonly stackRef: StackRef;
-    readonly plan: Plan;
-    readonly state: StateExport | undefined;
-    readonly connections: ConnectionPool;
-  },
+  { stackRef, plan, state, journal, connections }: InspectedStack,
   { services, findings, quorums, heights }: StatusReport,
   unfinished: readonly UnfinishedWork[],
 ): Promise<string[]> {
@@ -83,8 +79,12 @@ export async function recommendedCommands(
     commands.flatMap((one) => (one ? `${one} --stack ${stackRef.stack}` : []));
   const continuing = (isRotation: boolean) =>
     unfinished.filter(({ kind }) => (kind === "rotation") === isRotation).map(({ next }) => next);
+  const needsRepair =
+    state !== undefined &&
+    (Boolean(state.deployment?.pending_operations?.length) ||
+      (network !== undefined && (journal?.serial ?? 0) > journalIn(resourcesOf(state)).serial));
   const all = [
-    ...on([Boolean(state?.deployment?.pending_operations?.length) && "npx consortium repair"]),
+    ...on([needsRepair && "npx consortium repair"]),
     ...continuing(false),
     ...on([
       stopped.length > 0 && `npx consortium start ${stopped.join(" ")}`,

@@ -6,7 +6,7 @@ import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
 import { limitedTo, networkOf, preparationsIn, resourcesOf, withChanges } from "../../state/export.js";
-import { unfinishedIn } from "../../state/journal.js";
+import { journalIn, unfinishedIn, withJournal } from "../../state/journal.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
 import { UsageError } from "../errors.js";
 import type { Labelled } from "../inspect/labelled.js";
@@ -48,6 +48,11 @@ export const repairOperation: Operation<object> = {
     ];
     if (stuckImageDeletes(state).length > 0)
       phases.push({ name: "retain-images", run: () => editState(stackRef, retainImagesInUse) });
+    if (networkOf(state) && journal.serial > journalIn(resourcesOf(state)).serial)
+      phases.push({
+        name: "copy-journal",
+        run: () => editState(stackRef, (current) => withJournal(current, journal, new Date())),
+      });
     if (isStale) phases.push({ name: "accept-state", run: () => acceptStaleState(plan, state) });
     return {
       report: reportOf(stackRef, state, found),
