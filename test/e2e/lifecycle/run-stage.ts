@@ -90,7 +90,7 @@ async function checkConverged({ stack, findings, history }: StageContext): Promi
     (await status({ stack })).findings.filter(({ alarm }) => {
       // All hosts report this machine's load.
       if (alarm === "node-cpu" || alarm === "node-memory") return false;
-      return alarm !== "backup-overdue" || history.backup !== undefined;
+      return alarm !== "backup-overdue" || (history.backup !== undefined && !history.isBackupDue);
     });
   const [preview, drift] = await Promise.all([
     stack.pulumi("preview", "--expect-no-changes", "--suppress-outputs", "--stack", stack.name),

@@ -23,6 +23,8 @@ interface History {
   retired?: readonly Credentials[];
   /** Credentials that every peer must deny after each further stage. */
   readonly denied: Credentials[];
+  /** Set once keys have changed after the backup. */
+  isBackupDue?: true;
   /** The period whose transactions a restore has given up, in milliseconds. */
   discarded?: readonly [from: number, to: number];
 }

@@ -11,6 +11,7 @@ import { retryUntil } from "../../support/load/load.js";
 import { organizationOf } from "../edits.js";
 import { interruptCommand, interruptUp } from "../interrupt.js";
 import { findOrdererLeader, quorumOf } from "../orderers.js";
+import { requireRevoked } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
@@ -133,8 +134,8 @@ async function serverDown(stage: ScenarioContext, stolen: readonly Credentials[]
     `backup with a server down: exit status ${partial.code}\n${partial.stderr}`,
   );
   await healFaults(lab, ["s3"]);
-  await retryUntil(Date.now() + 180_000, () => stack.consortium("verify", "--write")).catch(() => {});
-  await expectAccess(stage, stolen, ["mychannel"], "denied", false);
+  const operations = await testEnv.operations();
+  await retryUntil(Date.now() + 120_000, () => requireRevoked(operations, stolen));
   await testEnv.up();
 }
 

@@ -78,5 +78,7 @@ export const revocation: Stage = {
     await stack.consortium("certs", "revoke", user, "--yes");
     await testEnv.up();
     history.denied.push(...stolen);
+    expect((await status(context)).next).toEqual([`npx consortium backup create --stack ${stack.name}`]);
+    history.isBackupDue = true;
   },
 };
