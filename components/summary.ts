@@ -8,6 +8,7 @@ import type { StoredResource } from "../src/state/stored-resource.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { changedSettingLines } from "../src/topology/summary/settings.js";
 import { type Changes, summaryText } from "../src/topology/summary/text.js";
+import { currentMode } from "./journal.js";
 
 /** The changes of this run. One record is enough, because a program deploys only one consortium. */
 export const changes = {
@@ -78,7 +79,7 @@ export function summarize(
     return applied ? settingsOutput(applied) : "";
   });
   new SettingsRecord(gzip, opts);
-  if (!pulumi.runtime.hasEngine()) return;
+  if (!pulumi.runtime.hasEngine() || currentMode()?.scope === "volumes") return;
   // The event loop is empty only after every resource was registered and its hooks have run.
   process.once("beforeExit", () => {
     const deletedKeys = previous
