@@ -88,7 +88,9 @@ export class OrdererClient {
       const text = [error.message, ...gatewayCauses(error)].join("; ");
       const [, status = "SERVICE_UNAVAILABLE", info = text] =
         /from orderer: (?:status=)?([A-Z_]+)(?:, info=(.*))?/s.exec(text) ?? [];
-      return { status, info };
+      // A follower knows no such channel. The gateway chooses an orderer at random, so another attempt can succeed.
+      const isFollower = /channel creation request not allowed|channel does not exist/.test(info);
+      return { status: isFollower ? "SERVICE_UNAVAILABLE" : status, info };
     }
   }
 
