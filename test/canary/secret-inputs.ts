@@ -21,6 +21,8 @@ const searchedElsewhere: Readonly<Record<string, string>> = {
   "backup.password": "the backup scenarios",
   "backup.env.*": "the backup scenarios",
   "backup.key": "the scenario restore-restarted",
+  "backup.prune.env.*": "test/resources/canaries.test.ts",
+  "backup.prune.key": "test/resources/canaries.test.ts",
   "monitoring.alertmanagerConfig": "the monitoring scenarios",
   "fabric.intermediateCas.*.key": "the scenario own-root",
 };

@@ -33,7 +33,11 @@ function withEverySecret(stack: ReferenceStack): Readonly<Record<string, unknown
     ...stack,
     accept: [],
     images,
-    backup: { repository: "gs:bucket:/ledger", env: { GOOGLE_ACCESS_TOKEN: "" } },
+    backup: {
+      repository: "gs:bucket:/ledger",
+      env: { GOOGLE_ACCESS_TOKEN: "" },
+      prune: { env: { GOOGLE_ACCESS_TOKEN: "" } },
+    },
     fabric: {
       ...fabric,
       ordering: { ...fabric.ordering, tls: true },
@@ -73,7 +77,13 @@ describe("the list of secret inputs", () => {
 
   test("contains only entries that the lab run, this test, secret-env.test.ts or the scenario own-root covers", () => {
     const offline = secretInputs.filter(({ lab }) => typeof lab !== "string").map(({ id }) => id);
-    const planted = ["backup.password", "backup.env.*", "backup.key"];
+    const planted = [
+      "backup.password",
+      "backup.env.*",
+      "backup.key",
+      "backup.prune.env.*",
+      "backup.prune.key",
+    ];
     const others = [
       "fabric.intermediateCas.*.key",
       "monitoring.alertmanagerConfig",

@@ -149,7 +149,6 @@ describe("the server probe", () => {
       stamped: [],
       holds: {},
       bootstrapped: {},
-      power: "awake",
     });
   });
 
@@ -164,7 +163,6 @@ describe("the server probe", () => {
     mkdirSync(join(state, "markers"), { recursive: true });
     mkdirSync(join(state, "bootstrapped"));
     writeFileSync(join(state, "owner"), "3f9a\nchecked by ops\n");
-    writeFileSync(join(state, "hibernation.json"), "{}");
     writeFileSync(
       join(state, "markers/prepare"),
       `script 5c5c\nfile aaaa ${root}/up/etc/key\nfile bbbb ${root}/up/etc/no such\n`,
@@ -193,7 +191,6 @@ describe("the server probe", () => {
       ],
       holds: { "docker.io": true, other: false },
       bootstrapped: { kafka: "3f9a" },
-      power: "hibernated",
     });
   });
 

@@ -36,7 +36,7 @@ const secondOperations = [
 ];
 
 /** An operator interrupts a command that has waited this long for a member that is down. */
-const patienceSeconds = 30;
+const timeoutSeconds = 30;
 
 /** Runs a command line without prompts. @returns also the commands that its JSON recommends */
 async function execute(stack: OperatedStack, line: string, interruption?: InterruptOptions) {
@@ -128,7 +128,7 @@ export async function runOverlapping(
       const { code, text } = await execute(stack, line);
       if (code !== 0) throw new Error(`${line} failed on a healthy network:\n${text.slice(-2000)}`);
     }
-    const isStuck = (line: string) => Number(/waiting.*after (\d+) s/.exec(line)?.[1]) >= patienceSeconds;
+    const isStuck = (line: string) => Number(/waiting.*after (\d+) s/.exec(line)?.[1]) >= timeoutSeconds;
     const overlap = () =>
       inject(member).then(() => execute(stack, second, { when: isStuck, delayMs: 0, how: "ctrl-c" }));
     let overlapped: ReturnType<typeof overlap> | undefined;

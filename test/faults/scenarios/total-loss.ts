@@ -27,7 +27,7 @@ async function provide(project: string): Promise<void> {
 export const totalLoss: Scenario = {
   name: "total-loss",
   title:
-    "the servers, the state, the project and the package are lost; another user with an empty npm cache follows the guide",
+    "the servers, the state, the project and the package are lost; another user with an empty npm cache restores them",
   holds:
     "the repository, its password, the passphrase and the images suffice; a value from before the backup is present",
   starts: "nothing",

@@ -76,7 +76,7 @@ export const rotateConsenter: Action<RotateConsenterSpec, ConfigureChannelSecret
 };
 
 /** The state of the updates for a consenter's next key. It always waits: for signatures, or for the next update. */
-interface KeyProposal extends Waiting {
+export interface KeyProposal extends Waiting {
   readonly isSigned: boolean;
   /** The proposals that have the other owners' signatures. */
   readonly files: readonly string[];
