@@ -105,6 +105,7 @@ StatefulSet:
         - -c
         - |-
           set -e
+          while [ -n "$PAUSED" ] && [ "$(date +%s)" -lt "$PAUSED" ]; do trap "exit 1" TERM; sleep 1; done
           [ -z "$FILLED_0" ] || ls -A /var/hyperledger/production | grep -q . || { echo '/var/hyperledger/production has held data and is empty'; exit 3; }
       env:
         - name: FILLED_0
@@ -112,6 +113,12 @@ StatefulSet:
             configMapKeyRef:
               name: consortium-records
               key: volume.kubernetes-bar-org5-example-com-ledger
+              optional: true
+        - name: PAUSED
+          valueFrom:
+            configMapKeyRef:
+              name: consortium-records
+              key: paused.bar-org5-example-com
               optional: true
       volumeMounts:
         - name: peer-0

@@ -106,6 +106,7 @@ StatefulSet:
         - -c
         - |-
           set -e
+          while [ -n "$PAUSED" ] && [ "$(date +%s)" -lt "$PAUSED" ]; do trap "exit 1" TERM; sleep 1; done
           [ -z "$FILLED_0" ] || ls -A /var/hyperledger/production/orderer | grep -q . || { echo '/var/hyperledger/production/orderer has held data and is empty'; exit 3; }
       env:
         - name: FILLED_0
@@ -113,6 +114,12 @@ StatefulSet:
             configMapKeyRef:
               name: consortium-records
               key: volume.kubernetes-orderer2-example-com-ledger
+              optional: true
+        - name: PAUSED
+          valueFrom:
+            configMapKeyRef:
+              name: consortium-records
+              key: paused.orderer2-example-com
               optional: true
       volumeMounts:
         - name: orderer-0
