@@ -81,7 +81,7 @@ async function measureRound(
   const backupWork = (run: typeof backup) =>
     run.seconds - run.sum(/ready after ([\d.]+) s/) + run.sum(/saved in ([\d.]+) s/);
   const restoreWork = (run: typeof restore) =>
-    run.at(/creating the volumes/) + run.at(/starting the restored/) - run.at(/opening the repository/);
+    run.at(/creating the volumes/) + run.at(/phase start/) - run.at(/opening the repository/);
   return {
     "plain `restic init` and `backup`, s": plainBackup,
     "`backup create`, s": backup.seconds,

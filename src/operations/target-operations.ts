@@ -89,14 +89,14 @@ export interface BackupOperations {
 }
 
 /** The data that a restore in place keeps until the restored ledgers are verified. All methods are idempotent. */
-export interface PreviousData {
+interface PreviousData {
   /** Checks whether an earlier restore has left such data. */
-  exists(): Promise<boolean>;
+  exists(network: string): Promise<boolean>;
   /** Removes the network's containers, and moves the data out of its volumes. */
   setAside(network: string): Promise<unknown>;
   /** Moves it back into the empty volumes. */
-  moveBack(): Promise<unknown>;
-  remove(): Promise<unknown>;
+  moveBack(network: string): Promise<unknown>;
+  remove(network: string): Promise<unknown>;
 }
 
 /** What a job does: save a running or a stopped service's volumes, or write to volumes that nothing uses. */

@@ -199,7 +199,7 @@ export async function checkInPlace(
     const full = lackingSpace(needs.flat());
     if (full.length > 0) return refuse(...full);
     const twice = needs.flat().map((one) => ({ ...one, usedBytes: 0, bytes: one.bytes * spaceFactor }));
-    if (previousData && lackingSpace(twice).length === 0 && !(await previousData.exists()))
+    if (previousData && lackingSpace(twice).length === 0 && !(await previousData.exists(manifest.network)))
       return { refusals: [], hasRoom: true };
     const damage = await checkRepositories(store, repositoriesOf([manifest]), "data");
     return damage.length > 0 ? refuse(...damage) : { refusals: [], hasRoom: false };

@@ -171,7 +171,7 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
       { name: "start", update: inMode(stackRef, "recovery"), run: update },
       { name: "verify", run: () => requireBlocks(run) },
       ...(facts.previous
-        ? [{ name: "delete-previous", run: async () => target.previousData?.remove() }]
+        ? [{ name: "delete-previous", run: async () => target.previousData?.remove(manifest.network) }]
         : []),
       {
         name: "rotate-keys",
@@ -313,6 +313,7 @@ async function rollback(
   const start = isResumed
     ? current
     : target.forgetAll(withRevocationsOf([current], JSON.parse(readFileSync(file, "utf8"))));
+  const network = networkOf(start) ?? "";
   const facts = isResumed
     ? earlier.facts
     : { ...earlier.facts, setsAside: isInVolumes(earlier), isRollback: true as const };
@@ -337,7 +338,8 @@ async function rollback(
       },
       {
         name: "move-back",
-        run: async () => target.previousData?.moveBack().then(() => target.previousData?.remove()),
+        run: async () =>
+          target.previousData?.moveBack(network).then(() => target.previousData?.remove(network)),
       },
     ],
     resumeAt: isResumed && earlier.phase,

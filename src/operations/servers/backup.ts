@@ -14,7 +14,7 @@ import { UsageError } from "../errors.js";
 import { forgetServer, teardownSpecIn } from "../stack/forget-state.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { firstLine } from "../text/lines.js";
-import { discardNetwork, previousData } from "./previous-data.js";
+import { restoreInPlace } from "./previous-data.js";
 
 /** Returns the backup operations for a stack on servers. */
 export function serverBackup(plan: Plan): BackupOperations {
@@ -68,8 +68,7 @@ export function serverBackup(plan: Plan): BackupOperations {
       );
       await work(context).finally(() => clearInterval(heartbeat));
     },
-    previousData: previousData(plan),
-    discard: (network) => discardNetwork(plan, network),
+    ...restoreInPlace(plan),
     forgetAll: (saved) =>
       knownServers(saved).reduce((state, { name }) => forgetServer(state, name).state, saved),
   };

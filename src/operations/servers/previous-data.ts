@@ -6,90 +6,85 @@ import { inParallel } from "../../runtime/in-parallel.js";
 import { limits } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
-import { createCopyVolume, removeVolume, volumeDirectory } from "../../runtime/volume-directory.js";
-import { savedServices } from "../../topology/backup.js";
+import { createCopyVolume, directoryFormat, removeVolume } from "../../runtime/volume-directory.js";
 import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedVolume } from "../../topology/model/service.js";
-import type { PreviousData } from "../target-operations.js";
+import type { BackupOperations } from "../target-operations.js";
 
 const suffix = "-before-restore";
 
-/** Runs a script on each server that has Docker, with the volumes that a backup saves there. */
-function onServers(
-  plan: Plan,
-  what: string,
-  script: (volumes: readonly PlannedVolume[]) => readonly string[],
-) {
-  return ConnectionPool.during((connections) =>
-    inParallel(plan.servers.length, plan.servers, (server) => {
-      const volumes = savedServices(plan).flatMap((one) => (one.server === server.name ? one.volumes : []));
-      const lines = [
-        "set -eu",
-        "command -v docker >/dev/null || exit 0",
-        "all=$(docker volume ls -q)",
-        'has() { echo "$all" | grep -qxF "$1"; }',
-        ...script(volumes),
-        "",
-      ];
-      requireLease();
-      return connections.runAsRoot(server, what, lines.join("\n"), limits.transferSeconds);
-    }),
-  );
-}
-
-const ofNetwork = (network: string) => `--filter ${quote(`label=${labelKey.network}=${network}`)}`;
-
-/** Stops them first, so that the previous data is that of a clean shutdown. */
-const removeContainers = (network: string) =>
-  `left=$(docker ps -aq ${ofNetwork(network)}); [ -z "$left" ] || { docker stop $left || true; docker rm -f -v $left; }`;
-
-function move(from: string, to: string): string {
-  return `from=$(${volumeDirectory(from)}); to=$(${volumeDirectory(to)})
-if [ -d "$from" ]; then
+/**
+ * Returns the scripts of a restore in place. They select volumes by label, because the stack file of a backup may lack later nodes.
+ * @param root prefix of the stack's directory: "" on a server
+ */
+export function inPlaceScripts(stack: string, network: string, root = "") {
+  const { directory, bootstrapMarkers, volumeMarkers } = storedPaths(stack, root);
+  const filter = `--filter ${quote(`label=${labelKey.network}=${network}`)}`;
+  const script = (...lines: string[]) => `set -eu
+command -v docker >/dev/null || exit 0
+names=$(docker volume ls -q ${filter})
+current=$(echo "$names" | sed '/${suffix}$/d'); previous=$(echo "$names" | sed -n '/${suffix}$/p')
+move() {
+  from=$(docker volume inspect --format ${directoryFormat} "$1")
+  [ -d "$from" ] || return 0
+  case $from in
+    */"$1") ${createCopyVolume(stack, network)} -o type=none -o o=bind -o "device=\${from%/*}/$2" "$2" ;;
+    *) ${createCopyVolume(stack, network)} "$2" ;;
+  esac
+  to=$(docker volume inspect --format ${directoryFormat} "$2")
   [ -d "$to" ] || mkdir "$to"
   chown --reference "$from" "$to"; chmod --reference "$from" "$to"
   find "$from" -mindepth 1 -maxdepth 1 -exec mv -t "$to" {} +
   sync -f "$to"
-fi`;
 }
-
-export function previousData(plan: Plan): PreviousData {
+${lines.join("\n")}
+`;
+  // They stop first, so that the previous data is that of a clean shutdown.
+  const removeContainers = `left=$(docker ps -aq ${filter}); [ -z "$left" ] || { docker stop $left || true; docker rm -f -v $left; }`;
+  // Without its markers, a member that had lost its data would start empty after a rollback.
+  const forMarkers = (command: string) =>
+    `for m in ${quote(bootstrapMarkers)} ${quote(volumeMarkers)}; do ${command}; done`;
   return {
-    async exists() {
-      const printed = await onServers(plan, "listing volumes", (volumes) =>
-        volumes.map(({ name }) => `! has ${quote(name + suffix)} || echo yes`),
-      );
-      return printed.join("") !== "";
-    },
-    setAside: (network) =>
-      onServers(plan, "keeping the previous data", (volumes) => [
-        removeContainers(network),
-        ...volumes.flatMap(({ name, directory }) => [
-          `if has ${quote(name)}; then`,
-          `${createCopyVolume(plan.stack, network)} ${directory ? `-o type=none -o o=bind -o ${quote(`device=${directory}${suffix}`)}` : ""} ${quote(name + suffix)}`,
-          move(name, name + suffix),
-          "fi",
-        ]),
-      ]),
-    moveBack: () =>
-      onServers(plan, "returning the previous data", (volumes) =>
-        volumes.map(({ name }) => `if has ${quote(name + suffix)}; then ${move(name + suffix, name)}; fi`),
-      ),
-    remove: () =>
-      onServers(plan, "deleting the previous data", (volumes) =>
-        volumes.map(({ name }) => `v=${quote(name + suffix)}; ${removeVolume("")}`),
-      ),
+    list: script('printf %s "$previous"'),
+    setAside: script(
+      removeContainers,
+      forMarkers(`[ ! -d "$m" ] || cp -aT "$m" "$m${suffix}"`),
+      `for v in $current; do move "$v" "$v${suffix}"; done`,
+    ),
+    moveBack: script(
+      forMarkers(`[ ! -d "$m${suffix}" ] || cp -aT "$m${suffix}" "$m"`),
+      `for v in $previous; do move "$v" "\${v%${suffix}}"; done`,
+    ),
+    remove: script(forMarkers(`rm -rf "$m${suffix}"`), `for v in $previous; do ${removeVolume("")}; done`),
+    discard: script(
+      removeContainers,
+      `nets=$(docker network ls -q ${filter}); [ -z "$nets" ] || docker network rm $nets`,
+      `for v in $current; do ${removeVolume("")}; done`,
+      `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name '*${suffix}' -exec rm -rf {} +`,
+    ),
   };
 }
 
-/** Deletes a network's containers, volumes and records, except the previous data, the leases, their log and the journal. */
-export function discardNetwork(plan: Plan, network: string): Promise<unknown> {
-  const directory = quote(storedPaths(plan.stack).directory);
-  return onServers(plan, "deleting the network", () => [
-    removeContainers(network),
-    `nets=$(docker network ls -q ${ofNetwork(network)}); [ -z "$nets" ] || docker network rm $nets`,
-    `names=$(docker volume ls -q ${ofNetwork(network)})`,
-    `for v in $names; do case $v in *${suffix}) ;; *) ${removeVolume("")} ;; esac; done`,
-    `[ ! -d ${directory} ] || find ${directory} -mindepth 1 -maxdepth 1 ! -name owner ! -name '*lease*' ! -name events.jsonl ! -name journal.json -exec rm -rf {} +`,
-  ]);
+/** Returns the operations of a restore in place. `discard` retains the previous data, the leases, their log and the journal. */
+export function restoreInPlace({ stack, servers }: Plan): Pick<BackupOperations, "previousData" | "discard"> {
+  const onServers = (what: string, name: keyof ReturnType<typeof inPlaceScripts>) => (network: string) =>
+    ConnectionPool.during((connections) =>
+      inParallel(servers.length, servers, (server) => {
+        requireLease();
+        return connections.runAsRoot(
+          server,
+          what,
+          inPlaceScripts(stack, network)[name],
+          limits.transferSeconds,
+        );
+      }),
+    );
+  return {
+    discard: onServers("deleting the network", "discard"),
+    previousData: {
+      exists: async (network) => (await onServers("listing volumes", "list")(network)).join("") !== "",
+      setAside: onServers("keeping the previous data", "setAside"),
+      moveBack: onServers("returning the previous data", "moveBack"),
+      remove: onServers("deleting the previous data", "remove"),
+    },
+  };
 }

@@ -67,7 +67,7 @@ export const fiscoMoveFailed: Scenario = episodeScenario(
       const mounts = await onHost(node1.server, `docker inspect -f '${format}' ${container}`);
       const link = `${mounts.split(" ").find((path) => path.includes("-data"))}/link`;
       await onHost(node1.server, `ln -s /etc/hostname ${link}`);
-      await failToMove(stage, disks[0], "contains a link or a special file");
+      await failToMove(stage, disks[0], "has a link, a special file");
       await onHost(node1.server, `rm ${link}`);
       await stage.testEnv.up();
       const links = await onHost(node1.server, `find ${ledgerOnDisk} -type l`);
@@ -75,7 +75,7 @@ export const fiscoMoveFailed: Scenario = episodeScenario(
     }),
     chainEpisode("a copy fails, and the change is reverted", ["node1"], async (stage) => {
       await onHost(node1.server, `cd ${ledgerOnDisk} && ln -s /etc/hostname link`);
-      await failToMove(stage, disks[1], "contains a link or a special file");
+      await failToMove(stage, disks[1], "has a link, a special file");
       await apply({ node1: { ...node1, dataDirectory: disks[0] } })(stage);
     }),
     chainEpisode("the old disk is lost, and the node resynchronises", ["node1"], async (stage) => {

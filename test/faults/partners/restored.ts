@@ -54,7 +54,7 @@ export const partnersRestored: Scenario = {
 
       findings.expectOutput(
         (await bank.attempt("consortium", "hibernate", "--yes")).stderr,
-        "--accept=partner-outage",
+        "--accept partner-outage",
       );
       await bank.run("consortium", "hibernate", "--accept=partner-outage", "--yes");
       const unconfirmed = await bank.attempt("consortium", "wake", "--yes");

@@ -178,7 +178,7 @@ export abstract class Run<OwnStep extends Step> {
     const command = ["restore", "latest", member, "--yes"];
     const killed = await this.#kill(
       command,
-      /creating the volumes|: restoring |starting the restored/,
+      /creating the volumes|: restoring |phase start/,
       killAt,
     );
     // Pulumi outlives the killed command for a while.

@@ -1,6 +1,6 @@
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
+import { parse } from "yaml";
 import { ensureImages } from "../../../dev/lab/images/build.js";
 import type { Manifest } from "../../../src/operations/backup/catalog.js";
 import { run } from "../../../src/runtime/process.js";
@@ -155,12 +155,17 @@ async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContex
   const call = ["mycc", "private", "notes", "n1", "--org", "Org5"];
   await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
   return async () => {
+    const { batch } = parse(await readFile(stack.file, "utf8")).config["consortium:fabric"].ordering;
     await testEnv.configurePermanently((config) =>
       Object.assign(config["consortium:fabric"].ordering, { batch: { timeout: "1s" } }),
     );
     await testEnv.up();
     const { stderr } = await stack.tryConsortium("restore", "latest", "--dry-run");
     findings.expectOutput(stderr, "with the configuration changes in blocks");
+    findings.expectOutput(stderr, "Revert them until the recovery is complete");
+    await testEnv.configurePermanently((config) =>
+      Object.assign(config["consortium:fabric"].ordering, { batch }),
+    );
     return async () => {
       const { result } = await stack.consortium<{ result: string }>("chaincode", "query", ...call);
       findings.expect(result === "confidential", `the private value is ${result}`);
@@ -231,9 +236,10 @@ const restoreRestarted: Scenario = {
         await testEnv.configure();
 
         const repair = await damageLargestFile(join(backend.directory, "owner-Org5", "data"));
-        const before = await testEnv.containers();
-        findings.expectOutput(await failure(...restoreInPlace(damaged)), "restore it onto other servers");
-        findings.expect(isDeepStrictEqual(before, await testEnv.containers()), "containers were deleted");
+        findings.expectOutput(await failure(...restoreInPlace(damaged)), "restoring bar.org5");
+        await stack.consortium("restore", damaged, "--abandon", "--yes");
+        await testEnv.up();
+        await expectAccess(stage, stolen, ["mychannel"], "denied");
 
         await testEnv.replaceHosts(findings.logProgress);
         findings.expectOutput(
@@ -244,7 +250,7 @@ const restoreRestarted: Scenario = {
           await failure("restore", older, "--accept=unreachable-servers", "--yes"),
           "with --discard-data",
         );
-        await stack.consortium(...restoreInPlace(older));
+        await stack.consortium(...restoreInPlace(older), "--accept=pending-changes");
         await expectAccess(stage, stolen, ["mychannel"], "denied");
 
         findings.expect((await keyOfUser()) === newKey, "the restore replaced the user's new key");
@@ -305,7 +311,7 @@ const restoredWithoutState: Scenario = {
       await stack.consortium(...remedy.split(" "), "--yes");
       findings.expectOutput(await refusal(), `the ledgers of ${damaged.name} cannot be checked`);
 
-      const when = (line: string) => line.includes("deleting the network's containers");
+      const when = (line: string) => line === "phase discard";
       const { at } = await interruptCommand(
         stack,
         { when, delayMs: 2000, how: "kill" },

@@ -115,7 +115,7 @@ export const disksLost = (
     });
     const [, signal] = await once(child, "exit");
     if (signal !== "SIGKILL") throw new Error(`recover-quorum exited before the second copy:\n${output}`);
-    await expectFailure(stage, `start ${survivor}`, "is incomplete");
+    await expectFailure(stage, `start ${survivor}`, "recover-quorum is not finished");
     const begun = Date.now();
     await testEnv.stack.consortium(...command);
     findings.note(`recover-quorum took ${Math.round((Date.now() - begun) / 1000)} s`);
