@@ -14,8 +14,11 @@ test.each([
   { entry: storedJournal("hibernate", "hibernated"), outcome: "is refused" },
   { entry: storedJournal("replace", "waiting"), outcome: "only revokes" },
   { entry: storedJournal("restore", "start", { update: own }), outcome: "runs in recovery" },
-  { entry: storedJournal("restore", "start", { update: { ...own, host: "other" } }), outcome: "is refused" },
-  { entry: storedJournal("restore", "start", { update: { ...own, pid: 2 ** 30 } }), outcome: "is refused" },
+  {
+    entry: storedJournal("restore", "start", { update: { ...own, host: "other" } }),
+    outcome: "only revokes",
+  },
+  { entry: storedJournal("restore", "start", { update: { ...own, pid: 2 ** 30 } }), outcome: "only revokes" },
 ])("an update $outcome (case %#)", ({ entry, accept, outcome }) => {
   vi.stubEnv("CONSORTIUM_ACCEPT", accept);
   onTestFinished(() => void vi.unstubAllEnvs());

@@ -5,7 +5,14 @@ import { acceptedIn, acceptVariable } from "../src/actions/risks.js";
 import { hasRunner, publishUpdate } from "../src/actions/running-update.js";
 import { networkIdIn } from "../src/state/applied.js";
 import type { Journal, UpdateMode } from "../src/state/journal.js";
-import { isAmong, journalIn, journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
+import {
+  isAmong,
+  journalIn,
+  journalType,
+  unfinishedIn,
+  unfinishedText,
+  whileServing,
+} from "../src/state/journal.js";
 import type { State } from "../src/state/records.js";
 import { runError } from "./run-error.js";
 
@@ -20,9 +27,6 @@ export const heldMembers = () => mode?.held ?? [];
 
 /** Checks whether the engine skips the nodes and the gates, so that their results are missing. */
 export const skipsNodes = () => pulumi.runtime.isDryRun() || mode?.scope === "volumes";
-
-/** The network serves during these operations, so a refused update still publishes its revocations. */
-const whileServing = ["replace", "restore-service"];
 
 /**
  * Reads this update's mode, and refuses an update that is not part of an unfinished operation. A preview only warns.
@@ -42,7 +46,8 @@ export function obeyJournal(stack: string, previous: State): pulumi.RunError | u
   if (mode || !blocking[0]) return undefined;
   const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}`;
   if (pulumi.runtime.isDryRun()) return void pulumi.log.warn(text);
-  if (blocking.every((one) => isAmong(whileServing, one))) return runError(text);
+  // A network that serves must get its revocations.
+  if (blocking.every((one) => isAmong([...whileServing, "restore-service"], one))) return runError(text);
   throw runError(text);
 }
 

@@ -88,7 +88,12 @@ const proposalName = "consenter-key-proposal";
 /** Returns the last proposal if it is signed, and is for the key that its orderer gets next. */
 function signedProposal(previous: readonly StoredResource[], retired: readonly RetiredCertificate[]) {
   const last = lastRun(previous, "fabric:KeyProposal", proposalName);
-  if (!last?.result.isSigned || !last.result.files.every((file) => existsSync(file))) return undefined;
+  if (!last?.result.isSigned) return undefined;
+  const [deployed, known] = (["deployed", "known"] as const).map((kind) =>
+    keyGenerations(previous, kind).get(last.spec.name),
+  );
+  // Once the orderer has restarted, only the signed certificate can give it its vote back without new signatures.
+  if (deployed === known && !last.result.files.every((file) => existsSync(file))) return undefined;
   const { key } = summarize(last.spec.certificate);
   const isNext = latestKey({ keys: issuedIn(previous).tlsKeys }, last.spec.name)?.fingerprint === key;
   return isNext && retired.every((one) => one.key !== key)

@@ -102,7 +102,11 @@ export async function publishCrlsBeforePreflight(
     .map((one) => gateMember(one, serverOf(plan, one)));
   const running = await runAction({ action: "running-nodes", spec: { nodes } });
   if (running.length === 0) return;
-  const now = revoked.filter((one) => !pending.includes(one) || !running.includes(one.identity));
+  // An orderer that is only unreachable from here may have a vote that the others need.
+  const orderers = plan.services.filter(({ role }) => role === "orderer").map(({ name }) => name);
+  const hasMajority = orderers.filter((name) => running.includes(name)).length > orderers.length / 2;
+  const needed = [...running, ...(hasMajority ? [] : orderers)];
+  const now = revoked.filter((one) => !pending.includes(one) || !needed.includes(one.identity));
   if (!hasNewCrl && !pending.some((one) => now.includes(one))) return;
   const errors = await runAction({
     action: "publish-crls-first",

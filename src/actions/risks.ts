@@ -51,3 +51,7 @@ export async function withAccepted<T>(
     process.env[acceptVariable] = before;
   });
 }
+
+/** Returns the services that `unread-ledger:SERVICE` names. */
+export const unreadLedgers = (accepted: readonly string[]) =>
+  accepted.flatMap((id) => /^unread-ledger:?(.*)/.exec(id)?.[1] ?? []);

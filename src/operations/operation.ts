@@ -66,6 +66,8 @@ export interface Procedure<Facts = never> extends Assessment, Pick<Change, "conf
     readonly facts: Facts;
     /** The entry after the last phase. Default: it is removed. */
     readonly remains?: Pick<OperationPhase, "name" | "command"> | undefined;
+    /** The entries of other operations that return when it is removed. */
+    readonly resumes?: readonly JournalEntry[] | undefined;
   };
   /** The kinds of entry that it removes: with its first entry, or else after its last phase. */
   readonly ends?: readonly string[];

@@ -171,10 +171,11 @@ async function assess<Args, Facts>(
     accepted.some((id) => accept === id || accept?.startsWith(`${id}:`));
   const planned: Assessment = refusals.every(isAccepted) ? await operation.plan(request, args) : {};
   refusals.push(...(planned.refusals ?? []).map((one) => (typeof one === "string" ? { message: one } : one)));
-  // Writing the journal would drop Pulumi's record of these operations.
+  // Writing the journal would drop Pulumi's record of these operations. That is harmless if the first phase replaces the state.
   if (
     isProcedure(planned) &&
     planned.journal &&
+    (planned.resumeAt || !planned.phases[0]?.edit) &&
     (await observed.state).deployment?.pending_operations?.length
   )
     refusals.push({ message: new StateLockedError().message, next: cliCommand(stackRef, "repair") });
@@ -199,8 +200,10 @@ function conflicts(
   { kind, allowedDuring }: Omit<Operation<never>, "plan">,
   unfinished: readonly UnfinishedWork[],
 ) {
+  // A rotation that began during this operation waits for it.
+  const own = unfinished.some((one) => one.kind === kind) ? [kind, "rotation"] : [];
   return unfinished
-    .filter((one) => allowedDuring !== "any" && !isAmong([kind, ...allowedDuring], one))
+    .filter((one) => allowedDuring !== "any" && !isAmong([...own, ...allowedDuring], one))
     .map((one) => ({
       ...one,
       ...(one.kind === "migrate" &&
@@ -243,7 +246,10 @@ async function runPhases<Facts>(
       update: mode && { ...mode, host, pid: process.pid },
     };
     const others = journal.entries.filter((one) => !isAmong([kind, ...ends], one));
-    const written = { serial: journal.serial + 1, entries: entry ? [...others, entry] : others };
+    const written = {
+      serial: journal.serial + 1,
+      entries: [...others, ...(entry ? [entry] : (own?.resumes ?? []))],
+    };
     const edit = (state: StateExport) => {
       requireLease();
       if (journalIn(resourcesOf(state)).serial > journal.serial)

@@ -112,3 +112,15 @@ export function restoreIn(state: State) {
     }
   );
 }
+
+/** The unfinished operations during which the network may serve. Other nodes may then be started, stopped and rebuilt. */
+export const whileServing = [
+  "rotation",
+  "replace",
+  "restore-service:start",
+  "recover-quorum:start",
+  "restore:start",
+  "restore:verify",
+  "restore:delete-previous",
+  "restore:rotate-keys",
+];

@@ -4,6 +4,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import type { Manifest } from "../../src/operations/backup/catalog.js";
+import * as labelled from "../../src/operations/inspect/labelled.js";
+import { storedJournal } from "../../src/state/testing.js";
 import { shortName } from "./support/effects.js";
 import { FakeStack, stackWithBackup } from "./support/stack.js";
 
@@ -62,6 +64,10 @@ test("a backup without an orderer is never restored, but its revocations are", a
   const { id } = await partialBackup(stack);
   stack.resources = [];
   stack.storage.contents.clear();
+  vi.spyOn(labelled, "withCurrentContainerIds").mockImplementation(async (state) => state);
+  await stack.expectSuccess("restore latest --state");
+  expect(JSON.stringify(stack.resources)).toContain("Eve@org1.example.com");
+  stack.resources = [];
   await stack.expectRefusal(`restore ${id} --accept partial-backup`, "cannot be restored without orderer0");
   expect(await stack.expectSuccess("restore latest")).toContain(
     "revoked after the latest backup is valid again",
@@ -109,4 +115,30 @@ test("no peer stops while the revocation of a peer is pending", async () => {
   stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { certificates: [], revoked } });
   expect(names(await partialBackup(stack))).toEqual(["peer0", "peer1"]);
   await stack.expectRefusal("restart peer0.org1.example.com", "may not discover the other peers");
+});
+
+test("a rollback returns the operation that the restore has superseded", async () => {
+  const stack = await stackWithBackup();
+  stack.resources.push(storedJournal("migrate", "switch"));
+  stack.effects.fail("download peer1");
+  await stack.expectFailure("restore latest --discard-data", "cannot download");
+  expect(stack.journal).toEqual(["restore:download"]);
+  await stack.expectSuccess("restore latest --abandon");
+  expect(stack.journal).toEqual(["migrate:switch"]);
+});
+
+test("repair unlocks the state while a server is down", async () => {
+  const stack = new FakeStack();
+  vi.spyOn(labelled, "listLabelled").mockImplementation(async (_kind, _stack, [server]) =>
+    server?.name === "o1" ? Promise.reject(new Error("down")) : [],
+  );
+  await stack.expectFailure("repair", "the state is unlocked. o1 cannot be queried");
+  expect(stack.effects.all).toEqual(["cancel", "import state"]);
+});
+
+test("stop leaves the restart of another service in place", async () => {
+  const stack = new FakeStack();
+  stack.records.set("p1 backup-stopped", { services: ["another"] });
+  await stack.expectSuccess("stop peer0.org1.example.com");
+  expect(stack.records.get("p1 backup-stopped")).toEqual({ services: ["another"] });
 });

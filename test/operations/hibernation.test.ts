@@ -38,6 +38,11 @@ test.each<Situation>([
     ({ nodes }) => Object.assign(nodes.get("peer0"), { status: "absent" }),
   ],
   [
+    "a server is down",
+    "p1 cannot be queried",
+    ({ nodes }) => Object.assign(nodes.get("peer0"), { isUnreachable: true }),
+  ],
+  [
     "a node does not start",
     "connection refused",
     ({ nodes }) => Object.assign(nodes.get("peer0"), { isBroken: true }),

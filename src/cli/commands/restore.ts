@@ -56,6 +56,7 @@ export const restore: CliCommand<RestoreOptions> = {
       .addOption(partnerHeightOption())
       .option("--state", "restore only the Pulumi state, into an empty stack"),
   accepts: [
+    "data-loss",
     "unreachable-servers",
     "unread-ledger",
     "damaged-repository",

@@ -41,6 +41,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
     command
       .addArgument(new Argument("<consensus>", "target consensus type").choices(["raft", "bft"]))
       .option("--back", "roll back the migration (possible until the channels leave maintenance mode)"),
+  accepts: ["unread-ledger"],
   dryRun: "show the phases and any failed preconditions without changing anything",
   json: "print the report as JSON; progress goes to stderr",
   async run(invocation, consensus: "raft" | "bft") {

@@ -11,6 +11,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
+import { operationsOf } from "../target.js";
 import { formatDuration } from "../text/duration.js";
 
 /** The record `{ timeMs, keys }`, with the start and the {@link keysDigest} of the latest complete backup. */
@@ -22,9 +23,12 @@ const stoppedByBackup: RecordType = { name: "backup-stopped", ignoreCorrupt: tru
 type RecordAccess = Pick<CommandContext, "plan" | "connections">;
 
 /** Returns the services that an interrupted backup may have left stopped. A server can name only its own services. */
-export async function readStopped(context: RecordAccess): Promise<PlannedService[]> {
+export async function readStopped(
+  context: RecordAccess,
+  among = context.plan.services,
+): Promise<PlannedService[]> {
   const found = await Promise.all(
-    replicasOf(context, context.plan.services).map(async ({ replica, own }) => {
+    replicasOf(context, among).map(async ({ replica, own }) => {
       const named = [(await replica.read().catch(() => undefined))?.record?.services].flat();
       return own.filter(({ name }) => named.includes(name));
     }),
@@ -56,12 +60,15 @@ export async function writeStopped(
   );
 }
 
-/** Keeps these services from starting by themselves after a killed backup. */
+/** Takes these services over from a killed backup: ends its jobs and pauses, and their automatic restart. */
 export async function cancelRestarts(
   context: CommandContext,
   services: readonly PlannedService[],
 ): Promise<void> {
-  if (context.plan.backup) await writeStopped(context, services, "running");
+  const left = context.plan.backup ? await readStopped(context, services) : [];
+  for (const service of left)
+    await (await operationsOf(context.plan).backup()).removeJob(service, context.connections);
+  await writeStopped(context, left, "running");
 }
 
 /** Returns a value that changes with the keys and the revocations in a state. */
@@ -104,7 +111,7 @@ export async function backupFindings(
       alarm: "backup-overdue",
     });
   const message =
-    "a backup has stopped it. If that was killed, the service starts by itself, or with the next npx consortium backup create";
+    "a backup has stopped it. If that was killed, the service starts by itself, or with npx consortium start";
   return [...due, ...stopped.map(({ name }): StatusFinding => ({ level: "warn", subject: name, message }))];
 }
 

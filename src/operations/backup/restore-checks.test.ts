@@ -81,6 +81,14 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
     ],
   },
   {
+    given: "started nodes, and a server that was exchanged since",
+    request: {
+      marker: { ...marker, phase: "verify" },
+      servers: [{ ...replacement, machine: "third", found: "data" }],
+    },
+    refused: ['"accept":"data-loss"'],
+  },
+  {
     given: "an interrupted restore of another backup",
     request: { marker: { ...marker, backup: "A" } },
     refused: ["the restore of backup A is not finished"],

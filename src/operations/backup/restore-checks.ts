@@ -43,6 +43,9 @@ export interface RestoreRequest {
   readonly discardData: boolean;
 }
 
+/** The phases in which restored nodes may be running. */
+export const afterStart = ["start", "verify", "delete-previous", "rotate-keys"];
+
 /** Never a teardown, which would delete the revocations that only the state records. */
 const startOver = "start again with --discard-data, which deletes what the restore created";
 
@@ -63,15 +66,22 @@ export function restoreRefusals(request: RestoreRequest): Refusal[] {
   return [
     ...saved.filter((one) => !planned.includes(one)).map((one) => `the stack file lacks ${one}. ${later}`),
     ...planned.filter((one) => !saved.includes(one)).map((one) => `the backup lacks ${one}. ${later}`),
-    ...servers.flatMap((server) => {
+    ...servers.flatMap((server): Refusal | [] => {
       const at = `${server.name} (${server.host})`;
       const isRestoring = server.planned && marker?.machines.includes(server.machine);
+      // The other nodes may have committed new transactions, which starting again would delete.
       if (
         marker &&
-        !["import-state", "volumes", "download"].includes(marker.phase) &&
+        afterStart.includes(marker.phase) &&
         server.planned &&
-        !isRestoring
+        !isRestoring &&
+        server.found !== "unreachable"
       )
+        return {
+          message: `${at} is not the server whose volumes were restored, so its nodes start empty. Use that server, or run npx consortium forget ${server.name}`,
+          accept: "data-loss",
+        };
+      if (marker?.phase === "move" && server.planned && !isRestoring)
         return `${at} is not the server whose volumes were restored. Use that server, or ${startOver}`;
       if (server.found === "data" && !isRestoring && !(server.planned && discardData))
         return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, ${server.planned ? "pass --discard-data" : "shut its machines down"}`;

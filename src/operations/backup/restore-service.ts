@@ -110,7 +110,7 @@ export const restoreServiceOperation: Operation<
       intent: [listText(`stack ${stackRef.stack}: restore backup ${manifest.id}`, intent)],
       refusals: [
         ...(isDownloaded ? [] : await dataRefusals(run, services, resumed)),
-        ...pendingChanges(stackRef, current),
+        ...pendingChanges(stackRef, plan, current),
       ],
       audit: { backup: manifest.id, services: names },
       lease: reachableQuorums,

@@ -1,19 +1,25 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
+import type { StateExport } from "../../state/export.js";
 import { networkOf, resourcesOf } from "../../state/export.js";
 import { journalIn, withJournal } from "../../state/journal.js";
 import { withCurrentContainerIds } from "../inspect/labelled.js";
+import { commandHooks } from "../networks.js";
 import type { Operation } from "../operation.js";
 import { reachableQuorums } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { editState } from "../stack/stack-ref.js";
-import { openRestore } from "./restore-volumes.js";
+import { listBackups } from "./catalog.js";
+import type { Restore } from "./restore-volumes.js";
+import { openRestore, savedState } from "./restore-volumes.js";
 
 /** Imports a backup's state into an empty stack. The journal is that of the servers, which may be later. */
 export const restoreStateOperation: Operation<string> = {
   kind: "restore-state",
   allowedDuring: "any",
   async plan(request, id) {
-    const { stackRef, plan, manifest, saved, current } = await openRestore(request, id);
+    const opened = await openRestore(request, id);
+    const { stackRef, plan, manifest, current } = opened;
+    const saved = withRevocationsOf(await request.once("later", () => laterStates(opened)), opened.saved);
     const report = { backup: manifest.id, blocks: manifest.blocks };
     if (networkOf(current) !== undefined)
       return { report, refusals: ["the stack has a state. To restore the state, use an empty backend"] };
@@ -44,3 +50,20 @@ export const restoreStateOperation: Operation<string> = {
     };
   },
 };
+
+/** Returns the state of the network's latest backup, partial or not, if that is a later one. */
+export async function laterStates({ store, manifest }: Restore): Promise<StateExport[]> {
+  const later = (await listBackups(store, manifest.stack)).filter(
+    ({ id, network }) => network === manifest.network && id > manifest.id,
+  );
+  return Promise.all(later.slice(-1).map((one) => savedState(store, one)));
+}
+
+/** Adds the certificates and revocations of other states to a state. */
+export function withRevocationsOf(others: readonly StateExport[], base: StateExport): StateExport {
+  return others.reduce(
+    (merged, other) =>
+      commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, other) ?? state, merged),
+    base,
+  );
+}

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { withAccepted } from "../../actions/risks.js";
+import { acceptance, unreadLedgers, withAccepted } from "../../actions/risks.js";
 import { logProgress } from "../../runtime/scope.js";
 import type { StateExport } from "../../state/export.js";
 import { networkOf, resourcesOf, versionOf } from "../../state/export.js";
 import type { JournalEntry } from "../../state/journal.js";
-import { entryOf, journalIn, unfinishedText, withJournal } from "../../state/journal.js";
+import { entryOf, journalIn, unfinishedIn, unfinishedText, withJournal } from "../../state/journal.js";
 import { savedServices } from "../../topology/backup.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import { commandHooks } from "../networks.js";
@@ -29,16 +29,16 @@ import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import type { BackupOperations } from "../target-operations.js";
 import { listText } from "../text/lines.js";
-import { listBackups } from "./catalog.js";
 import { describeLoss, survivingLedgers } from "./ledgers.js";
 import {
+  afterStart,
   checkInPlace,
   gapRefusals,
   lostRevocations,
   restoreRefusals,
   startRefusals,
 } from "./restore-checks.js";
-import type { Restore } from "./restore-volumes.js";
+import { laterStates, withRevocationsOf } from "./restore-state.js";
 import {
   backupRefusals,
   fillingPhases,
@@ -46,7 +46,6 @@ import {
   removeJobs,
   requireBlocks,
   restoreResult,
-  savedState,
 } from "./restore-volumes.js";
 
 export interface RestoreArgs {
@@ -68,12 +67,13 @@ interface RestoreFacts {
   /** Whether that data is still in the network's volumes when the first phase starts. */
   readonly setsAside: boolean;
   readonly isRollback?: true;
+  /** The journal of the previous data, during a rollback. */
+  readonly resumes?: readonly JournalEntry[];
 }
 
 /** A restore replaces whatever these were working on. */
 const superseded = ["hibernate", "migrate", "replace", "recover-quorum", "restore-service"];
 const beforeDiscard = ["import-state", "set-aside"];
-const afterStart = ["start", "verify", "delete-previous", "rotate-keys"];
 
 /** Restores the state and all volumes, and starts the network. */
 export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
@@ -112,8 +112,8 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
     // The command that imported the state has made these checks, and the volumes may be incomplete now.
     const isUnchecked = hasLedgers && discardData && !beforeDiscard.includes(earlier?.phase ?? "");
     if (isUnchecked) await refuseStaleComparison(plan, current);
-    const ignored = request.accepted
-      .flatMap((one) => /^unread-ledger:(.+)/.exec(one)?.[1] ?? [])
+    const ignored = unreadLedgers(request.accepted)
+      .filter(Boolean)
       .map((one) => selectService(plan, one).name);
     const later = await once("later", () => laterStates(run));
     const start = resumed ? current : target.forgetAll(withRevocationsOf([...later, current], saved));
@@ -132,7 +132,7 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
       ...(await once(`start ${versionOf(current)}`, () =>
         startRefusals(run, resumed ? start : inRestore(start)),
       )),
-      ...pendingChanges(stackRef, start),
+      ...pendingChanges(stackRef, plan, start),
       ...(isUnchecked ? await lostRevocations({ ...run, saved: later[0] ?? saved }, ignored) : []),
       ...partnerHeightRefusals(
         // Once the restored nodes have started, the heights of others say nothing.
@@ -235,22 +235,6 @@ const inRestore = (state: StateExport) =>
     new Date(),
   );
 
-/** Returns the state of the network's latest backup, partial or not, if that is a later one. */
-async function laterStates({ store, manifest }: Restore): Promise<StateExport[]> {
-  const later = (await listBackups(store, manifest.stack)).filter(
-    ({ id, network }) => network === manifest.network && id > manifest.id,
-  );
-  return Promise.all(later.slice(-1).map((one) => savedState(store, one)));
-}
-
-function withRevocationsOf(others: readonly StateExport[], base: StateExport): StateExport {
-  return others.reduce(
-    (merged, other) =>
-      commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, other) ?? state, merged),
-    base,
-  );
-}
-
 /** Returns the phases that replace the state, and clear the servers if the restore is in place. */
 function clearingPhases(
   { context: { plan } }: OperationRequest<unknown>,
@@ -316,19 +300,35 @@ async function rollback(
   const network = networkOf(start) ?? "";
   const facts = isResumed
     ? earlier.facts
-    : { ...earlier.facts, setsAside: isInVolumes(earlier), isRollback: true as const };
+    : {
+        ...earlier.facts,
+        setsAside: isInVolumes(earlier),
+        isRollback: true as const,
+        // The containers of a hibernation are gone.
+        resumes: journalIn(resourcesOf(start)).entries.filter(
+          ({ kind }) => kind !== "hibernate" && superseded.includes(kind),
+        ),
+      };
+  const update = `pulumi up --stack ${stackRef.stack}`;
+  const [waiting] = unfinishedIn({ serial: 0, entries: facts.resumes ?? [] });
+  // Unlike a recovery, a migration creates no containers.
+  const next =
+    waiting?.kind === "migrate"
+      ? `${acceptance(plan.stack, "unfinished-operation")} ${update}, then ${waiting.next}`
+      : (waiting?.next ?? update);
   return {
     intent: [
       `stack ${stackRef.stack}: delete what was restored, with any new transactions, and return to the data from before ${earlier.since}`,
     ],
     refusals: [
       ...(await startRefusals({ stackRef, plan }, inRestore(start))),
-      ...pendingChanges(stackRef, start),
+      ...pendingChanges(stackRef, plan, start),
     ],
     confirm: { question: "Type the stack's name to continue:", answer: stackRef.label },
     audit: { abandon: true },
     lease: reachableQuorums,
-    journal: { command: `restore ${facts.backup} --abandon`, facts },
+    journal: { command: `restore ${facts.backup} --abandon`, facts, resumes: facts.resumes },
+    ends: superseded,
     phases: [
       ...clearingPhases(request, target, facts, start, () => start),
       {
@@ -343,6 +343,6 @@ async function rollback(
       },
     ],
     resumeAt: isResumed && earlier.phase,
-    finish: async () => ({ text: `the previous data is back. Next: pulumi up --stack ${stackRef.stack}\n` }),
+    finish: async () => ({ text: `the previous data is back. Next: ${next}\n` }),
   };
 }

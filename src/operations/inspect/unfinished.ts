@@ -13,6 +13,7 @@ import { journalIn, unfinishedIn, unfinishedText } from "../../state/journal.js"
 import type { Plan } from "../../topology/model/plan.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import type { StatusReport, UnfinishedWork } from "../../topology/status/report.js";
+import { readStopped } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -53,7 +54,15 @@ export async function recommendedCommands(
 ): Promise<string[]> {
   const having = (...alarms: string[]) =>
     services.filter(({ alarm = "" }) => alarms.includes(alarm)).map(({ service }) => service);
-  const [stopped, missing] = [having("stopped"), having("create-failed", "volume-emptied")];
+  // A compromised node must not start with its old key. The update starts it.
+  const revoked = commandHooks
+    .flatMap((hooks) => (state && hooks.rotations?.(plan, state)) ?? [])
+    .flatMap(({ identities = [] }) => identities);
+  const paused = plan.cluster && plan.backup ? await readStopped({ plan, connections }) : [];
+  const [stopped, missing] = [
+    [...having("stopped"), ...paused.map(({ name }) => name)].filter((name) => !revoked.includes(name)),
+    having("create-failed", "volume-emptied"),
+  ];
   const network = state && networkOf(state);
   const rebuilds = plan.quorums.map(async (planned) => {
     const isLost = (quorums.find(({ name }) => name === planned.name)?.tolerates ?? 0) < 0;

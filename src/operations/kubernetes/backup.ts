@@ -97,7 +97,9 @@ function pausing(runtime: Runtime, services: readonly PlannedService[]): Runtime
         ...handle,
         async state() {
           const state = await handle.state();
-          return paused.has(pod.name) && state.status !== "running" ? { ...state, status: "exited" } : state;
+          return paused.has(pod.name) && !["running", "restarting"].includes(state.status)
+            ? { ...state, status: "exited" }
+            : state;
         },
         async perform(action, target) {
           if (action !== "stop") return resume(pod).then(() => void paused.delete(pod.name));
@@ -218,6 +220,9 @@ async function probeNamespaces(plan: ClusterPlan, states: readonly StateExport[]
     const location = { name: `namespace ${cluster.namespace}`, host: cluster.context, planned };
     try {
       const machine = (await connectApi(cluster)).config.getCurrentCluster()?.server ?? "";
+      const owner = planned ? (await readRecords(cluster))?.stack : undefined;
+      if (owner && owner !== plan.stack)
+        return { ...location, machine, found: "unknown", reason: `it belongs to stack ${owner}` };
       const elsewhere = { ...plan, cluster: { ...plan.cluster, target: cluster } };
       const objects = await listStackObjects(elsewhere, "PersistentVolumeClaim", "StatefulSet");
       return { ...location, machine, found: objects.length > 0 ? "data" : "nothing" };

@@ -12,7 +12,7 @@ import { UsageError } from "../errors.js";
 import { ledgersOf, queryHeights } from "../inspect/heights.js";
 import { commandHooks } from "../networks.js";
 import type { Operation, Refusal } from "../operation.js";
-import { cliCommand } from "../operation.js";
+import { cliCommand, reachableQuorums } from "../operation.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { table } from "../text/table.js";
@@ -121,7 +121,15 @@ export const wakeOperation: Operation<object> = {
       };
     const lost = await lostMonitoring(context);
     const reachable = context.plan.services.filter((service) => !lost.includes(service));
-    const { absent } = await queryContainerStates(reachable, context);
+    const reasons = new Set<string>();
+    const states = reachable.map((service) =>
+      queryContainerStates([service], context).catch((error: unknown) => {
+        if (!(error instanceof UsageError)) throw error;
+        reasons.add(`${service.server} cannot be queried; run npx consortium check`);
+        return { absent: [service] };
+      }),
+    );
+    const absent = (await Promise.all(states)).flatMap((one) => one.absent);
     const services = reachable.filter((service) => !absent.includes(service));
     const [names, { since, facts: recorded }] = [services.map(({ name }) => name), entry];
     const isLenient = accepted.includes("lower-heights");
@@ -161,14 +169,17 @@ export const wakeOperation: Operation<object> = {
           ? []
           : [
               {
-                message: `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. After the hibernation, pulumi up --refresh recreates them with their existing data`,
+                message: [
+                  ...reasons,
+                  `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. After the hibernation, pulumi up --refresh recreates them with their existing data`,
+                ].join(". "),
                 accept: "lower-heights",
                 next,
               },
             ],
       confirm: false,
       audit: { since },
-      lease: { services, others: "none" },
+      lease: reasons.size > 0 ? reachableQuorums : { services, others: "none" },
       phases: [{ name: "start", run }],
       ends: ["hibernate"],
       finish: async () => ({ text: wakeText(stack, report), status: report.awake ? 0 : 1 }),

@@ -1,4 +1,5 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { whileServing } from "../../state/journal.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { withMembers } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -13,7 +14,6 @@ import { operationsOf } from "../target.js";
 import { table } from "../text/table.js";
 import type { ServiceResult } from "./power.js";
 import { planRestart, rollingRestart } from "./rolling-restart.js";
-import { whileServing } from "./start.js";
 
 /** Restarts services one at a time. */
 export const restartOperation: Operation<{

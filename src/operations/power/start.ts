@@ -1,22 +1,13 @@
+import { whileServing } from "../../state/journal.js";
 import { withSidecars } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
+import { cancelRestarts, readStopped } from "../backup/backup-records.js";
 import { queryContainerStates } from "../command-context.js";
 import type { Operation } from "../operation.js";
 import { selectServices } from "../selection.js";
 import { joinLines } from "../text/lines.js";
 import type { ServiceResult } from "./power.js";
 import { startWaves } from "./power.js";
-
-/** The operations during which the other services may be started, stopped and restarted. */
-export const whileServing = [
-  "rotation",
-  "replace",
-  "restore-service:start",
-  "recover-quorum:start",
-  "restore:start",
-  "restore:verify",
-  "restore:rotate-keys",
-];
 
 /** Starts the stopped services that match these patterns. */
 export const startOperation: Operation<readonly string[]> = {
@@ -30,7 +21,12 @@ export const startOperation: Operation<readonly string[]> = {
   ],
   async plan({ stackRef: { stack }, context }, patterns) {
     const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
-    const { stopped, absent: missing } = await queryContainerStates(services, context);
+    const { stopped: exited, absent: missing } = await queryContainerStates(services, context);
+    // A pod that a backup has paused counts as running.
+    const paused = context.plan.cluster && context.plan.backup ? await readStopped(context, services) : [];
+    const stopped = services.filter(
+      (one) => exited.includes(one) || (paused.includes(one) && !missing.includes(one)),
+    );
     const [names, absent] = [stopped.map(({ name }) => name), missing.map(({ name }) => name)];
     const started: ServiceResult[] = [];
     const report = { stopped: names, absent, started };
@@ -51,6 +47,7 @@ export const startOperation: Operation<readonly string[]> = {
       // A start must stay possible while another command waits for this service.
       lease: { services: stopped, others: "none" },
       phases: [
+        { name: "end-pauses", run: () => cancelRestarts(context, paused) },
         {
           name: "start",
           run: () =>

@@ -1,5 +1,6 @@
 import { observeOutages } from "../../actions/gates/availability.js";
 import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
+import { whileServing } from "../../state/journal.js";
 import { outageText } from "../../topology/availability/evaluate.js";
 import { monitoringPhase } from "../../topology/monitoring/roles.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
@@ -14,7 +15,6 @@ import { selectServices } from "../selection.js";
 import { operationsOf } from "../target.js";
 import type { ServiceResult } from "./power.js";
 import { stopWaves } from "./power.js";
-import { whileServing } from "./start.js";
 
 /** Stops the running services that match these patterns. */
 export const stopOperation: Operation<readonly string[]> = {

@@ -26,17 +26,26 @@ export const repairOperation: Operation<object> = {
   kind: "repair",
   allowedDuring: "any",
   async plan({ stackRef, observed, context: { plan }, accepted, journal }) {
-    const { servers } = plan;
     const isStale = accepted.includes("stale-state");
     const state = await (isStale ? exportState(observed) : readCurrentState(observed, plan));
-    const [containers, bridges] = await Promise.all([
-      listLabelled("container", stackRef.label, servers),
-      listLabelled("network", stackRef.label, servers),
-    ]);
-    const found: FoundOrphans = {
-      container: orphans(state, "container", containers),
-      network: orphans(state, "network", bridges),
-    };
+    const listed = await Promise.allSettled(
+      plan.servers.map((one) => Promise.all(kinds.map((kind) => listLabelled(kind, stackRef.label, [one])))),
+    );
+    const servers = plan.servers.filter((_, index) => listed[index]?.status === "fulfilled");
+    const skipped = plan.servers
+      .filter((one) => !servers.includes(one))
+      .map(({ name }) => name)
+      .join(", ");
+    const orphansOf = (kind: keyof FoundOrphans) =>
+      orphans(
+        state,
+        kind,
+        listed.flatMap((one) => (one.status === "fulfilled" && one.value[kinds.indexOf(kind)]) || []),
+      );
+    const found = { container: orphansOf("container"), network: orphansOf("network") };
+    const warning =
+      skipped &&
+      `${skipped} cannot be queried, so the state is not refreshed. Run npx consortium check, and repeat the repair when that passes`;
     const phases: OperationPhase[] = [
       { name: "unlock", run: () => releaseLock(stackRef) },
       ...kinds.map((kind) => ({
@@ -44,7 +53,17 @@ export const repairOperation: Operation<object> = {
         run: () => removeLabelled(kind, found[kind].remove, servers),
       })),
       { name: "prepare", run: () => rerunPreparation(state, servers) },
-      { name: "refresh", run: () => refresh(limitedTo(state, stackRef)) },
+      // A refresh needs every server. A backup, a revocation and `forget` must be possible without one.
+      skipped
+        ? {
+            name: "clear-pending",
+            run: () =>
+              editState(stackRef, (current) => ({
+                ...current,
+                deployment: { ...current.deployment, pending_operations: [] },
+              })),
+          }
+        : { name: "refresh", run: () => refresh(limitedTo(state, stackRef)) },
     ];
     if (stuckImageDeletes(state).length > 0)
       phases.push({ name: "retain-images", run: () => editState(stackRef, retainImagesInUse) });
@@ -58,6 +77,7 @@ export const repairOperation: Operation<object> = {
       report: reportOf(stackRef, state, found),
       intent: [
         intentText(stackRef, found).trimEnd(),
+        ...(warning ? [`warning: ${warning}`] : []),
         ...(isStale
           ? ["  accept this state as current; keys that exist only in a newer state remain lost"]
           : []),
@@ -70,9 +90,12 @@ export const repairOperation: Operation<object> = {
       },
       lease: reachableQuorums,
       phases,
-      finish: async () => ({
-        text: `${stackRef.stack} is repaired; run: ${unfinishedIn(journal)[0]?.next ?? "pulumi up"}\n`,
-      }),
+      finish: async () =>
+        warning
+          ? { notice: `the state is unlocked. ${warning}\n`, status: 1 }
+          : {
+              text: `${stackRef.stack} is repaired; run: ${unfinishedIn(journal)[0]?.next ?? "pulumi up"}\n`,
+            },
     };
   },
 };

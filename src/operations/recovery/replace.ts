@@ -4,6 +4,7 @@ import { bootstrapMarkersIn, readStoredState } from "../../actions/records/store
 import { poll } from "../../runtime/poll.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { whileServing } from "../../state/journal.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { quorumRulesOf } from "../../topology/networks.js";
@@ -44,14 +45,7 @@ export interface ReplaceArgs {
 export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
   kind: "replace",
   // Their updates stop at a member that has lost its data.
-  allowedDuring: [
-    "rotation",
-    "restore-service:start",
-    "recover-quorum:start",
-    "restore:start",
-    "restore:verify",
-    "restore:rotate-keys",
-  ],
+  allowedDuring: whileServing,
   async plan(request, { pattern, withData, abandon }) {
     if (abandon) return abandonment(request);
     const { stackRef, observed, context, earlier } = request;
@@ -116,7 +110,7 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
     return {
       report: found,
       intent: refused.length > 0 ? [] : intent,
-      refusals: [...refused, ...pendingChanges(stackRef, state)],
+      refusals: [...refused, ...pendingChanges(stackRef, plan, state)],
       audit: { service: service.name, strategy },
       lease: { services: [service], others: "all" },
       journal: {

@@ -6,8 +6,10 @@ import { logProgress, logWarning } from "../../runtime/scope.js";
 import type { StateExport, StateResource } from "../../state/export.js";
 import { limitedTo, resourcesOf, versionOf } from "../../state/export.js";
 import type { UpdateMode } from "../../state/journal.js";
+import type { Plan } from "../../topology/model/plan.js";
 import { lostMonitoring } from "../command-context.js";
 import { UsageError } from "../errors.js";
+import { commandHooks } from "../networks.js";
 import type { OperationRequest, Refusal } from "../operation.js";
 import { requireDeployedSources } from "../stack/pending-builds.js";
 import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
@@ -19,8 +21,18 @@ const appliedInRecovery =
   /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))\b|: changed$/;
 
 /** Refuses a stack file whose update would change more than the recovery needs. */
-export function pendingChanges(stackRef: StackRef, state: StateExport): Refusal[] {
-  const lines = pendingSettings(stackRef, resourcesOf(state)).filter((line) => !appliedInRecovery.test(line));
+export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExport): Refusal[] {
+  // An update records a phase of a CA rotation before its preflight, and it cannot be reverted then.
+  const isRotating = commandHooks.some((hooks) =>
+    hooks
+      .rotations?.(plan, state)
+      .some(
+        ({ phase, command }) => ["trust", "reissue", "complete"].includes(phase) && command === "pulumi up",
+      ),
+  );
+  const lines = pendingSettings(stackRef, resourcesOf(state)).filter(
+    (line) => !appliedInRecovery.test(line) && !(isRotating && /^\w+\.caRotation/.test(line)),
+  );
   const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete`;
   return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
 }

@@ -16,6 +16,7 @@ interface FakeNode {
   heights: Record<string, number>;
   /** Whether it fails its probes although it runs. */
   isBroken: boolean;
+  isUnreachable?: true;
 }
 
 const { loadQuorumProbe } = probes;
@@ -64,6 +65,7 @@ export class FakeNodes {
 
   #handle(name: string, effects: Effects): ServiceHandle {
     const node = this.get(name);
+    if (node.isUnreachable) throw new Error("no route to host");
     const handle: Partial<ServiceHandle> = {
       state: async () => ({ status: node.status, restarts: 0 }),
       async perform(action) {

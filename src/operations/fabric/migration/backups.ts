@@ -23,13 +23,13 @@ export function removeScript({ direction, volumes }: Pick<BackupSpec, "direction
   return `docker volume rm --force ${volumes.map((volume) => quote(backupName(volume, direction))).join(" ")} >/dev/null\n`;
 }
 
-/** Returns a script that prints the KiB needed for the backups and the KiB free for Docker volumes. */
+/** Returns a script that prints the KiB needed for the backups and for staging their restore, and the KiB free for Docker volumes. */
 export function freeSpaceScript({ volumes }: Pick<BackupSpec, "volumes">): string {
   const names = volumes.map(quote);
   return (
     `set -eu\nat() { docker volume inspect --format '{{.Mountpoint}}' "$1"; }\n` +
     `need=0\nfor volume in ${names.join(" ")}; do\n` +
-    `  data=$(at "$volume")\n  size=$(du -sk "$data" | cut -f 1)\n  need=$((need + size))\ndone\n` +
+    `  data=$(at "$volume")\n  size=$(du -sk --apparent-size "$data" | cut -f 1)\n  need=$((need + 2 * size))\ndone\n` +
     `echo "$need $(df -Pk "$data" | awk 'NR == 2 { print $4 }')"\n`
   );
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { unreadLedgers } from "../../../actions/risks.js";
 import type { StateExport } from "../../../state/export.js";
 import { resourcesOf, withChanges } from "../../../state/export.js";
 import { unappliedNames } from "../../../topology/fabric/history/endpoint-history.js";
@@ -11,6 +12,7 @@ import { hasFabric } from "../../../topology/fabric/types.js";
 import type { CommandContext } from "../../command-context.js";
 import { UsageError } from "../../errors.js";
 import type { Operation } from "../../operation.js";
+import { selectService } from "../../selection.js";
 import { readDeployedState } from "../../stack/current-state.js";
 import type { RawStackConfig, StackRef } from "../../stack/stack-ref.js";
 import { editState, loadPlanAndSettings, requireServerTarget } from "../../stack/stack-ref.js";
@@ -27,7 +29,7 @@ export const migrateOperation: Operation<
 > = {
   kind: "migrate",
   allowedDuring: [],
-  async plan({ stackRef, observed, context, earlier }, { forward, back }) {
+  async plan({ stackRef, observed, context, earlier, accepted }, { forward, back }) {
     const { stack } = stackRef;
     const plan = requireServerTarget(
       context.plan,
@@ -37,7 +39,11 @@ export const migrateOperation: Operation<
     const { from, to, command } = targets[forward];
     const direction = back ? "back" : forward;
     const { next: edits, ...known } = await loadMigration(forward, stackRef, context);
-    const migration: Migration = { ...known, network };
+    const migration: Migration = {
+      ...known,
+      network,
+      skipped: unreadLedgers(accepted).map((one) => selectService(plan, one).name),
+    };
     const progress = recordOf(
       forward,
       earlier && { ...earlier.facts, phase: earlier.phase as Progress["phase"] },

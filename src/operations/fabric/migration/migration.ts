@@ -15,6 +15,8 @@ export interface Migration {
   readonly context: CommandContext;
   /** The plan after the migration. */
   readonly target: PlanWithFabric;
+  /** The peers that the migration neither waits for nor restarts. */
+  readonly skipped?: readonly string[];
   /** Network ID. */
   readonly network: string;
   /** Set only with Kafka ordering. */

@@ -164,7 +164,7 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
     const { context, target } = migration;
     const goal = [...(await ordererHeights(migration)).values()].reduce<Heights>(highest, {});
     const joined = target.networks.fabric.channels.flatMap(({ name, peers }) =>
-      peers.map((peer) => ({ peer, channel: name })),
+      peers.filter((peer) => !migration.skipped?.includes(peer)).map((peer) => ({ peer, channel: name })),
     );
     await pollUntil(
       new Deadline(deliverSeconds),
@@ -175,14 +175,20 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
           ({ peer, channel }) => (heights[peer]?.[channel] ?? 0) < (goal[channel] ?? 0),
         );
         const names = behind.map(({ peer, channel }) => `${peer} in ${channel}`);
-        return names.length === 0 ? { done: true } : { observed: `behind: ${names.join(", ")}` };
+        return names.length === 0
+          ? { done: true }
+          : {
+              observed: `behind: ${names.join(", ")}. To rebuild a peer after the migration, pass --accept unread-ledger:PEER`,
+            };
       },
     );
   },
 
   async peers(migration) {
     const { context, target } = migration;
-    const peers = target.services.filter(({ role }) => role === "peer");
+    const peers = target.services.filter(
+      ({ name, role }) => role === "peer" && !migration.skipped?.includes(name),
+    );
     await rollingRestart(wavesOf(target, peers), { ...context, plan: target }, () => {});
   },
 

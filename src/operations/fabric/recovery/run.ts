@@ -3,13 +3,14 @@ import { copyVolume } from "../../../actions/copy-volume.js";
 import { ledgerVolumes } from "../../../actions/fabric/ledger/ledger-volumes.js";
 import { waitUntilQuorumHealthy } from "../../../actions/gates/bootstrap.js";
 import { observe } from "../../../actions/gates/observe.js";
-import { withAccepted } from "../../../actions/risks.js";
+import { unreadLedgers, withAccepted } from "../../../actions/risks.js";
 import type { WatchedQuorum } from "../../../actions/specs.js";
 import type { ConnectionPool } from "../../../runtime/connection-pool.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { volumeExists, withVolumes } from "../../../runtime/volume.js";
 import { stagingDirectory } from "../../../runtime/volume-directory.js";
 import { resourcesOf } from "../../../state/export.js";
+import { whileServing } from "../../../state/journal.js";
 import { sharedOrdering } from "../../../topology/fabric/history/known-channels.js";
 import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
 import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
@@ -38,14 +39,7 @@ export interface RecoveryArgs {
 /** Copies a surviving orderer's volume to the others, and starts them with the keys that the channels know. */
 export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
   kind: "recover-quorum",
-  allowedDuring: [
-    "rotation",
-    "replace",
-    "restore-service:start",
-    "restore:start",
-    "restore:verify",
-    "restore:rotate-keys",
-  ],
+  allowedDuring: whileServing,
   async plan(request, { from, partnerHeight, abandon }) {
     if (abandon) return abandonment(request);
     const { stackRef, observed, context, accepted, earlier } = request;
@@ -57,7 +51,7 @@ export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
       };
     const volumes = ledgerVolumes(plan);
     requireOneOf("--from", from, volumes.orderers);
-    const ignored = accepted.flatMap((id) => /^unread-ledger:?(.*)/.exec(id)?.[1] ?? []);
+    const ignored = unreadLedgers(accepted);
     for (const peer of ignored) requireOneOf("--accept unread-ledger:", peer, volumes.peers);
     const updated = await stackToRepair(request);
     const { state } = await readDeployedState(observed, plan);
@@ -123,7 +117,7 @@ export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
         ...(works
           ? []
           : partnerHeightRefusals(sharedOrdering(plan, resourcesOf(state)), heights, partnerHeight)),
-        ...pendingChanges(stackRef, state),
+        ...pendingChanges(stackRef, plan, state),
       ],
       confirm: {
         question: "If you replaced a server, never start the old one again. Type yes to continue:",

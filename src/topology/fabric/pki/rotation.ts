@@ -130,6 +130,7 @@ export function pendingRotations(fabric: FabricPlan, state: StateExport): Pendin
       ? [
           {
             phase: "revocation",
+            identities,
             message: `the revocation of ${identities.join(", ")} is not complete${local}`,
             command,
           },
