@@ -59,12 +59,12 @@ ${lines.join("\n")}
       removeContainers,
       `nets=$(docker network ls -q ${filter}); [ -z "$nets" ] || docker network rm $nets`,
       `for v in $current; do ${removeVolume("")}; done`,
-      `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name '*${suffix}' -exec rm -rf {} +`,
+      `[ ! -d ${quote(directory)} ] || find ${quote(directory)} -mindepth 1 -maxdepth 1 ! -name owner ! -name markers ! -name '*lease*' ! -name events.jsonl ! -name journal.json ! -name '*${suffix}' -exec rm -rf {} +`,
     ),
   };
 }
 
-/** Returns the operations of a restore in place. `discard` retains the previous data, the leases, their log and the journal. */
+/** Returns the operations of a restore in place. `discard` retains the previous data, the leases, their log, the journal and the markers of uploaded files. */
 export function restoreInPlace({ stack, servers }: Plan): Pick<BackupOperations, "previousData" | "discard"> {
   const onServers = (what: string, name: keyof ReturnType<typeof inPlaceScripts>) => (network: string) =>
     ConnectionPool.during((connections) =>
