@@ -133,7 +133,7 @@ test("repair unlocks the state while a server is down", async () => {
     server?.name === "o1" ? Promise.reject(new Error("down")) : [],
   );
   await stack.expectFailure("repair", "the state is unlocked. o1 cannot be queried");
-  expect(stack.effects.all).toEqual(["cancel", "import state"]);
+  expect(stack.effects.all).toEqual(["pulumi cancel", "import state"]);
 });
 
 test("stop leaves the restart of another service in place", async () => {
