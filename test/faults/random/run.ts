@@ -176,11 +176,7 @@ export abstract class Run<OwnStep extends Step> {
   async #restore(member: string, killAt: number | undefined): Promise<string> {
     const { stack } = this.testEnv;
     const command = ["restore", "latest", member, "--yes"];
-    const killed = await this.#kill(
-      command,
-      /creating the volumes|: restoring |phase start/,
-      killAt,
-    );
+    const killed = await this.#kill(command, /creating the volumes|: restoring |phase start/, killAt);
     // Pulumi outlives the killed command for a while.
     if (killed) await retryUntil(Date.now() + 180_000, () => stack.consortium("repair", "--yes"));
     const { code, stderr } = await stack.tryConsortium(...command);

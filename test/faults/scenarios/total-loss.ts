@@ -14,12 +14,16 @@ import type { Scenario } from "../scenario.js";
 import { ownAddress } from "./backup-steps.js";
 
 /** Gives a user's project what a backup does not have: the images, and the current addresses and host keys. */
-async function provide(project: string): Promise<void> {
+async function provide({ home }: PackageUser, folder: string): Promise<void> {
+  const project = join(home, folder);
   await mkdir(join(project, "archives"));
   for (const name of ["fabric-orderer", "fabric-peer", "mycc", "restic"])
     await copyFile(cachePath("images", `${name}.tar`), join(project, "archives", `${name}.tar`));
   const servers = Object.entries(parse(await readFile(inventoryFile, "utf8")) as Inventory);
-  const own = servers.map(([name, server]) => [name, { ...server, ssh: { keyFile: "~/.ssh/id_ed25519" } }]);
+  const own = servers.map(([name, server]) => [
+    name,
+    { ...server, ssh: { keyFile: join(home, ".ssh/id_ed25519") } },
+  ]);
   await writeFile(join(project, "inventory.yaml"), stringify(Object.fromEntries(own)));
 }
 
@@ -53,7 +57,7 @@ export const totalLoss: Scenario = {
         join(first.home, "network/Pulumi.prod.yaml"),
         stringify({ config: { ...config, ...own } }),
       );
-      await provide(join(first.home, "network"));
+      await provide(first, "network");
       for (const line of [
         "pulumi stack init prod",
         `pulumi config set --secret --path consortium:backup.password ${password}`,
@@ -76,7 +80,7 @@ export const totalLoss: Scenario = {
         "recovered/files",
         JSON.parse(await second.shell(".", "cat recovered/manifest.json")).project,
       );
-      await provide(join(second.home, project));
+      await provide(second, project);
       const restore = documented("disaster-recovery.md", /unreachable-servers/).join(" ");
       const output = await second.shell(
         project,
