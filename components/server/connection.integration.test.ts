@@ -8,10 +8,14 @@ import ssh2 from "ssh2";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { type ProcessResult, run, tryRun } from "../../src/runtime/process.js";
 import { dial } from "../../src/runtime/ssh/index.js";
+import { resolveSshPathsFrom } from "../../src/runtime/ssh/local.js";
 import type { SshTarget } from "../../src/runtime/ssh/target.js";
 import { newKey, startServer, type TestServer } from "../../src/runtime/ssh/test-server.js";
 import { startSshAgent } from "../../src/runtime/ssh/test-sshd.js";
 import { dockerSshOptions, refuseOldOpenSsh } from "./connection.js";
+
+// An earlier test file in this process may have set it.
+resolveSshPathsFrom(".");
 
 const path = process.env.PATH ?? "";
 

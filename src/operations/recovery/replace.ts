@@ -11,7 +11,7 @@ import { quorumRulesOf } from "../../topology/networks.js";
 import { isBroken, isUp } from "../../topology/quorum/health.js";
 import { heightsOf } from "../../topology/quorum/heights.js";
 import type { CommandContext } from "../command-context.js";
-import { quorumWithClient } from "../command-context.js";
+import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
 import type { Operation, OperationPhase } from "../operation.js";
@@ -110,7 +110,11 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
     return {
       report: found,
       intent: refused.length > 0 ? [] : intent,
-      refusals: [...refused, ...pendingChanges(stackRef, plan, state)],
+      refusals: [
+        ...refused,
+        ...(earlier && refused.length > 0 ? await missingContainers(request, service) : []),
+        ...pendingChanges(stackRef, plan, state),
+      ],
       audit: { service: service.name, strategy },
       lease: { services: [service], others: "all" },
       journal: {
@@ -130,6 +134,20 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
     };
   },
 };
+
+/** Only an update recreates another member's container, and the unfinished rebuild refuses that update. */
+async function missingContainers(
+  { stackRef, context }: OperationRequest<unknown>,
+  service: PlannedService,
+): Promise<Refusal[]> {
+  const others = quorumOf(service, context).members.filter(({ name }) => name !== service.name);
+  const { absent } = await queryContainerStates(others, context).catch(() => ({ absent: [] }));
+  const next = cliCommand(stackRef, `replace ${service.name} --abandon`);
+  return absent.map(({ name }) => ({
+    message: `${name} has no container. To recreate it, run ${next}, then pulumi up --refresh`,
+    next,
+  }));
+}
 
 /** How long to wait for a starting pod before its volumes are assessed. */
 const podStartSeconds = 60;
