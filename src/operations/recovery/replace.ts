@@ -14,7 +14,7 @@ import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
-import type { Operation, OperationPhase } from "../operation.js";
+import type { Operation, OperationPhase, OperationRequest, Refusal } from "../operation.js";
 import { abandonment, cliCommand } from "../operation.js";
 import { selectService } from "../selection.js";
 import { readDeployedState } from "../stack/current-state.js";
