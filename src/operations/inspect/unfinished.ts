@@ -58,9 +58,11 @@ export async function recommendedCommands(
   const revoked = commandHooks
     .flatMap((hooks) => (state && hooks.rotations?.(plan, state)) ?? [])
     .flatMap(({ identities = [] }) => identities);
-  const paused = plan.cluster && plan.backup ? await readStopped({ plan, connections }) : [];
+  const paused = plan.backup ? await readStopped({ plan, connections }) : [];
   const [stopped, missing] = [
-    [...having("stopped"), ...paused.map(({ name }) => name)].filter((name) => !revoked.includes(name)),
+    [...new Set([...having("stopped"), ...paused.map(({ name }) => name)])].filter(
+      (name) => !revoked.includes(name),
+    ),
     having("create-failed", "volume-emptied"),
   ];
   const network = state && networkOf(state);

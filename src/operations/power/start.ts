@@ -23,7 +23,7 @@ export const startOperation: Operation<readonly string[]> = {
     const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
     const { stopped: exited, absent: missing } = await queryContainerStates(services, context);
     // A pod that a backup has paused counts as running.
-    const paused = context.plan.cluster && context.plan.backup ? await readStopped(context, services) : [];
+    const paused = context.plan.backup ? await readStopped(context, services) : [];
     const stopped = services.filter(
       (one) => exited.includes(one) || (paused.includes(one) && !missing.includes(one)),
     );
