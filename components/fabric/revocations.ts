@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { gateMember, serverOf, watchedQuorum } from "../../src/actions/gates/member.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { sanitizeLines } from "../../src/runtime/sanitize.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { KnownChannel } from "../../src/topology/fabric/history/known-channels.js";
@@ -97,15 +97,11 @@ export async function publishCrlsBeforePreflight(
   const isDue = (pending.length > 0 || hasNewCrl) && hashes.length > 0;
   if (!isDue || !owner || currentMode() || pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return;
   await requireCurrentState();
-  const nodes = plan.services
-    .filter(({ role }) => role === "peer" || role === "orderer")
-    .map((one) => gateMember(one, serverOf(plan, one)));
-  const running = await runAction({ action: "running-nodes", spec: { nodes } });
-  if (running.length === 0) return;
-  // An orderer that is only unreachable from here may have a vote that the others need.
-  const orderers = plan.services.filter(({ role }) => role === "orderer").map(({ name }) => name);
-  const hasMajority = orderers.filter((name) => running.includes(name)).length > orderers.length / 2;
-  const needed = [...running, ...(hasMajority ? [] : orderers)];
+  const quorums = plan.quorums
+    .filter(({ members }) => members.some(({ role }) => role === "peer" || role === "orderer"))
+    .map((one) => watchedQuorum(plan, one));
+  const needed = await runAction({ action: "nodes-in-use", spec: { quorums } });
+  if (needed.length === 0) return;
   const now = revoked.filter((one) => !pending.includes(one) || !needed.includes(one.identity));
   if (!hasNewCrl && !pending.some((one) => now.includes(one))) return;
   const errors = await runAction({

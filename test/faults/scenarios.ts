@@ -17,7 +17,7 @@ import { randomPartners } from "./random/partners.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged, behindNat } from "./scenarios/addresses.js";
 import { backupScenarios } from "./scenarios/backup.js";
-import { badDay, diskLostInRotation } from "./scenarios/bad-day.js";
+import { badDay, diskLostInRotation, refusedInTime } from "./scenarios/bad-day.js";
 import { bftChanged } from "./scenarios/bft.js";
 import { sourceScenarios } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
@@ -110,6 +110,7 @@ export const scenarios: readonly Scenario[] = [
   raftRestored,
   diskLostInRotation,
   badDay,
+  refusedInTime,
   totalLoss,
   couchdbChanged,
   persistence,

@@ -3,11 +3,16 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
+import { nodesInUse } from "../../src/actions/fabric/channel/publish-crls.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
 import type { Manifest } from "../../src/operations/backup/catalog.js";
 import * as labelled from "../../src/operations/inspect/labelled.js";
 import { storedJournal } from "../../src/state/testing.js";
+import { planNetwork } from "../../src/topology/plan.js";
+import { settingsOf } from "../../src/topology/testing/stack.js";
 import { shortName } from "./support/effects.js";
 import { FakeStack, stackWithBackup } from "./support/stack.js";
+import { stacks } from "./support/stacks.js";
 
 const create = "backup create --json";
 
@@ -141,4 +146,32 @@ test("stop leaves the restart of another service in place", async () => {
   stack.records.set("p1 backup-stopped", { services: ["another"] });
   await stack.expectSuccess("stop peer0.org1.example.com");
   expect(stack.records.get("p1 backup-stopped")).toEqual({ services: ["another"] });
+});
+
+test.each([
+  { unreachable: ["orderer2", "peer1"], stopped: [], inUse: ["orderer0", "orderer1", "peer0"] },
+  { unreachable: ["orderer2"], stopped: ["orderer1"], inUse: ["orderer0", "orderer2", "peer0", "peer1"] },
+  { unreachable: ["peer0", "peer1"], stopped: [], inUse: ["orderer0", "orderer1", "orderer2"] },
+])(
+  "with $unreachable unreachable and $stopped stopped, the revocation of $inUse waits for new keys",
+  async ({ unreachable, stopped, inUse }) => {
+    const { nodes } = new FakeStack();
+    for (const name of unreachable) nodes.get(name).isUnreachable = true;
+    for (const name of stopped) nodes.get(name).status = "exited";
+    const plan = planNetwork(settingsOf(stacks.raft), { stack: "dev" });
+    const quorums = plan.quorums.map((one) => watchedQuorum(plan, one));
+    expect((await nodesInUse.run({ quorums }, {})).map(shortName)).toEqual(inUse);
+  },
+);
+
+test("a restore whose nodes have started continues on an exchanged server only if the loss is accepted", async () => {
+  const stack = await stackWithBackup();
+  stack.effects.fail("up");
+  await stack.expectFailure("restore latest --discard-data", "cannot up");
+  stack.storage.machines.set("p2", "another");
+  stack.storage.contents.delete("peer1");
+  await stack.expectRefusal("restore latest", "--accept data-loss");
+  await stack.expectSuccess("restore latest --accept data-loss");
+  expect(stack.effects.matching(/^(discard|download)/)).toEqual([]);
+  expect(stack.journal).toEqual([]);
 });

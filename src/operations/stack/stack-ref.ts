@@ -261,7 +261,8 @@ export async function readOutput<Output>(
 
 /**
  * Reads the stack's state again, and stores the result of `edit` unless that is undefined. No other code writes the
- * state. The read and the write are separate calls of the Pulumi CLI.
+ * state. Pulumi has no conditional write, but the write fails while an update runs. An update that ends between the read
+ * and the write then counts as killed. It stores its keys before its revision, so a state without them is refused as stale.
  * @param validated the state that the command's checks and prompt were based on, if the edit depends on them
  * @throws UsageError if the state differs from `validated`, or cannot be written
  */

@@ -39,6 +39,8 @@ export class FakeStorage {
   readonly staged = new Map<string, string>();
   /** Servers that ran the network, and that the stack file no longer has. */
   readonly formerServers: ProbedLocation[] = [];
+  /** The machine of each server that was exchanged. */
+  readonly machines = new Map<string, string>();
   readonly #effects: Effects;
 
   constructor(plan: Plan, effects: Effects) {
@@ -55,7 +57,7 @@ export class FakeStorage {
           return {
             name,
             host: name,
-            machine: name,
+            machine: this.machines.get(name) ?? name,
             planned: true,
             found: hasData(name) ? "data" : "nothing",
           };

@@ -10,7 +10,7 @@ interface Spec {
   readonly servers: readonly { readonly server: { readonly name: string } }[];
   readonly managed: { readonly revisions: unknown };
   readonly transition: unknown;
-  readonly nodes: readonly { readonly name: string }[];
+  readonly quorums: readonly { readonly members: readonly { readonly name: string }[] }[];
 }
 
 const offline = ["fabric:GenesisRecord", "fabric:GenesisBlock", "fabric:ManagedSettings"];
@@ -21,7 +21,7 @@ const results: Record<string, (spec: Spec) => unknown> = {
       servers.map((one) => [one.server.name, sha256(JSON.stringify(one)).slice(0, 16)]),
     ),
   }),
-  "running-nodes": ({ nodes }) => nodes.map(({ name }) => name),
+  "nodes-in-use": ({ quorums }) => quorums.flatMap(({ members }) => members.map(({ name }) => name)),
   "gate:Migration": ({ transition }) => transition,
   "fabric:GenesisHash": () => ({ hash: sha256("block 0") }),
   "fabric:ChannelConfig": ({ managed }) => ({ revisions: managed.revisions }),

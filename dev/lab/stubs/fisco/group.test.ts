@@ -208,6 +208,8 @@ test("no crashes, partitions, delays and membership changes cause a fork, and th
         expect(tip.hash).toBe(ledger.hashAt(tip.number));
       }
       const members = all.filter((index) => ledger.members.has(idOf(index)));
+      // Only registered nodes announce their height, so one member must know that it is registered.
+      fc.pre(members.some((index) => network.at(index).ledger.members.has(idOf(index))));
       const next = ledger.tip.number + 1;
       network.submit(members[0] ?? 0);
       network.run(4);

@@ -5,7 +5,7 @@ import { inParallel } from "../../../runtime/in-parallel.js";
 import { Deadline } from "../../../runtime/poll.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../../runtime/scope.js";
-import { messageOf } from "../../../runtime/ssh/errors.js";
+import { messageOf, SshError } from "../../../runtime/ssh/errors.js";
 import { openGroups } from "../../../topology/fabric/blocks/changes/partner-warnings.js";
 import { configOf } from "../../../topology/fabric/blocks/index.js";
 import {
@@ -18,9 +18,10 @@ import { revokedSerials } from "../../../topology/fabric/blocks/policy/identity.
 import type { CaDatabase } from "../../../topology/fabric/pki/issued.js";
 import { downMembers } from "../../../topology/quorum/health.js";
 import type { Action } from "../../action.js";
+import { observe } from "../../gates/observe.js";
 import { observeMembers } from "../../gates/observe-members.js";
 import { waitForHealth } from "../../gates/wait-for-health.js";
-import type { GateMember, WatchedQuorum } from "../../specs.js";
+import type { WatchedQuorum } from "../../specs.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
 import { ordererProbe } from "../probes/ledger.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "../specs.js";
@@ -69,23 +70,38 @@ export const publishCrls: Action<PublishCrlsSpec, ConfigureChannelSecrets> = {
     }),
 };
 
-/** Returns the names of the nodes whose containers are known to run. */
-export const runningNodes: Action<
-  { readonly nodes: readonly GateMember[] },
+/**
+ * Returns the nodes whose keys must stay valid until they have new ones: those that run, and unreachable members of a
+ * quorum that does not work without them. These may be unreachable only from this machine.
+ */
+export const nodesInUse: Action<
+  { readonly quorums: readonly WatchedQuorum[] },
   Record<string, never>,
   string[]
 > = {
-  run: ({ nodes }) =>
+  run: ({ quorums }) =>
     withRuntime(async (runtime) => {
-      const states = await Promise.all(
-        nodes.map((node) =>
-          runtime
-            .to(node)
-            .then((one) => one.state())
-            .catch(() => undefined),
-        ),
-      );
-      return nodes.filter((_, index) => states[index]?.status === "running").map(({ name }) => name);
+      // A compromised server may have another host key, or reject the login.
+      const to: Runtime["to"] = (node) =>
+        runtime
+          .to(node)
+          .catch((error: unknown) => Promise.reject(new SshError("unreachable", messageOf(error))));
+      const names = quorums.map(async (quorum) => {
+        const health = await observe(quorum, { ...runtime, to });
+        const isLost =
+          !health.rules.refillsExternally && (health.rules.tolerance?.(quorum, health).failures ?? 0) < 0;
+        return Object.entries(health.members)
+          .filter(
+            ([
+              ,
+              {
+                container: { status },
+              },
+            ]) => status === "running" || (isLost && status === "unknown"),
+          )
+          .map(([name]) => name);
+      });
+      return (await Promise.all(names)).flat();
     }, failFast),
 };
 
