@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ChannelOrder } from "../../src/actions/gates/availability.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import type { BootstrapGateSpec, ReadySpec } from "../../src/actions/specs.js";
+import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { appliedResources } from "../../src/state/applied.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import { affectedChannels } from "../../src/topology/availability/channels.js";
@@ -108,7 +109,9 @@ export class ChannelRollout {
         spec.quorum.members.some((one) => one.name === name) && !spec.containers.includes(container),
     );
     if (this.#discovered.has(name) || isReplaced)
-      await this.#args.awaitDiscovery(name, this.#discovered.get(name)).catch(failRun);
+      await this.#args
+        .awaitDiscovery(name, this.#discovered.get(name))
+        .catch(this.#args.isUrgent ? (error) => pulumi.log.warn(messageOf(error)) : failRun);
   }
 
   async #check({ name, belongsTo = name }: PlannedService): Promise<void> {

@@ -48,8 +48,8 @@ export const fabricCommandHooks: CommandHooks = {
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
   rotations: ({ networks: { fabric } }, state) => (fabric ? pendingRotations(fabric, state) : []),
-  // Gossip drops a whole batch of identities if one is revoked (gossip/gossip/certstore.go), and the revoked peer's
-  // organisation keeps sending that one until it has its local CRLs.
+  // Gossip drops the rest of a state snapshot at a revoked peer's entry (gossip/gossip/channel/channel.go), and the other
+  // peers keep sending that entry until they meet the peer's new key.
   restartObstacle({ services }, state, { name, role }) {
     if (role !== "peer") return undefined;
     const peers = services.filter((one) => one.role === "peer").map((one) => one.name);

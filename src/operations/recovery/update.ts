@@ -16,9 +16,9 @@ import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState, pendingSettings, updateErrors } from "../stack/stack-ref.js";
 
-/** The settings that say how the network is reached, those that must never be undone, and secrets, which cannot be compared. */
-const appliedInRecovery =
-  /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))\b|: changed$/;
+/** The settings that say how the network is reached, and those that must never be undone. */
+const appliedInRecovery = /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))$/;
+const withCaRotations = new RegExp(`${appliedInRecovery.source}|^\\w+\\.caRotations?$`);
 
 /** Refuses a stack file whose update would change more than the recovery needs. */
 export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExport): Refusal[] {
@@ -30,8 +30,10 @@ export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExpor
         ({ phase, command }) => ["trust", "reissue", "complete"].includes(phase) && command === "pulumi up",
       ),
   );
-  const lines = pendingSettings(stackRef, resourcesOf(state)).filter(
-    (line) => !appliedInRecovery.test(line) && !(isRotating && /^\w+\.caRotation/.test(line)),
+  const lines = pendingSettings(
+    stackRef,
+    resourcesOf(state),
+    isRotating ? withCaRotations : appliedInRecovery,
   );
   const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete`;
   return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];

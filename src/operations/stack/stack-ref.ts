@@ -26,7 +26,7 @@ import {
 import type { Plan } from "../../topology/model/plan.js";
 import { networkTypes } from "../../topology/networks.js";
 import { sshTarget } from "../../topology/plan.js";
-import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
+import { changedSettingLines, comparableSettings, comparedOnly } from "../../topology/summary/settings.js";
 import { StateLockedError, UsageError } from "../errors.js";
 import { currentProject, findProject, readSettings } from "./project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
@@ -180,12 +180,16 @@ export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
   return { ...withDeployedPartners(plan, resources), deployedChannels: channelsOf(plan, resources) };
 }
 
-/** Returns a line for each setting of the stack file that differs from that of a state's last update. */
-export function pendingSettings(stackRef: StackRef, state: State): string[] {
+/**
+ * Returns a line for each setting of the stack file that differs from that of a state's last update. Omits secrets.
+ * @param ignored matches the paths of further settings to omit
+ */
+export function pendingSettings(stackRef: StackRef, state: State, ignored?: RegExp): string[] {
   const { raw } = readSettings(stackRef.file);
   const [applied, { settings }] = [appliedSettings(state), loadWithLogins(stackRef, raw).loaded];
   if (!applied || !settings) return [];
-  return changedSettingLines(applied.settings, JSON.parse(JSON.stringify(comparableSettings(settings, raw))));
+  const local = JSON.parse(JSON.stringify(comparableSettings(settings, raw)));
+  return changedSettingLines(applied.settings, comparedOnly(applied.settings, local, ignored));
 }
 
 /** The stack files that this command planned like new stacks, because their state could not be read. */

@@ -68,3 +68,8 @@ export function toleranceAbove(needed: number, quorum: Quorum, health: Health): 
   const up = quorum.members.filter((member) => isUp(member, health)).length;
   return { failures: up - needed, reason: `${up} of ${quorum.members.length} are up, and ${needed} must be` };
 }
+
+/** Checks whether a member may still run with a revoked key: it has had one, and its container is outdated. */
+export function awaitsNewKey({ name, rekeyed, spec }: Member, { members }: Health): boolean {
+  return rekeyed === true && spec !== undefined && spec !== members[name]?.container.spec;
+}

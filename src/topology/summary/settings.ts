@@ -76,3 +76,13 @@ export function changedSettingLines(before: unknown, after: unknown, path: Path 
   if (after === undefined && isMap(before)) return [`${name}: removed`];
   return [`${name}: ${was} → ${is}`];
 }
+
+/** Returns `after` with the values of `before` where they cannot be compared, because one is secret, or are ignored. */
+export function comparedOnly(before: unknown, after: unknown, ignored?: RegExp, path: Path = []): unknown {
+  if ([before, after].includes(secretPlaceholder) || ignored?.test(formatPath(path))) return before;
+  if (!isMap(before) || !isMap(after)) return after;
+  const keys = Object.keys({ ...before, ...after });
+  return Object.fromEntries(
+    keys.map((key) => [key, comparedOnly(before[key], after[key], ignored, [...path, key])]),
+  );
+}

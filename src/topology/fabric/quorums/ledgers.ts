@@ -1,4 +1,4 @@
-import { downMembers, isUp } from "../../quorum/health.js";
+import { awaitsNewKey, downMembers, isUp } from "../../quorum/health.js";
 import { heightsOf, laggingLedgers, toleratedLag } from "../../quorum/heights.js";
 import {
   type Health,
@@ -149,10 +149,7 @@ function missingGossipPeers(
 ): UnmetCondition[] {
   const own = health.members[name];
   // This peer's CRL blocks gossip with peers that still use a revoked key.
-  const rejected = members.filter(
-    (other) =>
-      other.rekeyed && other.spec !== undefined && other.spec !== health.members[other.name]?.container.spec,
-  );
+  const rejected = members.filter((other) => awaitsNewKey(other, health));
   return Object.keys(own?.heights ?? {}).flatMap((channel) => {
     const others = members
       .filter((other) => other.name !== name && isUp(other, health))
