@@ -3,11 +3,13 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { downMembers, isUp } from "../../topology/quorum/health.js";
 import { lossWithout, obstaclesToStopping } from "../../topology/quorum/may-restart.js";
 import type { Action } from "../action.js";
+import { loadQuorumProbe } from "../probes.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import { isBootstrapping, readStoredState } from "../records/stored-state.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { observe } from "./observe.js";
+import { refuseDataLoss } from "./ready.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
 /** A member that is about to be deleted. It is not in `quorum` if it was removed from the stack. */
@@ -32,7 +34,16 @@ export const quorumCheck: Action<QuorumCheckSpec, GateSecrets> = {
         createUpLease(planned),
         connections,
         replaced && !precaution ? "pass on" : "give back",
-        () => waitUntilStoppable(quorum, member.name, runtime, replaced ? [] : [{ ...member, ...secrets }]),
+        async () => {
+          await waitUntilStoppable(quorum, member.name, runtime, replaced ? [] : [{ ...member, ...secrets }]);
+          // The disk may have been lost since the ready gate, and Docker would create an empty volume for the new container.
+          if (replaced)
+            refuseDataLoss(
+              planned,
+              await readStoredState(planned, connections),
+              (await loadQuorumProbe(planned.kind)).rules,
+            );
+        },
       );
     }),
 };

@@ -265,7 +265,7 @@ export function refuseDataLoss(
   };
   throw new Error(
     [
-      `${quorum.name} is already bootstrapped, and members have lost their data; nothing was changed.`,
+      `${quorum.name} is already bootstrapped, and members have lost their data; they were not started.`,
       ...refused.map(
         ({ member, gone }) => `  ${member.name} on ${member.server.name}: no data in ${gone.join(", ")}`,
       ),

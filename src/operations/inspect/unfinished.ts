@@ -101,6 +101,7 @@ export async function recommendedCommands(
       stopped.length > 0 && `npx consortium start ${stopped.join(" ")}`,
       ...(await Promise.all(rebuilds)).flat(),
       missing.length > 0 && "pulumi up --refresh",
+      ...findings.flatMap(({ next }) => next ?? []),
       state !== undefined && isUpdateUnfinished(state) && "pulumi up",
     ]),
     ...continuing(true),

@@ -10,6 +10,7 @@ import { type CommandContext, quorumWithClient } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import { editState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
+import { listText } from "../text/lines.js";
 import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
 
 /** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
@@ -36,13 +37,23 @@ export async function prepareRebuild(
   await operationsOf(plan).resetMember({ service, quorum: quorum.name, strategy, volumes }, connections);
 }
 
-/** Waits until the member is in sync and has rejoined all its ledgers. @throws Error with the unmet conditions */
+/**
+ * Waits until the member is in sync and has rejoined all its ledgers.
+ * @param waiting what the update has left to other owners
+ * @throws Error with the unmet conditions
+ */
 export async function waitUntilRebuilt(
   service: PlannedService,
   planned: PlannedQuorum,
   context: CommandContext,
+  waiting: readonly string[],
 ): Promise<void> {
   const quorum = { ...quorumWithClient(planned, context), deadlineSeconds: 60 };
+  if (
+    waiting.length > 0 &&
+    missingLedgers(quorum, await observe(quorum, context.runtime), service.name).length > 0
+  )
+    throw new Error(listText(`${service.name} is running, and waits for other owners:`, waiting));
   await waitForQuorum(
     {
       title: `${service.name} is not ready`,

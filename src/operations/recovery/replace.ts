@@ -4,6 +4,8 @@ import { bootstrapMarkersIn, readStoredState } from "../../actions/records/store
 import { poll } from "../../runtime/poll.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { waitingIn } from "../../state/applied.js";
+import { resourcesOf } from "../../state/export.js";
 import { whileServing } from "../../state/journal.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -18,6 +20,7 @@ import type { Operation, OperationPhase, OperationRequest, Refusal } from "../op
 import { abandonment, cliCommand } from "../operation.js";
 import { selectService } from "../selection.js";
 import { readDeployedState } from "../stack/current-state.js";
+import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { prepareRebuild, waitUntilRebuilt } from "./rebuild-member.js";
 import type { Replacement } from "./replacement.js";
@@ -86,7 +89,11 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
         lostServer: updated.lostServer,
         held: (await forEach(otherVoters)).flat().filter((name) => rebuilt.every((one) => one.name !== name)),
       }),
-      run: (signal) => runUpdate(updated, signal, "--refresh").then(() => forEach(waitUntilRebuilt)),
+      async run(signal) {
+        await runUpdate(updated, signal, "--refresh");
+        const waiting = resourcesOf(await exportState(stackRef)).flatMap((one) => waitingIn(one) ?? []);
+        await forEach((one, own) => waitUntilRebuilt(one, own, context, waiting));
+      },
     };
     // The channels now expect the held members to have what an interrupted update was giving them, such as a new key.
     const release: OperationPhase = {

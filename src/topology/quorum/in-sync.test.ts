@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { KafkaResponse } from "../fabric/ordering/kafka/broker-rules.js";
 import { heightsOfOthers } from "./heights.js";
 import { notInSync, plannedAfter, rolloutBlockers, unmetQuorumConditions } from "./in-sync.js";
+import { rolloutOrder } from "./rollout.js";
 import type { Health, UnmetCondition } from "./rules.js";
 import { brokers, ensemble, gossiping, ledgers, quorumOf, sealers } from "./testing.js";
 
@@ -224,4 +225,12 @@ describe("a quorum is bootstrapped when every member is up and in sync", () => {
   ])("the bootstrap check of $size members returns: $message", ({ size, health, message }) => {
     expect(format(unmetQuorumConditions(quorumOf(size), health))).toBe(message);
   });
+});
+
+test("a peer that may have a revoked key is updated first", () => {
+  const { members, ...quorum } = quorumOf(2);
+  const revoked = members.map((one) =>
+    one.name === "2" ? { ...one, rekeyed: true as const, spec: "new" } : one,
+  );
+  expect(rolloutOrder({ ...quorum, members: revoked }, ledgers("peer", {}, {}), [])).toEqual(["2", "1"]);
 });

@@ -11,6 +11,8 @@ export interface StatusFinding {
   /** Server, service, partition or certificate. */
   readonly subject: string;
   readonly message: string;
+  /** The command that resolves it, without `--stack`, if the alarm does not imply one. */
+  readonly next?: string;
   /** Name of the alarm that it raises. Absent if the finding includes its own remedy. */
   readonly alarm?: string;
 }

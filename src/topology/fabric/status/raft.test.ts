@@ -65,7 +65,7 @@ test.each([
   expect(evaluateStatus(orderers(roles))).toEqual({ line: [`Raft: ${line}`], message });
 });
 
-test("a lagging orderer is reported as behind, and one without the channel as a non-consenter", () => {
+test("a lagging orderer is reported as behind, and a consenter without the channel must be rebuilt", () => {
   expect(evaluateStatus(orderers("LFF", 7)).message).toEqual([
     "bad orderer1: channel mychannel: height 7 of 9",
     "bad orderer2: channel mychannel: height 7 of 9",
@@ -75,6 +75,6 @@ test("a lagging orderer is reported as behind, and one without the channel as a 
   const health = { ...quorum.health, members: { ...quorum.health.members, orderer2: without } };
   expect(evaluateStatus({ ...quorum, health }).message).toEqual([
     "warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum",
-    "warn orderer2: is not a consenter of channel mychannel; npx consortium replace orderer2 adds it",
+    "warn orderer2: runs without the ledger of channel mychannel; npx consortium replace orderer2 --with-data rebuilds it",
   ]);
 });

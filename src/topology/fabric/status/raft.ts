@@ -1,5 +1,6 @@
 import { byName } from "../../names.js";
 import { isUp } from "../../quorum/health.js";
+import { heightsOf } from "../../quorum/heights.js";
 import type { Health } from "../../quorum/rules.js";
 import type { ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
@@ -54,14 +55,25 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
   const observed = orderersIn(quorums);
   if (!observed) return [];
   const { quorum, health } = observed;
+  const { channels = {} } = raftOf(quorums) ?? {};
   return quorum.members
     .filter((member) => isUp(member, health))
     .flatMap((member) =>
-      (health.rules.voteless?.(member, health) ?? []).map((channel) => ({
-        level: "warn" as const,
-        subject: member.name,
-        message: `is not a consenter of channel ${channel}; npx consortium replace ${member.name} adds it`,
-      })),
+      (health.rules.voteless?.(member, health) ?? []).map((channel): StatusFinding => {
+        const next = `npx consortium replace ${member.name}`;
+        const warning = { level: "warn", subject: member.name } as const;
+        // A consenter without its log must not vote again with the same keys.
+        const isEmptied =
+          Object.keys(heightsOf(health, member.name)).length === 0 &&
+          (channels[channel]?.size ?? 0) >= quorum.members.length;
+        return isEmptied
+          ? {
+              ...warning,
+              message: `runs without the ledger of channel ${channel}; ${next} --with-data rebuilds it`,
+              next: `${next} --with-data`,
+            }
+          : { ...warning, message: `is not a consenter of channel ${channel}; ${next} adds it`, next };
+      }),
     );
 }
 
