@@ -2,8 +2,10 @@ import type { WatchedChannels } from "../actions/gates/availability.js";
 import { withClient } from "../actions/gates/client-port.js";
 import { runContainerAction } from "../actions/gates/container-action.js";
 import { serverOf, watchedQuorum } from "../actions/gates/member.js";
+import { membersWithDataLoss } from "../actions/gates/ready.js";
 import { writeSignals } from "../actions/monitoring.js";
 import { createCommandLease, withLease } from "../actions/records/lease.js";
+import { readStoredState } from "../actions/records/stored-state.js";
 import { Silences } from "../actions/silences.js";
 import type { WatchedQuorum } from "../actions/specs.js";
 import { type ConnectionPool, isUnreachable } from "../runtime/connection-pool.js";
@@ -182,4 +184,18 @@ export async function queryContainerStates(
     );
   const having = (state: keyof ServicesByState) => services.filter((_, index) => states[index] === state);
   return { running: having("running"), stopped: having("stopped"), absent: having("absent") };
+}
+
+/** Returns the members of a quorum that are known to have lost their data. */
+export async function lostMembers(
+  planned: PlannedQuorum,
+  network: string | undefined,
+  { plan, connections }: Pick<CommandContext, "plan" | "connections">,
+): Promise<string[]> {
+  if (network === undefined) return [];
+  const quorum = { ...watchedQuorum(plan, planned), stack: plan.stack, network };
+  return readStoredState(quorum, connections).then(
+    (found) => membersWithDataLoss(quorum, found),
+    () => [],
+  );
 }

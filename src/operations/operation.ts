@@ -71,6 +71,8 @@ export interface Procedure<Facts = never> extends Assessment, Pick<Change, "conf
   };
   /** The kinds of entry that it removes: with its first entry, or else after its last phase. */
   readonly ends?: readonly string[];
+  /** The command to run if the cause of a failure cannot be fixed. */
+  readonly alternative?: string | undefined;
   /** Runs after the lease is released. */
   finish?(): Promise<Pick<Outcome, "text" | "notice" | "status">>;
 }

@@ -86,7 +86,7 @@ export async function planOperation<Args, Facts>(
   if (confirmed.refused.length > 0) return refuse(confirmed);
   if (!isProcedure<Facts>(planned)) return { report: report({}) };
 
-  const { audit, lease, confirm, auditName } = planned;
+  const { audit, lease, confirm, auditName, alternative } = planned;
   const leased = new AbortController();
   const progress: { next?: string | undefined } = {};
   const underLease = async (): Promise<() => Promise<Outcome>> => {
@@ -117,11 +117,12 @@ export async function planOperation<Args, Facts>(
     const next = error instanceof StateLockedError ? cliCommand(stackRef, "repair") : progress.next;
     const failed = messageOf(error);
     return {
-      report: report({ failed, next: next ? [next] : [] }),
+      report: report({ failed, next: [next, alternative].filter((one) => one !== undefined) }),
       notice: joinLines(
         quotedText(failed),
         progress.next !== undefined &&
           `${operation.kind} is not finished. Fix the cause, then run: ${progress.next}`,
+        alternative !== undefined && `If the cause cannot be fixed, run: ${alternative}`,
       ),
       status: 1,
     };

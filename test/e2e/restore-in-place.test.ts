@@ -18,7 +18,10 @@ test("a rollback returns every volume of the network with its markers, also if e
   });
   const twice = (...names: (keyof typeof scripts)[]) =>
     names.map((name) => shell(scripts[name] + scripts[name]));
-  const scripts = inPlaceScripts("test", id, root);
+  const registry = `${id}-registry`;
+  const scripts = inPlaceScripts("test", id, [registry], root);
+  const fillRegistry = () =>
+    shell(`${createCopyVolume("test", id)} ${registry}; mkdir -p ${file(registry)}/layers`);
   const [disk, ledger, other] = [`${id}-disk`, `${id}-ledger`, `${id}-other`];
   const file = (volume: string) => `"$(${volumeDirectory(volume)})/.block"`;
   const { bootstrapMarkers } = storedPaths("test", root);
@@ -29,15 +32,22 @@ test("a rollback returns every volume of the network with its markers, also if e
     echo 1 >${file(disk)}; echo 2 >${file(ledger)}; echo 3 >${file(other)}`);
   expect(shell(scripts.list)).toBe("");
 
+  fillRegistry();
   twice("setAside", "discard");
-  expect(shell(list).split("\n")).toEqual([`${disk}-before-restore`, `${ledger}-before-restore`, other]);
+  expect(shell(list).split("\n")).toEqual([
+    `${disk}-before-restore`,
+    `${ledger}-before-restore`,
+    other,
+    `${registry}-before-restore`,
+  ]);
   expect(shell(scripts.list)).toContain(ledger);
   shell(`test ! -e ${bootstrapMarkers}; ${createCopyVolume("test", id)} ${ledger}`);
 
+  fillRegistry();
   twice("moveBack", "remove");
   expect(shell(`cat ${root}/${disk}/.block ${file(ledger)} ${file(other)}; ls ${bootstrapMarkers}`)).toBe(
     "1\n2\n3\norderers.json",
   );
-  expect(shell(list).split("\n")).toEqual([disk, ledger, other]);
+  expect(shell(list).split("\n")).toEqual([disk, ledger, other, registry]);
   expect(shell(`find ${root} -name '*-before-restore'`)).toBe("");
 });

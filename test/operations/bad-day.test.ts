@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { nodesInUse } from "../../src/actions/fabric/channel/publish-crls.js";
+import * as startChecks from "../../src/actions/fabric/ledger/start-check.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import type { Manifest } from "../../src/operations/backup/catalog.js";
 import * as labelled from "../../src/operations/inspect/labelled.js";
@@ -173,5 +174,15 @@ test("a restore whose nodes have started continues on an exchanged server only i
   await stack.expectRefusal("restore latest", "--accept data-loss");
   await stack.expectSuccess("restore latest --accept data-loss");
   expect(stack.effects.matching(/^(discard|download)/)).toEqual([]);
+  expect(stack.journal).toEqual([]);
+});
+
+test("a hibernation ends with the recommended command if a node cannot start", async () => {
+  const stack = new FakeStack();
+  vi.spyOn(startChecks, "checkStart").mockResolvedValue();
+  await stack.expectSuccess("hibernate");
+  stack.nodes.get("peer1").isBroken = true;
+  const { report } = await stack.run("wake --json");
+  await stack.expectFailure(String(report.next).replace("npx consortium ", ""), "connection refused");
   expect(stack.journal).toEqual([]);
 });

@@ -1,9 +1,6 @@
 /** What is in progress, and the commands that continue it. */
 
 import { isDeepStrictEqual } from "node:util";
-import { watchedQuorum } from "../../actions/gates/member.js";
-import { membersWithDataLoss } from "../../actions/gates/ready.js";
-import { readStoredState } from "../../actions/records/stored-state.js";
 import type { ReadySpec } from "../../actions/specs.js";
 import { appliedSpecs } from "../../state/applied.js";
 import type { StateExport } from "../../state/export.js";
@@ -15,6 +12,7 @@ import { quorumRulesOf } from "../../topology/networks.js";
 import type { StatusReport, UnfinishedWork } from "../../topology/status/report.js";
 import { readStopped } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
+import { lostMembers } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import type { StackRef } from "../stack/stack-ref.js";
 
@@ -59,21 +57,24 @@ export async function recommendedCommands(
     .flatMap((hooks) => (state && hooks.rotations?.(plan, state)) ?? [])
     .flatMap(({ identities = [] }) => identities);
   const paused = plan.backup ? await readStopped({ plan, connections }) : [];
-  const [stopped, missing] = [
-    [...new Set([...having("stopped"), ...paused.map(({ name }) => name)])].filter(
-      (name) => !revoked.includes(name),
-    ),
-    having("create-failed", "volume-emptied"),
-  ];
   const network = state && networkOf(state);
-  const rebuilds = plan.quorums.map(async (planned) => {
+  const down = services.filter(({ level }) => level === "bad").map(({ service }) => service);
+  const losses = await Promise.all(
+    plan.quorums
+      .filter(({ members }) => members.some(({ name }) => down.includes(name)))
+      .map(async (planned) => ({
+        planned,
+        lost: await lostMembers(planned, network, { plan, connections }),
+      })),
+  );
+  const stopped = [...new Set([...having("stopped"), ...paused.map(({ name }) => name)])].filter(
+    (name) => !revoked.includes(name) && losses.every(({ lost }) => !lost.includes(name)),
+  );
+  const missing = having("create-failed", "volume-emptied");
+  const rebuilds = losses.flatMap(({ planned, lost }) => {
     const isLost = (quorums.find(({ name }) => name === planned.name)?.tolerates ?? 0) < 0;
-    if (!network || planned.members.every(({ name }) => !missing.includes(name))) return [];
-    const quorum = { ...watchedQuorum(plan, planned), stack: plan.stack, network };
-    const lost = await readStoredState(quorum, connections).then(
-      (found) => membersWithDataLoss(quorum, found),
-      (): string[] => [],
-    );
+    if (!network || (lost.length === 0 && planned.members.every(({ name }) => !missing.includes(name))))
+      return [];
     const blocksOf = (name: string) =>
       Object.values(heights).reduce((sum, ledger) => sum + (ledger[name] ?? 0), 0);
     const [survivor] = planned.members
@@ -99,7 +100,7 @@ export async function recommendedCommands(
     ...continuing(false),
     ...on([
       stopped.length > 0 && `npx consortium start ${stopped.join(" ")}`,
-      ...(await Promise.all(rebuilds)).flat(),
+      ...rebuilds,
       missing.length > 0 && "pulumi up --refresh",
       ...findings.flatMap(({ next }) => next ?? []),
       state !== undefined && isUpdateUnfinished(state) && "pulumi up",

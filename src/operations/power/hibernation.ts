@@ -1,18 +1,20 @@
 import { WaitError, waitUntil } from "../../actions/gates/wait.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { networkOf } from "../../state/export.js";
 import { entryOf } from "../../state/journal.js";
 import type { HeightComparison, HeightsByService } from "../../topology/heights.js";
 import { compareHeights, higherOf } from "../../topology/heights.js";
 import { wavesOf } from "../../topology/waves.js";
 import { cancelRestarts } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
-import { lostMonitoring, queryContainerStates } from "../command-context.js";
+import { lostMembers, lostMonitoring, queryContainerStates } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { ledgersOf, queryHeights } from "../inspect/heights.js";
 import { commandHooks } from "../networks.js";
 import type { Operation, Refusal } from "../operation.js";
 import { cliCommand, reachableQuorums } from "../operation.js";
+import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { table } from "../text/table.js";
@@ -110,7 +112,7 @@ export interface WakeReport {
 export const wakeOperation: Operation<object> = {
   kind: "wake",
   allowedDuring: ["hibernate", "rotation"],
-  async plan({ stackRef, context, journal, accepted }) {
+  async plan({ stackRef, observed, context, journal, accepted }) {
     const { stack } = stackRef;
     const entry = entryOf<HeightsByService>(journal, "hibernate");
     const report: WakeReport = { started: [], heights: [], awake: false };
@@ -129,7 +131,20 @@ export const wakeOperation: Operation<object> = {
         return { absent: [service] };
       }),
     );
-    const absent = (await Promise.all(states)).flatMap((one) => one.absent);
+    const missing = (await Promise.all(states)).flatMap((one) => one.absent);
+    const network = await exportState(observed).then(networkOf, () => undefined);
+    const emptied = (
+      await Promise.all(context.plan.quorums.map((one) => lostMembers(one, network, context)))
+    ).flat();
+    if (emptied.length > 0)
+      reasons.add(
+        `the data of ${emptied.join(", ")} is lost. After the hibernation, npx consortium status names the recovery command`,
+      );
+    if (missing.length > 0)
+      reasons.add(
+        `cannot start missing containers: ${missing.map(({ name }) => name).join(", ")}. After the hibernation, pulumi up --refresh recreates them with their existing data`,
+      );
+    const absent = reachable.filter((one) => missing.includes(one) || emptied.includes(one.name));
     const services = reachable.filter((service) => !absent.includes(service));
     const [names, { since, facts: recorded }] = [services.map(({ name }) => name), entry];
     const isLenient = accepted.includes("lower-heights");
@@ -169,10 +184,7 @@ export const wakeOperation: Operation<object> = {
           ? []
           : [
               {
-                message: [
-                  ...reasons,
-                  `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. After the hibernation, pulumi up --refresh recreates them with their existing data`,
-                ].join(". "),
+                message: [...reasons].join(". "),
                 accept: "lower-heights",
                 next,
               },
@@ -182,6 +194,7 @@ export const wakeOperation: Operation<object> = {
       lease: reasons.size > 0 ? reachableQuorums : { services, others: "none" },
       phases: [{ name: "start", run }],
       ends: ["hibernate"],
+      alternative: isLenient ? undefined : next,
       finish: async () => ({ text: wakeText(stack, report), status: report.awake ? 0 : 1 }),
     };
   },

@@ -58,8 +58,13 @@ export function stateIn({ workload, pod }: FoundPod, container: string): Contain
 export function waitingReasonOf(pod: V1Pod): WaitingReason | undefined {
   const condition = (desired: string) => pod.status?.conditions?.find(({ type }) => type === desired);
   const scheduled = condition("PodScheduled");
-  if (scheduled?.status === "False")
-    return { kind: "scheduling", message: scheduled.message?.split(" preemption:")[0] ?? "" };
+  if (scheduled?.status === "False") {
+    const message = scheduled.message?.split(" preemption:")[0] ?? "";
+    return {
+      kind: /persistentvolumeclaim "\S+" not found/.test(message) ? "create-failed" : "scheduling",
+      message,
+    };
+  }
   // On an unreachable node, the control plane sets only `Ready` to false. The rest of the status is stale.
   if (
     condition("Ready")?.status === "False" &&
