@@ -280,7 +280,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     publishCrls(
       plan,
       signers,
-      { genesisHashes: allHashes, retired: this.#retired, former },
+      { genesisHashes: allHashes, retired: this.#retired, former, previous: this.#previous },
       { parent: this, dependsOn: updated },
     );
     this.registerOutputs({});

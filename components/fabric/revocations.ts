@@ -8,11 +8,11 @@ import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
 import type { CaDatabase, RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
-import { caDatabaseName, domainOf } from "../../src/topology/fabric/pki/issued.js";
+import { caDatabaseName, domainOf, issuedIn } from "../../src/topology/fabric/pki/issued.js";
 import { rotationOf, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
 import type { FabricPlan, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, lastRun, requireCurrentState, runAction } from "../action.js";
-import { currentMode } from "../journal.js";
+import { currentMode, heldMembers } from "../journal.js";
 import { administrators, ordererInputs } from "./channel-configuration.js";
 import { adminDeadlineSeconds, allRelays } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -26,7 +26,9 @@ export function publishCrls(
     genesisHashes,
     retired,
     former,
+    previous,
   }: {
+    readonly previous: readonly StoredResource[];
     readonly former: Readonly<Record<string, KnownChannel>>;
     readonly genesisHashes: Readonly<Record<string, pulumi.Input<string> | undefined>>;
     readonly retired: readonly RetiredCertificate[];
@@ -41,6 +43,9 @@ export function publishCrls(
   );
   if (revoking.length === 0 || !owner) return;
   const system = hasSystemChannel(ordering.consensus) ? [ordering.consensus.systemChannel] : [];
+  // A held member lacks the new CRLs and CAs, so this update completes no revocation and no phase of a rotation.
+  const { enforced, appliedRotations } = issuedIn(previous);
+  const isPartial = heldMembers().length > 0;
   const spec = {
     quorum: quorum && watchedQuorum(plan, quorum),
     relays: allRelays(plan, organizations, former),
@@ -48,11 +53,11 @@ export function publishCrls(
     managed: [...system, ...channels.map(({ name }) => name)],
     genesisHashes,
     organizations: revoking.map(({ pki }) => bundleSpec(pki)),
-    serials: revoked.flatMap(({ serials }) => serials),
+    serials: isPartial ? enforced : revoked.flatMap(({ serials }) => serials),
     deadlineSeconds: adminDeadlineSeconds,
     ...(caRotations
       ? {
-          caRotations,
+          caRotations: isPartial ? appliedRotations : caRotations,
           retiredCas: retired
             .filter(({ name, issuer, isCa }) => isCa || name === issuer)
             .map(({ key }) => key),

@@ -5,7 +5,7 @@ export const risks = {
   outage: "a quorum or a channel becomes unavailable",
   "data-loss": "protected volumes, and data without a replica, are lost",
   "unread-ledger": "a ledger is not checked, and what only it has may be lost. Write unread-ledger:SERVICE",
-  "lower-heights": "ledgers are below their heights at hibernation",
+  "lower-heights": "ledgers are below their heights at hibernation, or their nodes cannot start",
   "stale-state": "the Pulumi state is out of date; keys and containers that it lacks are lost",
   "pending-changes": "the recovery also applies the changes in the stack file",
   "damaged-repository": "restic check finds damage, which may affect only other backups",

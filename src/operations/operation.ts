@@ -109,6 +109,8 @@ export function abandonment(
     lease: reachableQuorums,
     phases,
     ends: [earlier.kind],
-    finish: async () => ({ text: `Next: pulumi up --refresh --stack ${stackRef.stack}\n` }),
+    finish: async () => ({
+      text: `Next: ${cliCommand(stackRef, "status")}, which names the remaining commands\n`,
+    }),
   };
 }

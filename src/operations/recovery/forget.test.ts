@@ -47,7 +47,7 @@ describe("forget refusal", () => {
       title: "forget refuses a server whose host key is still in the stack file, even with another comment",
       question: { named: { ...machine, hostKey: "ssh-ed25519 OLD" } },
       reasons: [
-        "the stack file still assigns services to k4 with the lost machine's host key: move them to another server, or set hostKey to the new machine's key",
+        "the stack file still assigns services to k4 with the lost machine's host key: remove or move them (pulumi preview says which cannot move), or set hostKey to the new machine's key",
       ],
     },
     {

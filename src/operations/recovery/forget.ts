@@ -10,6 +10,7 @@ import { dial } from "../../runtime/ssh/index.js";
 import { appliedResources, appliedSpecs } from "../../state/applied.js";
 import type { StateExport } from "../../state/export.js";
 import { nameIn, resourcesOf } from "../../state/export.js";
+import { journalIn, unfinishedIn } from "../../state/journal.js";
 import type { Operation, Procedure, Refusal } from "../operation.js";
 import { reachableQuorums } from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
@@ -90,7 +91,7 @@ export async function planForget(
     finish: async () => ({
       text: joinLines(
         `Removed ${server} from the state. Backup of the previous state: ${report.backup}`,
-        `Next: pulumi up --stack ${stackRef.stack}`,
+        `Next: ${unfinishedIn(journalIn(resourcesOf(state)))[0]?.next ?? `pulumi up --stack ${stackRef.stack}`}`,
       ),
     }),
   };
@@ -242,7 +243,7 @@ export function forgetRefusals(question: ForgetRequest): Refusal[] {
     reasons.push(`cannot determine whether ${server} is lost: ${answering.reason}`);
   if (named && keyOf(named) === keyOf(known))
     reasons.push(
-      `the stack file still assigns services to ${server} with the lost machine's host key: move them to another server, ` +
+      `the stack file still assigns services to ${server} with the lost machine's host key: remove or move them (pulumi preview says which cannot move), ` +
         "or set hostKey to the new machine's key",
     );
   if (protectedNames.length > 0)

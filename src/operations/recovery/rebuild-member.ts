@@ -66,7 +66,7 @@ export async function waitUntilRebuilt(
           condition: `has not joined ${health.rules.ledger ?? ""}${ledger}`,
         })),
       ],
-      again: `npx consortium replace ${service.name} --stack ${context.plan.stack} --with-data`,
+      again: "run the command again",
     },
     context.runtime,
   );

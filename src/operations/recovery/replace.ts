@@ -124,6 +124,9 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
       ],
       audit: { service: service.name, strategy },
       lease: { services: [service], others: "all" },
+      // A member that has left its quorum returns only with new keys.
+      alternative:
+        holdsVoters && strategy === "continue" ? cliCommand(stackRef, `${command} --with-data`) : undefined,
       journal: {
         command,
         facts: rebuilt.map(({ name }) => name),

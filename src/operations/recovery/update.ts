@@ -6,6 +6,7 @@ import { logProgress, logWarning } from "../../runtime/scope.js";
 import type { StateExport, StateResource } from "../../state/export.js";
 import { limitedTo, resourcesOf, versionOf } from "../../state/export.js";
 import type { UpdateMode } from "../../state/journal.js";
+import { genesisConflicts } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { lostMonitoring } from "../command-context.js";
 import { UsageError } from "../errors.js";
@@ -35,7 +36,7 @@ export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExpor
     resourcesOf(state),
     isRotating ? withCaRotations : appliedInRecovery,
   );
-  const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete`;
+  const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete, unless they remove a lost server`;
   return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
 }
 
@@ -49,10 +50,13 @@ export async function stackToRepair({
   observed,
   context,
   once,
+  accepted,
 }: OperationRequest<unknown>): Promise<StackRef> {
   const state = await exportState(observed);
   return once(`update ${versionOf(state)}`, async () => {
     await requireDeployedSources(observed);
+    if (accepted.includes("pending-changes"))
+      throwOnErrors(given.label, genesisConflicts(context.plan, resourcesOf(state)));
     throwOnErrors(given.label, await updateErrors(given, state));
     const stackRef = limitedTo(state, given);
     const [lost] = await lostMonitoring(context);

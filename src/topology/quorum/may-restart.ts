@@ -35,7 +35,10 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
           const why = idle.get(one.name);
           if (why !== undefined) return [`${one.name} (${why})`];
           if (degraded.includes(one.name)) return [`${one.name} (partly out of sync)`];
-          return up.has(one.name) ? [] : [one.name];
+          if (!up.has(one.name)) return [one.name];
+          return isUp(one, health) && health.rules.voteless?.(one, health).length
+            ? [`${one.name} (has no vote; see npx consortium status)`]
+            : [];
         });
         return {
           ok: false,

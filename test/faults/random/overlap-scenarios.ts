@@ -5,6 +5,7 @@ import { FabricTarget } from "../../support/load/fabric.js";
 import { kubectlInNamespace } from "../cluster.js";
 import { organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
+import { interruptCommand } from "../interrupt.js";
 import { orderTogether, signAndReturn } from "../partners/rotation.js";
 import { expectNoChanges, logOf, mergedOperations } from "../partners/steps.js";
 import type { Scenario } from "../scenario.js";
@@ -13,7 +14,7 @@ import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { requireRevoked, userOf } from "./invariants.js";
 import type { OperatedStack } from "./overlap.js";
-import { runOverlapping } from "./overlap.js";
+import { heal, runOverlapping } from "./overlap.js";
 
 const cli = (args: string) => `npx consortium ${args}`;
 const applied = (args: string) => [cli(args), "pulumi up"];
@@ -52,6 +53,12 @@ function podFaults({ stack }: TestEnvironment): OperatedStack["faults"] {
   };
 }
 
+const commandsOf = ({ stack }: TestEnvironment): Pick<OperatedStack, "log" | "spawn"> => ({
+  log: stack.log,
+  spawn: async (program, args) =>
+    program === "pulumi" ? stack.spawnPulumi(...args, "--stack", stack.name) : stack.spawnConsortium(...args),
+});
+
 const described = {
   title:
     "faults and a second operation arrive inside restarts, rebuilds, rotations and other operations, under load",
@@ -68,7 +75,6 @@ function overlapping(on: EnvironmentName): Scenario {
     testEnv: on,
     async run(stage) {
       const { testEnv, findings } = stage;
-      const { stack } = testEnv;
       await testEnv.configurePermanently((config) => {
         organizationOf(config, "Org5").users = ["User1", "Eve"];
       });
@@ -77,11 +83,7 @@ function overlapping(on: EnvironmentName): Scenario {
         .filter((one) => one.members.length > 1)
         .flatMap((one) => one.members);
       const operated: OperatedStack = {
-        log: stack.log,
-        spawn: async (program, args) =>
-          program === "pulumi"
-            ? stack.spawnPulumi(...args, "--stack", stack.name)
-            : stack.spawnConsortium(...args),
+        ...commandsOf(testEnv),
         // With one peer per organisation, no combination deletes the last copy of its private data.
         members: members.map((one) => one.name).filter((one) => !one.startsWith("bar.")),
         faults: testEnv.onCluster
@@ -136,7 +138,43 @@ const withPartners: Scenario = {
   },
 };
 
+const replaceAbandoned: Scenario = {
+  name: "replace-abandoned",
+  title:
+    "with an orderer's revocation pending, the rebuild of another is killed and abandoned: before the held voters are updated, and after it has left the channel",
+  holds:
+    "the revocation stays unfinished until every orderer has it; the recommended commands restore three voters",
+  starts: "network",
+  testEnv: "onePeer",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const { stack } = testEnv;
+    const replace = ["replace", "orderer2.example.com", "--yes"];
+    await underLoad("replace-abandoned", stage, async () => {
+      await stack.consortium("certs", "revoke", "orderer0.example.com", "--yes");
+      for (const [moment, reported] of [
+        ["phase release-voters", "is not complete"],
+        ["gets new keys in the next update", "one more failure"],
+      ] as const) {
+        const when = (line: string) => line.endsWith(moment);
+        const { at, text } = await interruptCommand(
+          stack,
+          { when, delayMs: 0, how: "kill" },
+          ...replace,
+          "--with-data",
+        );
+        if (at === undefined) throw new Error(`the rebuild was not killed:\n${text.slice(-2000)}`);
+        await stack.consortium(...replace, "--abandon");
+        findings.expectOutput((await stack.tryConsortium("status")).stdout, reported);
+        findings.note((await heal(commandsOf(testEnv))).join("; "));
+        findings.expectOutput((await stack.tryConsortium("status")).stdout, '"active": 3');
+      }
+    });
+  },
+};
+
 export const overlapScenarios: readonly Scenario[] = [
+  replaceAbandoned,
   overlapping("raft"),
   overlapping("kafka"),
   overlapping("kubernetes"),

@@ -3,6 +3,7 @@ import { quorumWithClient } from "../../../src/operations/command-context.js";
 import { orderingAfter } from "../../../src/topology/fabric/migration/stack-file.js";
 import { agreedPartitions } from "../../../src/topology/fabric/ordering/kafka/broker-rules.js";
 import { kafkaQuorum } from "../../../src/topology/fabric/ordering/kafka/brokers.js";
+import { onHost } from "../../e2e/support/hosts.js";
 import { applyChange, type Change } from "../changes.js";
 import { type Episode, runEpisodes } from "../episodes.js";
 import { interruptCommand } from "../interrupt.js";
@@ -88,7 +89,10 @@ const migrationKilledRepeatedly = preservingBlocks(
       hit.push([...text.matchAll(/^phase (\w+)$/gm)].at(-1)?.[1] ?? "");
     }
     findings.note(`killed in: ${hit.join(", ")}`);
-    await testEnv.stack.consortium(...migrate);
+    const peer = await testEnv.service("foo27.org5.example.com");
+    await onHost(peer.server, `docker stop ${peer.container}`);
+    await testEnv.stack.consortium(...migrate, `--accept=unread-ledger:${peer.name}`);
+    await testEnv.stack.consortium("start", peer.name);
   },
 );
 

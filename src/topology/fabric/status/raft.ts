@@ -58,23 +58,34 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
   const { channels = {} } = raftOf(quorums) ?? {};
   return quorum.members
     .filter((member) => isUp(member, health))
-    .flatMap((member) =>
-      (health.rules.voteless?.(member, health) ?? []).map((channel): StatusFinding => {
-        const next = `npx consortium replace ${member.name}`;
-        const warning = { level: "warn", subject: member.name } as const;
-        // A consenter without its log must not vote again with the same keys.
-        const isEmptied =
-          Object.keys(heightsOf(health, member.name)).length === 0 &&
-          (channels[channel]?.size ?? 0) >= quorum.members.length;
-        return isEmptied
-          ? {
-              ...warning,
-              message: `runs without the ledger of channel ${channel}; ${next} --with-data rebuilds it`,
-              next: `${next} --with-data`,
-            }
-          : { ...warning, message: `is not a consenter of channel ${channel}; ${next} adds it`, next };
-      }),
-    );
+    .flatMap((member) => {
+      const command = `npx consortium replace ${member.name}`;
+      const warning = (problem: string, next: string): StatusFinding => ({
+        level: "warn",
+        subject: member.name,
+        message: `${problem}; run ${next}`,
+        next,
+      });
+      // An orderer that was removed before it learnt of that reports the former consenter set.
+      const evicted = Object.entries((health.members[member.name] as RaftResponse).consents ?? {}).filter(
+        ([channel, { size, active }]) => {
+          const led = channels[channel];
+          return led?.leader && led.active === led.size && size > led.size && active === 0;
+        },
+      );
+      const isEmpty = Object.keys(heightsOf(health, member.name)).length === 0;
+      return [
+        ...evicted.map(([channel]) =>
+          warning(`was removed from channel ${channel}`, `${command} --with-data`),
+        ),
+        ...(health.rules.voteless?.(member, health) ?? []).map((channel) =>
+          // A consenter without its log must not vote again with the same keys.
+          isEmpty && (channels[channel]?.size ?? 0) >= quorum.members.length
+            ? warning(`runs without the ledger of channel ${channel}`, `${command} --with-data`)
+            : warning(`is not a consenter of channel ${channel}`, command),
+        ),
+      ];
+    });
 }
 
 /** Formats the Raft status as one line. */
