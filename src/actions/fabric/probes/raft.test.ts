@@ -25,3 +25,11 @@ test("an orderer that has just started has not observed a leader", () => {
   const started = metrics.replace(/.*leader_changes.*\n/g, "");
   expect(readConsents(started).mychannel?.hasSeenLeader).toBe(false);
 });
+
+test("an orderer that was removed from a channel is no consenter, although it has not restarted", () => {
+  const removed = `consensus_etcdraft_active_nodes{channel="mychannel"} 0
+consensus_etcdraft_cluster_size{channel="mychannel"} 2
+participation_consensus_relation{channel="mychannel"} 2
+`;
+  expect(readConsents(removed)).toEqual({});
+});

@@ -13,9 +13,12 @@ export function readConsents(metrics: string): Record<string, ConsenterView> {
   const [leads, active, sizes] = [of("is_leader"), of("active_nodes"), of("cluster_size")];
   // This counter is reset when the orderer starts, and is absent until the first leader change.
   const leaders = of("leader_changes");
+  // A removed consenter keeps its Raft metrics until it restarts. Relation 1 is a consenter, and higher ones only follow.
+  const relations = byLabel(metrics, "participation_consensus_relation", "channel");
+  const isRemoved = (channel: string) => (relations[channel] ?? 0) > 1 && !active[channel];
   return Object.fromEntries(
     Object.entries(sizes)
-      .filter(([, size]) => size > 0)
+      .filter(([channel, size]) => size > 0 && !isRemoved(channel))
       .map(([channel, size]) => [
         channel,
         {

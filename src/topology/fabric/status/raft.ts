@@ -66,25 +66,13 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
         message: `${problem}; run ${next}`,
         next,
       });
-      // An orderer that was removed before it learnt of that reports the former consenter set.
-      const evicted = Object.entries((health.members[member.name] as RaftResponse).consents ?? {}).filter(
-        ([channel, { size, active }]) => {
-          const led = channels[channel];
-          return led?.leader && led.active === led.size && size > led.size && active === 0;
-        },
-      );
       const isEmpty = Object.keys(heightsOf(health, member.name)).length === 0;
-      return [
-        ...evicted.map(([channel]) =>
-          warning(`was removed from channel ${channel}`, `${command} --with-data`),
-        ),
-        ...(health.rules.voteless?.(member, health) ?? []).map((channel) =>
-          // A consenter without its log must not vote again with the same keys.
-          isEmpty && (channels[channel]?.size ?? 0) >= quorum.members.length
-            ? warning(`runs without the ledger of channel ${channel}`, `${command} --with-data`)
-            : warning(`is not a consenter of channel ${channel}`, command),
-        ),
-      ];
+      return (health.rules.voteless?.(member, health) ?? []).map((channel) =>
+        // A consenter without its log must not vote again with the same keys.
+        isEmpty && (channels[channel]?.size ?? 0) >= quorum.members.length
+          ? warning(`runs without the ledger of channel ${channel}`, `${command} --with-data`)
+          : warning(`is not a consenter of channel ${channel}`, command),
+      );
     });
 }
 
