@@ -14,10 +14,10 @@ const suffix = "-before-restore";
 
 /**
  * Returns the scripts of a restore in place. They select volumes by label, because the stack file of a backup may lack later nodes.
- * @param refilled the volumes that the update fills before a rollback returns the others
+ * @param rebuilt the volumes that the update fills before a rollback returns the others
  * @param root prefix of the stack's directory: "" on a server
  */
-export function inPlaceScripts(stack: string, network: string, refilled: readonly string[], root = "") {
+export function inPlaceScripts(stack: string, network: string, rebuilt: readonly string[], root = "") {
   const { directory, bootstrapMarkers, volumeMarkers } = storedPaths(stack, root);
   const filter = `--filter ${quote(`label=${labelKey.network}=${network}`)}`;
   const script = (...lines: string[]) => `set -eu
@@ -53,7 +53,7 @@ ${lines.join("\n")}
     ),
     moveBack: script(
       forMarkers(`[ ! -d "$m${suffix}" ] || cp -aT "$m${suffix}" "$m"`),
-      `for v in $previous; do own=\${v%${suffix}}; case ${quote(` ${refilled.join(" ")} `)} in *" $own "*) ;; *) move "$v" "$own" ;; esac; done`,
+      `for v in $previous; do own=\${v%${suffix}}; case ${quote(` ${rebuilt.join(" ")} `)} in *" $own "*) ;; *) move "$v" "$own" ;; esac; done`,
     ),
     remove: script(forMarkers(`rm -rf "$m${suffix}"`), `for v in $previous; do ${removeVolume("")}; done`),
     discard: script(
@@ -71,7 +71,7 @@ export function restoreInPlace({
   servers,
   services,
 }: Plan): Pick<BackupOperations, "previousData" | "discard"> {
-  const refilled = services.flatMap(({ role, volumes }) =>
+  const rebuilt = services.flatMap(({ role, volumes }) =>
     role === "registry" ? volumes.map(({ name }) => name) : [],
   );
   const onServers = (what: string, name: keyof ReturnType<typeof inPlaceScripts>) => (network: string) =>
@@ -81,7 +81,7 @@ export function restoreInPlace({
         return connections.runAsRoot(
           server,
           what,
-          inPlaceScripts(stack, network, refilled)[name],
+          inPlaceScripts(stack, network, rebuilt)[name],
           limits.transferSeconds,
         );
       }),
