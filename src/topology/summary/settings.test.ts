@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { secretPlaceholder } from "../../config/errors/redact.js";
 import { loadStack } from "../../config/load.js";
 import { type ReferenceStack, referenceStack } from "../testing/stack.js";
-import { changedSettingLines, comparableSettings } from "./settings.js";
+import { changedSettingLines, comparableSettings, comparedOnly } from "./settings.js";
 
 function comparable(edit: (stack: ReferenceStack) => unknown) {
   const raw = referenceStack();
@@ -61,4 +62,12 @@ test.each([
   { before: 1, after: undefined, line: "key: 1 → unset" },
 ])("a change is shown as $line", ({ before, after, line }) => {
   expect(changedSettingLines({ key: before }, { key: after })).toEqual([line]);
+});
+
+test("a comparison with the deployed settings omits secrets and ignored paths", () => {
+  const before = { tier: "trial", servers: { s1: "a" }, cas: [{ key: secretPlaceholder }] };
+  const after = { tier: "economy", servers: { s1: "b" }, cas: [{ key: "plain" }] };
+  expect(changedSettingLines(before, comparedOnly(before, after, /^servers$/))).toEqual([
+    "tier: trial → economy",
+  ]);
 });

@@ -90,16 +90,10 @@ export const nodesInUse: Action<
         const health = await observe(quorum, { ...runtime, to });
         const isLost =
           !health.rules.refillsExternally && (health.rules.tolerance?.(quorum, health).failures ?? 0) < 0;
-        return Object.entries(health.members)
-          .filter(
-            ([
-              ,
-              {
-                container: { status },
-              },
-            ]) => status === "running" || (isLost && status === "unknown"),
-          )
-          .map(([name]) => name);
+        const inUse = isLost ? ["running", "unknown"] : ["running"];
+        return Object.entries(health.members).flatMap(([name, { container }]) =>
+          inUse.includes(container.status) ? name : [],
+        );
       });
       return (await Promise.all(names)).flat();
     }, failFast),
