@@ -26,7 +26,11 @@ import {
 import type { Plan } from "../../topology/model/plan.js";
 import { networkTypes } from "../../topology/networks.js";
 import { sshTarget } from "../../topology/plan.js";
-import { changedSettingLines, comparableSettings, comparedOnly } from "../../topology/summary/settings.js";
+import {
+  changedSettingLines,
+  comparableSettings,
+  withoutIgnoredChanges,
+} from "../../topology/summary/settings.js";
 import { StateLockedError, UsageError } from "../errors.js";
 import { currentProject, findProject, readSettings } from "./project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
@@ -189,7 +193,7 @@ export function pendingSettings(stackRef: StackRef, state: State, ignored?: RegE
   const [applied, { settings }] = [appliedSettings(state), loadWithLogins(stackRef, raw).loaded];
   if (!applied || !settings) return [];
   const local = JSON.parse(JSON.stringify(comparableSettings(settings, raw)));
-  return changedSettingLines(applied.settings, comparedOnly(applied.settings, local, ignored));
+  return changedSettingLines(applied.settings, withoutIgnoredChanges(applied.settings, local, ignored));
 }
 
 /** The stack files that this command planned like new stacks, because their state could not be read. */

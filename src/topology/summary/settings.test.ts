@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import { loadStack } from "../../config/load.js";
 import { type ReferenceStack, referenceStack } from "../testing/stack.js";
-import { changedSettingLines, comparableSettings, comparedOnly } from "./settings.js";
+import { changedSettingLines, comparableSettings, withoutIgnoredChanges } from "./settings.js";
 
 function comparable(edit: (stack: ReferenceStack) => unknown) {
   const raw = referenceStack();
@@ -67,7 +67,7 @@ test.each([
 test("a comparison with the deployed settings omits secrets and ignored paths", () => {
   const before = { tier: "trial", servers: { s1: "a" }, cas: [{ key: secretPlaceholder }] };
   const after = { tier: "economy", servers: { s1: "b" }, cas: [{ key: "plain" }] };
-  expect(changedSettingLines(before, comparedOnly(before, after, /^servers$/))).toEqual([
+  expect(changedSettingLines(before, withoutIgnoredChanges(before, after, /^servers$/))).toEqual([
     "tier: trial → economy",
   ]);
 });

@@ -78,15 +78,20 @@ export function changedSettingLines(before: unknown, after: unknown, path: Path 
 }
 
 /** Returns `after` with the values of `before` where they cannot be compared, because one is secret, or are ignored. */
-export function comparedOnly(before: unknown, after: unknown, ignored?: RegExp, path: Path = []): unknown {
+export function withoutIgnoredChanges(
+  before: unknown,
+  after: unknown,
+  ignored?: RegExp,
+  path: Path = [],
+): unknown {
   if ([before, after].includes(secretPlaceholder) || ignored?.test(formatPath(path))) return before;
   if (Array.isArray(before) && Array.isArray(after))
     return after.map((one, at) =>
-      at < before.length ? comparedOnly(before[at], one, ignored, [...path, at]) : one,
+      at < before.length ? withoutIgnoredChanges(before[at], one, ignored, [...path, at]) : one,
     );
   if (!isMap(before) || !isMap(after)) return after;
   const keys = Object.keys({ ...before, ...after });
   return Object.fromEntries(
-    keys.map((key) => [key, comparedOnly(before[key], after[key], ignored, [...path, key])]),
+    keys.map((key) => [key, withoutIgnoredChanges(before[key], after[key], ignored, [...path, key])]),
   );
 }

@@ -13,7 +13,7 @@ import { withBackups } from "../scenarios/backup-steps.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { requireRevoked, userOf } from "./invariants.js";
-import type { OperatedStack } from "./overlap.js";
+import type { OperatedStack, StackCommands } from "./overlap.js";
 import { heal, runOverlapping } from "./overlap.js";
 
 const cli = (args: string) => `npx consortium ${args}`;
@@ -53,7 +53,7 @@ function podFaults({ stack }: TestEnvironment): OperatedStack["faults"] {
   };
 }
 
-const commandsOf = ({ stack }: TestEnvironment): Pick<OperatedStack, "log" | "spawn"> => ({
+const commandsOf = ({ stack }: TestEnvironment): StackCommands => ({
   log: stack.log,
   spawn: async (program, args) =>
     program === "pulumi" ? stack.spawnPulumi(...args, "--stack", stack.name) : stack.spawnConsortium(...args),

@@ -27,7 +27,7 @@ export interface OperatedStack {
   answer?(output: string): Promise<boolean>;
 }
 
-type Commands = Pick<OperatedStack, "log" | "spawn" | "answer">;
+export type StackCommands = Pick<OperatedStack, "log" | "spawn" | "answer">;
 
 const secondOperations = [
   "npx consortium restart MEMBER",
@@ -41,7 +41,7 @@ const secondOperations = [
 const timeoutSeconds = 30;
 
 /** Runs a command line without prompts. @returns also the commands that its JSON recommends */
-async function execute(stack: Commands, line: string, interruption?: InterruptOptions) {
+async function execute(stack: StackCommands, line: string, interruption?: InterruptOptions) {
   const [program, ...args] = line.replace(/^npx | --stack \S+/g, "").split(" ");
   const options =
     program === "pulumi"
@@ -66,7 +66,7 @@ async function execute(stack: Commands, line: string, interruption?: InterruptOp
 }
 
 /** Follows the recommendations until the network is healthy and up to date. @returns the commands. @throws Error */
-export async function heal(stack: Commands): Promise<string[]> {
+export async function heal(stack: StackCommands): Promise<string[]> {
   const history: string[] = [];
   let [failed, remedies, isUpdated, idleSince]: [string[], readonly string[], boolean, number] = [
     [],
