@@ -22,6 +22,7 @@ import { ActionResource, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
+import { heldMembers } from "../journal.js";
 import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
 import { withoutDependency } from "../outputs.js";
 import { onlyAfter } from "../revision.js";
@@ -78,6 +79,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       retired: retired.map(({ key }) => key),
       pinned: this.#consenterKeys.pinned,
       proposing: this.#consenterKeys.proposing,
+      // A held orderer still signs blocks with its revoked key, and nobody would accept them.
+      postponed: plan.networks.fabric.revoked.filter(
+        ({ identity, serials }) =>
+          heldMembers().includes(identity) && serials.some((one) => !issued.enforced.includes(one)),
+      ),
     };
     this.#retired = retired;
     this.#previous = previous;

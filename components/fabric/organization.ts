@@ -29,7 +29,7 @@ import {
 import type { FabricRecords } from "./records.js";
 
 export interface OrganizationArgs
-  extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned" | "proposing"> {
+  extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned" | "proposing" | "postponed"> {
   readonly plan: PlanWithFabric;
   readonly organization: PlannedOrganization;
   /** Protects all keys from deletion. */
@@ -75,6 +75,7 @@ export class Organization extends pulumi.ComponentResource {
         tlsKeys: args.tlsKeys,
         revoked: plan.networks.fabric.revoked.filter(isOwn),
         retired: args.retired,
+        postponed: args.postponed,
         cas: casOf(plan.networks.fabric, organization.name),
         given: new Map(
           Object.entries(organization.intermediateCas ?? {}).map(([ca, { entry, chain }]) => [

@@ -49,6 +49,8 @@ export interface OrganizationPkiArgs {
   readonly tlsKeys: readonly IdentityKey[];
   /** The organisation's revoked keys. */
   readonly revoked: readonly Revocation[];
+  /** Those of them that the channels must not get in this run. */
+  readonly postponed: readonly Revocation[];
   /** Fingerprints of the keys that a rotation replaces. */
   readonly retired: readonly string[];
   readonly cas: CaGenerations;
@@ -147,6 +149,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       ? [ca, otherCa].flatMap((one) => one?.sign((signer) => issueCrl(signer, revoked)) ?? [])
       : [];
   const [crl, otherCrl] = crlsOf(args.revoked);
+  const published = crlsOf(args.revoked.filter((one) => !args.postponed.includes(one)));
   if (crl) found.set(material.crl(organization), crl);
   if (otherCrl) found.set(material.otherCrl(organization), otherCrl);
 
@@ -226,7 +229,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     people: users,
     requested,
     identities,
-    crls: crl && pulumi.all(otherCrl ? [crl, otherCrl] : [crl]),
+    crls: published.length > 0 ? pulumi.all(published) : undefined,
     expiry,
     mspId,
     caPem: ca.chainPem,

@@ -9,6 +9,7 @@ import { createUpLease, withLease } from "../records/lease.js";
 import { isBootstrapping, readStoredState } from "../records/stored-state.js";
 import type { InSyncSpec, WatchedQuorum } from "../specs.js";
 import { type GateSecrets, withClient } from "./client-port.js";
+import { refuseRecreatedVolumes } from "./data-loss.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
 /** Checks that this member has recovered and that the next one may be replaced. See {@link InSyncSpec}. */
@@ -21,6 +22,12 @@ export const inSync: Action<InSyncSpec, GateSecrets, { readonly container: strin
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
       if (isBootstrapping(found)) return { container };
+      for (const own of quorum.members.filter(({ name }) => name === member))
+        await refuseRecreatedVolumes(
+          own,
+          connections,
+          () => `npx consortium replace ${member} --with-data --stack ${quorum.stack}`,
+        );
       const back = { quorum, member, after: plannedAfter(quorum, member, spec.order) };
       await withLease(createUpLease(quorum), connections, "pass on", () => waitUntilRecovered(back, runtime));
       return { container };

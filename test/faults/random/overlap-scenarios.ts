@@ -1,4 +1,7 @@
 import { objectName } from "../../../src/runtime/kubernetes/names.js";
+import { messageOf } from "../../../src/runtime/ssh/errors.js";
+import { configOf } from "../../../src/topology/fabric/blocks/block.js";
+import { settingsOf } from "../../../src/topology/fabric/blocks/settings.js";
 import type { PlannedService } from "../../../src/topology/model/service.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { FabricTarget } from "../../support/load/fabric.js";
@@ -6,6 +9,7 @@ import { kubectlInNamespace } from "../cluster.js";
 import { organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { interruptCommand } from "../interrupt.js";
+import { queryEachOrderer, requireBlock } from "../orderers.js";
 import { orderTogether, signAndReturn } from "../partners/rotation.js";
 import { expectNoChanges, logOf, mergedOperations } from "../partners/steps.js";
 import type { Scenario } from "../scenario.js";
@@ -165,6 +169,17 @@ const replaceAbandoned: Scenario = {
         );
         if (at === undefined) throw new Error(`the rebuild was not killed:\n${text.slice(-2000)}`);
         await stack.consortium(...replace, "--abandon");
+        if (moment === "phase release-voters") {
+          const blocks = await queryEachOrderer(testEnv, async (client) =>
+            requireBlock(await client.configBlock("mychannel")),
+          );
+          if (
+            [...blocks.values()].some((block) =>
+              Object.keys(settingsOf(configOf(block).root)).some((one) => one.includes("/CRL/")),
+            )
+          )
+            throw new Error("the channel rejects the key with which orderer0 still signs its blocks");
+        }
         findings.expectOutput((await stack.tryConsortium("status")).stdout, reported);
         findings.note((await heal(commandsOf(testEnv))).join("; "));
         findings.expectOutput((await stack.tryConsortium("status")).stdout, '"active": 3');
@@ -173,7 +188,36 @@ const replaceAbandoned: Scenario = {
   },
 };
 
+const volumePruned: Scenario = {
+  name: "volume-pruned",
+  title: "an orderer's volume is deleted between the deletion of its container and the creation of the next",
+  holds: "the update stops there; the recommended command rebuilds the orderer, and no transaction is lost",
+  starts: "network",
+  testEnv: "onePeer",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const { name, server, volumes } = await testEnv.service("orderer1.example.com");
+    await underLoad("volume-pruned", stage, async () => {
+      // Docker refuses as long as a container uses the volume.
+      await onHost(
+        server,
+        `setsid -f timeout 300 sh -c 'docker events -f event=destroy | { until docker volume rm ${volumes[0]?.name}; do read -r _; done; }' >/dev/null 2>&1`,
+      );
+      await testEnv.stack.consortium("certs", "revoke", "orderer0.example.com", "--yes");
+      const remedy = `replace ${name} --with-data`;
+      findings.expectOutput(
+        await testEnv.up().then(({ text }) => text, messageOf),
+        `npx consortium ${remedy}`,
+      );
+      await testEnv.stack.consortium(...remedy.split(" "), "--yes");
+      findings.note((await heal(commandsOf(testEnv))).join("; "));
+    });
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+  },
+};
+
 export const overlapScenarios: readonly Scenario[] = [
+  volumePruned,
   replaceAbandoned,
   overlapping("raft"),
   overlapping("kafka"),
