@@ -77,6 +77,8 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   readonly client?: pulumi.Input<TlsClient> | undefined;
   /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
   readonly startCheck?: ActionCall | undefined;
+  /** Prepares the members' volumes. It runs in the same hook, before `startCheck`. */
+  readonly beforeStart?: () => Promise<void>;
   /** Returns a step that runs in a hook before a member's quorum check. */
   readonly beforeStop?: ((member: string) => ActionCall) | undefined;
   /** Registers a status record that is stored after the ready gate, and before any member is updated. */

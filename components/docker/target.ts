@@ -168,7 +168,12 @@ export class DockerTarget implements DeploymentTarget {
   }
 
   service(service: PlannedService, options: ServiceOptions): Workload {
-    const resource = this.#create(service, this.#describe(service, options.material), options);
+    const resource = this.#create(
+      service,
+      this.#describe(service, options.material),
+      this.#volumes(service, options.parent, undefined),
+      options,
+    );
     return { resource, id: resource.id };
   }
 
@@ -204,9 +209,15 @@ export class DockerTarget implements DeploymentTarget {
     const { material, sidecars = [], movedFrom = {} } = options;
     return (service, parent, hooks) => {
       const server = this.server(service.server);
+      const from = Object.hasOwn(movedFrom, service.name) ? movedFrom[service.name] : undefined;
+      const changesDisk = from === service.server;
       const own = sidecars
         .filter((one) => one.service.belongsTo === service.name)
-        .map((one) => ({ ...one, described: this.#describe(one.service, material) }));
+        .map((one) => ({
+          ...one,
+          described: this.#describe(one.service, material),
+          volumes: this.#volumes(one.service, options.parent, from),
+        }));
       const described = describeContainer({
         service,
         network,
@@ -217,19 +228,20 @@ export class DockerTarget implements DeploymentTarget {
       const volumes = dataVolumes(service, network, server, {
         parent,
         protect: this.#keep,
-        movedFrom: Object.hasOwn(movedFrom, service.name) ? movedFrom[service.name] : undefined,
-        hooks,
+        movedFrom: from,
+        // A volume on another disk does not make the quorum new.
+        hooks: changesDisk ? {} : hooks,
         dependsOn: [this.end],
       });
       return {
         server: server.forSteps,
         spec: described.spec,
-        volumes,
+        volumes: changesDisk ? [...volumes, ...own.flatMap((one) => one.volumes)] : volumes,
         create: ({ isNew, after, held, guard, updates }) => {
           const createdSidecars = own.map((one) => {
-            const container = this.#create(one.service, one.described, {
+            const container = this.#create(one.service, one.described, one.volumes, {
               parent: options.parent,
-              after: isNew.then((created) => (created ? [] : after)),
+              after: isNew.then((created) => (created && !options.beforeStart ? [] : after)),
               hooks: {
                 ...updates.hooks,
                 ...stopMemberHooks(one.service, service, server, () => guard.checkCreation(), isNew),
@@ -265,18 +277,23 @@ export class DockerTarget implements DeploymentTarget {
     });
   }
 
-  /** Creates a service that is not a quorum member, with its data volumes. */
-  #create(
-    service: PlannedService,
-    described: DescribedContainer,
-    { parent, after, hooks }: Omit<ServiceOptions, "material">,
-  ): docker.Container {
-    const server = this.server(service.server);
-    const volumes = dataVolumes(service, this.network, server, {
+  #volumes(service: PlannedService, parent: pulumi.Resource, movedFrom: string | undefined): docker.Volume[] {
+    return dataVolumes(service, this.network, this.server(service.server), {
       parent,
+      movedFrom,
       protect: this.#keep && !traitsOf(service.role).disposable,
       dependsOn: [this.end],
     });
+  }
+
+  /** Creates the container of a service that is not a quorum member. */
+  #create(
+    service: PlannedService,
+    described: DescribedContainer,
+    volumes: readonly docker.Volume[],
+    { parent, after, hooks }: Omit<ServiceOptions, "material">,
+  ): docker.Container {
+    const server = this.server(service.server);
     const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.resolve(after).then((gates) => [
       this.end,
       ...volumes,

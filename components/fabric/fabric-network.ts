@@ -32,6 +32,7 @@ import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
 import { consenterKeys, planConsenterKeys, proposeKey } from "./consenter-keys.js";
+import { dataDirectories } from "./data-directories.js";
 import { genesisOf } from "./genesis.js";
 import { kafkaAclStep, kafkaPartitions } from "./kafka.js";
 import { adminLocation, fabricNode, peerServices } from "./locations.js";
@@ -91,7 +92,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     this.#organizations = new Map(
       [...planned.values()].map((organization) => [
         organization.name,
-        new Organization(organization.name, { plan, organization, keep, secrets, ...keys }, { parent: this }),
+        new Organization(
+          organization.name,
+          { plan, organization, keep, secrets, previous, ...keys },
+          { parent: this },
+        ),
       ]),
     );
     const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
@@ -177,6 +182,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         material: files,
         parent: this,
         after: gates.before(...quorum.members),
+        ...dataDirectories(plan, quorum, target, { previous: this.#previous }),
         startCheck,
         newKeys,
         record: name === ordererQuorum ? records.version(quorum, target) : undefined,

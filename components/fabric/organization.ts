@@ -19,6 +19,7 @@ import type { Gates } from "../gates.js";
 import { ChannelRollout } from "../quorum/channel-rollout.js";
 import type { Workload } from "../quorum/member.js";
 import type { Material, SecretEnv } from "../service/material.js";
+import { dataDirectories } from "./data-directories.js";
 import { peerServices } from "./locations.js";
 import {
   adminOf,
@@ -32,6 +33,7 @@ export interface OrganizationArgs
   extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned" | "proposing" | "postponed"> {
   readonly plan: PlanWithFabric;
   readonly organization: PlannedOrganization;
+  readonly previous: readonly StoredResource[];
   /** Protects all keys from deletion. */
   readonly keep: boolean;
   /** The keys of all identities in the state before this run. */
@@ -48,12 +50,14 @@ export class Organization extends pulumi.ComponentResource {
   readonly planned: PlannedOrganization;
   readonly pki: OrganizationPki;
   readonly #plan: PlanWithFabric;
+  readonly #previous: readonly StoredResource[];
 
   constructor(name: string, args: OrganizationArgs, opts: { readonly parent: pulumi.Resource }) {
     super("consortium:fabric:Organization", name, {}, opts);
     const { plan, organization, keep } = args;
     this.planned = organization;
     this.#plan = plan;
+    this.#previous = args.previous;
     const isOwn = ({ identity }: { readonly identity: string }) => domainOf(identity) === organization.domain;
     const pki = organizationPki(
       {
@@ -113,6 +117,7 @@ export class Organization extends pulumi.ComponentResource {
     return target.quorum("consortium:fabric:Peers", quorum, {
       material: files,
       channels,
+      ...dataDirectories(this.#plan, quorum, target, { previous: this.#previous, channels }),
       record: records.version(quorum, target),
       parent: this,
       after: [...new Set(before)].map((name) => gates.of(name)),

@@ -74,8 +74,17 @@ export class FabricRecords {
       );
       const result = await withoutDependency(configured.result);
       const participants = spec && result ? participantsAfter(spec, result) : applied?.participants;
+      const { peers = [], paused } = this.#fabric.channels.find((one) => one.name === name) ?? {};
       return {
-        applied: { ...facts, kind, members, participants, genesisHash: (spec ?? applied)?.genesisHash },
+        applied: {
+          ...facts,
+          kind,
+          peers: [...new Set([...(applied?.peers ?? []), ...peers])],
+          paused,
+          members,
+          participants,
+          genesisHash: (spec ?? applied)?.genesisHash,
+        },
       };
     });
   }

@@ -18,7 +18,7 @@ import { InPlaceUpdates } from "./updates.js";
 export interface QuorumArgs
   extends Pick<
     QuorumOptions,
-    "after" | "client" | "startCheck" | "beforeStop" | "newKeys" | "channels" | "record"
+    "after" | "client" | "startCheck" | "beforeStart" | "beforeStop" | "newKeys" | "channels" | "record"
   > {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
@@ -94,7 +94,11 @@ export class Quorum extends pulumi.ComponentResource {
         const { stopped = [] } = await runAction({ ...gate, spec: { ...gate.spec, scope: "creations" } });
         for (const member of stopped) rollout.advance(member);
       },
-      startCheck && (() => runCheck(startCheck)),
+      (startCheck ?? args.beforeStart) &&
+        (async () => {
+          await args.beforeStart?.();
+          if (startCheck) await runCheck(startCheck);
+        }),
     );
     const turn = channels?.turnOf(quorum.name, {
       specs: new Map(members.map(({ service, spec }) => [service.name, spec])),

@@ -4,6 +4,8 @@ import { isDeepStrictEqual } from "node:util";
 import type { ConnectionPool } from "../runtime/connection-pool.js";
 import type { Host } from "../runtime/host.js";
 import { limits, noLimit } from "../runtime/limits.js";
+import { reportIntervalMs } from "../runtime/poll.js";
+import { Meter } from "../runtime/progress.js";
 import { logProgress } from "../runtime/scope.js";
 import { quote } from "../runtime/ssh/quote.js";
 import type { VolumeShell } from "../runtime/volume.js";
@@ -50,6 +52,7 @@ export async function copyVolume(
       await write(commands.slice(at, at + batchSize).join("\n"));
   };
   const entries = await listEntries(source);
+  logProgress(`comparing ${target.name} with ${source.name}`);
   await write(`mkdir -p ${stagingDirectory}`);
   const [desired, present, staged] = await Promise.all([
     checksums(source.shell, "."),
@@ -70,9 +73,23 @@ export async function copyVolume(
   if (freeKiB < neededKiB)
     throw new Error(`${target.name}: the copy needs ${neededKiB} KiB, but only ${freeKiB} KiB are free`);
   logProgress(`copying ${Math.ceil(neededKiB / 1024)} MiB to ${target.name}`);
+  const totalMiB = Math.ceil(neededKiB / 1024);
+  const meter = new Meter(0, totalMiB);
+  let [copiedMiB, reportedAt] = [0, Date.now()];
+  const report = (bytes: number) => {
+    copiedMiB += bytes / 1024 ** 2;
+    meter.update(copiedMiB, totalMiB);
+    if (Date.now() - reportedAt < reportIntervalMs) return;
+    reportedAt = Date.now();
+    logProgress(`${target.name}: ${Math.floor(copiedMiB)} of ${totalMiB} MiB${meter.estimate("MiB")}`);
+  };
   if (source.server === target.server) {
     const root = String(await source.shell("pwd")).trim();
-    await writeAll(missing.map(({ path }) => `cp -p ${quote(`${root}/${path}`)} ${to(path)}`));
+    for (let at = 0; at < missing.length; at += batchSize) {
+      const batch = missing.slice(at, at + batchSize);
+      await writeAll(batch.map(({ path }) => `cp -p ${quote(`${root}/${path}`)} ${to(path)}`));
+      report(batch.reduce((sum, { bytes }) => sum + bytes, 0));
+    }
   } else
     for (const { path, bytes } of missing)
       for (let skip = 0; skip === 0 || skip * 1024 ** 2 < bytes; skip += chunkMiB) {
@@ -82,7 +99,9 @@ export async function copyVolume(
           limit,
         );
         await write(`head -c ${stdin.length} | gunzip >>${to(path)}`, { ...limit, stdin });
+        report(Math.min(chunkMiB * 1024 ** 2, bytes - skip * 1024 ** 2));
       }
+  logProgress(`verifying the copy in ${target.name}`);
   if (!isDeepStrictEqual(await checksums(write, stagingDirectory), desired))
     throw new Error(`${target.name}: the checksum of the copy differs from the original's`);
   // In a pod, the files belong to its only user already.
@@ -117,7 +136,7 @@ async function listEntries({ name, shell }: CopiedVolume) {
     .split("\n")
     .map((line) => {
       const [, type, mode, bytes, owner, path] =
-        /^([d-])\S+ [0-7]?([0-7]{3}) (\d+) (\d+:\d+) (\.(?:\/\.?\w[\w.-]*)*)$/.exec(line) ?? [];
+        /^([d-])\S+ [0-7]?([0-7]{3}) (\d+) (\d+:\d+) (\.(?:\/\.?\w[\w.$()+-]*)*)$/.exec(line) ?? [];
       if (!path)
         throw new Error(`${name} has a link, a special file or an unexpected name: ${JSON.stringify(line)}`);
       return { path, isDirectory: type === "d", mode, bytes: Number(bytes), owner };

@@ -99,8 +99,8 @@ interface PreviousData {
   remove(network: string): Promise<unknown>;
 }
 
-/** What a job does: save a running or a stopped service's volumes, or write to volumes that nothing uses. */
-export type JobPass = "running" | "stopped" | "restore";
+/** What a job does: save a running or a stopped service's volumes, write to volumes that nothing uses, or stage a copy in a stopped service's. */
+export type JobPass = "running" | "stopped" | "restore" | "copy";
 
 /** restic's image with a service's volumes, which are the subdirectories `0`, `1` and so on of its working directory. */
 export interface Job {
@@ -133,9 +133,6 @@ export type ProbedLocation = LocationFinding & {
 };
 
 type Services = readonly PlannedService[];
-
-/** Timeout for dropping a state database. */
-export const dropSeconds = 600;
 
 /** Resource usage, with sizes in bytes. */
 export interface StatsReport {

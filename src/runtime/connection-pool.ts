@@ -3,6 +3,7 @@ import { asHost, type HostOrPod } from "./pod.js";
 import { outputOf, rootShell } from "./shell.js";
 import { isSlow, messageOf } from "./ssh/errors.js";
 import { type Connection, type DialPolicy, dial, SshError } from "./ssh/index.js";
+import type { ExecOptions } from "./ssh/types.js";
 
 /**
  * The retry policy for interactive commands. An unreachable server times out after 10 s. If a server rejects concurrent
@@ -77,11 +78,12 @@ export class ConnectionPool {
   async runOnEach(
     servers: readonly SshHost[],
     commandFor: (server: SshHost) => string,
+    options?: Pick<ExecOptions, "timeoutSeconds">,
   ): Promise<ServerOutput> {
     const all = await Promise.all(
       servers.map(async (server): Promise<ServerOutput> => {
         try {
-          const { code, stdout, stderr } = await (await this.to(server)).exec(commandFor(server));
+          const { code, stdout, stderr } = await (await this.to(server)).exec(commandFor(server), options);
           if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim() || stdout.trim()}`);
           const lines = stdout.split("\n").filter((line) => line !== "");
           return { lines: lines.map((line) => ({ server: server.name, line })), errors: [] };

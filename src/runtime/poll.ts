@@ -1,15 +1,21 @@
 import { shortReason } from "./exchange.js";
 import { scaled } from "./limits.js";
+import { Progress } from "./progress.js";
 import { currentScope, logProgress } from "./scope.js";
 import { unlessAborted } from "./ssh/on-abort.js";
 
 /** The time at which a wait times out. `CONSORTIUM_TIMEOUT_FACTOR` extends it. */
 export class Deadline {
   readonly seconds: number;
-  readonly #end: number;
+  #end = 0;
 
   constructor(seconds: number) {
     this.seconds = scaled(seconds);
+    this.renew();
+  }
+
+  /** Starts the period again, after progress. */
+  renew(): void {
     this.#end = Date.now() + this.seconds * 1000;
   }
 
@@ -66,7 +72,7 @@ export function failedAttempt(error: unknown): { readonly observed: string } {
 /** The interval between the progress lines of a wait. */
 export const reportIntervalMs = 15_000;
 
-/** Polls with backoff (250 ms to 2 s) until an attempt succeeds, and reports a long wait. @throws TimeoutError */
+/** Polls with backoff (250 ms to 2 s) until an attempt succeeds, and reports a long wait. A rising height renews the deadline. @throws TimeoutError */
 export async function pollUntil<T>(
   deadline: Deadline,
   what: string,
@@ -74,11 +80,15 @@ export async function pollUntil<T>(
 ): Promise<T> {
   const backoff = { pauseMs: 250, factor: 1.5, maxMs: 2000 };
   let reported = 0;
+  const progress = new Progress();
   const last = await poll(backoff, probe, (one, elapsedMs, pauseMs) => {
-    if ("done" in one || deadline.left < pauseMs) return true;
+    if ("done" in one) return true;
+    const { hasAdvanced, text } = progress.observe(one.observed.split("; "));
+    if (hasAdvanced) deadline.renew();
+    if (deadline.left < pauseMs) return true;
     if (elapsedMs - reported >= reportIntervalMs) {
       reported = elapsedMs;
-      logProgress(`waiting for ${what}, after ${Math.round(elapsedMs / 1000)} s: ${one.observed}`);
+      logProgress(`waiting for ${what}, after ${Math.round(elapsedMs / 1000)} s: ${text}`);
     }
     return false;
   });

@@ -1,9 +1,11 @@
 /** Decides what a backup saves, in which order, and into which repository. */
+
 import type { Plan } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { BackupMethod } from "./model/role-traits.js";
-import type { PlannedService } from "./model/service.js";
+import type { PlannedService, PlannedVolume } from "./model/service.js";
 import { quorumRulesOf, traitsOf } from "./networks.js";
+import { sidecarsOf } from "./sidecars.js";
 import { wavesOf } from "./waves.js";
 
 /** The image that runs restic on the servers. `restore --delete` needs restic 0.17. */
@@ -31,6 +33,13 @@ export function savedServices(plan: Pick<Plan, "quorums" | "services">): Planned
   return plan.services.filter(
     (service) => service.volumes.length > 0 && (backupMethodOf(plan, service) ?? "rebuilt") !== "rebuilt",
   );
+}
+
+/** Returns the volumes in a service's snapshot: its own, then those of its sidecars. A job without volumes only probes. */
+export function savedVolumes({ services }: Pick<Plan, "services">, service: PlannedService): PlannedVolume[] {
+  return service.volumes.length === 0
+    ? []
+    : [service, ...sidecarsOf(service, services)].flatMap(({ volumes }) => volumes);
 }
 
 /** Services that are stopped at the same time, or of which one is stopped. */

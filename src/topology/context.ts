@@ -94,7 +94,8 @@ export function dataVolume(
  * Places a volume in a subdirectory of `parent`, e.g. on a dedicated disk. Docker cannot change a volume's directory, so
  * each parent gives a different volume name, and the old and the new volume can exist together.
  */
-export function inDirectory(volume: PlannedVolume, parent: string): PlannedVolume {
+export function inDirectory(volume: PlannedVolume, parent: string | undefined): PlannedVolume {
+  if (parent === undefined) return volume;
   const path = parent.replace(/\/$/, "");
   const name = `${volume.name}-${sha256(path).slice(0, 8)}`;
   return { ...volume, name, resource: volume.name, directory: `${path}/${name}` };

@@ -52,6 +52,7 @@ import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
 import { clusterChanged, imagesChanged, kafkaInPods, podsRolled } from "./scenarios/kubernetes/changed.js";
 import { nodeLost, podsDeleted, volumesLost } from "./scenarios/kubernetes/lost.js";
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
+import { longLedger } from "./scenarios/long-ledger.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
 import { monitoringScenarios } from "./scenarios/monitoring.js";
 import { kubernetesMonitored } from "./scenarios/monitoring-kubernetes.js";
@@ -111,6 +112,7 @@ export const scenarios: readonly Scenario[] = [
   diskLostInRotation,
   badDay,
   refusedInTime,
+  longLedger,
   totalLoss,
   couchdbChanged,
   persistence,

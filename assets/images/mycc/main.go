@@ -1,8 +1,10 @@
 // Command mycc is the classic two-account chaincode as a service: init, invoke (transfer), query, delete.
-// The function private reads and writes private data.
+// The function private reads and writes private data, and fill writes a large value.
 package main
 
 import (
+	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log"
@@ -38,10 +40,12 @@ func (a accounts) Invoke(stub shim.ChaincodeStubInterface) pb.Response {
 			return shim.Error("delete takes one account")
 		}
 		return answer(nil, stub.DelState(args[0]))
+	case "fill":
+		return answer(nil, fill(stub, args))
 	case "private":
 		return private(stub, args)
 	}
-	return shim.Error(fmt.Sprintf("unknown function %q: use init, invoke, query, delete or private", function))
+	return shim.Error(fmt.Sprintf("unknown function %q: use init, invoke, query, delete, fill or private", function))
 }
 
 // private takes a collection and a key. It stores the transient field "value" if there is one, and otherwise reads.
@@ -73,6 +77,26 @@ func open(stub shim.ChaincodeStubInterface, args []string) error {
 		}
 	}
 	return nil
+}
+
+// fill stores a JSON document of about the given size in bytes. Its content is pseudo-random, and equal on every endorser.
+func fill(stub shim.ChaincodeStubInterface, args []string) error {
+	if len(args) != 2 {
+		return errors.New("fill takes a key and a size")
+	}
+	size, err := strconv.ParseUint(args[1], 10, 24)
+	if err != nil {
+		return fmt.Errorf("%q is not a size below 16 MiB", args[1])
+	}
+	var data []byte
+	for sum := sha256.Sum256([]byte(stub.GetTxID())); len(data) < int(size)*3/4; sum = sha256.Sum256(sum[:]) {
+		data = append(data, sum[:]...)
+	}
+	value, err := json.Marshal(map[string][]byte{"data": data})
+	if err != nil {
+		return err
+	}
+	return stub.PutState(args[0], value)
 }
 
 func transfer(stub shim.ChaincodeStubInterface, args []string) error {

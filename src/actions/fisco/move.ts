@@ -181,6 +181,7 @@ class Ledger {
       asHost(this.#member.server),
       `inspecting ${this}`,
       script,
+      noLimit,
     );
     const [mounted, running, data, used = 0, free = 0] = printed.trim().split(/\s+/);
     return {

@@ -1,13 +1,13 @@
-import { dirname } from "node:path/posix";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { asHost } from "../../runtime/pod.js";
 import { poll } from "../../runtime/poll.js";
-import { commandLine, quote } from "../../runtime/ssh/quote.js";
+import { commandLine } from "../../runtime/ssh/quote.js";
 import { nodeBinary } from "../../topology/fisco/node.js";
 import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
 import { isAir } from "../../topology/fisco/release.js";
 import type { Action } from "../action.js";
+import { createDirectory } from "../data-directory.js";
 import { runContainerAction } from "../gates/container-action.js";
 import { confirmationMs } from "../gates/observe-members.js";
 import { createUpLease, withLease } from "../records/lease.js";
@@ -113,22 +113,6 @@ async function requireVersion(
   throw new Error(
     `images: on ${server.name}, the image fisco-bcos-air ${found ? `contains FISCO BCOS ${found}` : `cannot run ${nodeBinary} -v (${printed.trim().split("\n").at(-1)})`}, but fisco.version is ${version}. No node was changed.\n` +
       `Next: use an image of version ${version}, then run pulumi up again.`,
-  );
-}
-
-/** Creates a ledger's directory. Its parent must exist, which detects a mistyped mount point. */
-async function createDirectory(
-  { name, server }: GateMember,
-  directory: string | undefined,
-  connections: ConnectionPool,
-): Promise<void> {
-  if (directory === undefined) return;
-  const parent = dirname(directory);
-  const script = `if [ -d ${quote(parent)} ]; then mkdir -p -m 0700 ${quote(directory)}; else echo missing; fi`;
-  if ((await connections.runAsRoot(asHost(server), `creating ${directory}`, script)).trim() === "") return;
-  throw new Error(
-    `the dataDirectory of ${name}, ${parent}, is not a directory on ${server.name}. No node was changed.\n` +
-      "Next: mount the disk there or correct the path, then run pulumi up again.",
   );
 }
 

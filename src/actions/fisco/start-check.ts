@@ -207,6 +207,7 @@ class ProbedNode {
   #status = "unknown";
   #probing = false;
   #crashLooping = false;
+  #lastStart: { readonly ms: number; readonly peers: readonly string[] | undefined } | undefined;
 
   constructor(
     spec: ChainStart,
@@ -258,6 +259,9 @@ class ProbedNode {
   }
 
   async query(): Promise<FiscoNodeState> {
+    // A catch-up continues in a new container before this one exits.
+    if (this.#lastStart && Date.now() - this.#lastStart.ms > (lifetimeSeconds - responseSeconds) * 1000)
+      await this.#start(this.#lastStart.peers);
     return (await this.#rpc()).state();
   }
 
@@ -346,6 +350,7 @@ class ProbedNode {
       ? quote(this.#source.image)
       : `"$(docker inspect -f '{{.Image}}' ${container})"`;
     this.#probing = true;
+    this.#lastStart = { ms: Date.now(), peers };
     await this.#exec(
       "starting a temporary container",
       [

@@ -1,6 +1,7 @@
 import type { WaitingReason } from "../../runtime/docker/container-state.js";
 import { scaled } from "../../runtime/limits.js";
 import { reportIntervalMs, sleep, TimeoutError } from "../../runtime/poll.js";
+import { Progress } from "../../runtime/progress.js";
 import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import { requireLease } from "../records/lease.js";
 
@@ -51,7 +52,7 @@ const steadyMs = 5000;
 const crashLoop = { restarts: 5, seconds: 40 };
 
 /**
- * Polls until all conditions hold. The deadline is reset on progress, which means that the unmet conditions differ from
+ * Polls until all conditions hold. The deadline is reset on progress, which is a new highest height, or unmet conditions that differ from
  * all earlier probes. Restarts, flapping between earlier states and a rising target height do not count as progress.
  * @throws WaitError when the deadline has passed or a container is in a crash loop.
  */
@@ -61,6 +62,7 @@ export async function waitUntil({
   logProgress,
 }: Wait): Promise<void> {
   const observed = new Set<string>();
+  const progress = new Progress();
   const first: Record<string, number> = {};
   let last: Readonly<Record<string, number>> = {};
   const startedAt = Date.now();
@@ -88,8 +90,8 @@ export async function waitUntil({
     const open = [...unmet, ...unsteady];
     if (open.length === 0) return;
 
-    // Ignore the target in "height 9 of 20", because it rises under load even if the member is disconnected.
-    const key = JSON.stringify(unmet).replace(/(height \d+) of \d+/g, "$1");
+    const { hasAdvanced, text, key } = progress.observe(unmet.map(conditionText));
+    if (hasAdvanced) progressAt = now;
     if (!observed.has(key)) {
       observed.add(key);
       progressAt = now;
@@ -103,13 +105,13 @@ export async function waitUntil({
     if (now - loggedAt >= reportIntervalMs) {
       loggedAt = now;
       const seconds = Math.round((now - startedAt) / 1000);
-      logProgress(
-        `after ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`,
-      );
+      logProgress(`after ${seconds} s: ${[text, ...unsteady.map(conditionText)].filter(Boolean).join("; ")}`);
     }
     await sleep(pause);
   }
 }
+
+const conditionText = ({ member, condition }: UnmetCondition) => `${member}: ${condition}`;
 
 function restarted(times: number): string {
   return `was restarted ${times} time${times === 1 ? "" : "s"} while waiting for it to become ready`;

@@ -1,5 +1,6 @@
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
+import { noLimit } from "../../runtime/limits.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { dockerOf, outputOf, rootShell, sudoOf } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -52,7 +53,7 @@ async function removeVolumes(spec: TeardownSpec, server: Host, policy?: DialPoli
   const connection = await dial(server.ssh, policy);
   try {
     const command = removeVolumesCommand(spec.stack, spec.network, server.ssh.user);
-    const { code, stdout, stderr } = await connection.exec(command);
+    const { code, stdout, stderr } = await connection.exec(command, { timeoutSeconds: noLimit });
     if (code !== 0)
       throw new Error(`${server.name}: removing volumes failed (exit ${code}): ${stderr.trim()}`);
     const files = await connection.exec(rootShell(server.ssh.user), { stdin: removeScript(spec) });

@@ -1,10 +1,10 @@
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
 import { operationsOf } from "../../operations/target.js";
-import { formatDuration } from "../../operations/text/duration.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
+import { formatDuration } from "../../runtime/progress.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Observation } from "../../topology/status/observed.js";

@@ -24,7 +24,7 @@ previous data stays until the restored ledgers are verified, and --abandon retur
 reads all data of the backup.
 
 With a service name, the command fills only that service's empty volumes and runs pulumi up --refresh. Services whose
-data must be of one moment are restored together.
+data must be of one moment are restored together. With --from, a new or rebuilt node starts from another node's data.
 
 Transactions after the backup are lost, unless another node has them. If the command is interrupted, run it again,
 without --discard-data. If Pulumi was killed, run npx consortium repair first. See docs/guides/disaster-recovery.md.
@@ -40,7 +40,7 @@ Exit status:
   1  a precondition or a phase failed, or the restored network is not healthy
   2  the repository could not be read`;
 
-type RestoreOptions = Omit<RestoreArgs, "id"> & { readonly state?: true };
+type RestoreOptions = Omit<RestoreArgs, "id"> & { readonly state?: true; readonly from?: string };
 
 export const restore: CliCommand<RestoreOptions> = {
   name: "restore",
@@ -53,6 +53,7 @@ export const restore: CliCommand<RestoreOptions> = {
       .argument("[service]", "restore only this service, whose data is lost, into the running network")
       .option("--abandon", "give up the unfinished restore; a restore in place returns to the previous data")
       .option("--discard-data", "replace the network's data on the stack file's servers or cluster")
+      .option("--from <service>", "give the service the ledgers of another node of its organisation")
       .addOption(partnerHeightOption())
       .option("--state", "restore only the Pulumi state, into an empty stack"),
   accepts: [
@@ -75,6 +76,7 @@ export const restore: CliCommand<RestoreOptions> = {
       );
     if (pattern !== undefined)
       return planOperation(restoreServiceOperation, { ...options, id, pattern }, invocation);
+    if (options.from !== undefined) throw new UsageError("--from needs the name of the service to restore");
     return options.state
       ? planOperation(restoreStateOperation, id, invocation)
       : planOperation(restoreOperation, { ...options, id }, invocation);

@@ -1,5 +1,6 @@
 /** The commands `channel` and `proposal`. Their implementations are loaded on demand, with Fabric's protobuf modules. */
 
+import { planOperation } from "../../operations/runner.js";
 import { fingerprintOption } from "../../operations/stack/exchange.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import type { AcceptOptions } from "./invitations.js";
@@ -92,16 +93,43 @@ Exit status:
     (await proposals()).proposeRemoval({ stackRef, ...context }, channel, mspId, show),
 };
 
+const unjoin: CliCommand = {
+  name: "unjoin",
+  summary: "Delete a channel's ledger from a peer that was taken off it",
+  details: `
+pulumi up pauses a channel on a peer that the channel no longer lists, and keeps the ledger. This command restarts the peer,
+and deletes the channel's blocks, state and private data from it. If it is interrupted, run it again.
+
+Examples:
+  npx consortium channel unjoin trade peer1.org1.example.com --stack prod
+
+Exit status:
+  0  the peer has no ledger of the channel
+  1  a precondition failed, or the peer did not recover
+  2  a server could not be queried`,
+  needs: "connections",
+  configure: (command) => command.argument("<channel>").argument("<peer>"),
+  accepts: ["data-loss"],
+  dryRun: "show what would be deleted",
+  json: "print the result as JSON {stack, refused, done, next}",
+  run: async (invocation, channel: string, peer: string) =>
+    planOperation(
+      (await import("../../operations/fabric/unjoin.js")).unjoinOperation,
+      { channel, peer },
+      invocation,
+    ),
+};
+
 export const channel: ParentCommand = {
   name: "channel",
-  summary: "Invite to, join or leave a channel with other owners",
+  summary: "Invite to, join or leave a channel",
   details: `
 See docs/guides/partners.md.
 
 Examples:
   npx consortium channel invite trade Org2 --stack prod
   npx consortium channel accept trade.invitation.json --stack prod`,
-  subcommands: [invite, accept, remove],
+  subcommands: [invite, accept, remove, unjoin],
 };
 
 const list: CliCommand = {

@@ -1,6 +1,6 @@
-import { formatDuration } from "../../operations/text/duration.js";
 import { sizeText } from "../../operations/text/size.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
+import { formatDuration } from "../../runtime/progress.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { byName } from "../../topology/names.js";
 import { networkStatusRules } from "../../topology/status/evaluate.js";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { overrideFields } from "../overrides.js";
-import { name, networkAddress, port } from "../server-schema.js";
+import { diskDirectory, name, networkAddress, port } from "../server-schema.js";
 
 /** Fabric accepts each level only in all lower case or all upper case (common/flogging/levels.go). */
 const levels = "debug|info|notice|warn|warning|error|critical|dpanic|panic|fatal";
@@ -62,6 +62,11 @@ export const placedNodeSchema = z
         description: "Listen port. Default: the role's standard port, or the next free port on the server.",
       }),
       logLevel: logLevel.default("info"),
+      dataDirectory: diskDirectory.optional().meta({
+        description:
+          "Existing directory on the server, such as the mount point of a disk, in which the ledger and a peer's CouchDB get subdirectories. Changing it moves them. Default: Docker's data-root.",
+        examples: ["/mnt/disk2"],
+      }),
       externalEndpoint: endpointSchema.optional().meta({
         description:
           "`host:port` at which applications and other organisations' peers reach the node, e.g. through port forwarding. Default: the server's `externalAddress` with the node's port.",

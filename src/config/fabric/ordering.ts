@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { bytes, domain, milliseconds, name } from "../server-schema.js";
 import { mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.js";
+import { sizeLimits } from "./size-limits.js";
 
 /** The maximum unsigned 32-bit integer. A channel configuration stores counts in this type. */
 const uint32 = 4_294_967_295;
@@ -10,9 +11,8 @@ const count = z.int().min(1).max(uint32);
 /** Fabric and SmartBFT reject a timeout of 0. */
 const timeout = milliseconds.refine((time) => time > 0, "1ms or more");
 
-/** sampleconfig/configtx.yaml recommends this limit. With Kafka, it also keeps a request below 100 MiB. */
 const blockSize = bytes.refine(
-  (size) => size > 0 && size <= 49 * 1024 ** 2,
+  (size) => size > 0 && size <= sizeLimits.largestBlock,
   "1B to 49MiB, because a block expands in transit and Fabric limits a gRPC message to 100MiB",
 );
 
@@ -25,7 +25,13 @@ const batch = z
     maxMessageCount: count
       .default(10)
       .meta({ description: "Maximum number of transactions in a block. Use 500 in production." }),
-    absoluteMaxBytes: blockSize.prefault("10MiB").meta({ description: "Maximum block size, at most 49MiB." }),
+    absoluteMaxBytes: bytes
+      .refine(
+        (size) => size >= sizeLimits.smallestBlock && size <= sizeLimits.largestBlock,
+        "1MiB to 49MiB, because a block must hold the channel's configuration, and expands in a gRPC message of at most 100MiB",
+      )
+      .prefault("10MiB")
+      .meta({ description: "Maximum block size, 1MiB to 49MiB." }),
     preferredMaxBytes: blockSize
       .prefault("512KiB")
       .meta({ description: "Size at which a block is cut. Use 2MiB in production, or 1MiB with Kafka." }),

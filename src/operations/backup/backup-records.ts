@@ -3,6 +3,7 @@
 import { openRecordStore } from "../../actions/records/open.js";
 import { type RecordType, recordLocationOf } from "../../actions/records/record-store.js";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import { formatDuration } from "../../runtime/progress.js";
 import type { StateExport } from "../../state/export.js";
 import { resourcesOf } from "../../state/export.js";
 import { sha256 } from "../../topology/formats/sha256.js";
@@ -12,7 +13,6 @@ import type { StatusFinding } from "../../topology/status/report.js";
 import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import { operationsOf } from "../target.js";
-import { formatDuration } from "../text/duration.js";
 
 /** The record `{ timeMs, keys }`, with the start and the {@link keysDigest} of the latest complete backup. */
 export const latestBackup: RecordType = { name: "backup", ignoreCorrupt: true };

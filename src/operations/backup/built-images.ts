@@ -55,7 +55,7 @@ export async function restoreBuiltImages(
     if (!service || !servers.has(service.server)) continue;
     logProgress(`${service.name}: loading its image`);
     await withArchive(service, "restore", site, async (job, shell) => {
-      await job.restore(id);
+      await job.restore({ id });
       await job.complete();
       await shell('docker load --quiet --input "$at/image.tar"');
     }).catch((error: unknown) =>

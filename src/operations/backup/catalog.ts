@@ -29,6 +29,8 @@ const manifest = z.object({
       services: z.array(z.object({ name: z.string(), server: z.string() })),
       /** The service whose built image it holds instead. */
       imageOf: z.string().optional(),
+      /** The only directory of the first volume that is restored. Set by `restore --from`, and never stored. */
+      only: z.string().optional(),
       /** The ledgers whose entry in `blocks` it contains. */
       ledgers: z.array(z.string()).optional(),
     }),
@@ -158,7 +160,8 @@ export async function missingBlocks(
   return lines;
 }
 
-async function savedFiles(repository: Repository, snapshot: string): Promise<SavedFiles> {
+/** Lists the files of a snapshot. */
+export async function savedFiles(repository: Repository, snapshot: string): Promise<SavedFiles> {
   const entries = (await repository.run(["ls", "--json", "--no-lock", snapshot]))
     .split("\n")
     .map(parseJsonFields);

@@ -41,9 +41,9 @@ export async function waitForHeights(
             return quorum.members
               .filter(({ name }) => name in required)
               .flatMap(({ name }) => {
-                const { container, problem } = health.members[name] ?? {};
+                const { container, problem, replay } = health.members[name] ?? {};
                 if (problem !== undefined || container?.status !== "running")
-                  return { member: name, condition: problem ?? "is not running" };
+                  return { member: name, condition: replay ?? problem ?? "is not running" };
                 observed[name] = heightsOf(health, name);
                 return laggingLedgers(health, name, observed[name], required[name] ?? {});
               });

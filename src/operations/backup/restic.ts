@@ -4,20 +4,23 @@ import { scryptSync } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join, posix, resolve } from "node:path";
 import { z } from "zod";
 import { type BackupSettings, backup } from "../../config/backup-schema.js";
 import { noLimit, scaled } from "../../runtime/limits.js";
 import { Lines } from "../../runtime/lines.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
+import { Meter } from "../../runtime/progress.js";
 import { logProgress } from "../../runtime/scope.js";
 import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
 import { stagingDirectory } from "../../runtime/volume-directory.js";
 import type { StateExport } from "../../state/export.js";
-import { quorumOfService, repositoryOf, stackRepository } from "../../topology/backup.js";
+import { quorumOfService, repositoryOf, savedVolumes, stackRepository } from "../../topology/backup.js";
 import type { PlannedService, PlannedVolume } from "../../topology/model/service.js";
+import { traitsOf } from "../../topology/networks.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
+import { sidecarsOf } from "../../topology/sidecars.js";
 import type { CommandContext } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { findProject, readSettings } from "../stack/project.js";
@@ -245,6 +248,10 @@ export class VolumeJob {
   readonly repository: Repository;
   readonly #pass: JobPass;
   readonly #job: Job;
+  /** The service's volumes, followed by those of its sidecars. */
+  readonly #volumes: readonly PlannedVolume[];
+  /** Patterns of the files that are not saved. */
+  readonly #excluded: readonly string[];
   /** The volumes that must not be empty. Outside a quorum, a service may not have written anything yet. */
   readonly #required: readonly PlannedVolume[];
 
@@ -254,6 +261,10 @@ export class VolumeJob {
     this.#required = quorumOfService(plan, service) ? persistentVolumes(service) : [];
     this.#pass = pass;
     this.#job = job;
+    this.#volumes = savedVolumes(plan, service);
+    this.#excluded = sidecarsOf(service, plan.services).flatMap(
+      ({ role }) => traitsOf(role).temporaryFiles ?? [],
+    );
   }
 
   /**
@@ -273,7 +284,12 @@ export class VolumeJob {
     const close = () => Promise.all(jobs.map((job) => job.close()));
     try {
       for (const service of services) {
-        const job = await operations.openJob(service, pass, state, connections);
+        const job = await operations.openJob(
+          { ...service, volumes: savedVolumes(plan, service) },
+          pass,
+          state,
+          connections,
+        );
         jobs.push(new VolumeJob(service, site, pass, job));
       }
       const result = await work(jobs);
@@ -300,17 +316,24 @@ export class VolumeJob {
   /** Saves the service's volumes as the directories `0`, `1` and so on. @throws Error */
   async save(args: readonly string[], options: JobOptions) {
     const { name, volumes } = this.service;
-    const paths = volumes.map((_, index) => String(index));
+    const paths = this.#volumes.map((_, index) => String(index));
     const checks = this.#required.map(
       (volume) =>
         `ls -A ${volumes.indexOf(volume)} | grep -q . || { echo ${quote(`volume ${volume.name} has no data`)} >&2; exit ${exitStatus.notStarted}; }`,
     );
-    const command = this.#restic("backup", "--json", ...args, ...paths);
+    const command = this.#restic(
+      "backup",
+      "--json",
+      ...args,
+      ...this.#excluded.map((one) => `--exclude=${one}`),
+      ...paths,
+    );
+    const listing = `ls -lAR --full-time ${[...volumes.keys()].join(" ")}`;
     // A service that starts writes files, even if it has stopped again by the end.
     const unchanged = [
-      "before=$(ls -lAR --full-time) || exit",
+      `before=$(${listing}) || exit`,
       `${command} & trap 'kill $!; wait' TERM; wait $! || exit`,
-      `[ "$before" = "$(ls -lAR --full-time)" ] || { echo "the files changed while they were saved" >&2; exit ${exitStatus.notStarted}; }`,
+      `[ "$before" = "$(${listing})" ] || { echo "the files changed while they were saved" >&2; exit ${exitStatus.notStarted}; }`,
     ];
     const result = await this.#run(
       [...checks, ...(this.#pass === "stopped" ? unchanged : [`exec ${command}`])],
@@ -334,8 +357,14 @@ export class VolumeJob {
    * Writes a snapshot into the volumes' staging directories. A repeated call downloads only what is missing.
    * @throws Error if a volume has other data
    */
-  async restore(snapshot: string): Promise<void> {
-    const { name, volumes } = this.service;
+  async restore({
+    id: snapshot,
+    only = "",
+  }: {
+    readonly id: string;
+    readonly only?: string | undefined;
+  }): Promise<void> {
+    const volumes = this.#volumes;
     for (const [index, volume] of volumes.entries()) {
       const found = await this.#otherData(index);
       if (found !== "")
@@ -344,17 +373,33 @@ export class VolumeJob {
         );
     }
     for (const index of volumes.keys()) {
-      const paths = ["--include", `/${index}`, "--target", `${index}/${stagingDirectory}`];
-      const command = this.#restic("restore", snapshot, ...paths, "--delete", "--no-lock", "--json");
-      const result = await this.#run([`exec ${command}`], {});
-      if (result.code !== 0) throw this.repository.failure(`restoring ${name}`, result);
+      await this.#download(
+        snapshot,
+        "--include",
+        index === 0 ? posix.join("/0", only) : `/${index}`,
+        "--target",
+        `${index}/${stagingDirectory}`,
+      );
     }
+  }
+
+  /** Writes a snapshot's first volume to where `copyVolume` finds and verifies it. @throws Error */
+  async stage(snapshot: string): Promise<void> {
+    await this.#download(`${snapshot}:/0`, "--target", `0/${stagingDirectory}`);
+  }
+
+  async #download(...args: string[]): Promise<void> {
+    const result = await this.#run(
+      [`exec ${this.#restic("restore", ...args, "--delete", "--no-lock", "--json")}`],
+      {},
+    );
+    if (result.code !== 0) throw this.repository.failure(`restoring ${this.service.name}`, result);
   }
 
   /** Moves the restored data out of the staging directories. @throws Error */
   async complete(): Promise<void> {
     const root = this.#job.isRoot ? "restore owner" : "keep owner";
-    for (const [index, { name }] of this.service.volumes.entries())
+    for (const [index, { name }] of this.#volumes.entries())
       await this.#shell("completing a volume", `cd ${index}\n${moveStaged(name, index, root)}`);
   }
 
@@ -372,7 +417,7 @@ export class VolumeJob {
   }
 
   async #shell(what: string, script: string): Promise<string> {
-    const result = await this.#job.run(`set -e; ${script}`, { timeoutSeconds: scaled(600) });
+    const result = await this.#job.run(`set -e; ${script}`, { timeoutSeconds: noLimit });
     return outputOf(this.service.server, what, result).trim();
   }
 
@@ -392,11 +437,19 @@ export class VolumeJob {
     ];
     const lines = new Lines();
     let summary: unknown;
+    let meter: Meter | undefined;
     const onStdout = (chunk: Buffer) => {
       for (const message of lines.push(String(chunk)).map(messageIn)) {
         if (message.message_type === "summary") summary = message;
-        else if (Number(message.seconds_elapsed) >= 10)
-          logProgress(`${this.service.name}: ${Math.floor(Number(message.percent_done ?? 0) * 100)} %`);
+        else if (Number(message.seconds_elapsed) >= 10) {
+          const [done = 0, total = 0] = [
+            message.bytes_done ?? message.bytes_restored,
+            message.total_bytes,
+          ].map((bytes) => Math.floor(Number(bytes ?? 0) / 1024 ** 2));
+          meter ??= new Meter(done, total);
+          meter.update(done, total);
+          logProgress(`${this.service.name}: ${done} of ${total} MiB${meter.estimate("MiB")}`);
+        }
       }
     };
     const result = await this.#job.run(script.join("\n"), {

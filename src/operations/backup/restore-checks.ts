@@ -4,7 +4,7 @@ import { serverOf } from "../../actions/gates/member.js";
 import { openReports, renderReports, worst } from "../../actions/preflight/report.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { platformOf } from "../../runtime/create-runtime.js";
-import { scaled } from "../../runtime/limits.js";
+import { noLimit } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { OpenVolume } from "../../runtime/volume.js";
 import { withVolumes } from "../../runtime/volume.js";
@@ -227,7 +227,7 @@ async function spaceOf({ plan, manifest }: Restore, service: PlannedService, ope
   );
   if (!shell) return [];
   const printed = await shell("du -sk . 2>/dev/null | cut -f 1; df -Pk . | tail -n +2", {
-    timeoutSeconds: scaled(600),
+    timeoutSeconds: noLimit,
   });
   return [{ ...service, ...parseSpace(String(printed)), bytes: snapshotOf(manifest, service)?.bytes ?? 0 }];
 }

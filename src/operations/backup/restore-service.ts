@@ -9,9 +9,12 @@ import { stagingDirectory } from "../../runtime/volume-directory.js";
 import { networkOf } from "../../state/export.js";
 import type { JournalEntry } from "../../state/journal.js";
 import { unfinishedText } from "../../state/journal.js";
+import { channelsOf } from "../../topology/availability/channels.js";
 import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { traitsOf } from "../../topology/networks.js";
+import { withSidecars } from "../../topology/sidecars.js";
 import { commandHooks } from "../networks.js";
 import type { Operation, OperationRequest, Refusal } from "../operation.js";
 import { abandonment, reachableQuorums } from "../operation.js";
@@ -20,6 +23,8 @@ import { selectService } from "../selection.js";
 import { readCurrentState } from "../stack/current-state.js";
 import { operationsOf } from "../target.js";
 import { listText, onOneLine } from "../text/lines.js";
+import { savedFiles } from "./catalog.js";
+import { namesOf } from "./plan.js";
 import type { RestoreArgs } from "./restore.js";
 import type { Restore } from "./restore-volumes.js";
 import {
@@ -41,13 +46,13 @@ interface ServiceFacts {
 
 /** Fills the empty volumes of a service, and of those whose data must be of the same moment, and starts them. */
 export const restoreServiceOperation: Operation<
-  Pick<RestoreArgs, "id" | "abandon"> & { readonly pattern: string },
+  Pick<RestoreArgs, "id" | "abandon"> & { readonly pattern: string; readonly from?: string },
   ServiceFacts
 > = {
   kind: "restore-service",
   // Their updates stop at a service that has lost its data.
   allowedDuring: ["rotation", "replace", "recover-quorum:start"],
-  async plan(request, { id, pattern, abandon }) {
+  async plan(request, { id, pattern, abandon, from }) {
     const {
       stackRef,
       observed,
@@ -59,8 +64,12 @@ export const restoreServiceOperation: Operation<
     if (typeof services === "string") return { refusals: [services] };
     const names = services.map(({ name }) => name);
     const resumed = String(earlier?.facts.services) === String(names) ? earlier : undefined;
-    if (abandon) return abandonServices({ ...request, earlier: resumed }, services);
-    const run = await openRestore(request, id === "latest" ? (resumed?.facts.backup ?? id) : id);
+    if (abandon)
+      return abandonServices({ ...request, earlier: resumed }, withSidecars(services, plan.services));
+    const opened = await openRestore(request, id === "latest" ? (resumed?.facts.backup ?? id) : id);
+    const run =
+      from === undefined ? opened : await request.once("seed", () => seededFrom(opened, from, service));
+    if (typeof run === "string") return { refusals: [run] };
     const { manifest, current } = run;
     const result = restoreResult(run);
     const refuse = (...refusals: Refusal[]) => ({ report: result.report, refusals });
@@ -99,7 +108,7 @@ export const restoreServiceOperation: Operation<
       }
     };
     const intent = [
-      `into the empty volumes of ${names.join(", ")}`,
+      `${from === undefined ? "" : `from ${from} `}into the empty volumes of ${names.join(", ")}`,
       quorumOfService(plan, service)
         ? "later blocks are fetched from the other nodes; later data that only this node had is lost"
         : "everything that was written to them after the backup is lost",
@@ -112,10 +121,10 @@ export const restoreServiceOperation: Operation<
         ...(isDownloaded ? [] : await dataRefusals(run, services, resumed)),
         ...pendingChanges(stackRef, plan, current),
       ],
-      audit: { backup: manifest.id, services: names },
+      audit: { backup: manifest.id, services: names, ...(from && { from }) },
       lease: reachableQuorums,
       journal: {
-        command: `restore ${manifest.id} ${service.name}`,
+        command: `restore ${manifest.id} ${service.name}${from === undefined ? "" : ` --from ${quote(from)}`}`,
         facts: { backup: manifest.id, services: names },
       },
       phases: [
@@ -132,12 +141,44 @@ export const restoreServiceOperation: Operation<
         },
       ],
       resumeAt:
-        resumed?.phase === "download" && !(await volumesExist(plan, services, connections))
+        resumed?.phase === "download" &&
+        !(await volumesExist(plan, withSidecars(services, plan.services), connections))
           ? "reset"
           : resumed?.phase,
     };
   },
 };
+
+/** Returns the restore in which a service gets another node's snapshot, or why it must not get it. */
+async function seededFrom(run: Restore, from: string, service: PlannedService): Promise<Restore | string> {
+  const { plan, manifest, store } = run;
+  const { seed } = traitsOf(service.role);
+  if (!seed) return `${service.name} cannot start from another node's data. Omit --from`;
+  const siblings = plan.services.filter(
+    (one) => one.role === service.role && one.owner === service.owner && snapshotOf(manifest, one),
+  );
+  const source = siblings.find(({ name }) => name === from);
+  const snapshot = source && snapshotOf(manifest, source);
+  if (!snapshot)
+    return `--from ${from}: private data must stay with ${service.owner}, so name one of its nodes in the backup: ${namesOf(siblings) || "there is none"}`;
+  const allowed = channelsOf(plan)
+    .filter(({ nodes }) => nodes.some(({ name }) => name === service.name))
+    .map(({ name }) => name);
+  // The files also have the ledgers that the node no longer serves.
+  const { paths } = await savedFiles(store.repository(snapshot.repository), snapshot.id);
+  const prefix = `/0/${seed.ledgers}/`;
+  const saved = new Set(
+    paths.flatMap((path) => (path.startsWith(prefix) ? path.slice(prefix.length).split("/", 1) : [])),
+  );
+  const extra = [...saved].filter((one) => !allowed.includes(one));
+  if (extra.length > 0)
+    return `--from ${from}: its backup has ${extra.join(", ")}, which ${service.name} must not get. Name another node, or let ${service.name} fetch its blocks`;
+  const images = manifest.snapshots.filter(({ imageOf }) => imageOf);
+  return {
+    ...run,
+    manifest: { ...manifest, snapshots: [...images, { ...snapshot, services: [service], only: seed.data }] },
+  };
+}
 
 async function volumesExist(
   plan: Plan,

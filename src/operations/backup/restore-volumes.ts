@@ -139,7 +139,7 @@ export function fillingPhases(
     if (full.length > 0) throw new Error(listText("too little disk space; no volume was written", full));
     await inParallel(concurrentJobs, jobs, async (job) => {
       logProgress(`${job.service.name} on ${job.service.server}: restoring ${sizeText(savedFor(job).bytes)}`);
-      await job.restore(savedFor(job).id);
+      await job.restore(savedFor(job));
     });
   };
   const move = async (job: VolumeJob) => {

@@ -64,21 +64,25 @@ export async function saveVolumes(
     return prepared.get(name);
   };
   let addedBytes = 0;
-  const parents = new Map<PlannedService, string>();
+  const parents = new Map<PlannedService, { readonly id: string; readonly startedAt: number }>();
   // The first pass uploads most of the data while the services run. Only the second pass is consistent.
+  // If it has taken long, it is repeated just before the stop.
   const firstPass = (services: readonly PlannedService[]) =>
     inParallel(
       concurrentJobs,
-      withData(services).filter((one) => !parents.has(one)),
+      withData(services).filter(
+        (one) => Date.now() - (parents.get(one)?.startedAt ?? 0) > stoppedSeconds * 1000,
+      ),
       (service) =>
         VolumeJob.during([service], "running", site, async (jobs) => {
           for (const job of jobs) {
             await prepare(job.repository.name);
             await job.probe();
+            const startedAt = Date.now();
             const saved = await job.save(options, { signal });
             logProgress(`${service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
             addedBytes += saved.addedBytes;
-            parents.set(service, saved.id);
+            parents.set(service, { id: saved.id, startedAt });
           }
         }),
     );
@@ -103,7 +107,7 @@ export async function saveVolumes(
   const secondPass = async (stage: PlannedStage) => {
     const own: Manifest["snapshots"] = [];
     const save = async (job: VolumeJob) => {
-      const args = [...options, "--parent", parents.get(job.service) ?? ""];
+      const args = [...options, "--parent", parents.get(job.service)?.id ?? ""];
       const { addedBytes: added, ...saved } = await job
         .save(args, { signal, timeoutSeconds: stoppedSeconds })
         .finally(() => job.close());

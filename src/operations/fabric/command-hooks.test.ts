@@ -6,7 +6,7 @@ import {
   chaincodesToCall,
   connectedPorts,
   databaseFailureIn,
-  dropDatabases,
+  offlineCommand,
   probeChaincodes,
 } from "./command-hooks.js";
 
@@ -64,7 +64,7 @@ docker() {
       const service = services.find(({ name }) => name === peer);
       if (!service) throw new Error(`no ${peer}`);
       const done = spawnSync("sh", ["-s"], {
-        input: `${docker}${dropDatabases("dev", service)}`,
+        input: `${docker}${offlineCommand("dev", service, "rebuild-dbs").script}`,
         env: { ...process.env, STATUS: String(status) },
         encoding: "utf8",
       });

@@ -30,7 +30,7 @@ import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
-import type { CallResults, CommandHooks } from "../command-hooks.js";
+import type { CallResults, CommandHooks, DropOperation } from "../command-hooks.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
 import { blockIn } from "./blocks.js";
@@ -42,9 +42,7 @@ export const fabricCommandHooks: CommandHooks = {
   key: "fabric",
   blockIn,
   dropDerived: (stack, service) =>
-    service.role === "peer"
-      ? { script: dropDatabases(stack, service), command: dropCommand(service) }
-      : undefined,
+    service.role === "peer" ? offlineCommand(stack, service, "rebuild-dbs") : undefined,
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
   rotations: ({ networks: { fabric } }, state) => (fabric ? pendingRotations(fabric, state) : []),
@@ -251,34 +249,6 @@ async function couchdbFailure(
     : "the peer's CouchDB health check fails";
 }
 
-/**
- * Returns a script that drops a stopped peer's databases, including CouchDB. It runs the peer binary in a temporary
- * container with the peer's environment, ledger and files. The peer rebuilds the databases from its blocks on startup.
- */
-export function dropDatabases(stack: string, { container, env }: PlannedService): string {
-  const command = dropCommand({ env });
-  return [
-    "set -eu",
-    `peer=${quote(container)}`,
-    'work="$peer-rebuild"',
-    'docker rm -f "$work" >/dev/null 2>&1 || true',
-    `trap 'docker rm -f "$work" >/dev/null' EXIT`,
-    `image=$(docker inspect --format '{{.Image}}' "$peer")`,
-    `docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' "$peer" |`,
-    '  docker create --name "$work" --env-file /dev/stdin --volumes-from "$peer" --network host --log-driver none \\',
-    `    --label ${quote(`${labelKey.stack}=${stack}`)} --label ${labelKey.role}=admin \\`,
-    `    --cap-drop ALL --security-opt no-new-privileges "$image" ${command.map(quote).join(" ")} >/dev/null`,
-    'docker cp "$peer:/etc/hyperledger/peer" - | docker cp - "$work:/etc/hyperledger"',
-    'docker start --attach "$work"',
-    "",
-  ].join("\n");
-}
-
-/** Returns the peer command that drops its databases. */
-function dropCommand({ env }: Pick<PlannedService, "env">): string[] {
-  return peerCommand("rebuild-dbs", "CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME" in env);
-}
-
 /** Timeout for reading the stack outputs. */
 const outputSeconds = 60;
 
@@ -341,4 +311,29 @@ export async function probeChaincodes(
     if (problem === undefined) answered.push(service);
     else unanswered[service] = problem;
   return { answered, unanswered, skippedChecks: results.filter((one) => typeof one === "string") };
+}
+
+/** Returns a `peer node` command for a stopped peer. It runs in a temporary container with the peer's environment, ledger and files. */
+export function offlineCommand(
+  stack: string,
+  { container, env }: PlannedService,
+  action: Parameters<typeof peerCommand>[0],
+): DropOperation {
+  const command = peerCommand(action, "CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME" in env);
+  const script = [
+    "set -eu",
+    `peer=${quote(container)}`,
+    'work="$peer-rebuild"',
+    'docker rm -f "$work" >/dev/null 2>&1 || true',
+    `trap 'docker rm -f "$work" >/dev/null' EXIT`,
+    `image=$(docker inspect --format '{{.Image}}' "$peer")`,
+    `docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' "$peer" |`,
+    '  docker create --name "$work" --env-file /dev/stdin --volumes-from "$peer" --network host --log-driver none \\',
+    `    --label ${quote(`${labelKey.stack}=${stack}`)} --label ${labelKey.role}=admin \\`,
+    `    --cap-drop ALL --security-opt no-new-privileges "$image" ${command.map(quote).join(" ")} >/dev/null`,
+    'docker cp "$peer:/etc/hyperledger/peer" - | docker cp - "$work:/etc/hyperledger"',
+    'docker start --attach "$work"',
+    "",
+  ].join("\n");
+  return { script, command };
 }

@@ -47,7 +47,9 @@ export async function examineLedgers(
     return problem ? examineUnreadableLedger(volume, problem, runtime).catch(() => []) : [];
   });
   const found = (await Promise.all([...forks, ...unread])).flat();
-  const outdated = fabric ? await examinePartners(fabric, nodes) : [];
+  const outdated = fabric
+    ? [...(await examinePartners(fabric, nodes)), ...retainedLedgers(fabric, peers)]
+    : [];
   // Kafka-based orderers catch up from the topic. Other orderers can only replicate from each other.
   if (found.length > 0 || volumes.brokers.length > 0) return [...found, ...outdated];
   const ahead = peers.flatMap(({ name, ledgers }) =>
@@ -66,6 +68,18 @@ export async function examineLedgers(
     }),
   );
   return [...ahead, ...outdated];
+}
+
+function retainedLedgers({ channels }: FabricPlan, peers: readonly StoredNode[]): StatusFinding[] {
+  return channels.flatMap(({ name: channel, paused = [] }) =>
+    peers
+      .filter(({ name, ledgers }) => paused.includes(name) && ledgers.has(channel))
+      .map(({ name, ledgers }) => ({
+        level: "warn",
+        subject: name,
+        message: `is not listed in channel ${channel}, and retains ${ledgers.get(channel)?.height} of its blocks; to delete them, run npx consortium channel unjoin ${channel} ${name}`,
+      })),
+  );
 }
 
 /** Checks other owners' groups, and compares their files. One node's ledger suffices, because the result is only a warning. */

@@ -1,7 +1,9 @@
 import { ConnectionPool, failFast, type ServerOutput } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
+import { noLimit } from "../../runtime/limits.js";
 import { dockerOf, sudoOf } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
+import type { ExecOptions } from "../../runtime/ssh/types.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
 import { networkOf, resourcesOf, type StateExport, serverOf, withChanges } from "../../state/export.js";
@@ -60,12 +62,16 @@ export async function removeLabelled(
   servers: readonly SshHost[],
 ): Promise<void> {
   const touched = servers.filter(({ name }) => found.some(({ server }) => server === name));
-  const responses = await runOnEveryServer(touched, ({ name: server, ssh }) => {
-    const names = found.filter((one) => one.server === server).map(({ name }) => quote(name));
-    if (kind === "volume")
-      return `set -e; for v in ${names.join(" ")}; do ${removeVolume(sudoOf(ssh.user))}; done`;
-    return `${dockerOf(ssh.user)} ${commands[kind].remove} ${names.join(" ")}`;
-  });
+  const responses = await runOnEveryServer(
+    touched,
+    ({ name: server, ssh }) => {
+      const names = found.filter((one) => one.server === server).map(({ name }) => quote(name));
+      if (kind === "volume")
+        return `set -e; for v in ${names.join(" ")}; do ${removeVolume(sudoOf(ssh.user))}; done`;
+      return `${dockerOf(ssh.user)} ${commands[kind].remove} ${names.join(" ")}`;
+    },
+    kind === "volume" ? { timeoutSeconds: noLimit } : {},
+  );
   refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, responses);
 }
 
@@ -96,8 +102,12 @@ export async function withCurrentContainerIds(
 function runOnEveryServer(
   servers: readonly SshHost[],
   commandFor: (server: SshHost) => string,
+  options?: Pick<ExecOptions, "timeoutSeconds">,
 ): Promise<ServerOutput> {
-  return ConnectionPool.during((connections) => connections.runOnEach(servers, commandFor), failFast);
+  return ConnectionPool.during(
+    (connections) => connections.runOnEach(servers, commandFor, options),
+    failFast,
+  );
 }
 
 function refuseErrors(what: string, { errors }: ServerOutput): void {

@@ -16,7 +16,7 @@ import {
 } from "../../runtime/kubernetes/pods.js";
 import { changeRecords, readRecords } from "../../runtime/kubernetes/records.js";
 import { runInPod } from "../../runtime/kubernetes/streams.js";
-import { startHelper } from "../../runtime/kubernetes/volume.js";
+import { startHelper, untilRemoved } from "../../runtime/kubernetes/volume.js";
 import { scaled } from "../../runtime/limits.js";
 import type { ClusterTarget, Pod } from "../../runtime/pod.js";
 import { isPod } from "../../runtime/pod.js";
@@ -35,11 +35,12 @@ import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from 
 import { firstLine } from "../text/lines.js";
 import { listStackObjects } from "./labelled.js";
 
-/** A pod that a killed command left keeps its volumes attached to its node for this long. */
+/** A pod that a killed command left keeps its volumes attached to its node for this long, or until restic ends. */
 const lifetimeSeconds: Readonly<Record<JobPass, number>> = {
   running: 86_400,
   stopped: scaled(1800),
-  restore: 86_400,
+  restore: untilRemoved,
+  copy: untilRemoved,
 };
 
 /** restic keeps the repository's index in memory. The request is small, because the pod must fit beside its service. */
@@ -163,7 +164,7 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
   const { labels, ...head } = helperMetadata(helper.name, metadata);
   const directory = jobDirectory(service);
   // A new volume is provisioned where its first pod runs, so a restore needs the member's anti-affinity.
-  const spreads = pass === "restore";
+  const spreads = pass === "restore" || pass === "copy";
   const manifest = (size: unknown) => ({
     metadata: {
       ...head,
@@ -189,7 +190,7 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
             securityContext: main?.securityContext,
             resources: size,
           },
-          command: ["sleep", String(lifetimeSeconds[pass])],
+          command: ["sh", "-c", `sleep ${lifetimeSeconds[pass]}; while pidof restic; do sleep 60; done`],
           env: [{ name: "HOME", value: "/tmp" }],
           workingDir: directory,
           volumeMounts: [

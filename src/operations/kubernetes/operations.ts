@@ -1,4 +1,5 @@
 import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
+import { deadlineSeconds } from "../../actions/gates/member.js";
 import { waitUntil } from "../../actions/gates/wait.js";
 import { leaveNamespace } from "../../actions/kubernetes/namespace.js";
 import { checkCluster } from "../../actions/kubernetes/preflight/run.js";
@@ -17,6 +18,7 @@ import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { containerIn, statusIn } from "../../runtime/kubernetes/pod-state.js";
 import { deleteAndWait, findPod, helperMetadata, workloadPath } from "../../runtime/kubernetes/pods.js";
 import { noRecords, readRecords } from "../../runtime/kubernetes/records.js";
+import { noLimit } from "../../runtime/limits.js";
 import type { Pod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { networkOf, type StateExport } from "../../state/export.js";
@@ -31,7 +33,7 @@ import { UsageError } from "../errors.js";
 import type { ServerImages } from "../inspect/images-read.js";
 import { decidePurge, workloadsIn } from "../recovery/purge-decision.js";
 import type { Replacement } from "../recovery/replacement.js";
-import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";
+import type { RetainedData, TargetOperations } from "../target-operations.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
 import { clusterDrift } from "./drift.js";
@@ -149,7 +151,7 @@ async function runOneOffPod(stopped: Pod, container: string, command: readonly s
     .catch(ignoring(409));
   try {
     await waitUntil({
-      deadlineSeconds: dropSeconds,
+      deadlineSeconds,
       logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
       async probe() {
         const pod = await api.get<V1Pod>(path);
@@ -161,6 +163,7 @@ async function runOneOffPod(stopped: Pod, container: string, command: readonly s
         return {
           unmet: exitCode === 0 ? [] : [{ member: name, condition: phase ?? "absent" }],
           restarts: {},
+          ...(phase === "Running" && { deadlineSeconds: noLimit }),
         };
       },
     });

@@ -1,10 +1,12 @@
+import { observe } from "../../actions/gates/observe.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { whileServing } from "../../state/journal.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { withMembers } from "../../topology/sidecars.js";
+import type { Wave } from "../../topology/waves.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { CommandContext } from "../command-context.js";
-import { queryContainerStates } from "../command-context.js";
+import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { commandHooks, restartObstacles } from "../networks.js";
 import type { Operation } from "../operation.js";
@@ -27,6 +29,9 @@ export const restartOperation: Operation<{
     const services = withMembers(selectServices(plan, patterns), plan.services);
     const waves = wavesOf(plan, services);
     const work = rebuildState ? stateRebuildTasks(services, context) : undefined;
+    // An interrupted command has dropped their databases already, and a replay resumes after a restart.
+    const replaying = rebuildState ? await replayingMembers(waves, context) : [];
+    for (const name of replaying) work?.delete(name);
     const { absent } = await queryContainerStates(services, context);
     const { order, warnings, refused } = await planRestart(waves, context);
     const restarted: ServiceResult[] = [];
@@ -51,6 +56,7 @@ export const restartOperation: Operation<{
       intent: [
         `stack ${stack}: rolling restart`,
         ...table([["", "SERVICE", "SERVER", "QUORUM", "REASON", "READY WHEN"], ...rows], { indent: "  " }),
+        ...replaying.map((name) => `${name} continues the replay that it has begun`),
         ...warnings.map((warning) => `warning: ${warning}`),
       ],
       refusals: [
@@ -78,7 +84,7 @@ export const restartOperation: Operation<{
 function stateRebuildTasks(
   services: readonly PlannedService[],
   { plan, connections }: CommandContext,
-): ReadonlyMap<string, () => Promise<void>> {
+): Map<string, () => Promise<void>> {
   const tasks = new Map<string, () => Promise<void>>();
   for (const service of services) {
     const drop = commandHooks
@@ -92,4 +98,14 @@ function stateRebuildTasks(
       `--rebuild-state applies only to peers; remove ${without.join(", ")} from the selection`,
     );
   return tasks;
+}
+
+async function replayingMembers(waves: readonly Wave[], context: CommandContext): Promise<string[]> {
+  const found = waves
+    .flatMap(({ quorums }) => quorums)
+    .map(async ({ quorum, members }) => {
+      const health = await observe(quorumWithClient(quorum, context), context.runtime);
+      return members.filter((name) => health.members[name]?.replay);
+    });
+  return (await Promise.all(found)).flat();
 }

@@ -2,10 +2,12 @@ import { observe } from "../../actions/gates/observe.js";
 import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
 import { logProgress } from "../../runtime/scope.js";
 import { nameIn, resourcesOf, type StateExport, withChanges } from "../../state/export.js";
+import { channelsOf } from "../../topology/availability/channels.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { heightsOfOthers } from "../../topology/quorum/heights.js";
 import { notInSync } from "../../topology/quorum/in-sync.js";
+import type { Health } from "../../topology/quorum/rules.js";
 import { type CommandContext, quorumWithClient } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import { editState, type StackRef } from "../stack/stack-ref.js";
@@ -49,10 +51,16 @@ export async function waitUntilRebuilt(
   waiting: readonly string[],
 ): Promise<void> {
   const quorum = { ...quorumWithClient(planned, context), deadlineSeconds: 60 };
-  if (
-    waiting.length > 0 &&
-    missingLedgers(quorum, await observe(quorum, context.runtime), service.name).length > 0
-  )
+  // The members of a quorum may serve different channels.
+  const others = channelsOf(context.plan).filter(
+    ({ nodes, quorums }) =>
+      !quorums.includes(planned.name) && nodes.every(({ name }) => name !== service.name),
+  );
+  const missingIn = (health: Health) =>
+    missingLedgers(quorum, health, service.name).filter((ledger) =>
+      others.every(({ name }) => name !== ledger),
+    );
+  if (waiting.length > 0 && missingIn(await observe(quorum, context.runtime)).length > 0)
     throw new Error(listText(`${service.name} is running, and waits for other owners:`, waiting));
   await waitForQuorum(
     {
@@ -61,7 +69,7 @@ export async function waitUntilRebuilt(
       quorum,
       evaluate: (health) => [
         ...notInSync(quorum, service.name, health, {}),
-        ...missingLedgers(quorum, health, service.name).map((ledger) => ({
+        ...missingIn(health).map((ledger) => ({
           member: service.name,
           condition: `has not joined ${health.rules.ledger ?? ""}${ledger}`,
         })),

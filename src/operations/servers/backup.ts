@@ -104,9 +104,9 @@ function removal(service: PlannedService): string {
 }
 
 function jobScript(service: PlannedService, pass: JobPass, image: string, script: string): string {
-  const isRestore = pass === "restore";
+  const writes = pass === "restore" || pass === "copy";
   const directory = jobDirectory(service);
-  const capabilities = isRestore ? ["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID"] : ["DAC_READ_SEARCH"];
+  const capabilities = writes ? ["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID"] : ["DAC_READ_SEARCH"];
   const run = [
     ...[
       "docker",
@@ -121,7 +121,7 @@ function jobScript(service: PlannedService, pass: JobPass, image: string, script
     "--oom-score-adj=1000",
     ...capabilities.map((one) => `--cap-add=${one}`),
     ...service.volumes.map(
-      ({ name }, index) => `--volume=${name}:${directory}/${index}:${isRestore ? "rw" : "ro"}`,
+      ({ name }, index) => `--volume=${name}:${directory}/${index}:${writes ? "rw" : "ro"}`,
     ),
     ...[`--workdir=${directory}`, "--entrypoint=sh", image, "-s"],
   ];
@@ -133,7 +133,7 @@ function jobScript(service: PlannedService, pass: JobPass, image: string, script
     ...service.volumes.flatMap(({ name, directory: path }) => [
       // Docker would create a missing volume.
       `docker volume inspect ${quote(name)} >/dev/null || ${fail(`volume ${name} is missing`)}`,
-      ...(isRestore
+      ...(pass === "restore"
         ? [
             `users=$(docker ps --all --quiet --filter ${quote(`volume=${name}`)})`,
             `[ -z "$users" ] || ${fail(`a container uses volume ${name}`)}`,

@@ -2,7 +2,7 @@ import { serverOf } from "../../actions/gates/member.js";
 import { acceptScript } from "../../actions/records/bootstrap-marker.js";
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
-import { limits } from "../../runtime/limits.js";
+import { limits, noLimit } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
@@ -17,7 +17,7 @@ import { sidecarsOf } from "../../topology/sidecars.js";
 import { imagesScript, parseImages } from "../inspect/images-read.js";
 import { inspectionScript, parseInspection } from "../inspect/server-inspection.js";
 import { parseStats, statsScript } from "../inspect/stats-read.js";
-import { dropSeconds, type TargetOperations } from "../target-operations.js";
+import type { TargetOperations } from "../target-operations.js";
 import { onOneLine } from "../text/lines.js";
 import { serverSummary } from "../text/summary.js";
 import { detectServerDrift } from "./drift.js";
@@ -107,7 +107,7 @@ export function serverOperations(plan: Plan): TargetOperations {
     separateSidecars: sidecarsOf,
     async dropState(service, { script }, connections) {
       const what = `dropping the state database of ${service.name}`;
-      await connections.runAsRoot(hostOf(service), what, script, dropSeconds);
+      await connections.runAsRoot(hostOf(service), what, script, noLimit);
     },
     backup: async () => (await import("./backup.js")).serverBackup(plan),
     async resetMember({ service, quorum, strategy, volumes }, connections) {
@@ -127,7 +127,12 @@ export function serverOperations(plan: Plan): TargetOperations {
       ].join("\n");
       const accepting = acceptScript({ stack: plan.stack, name: quorum }, service.name);
       const script = `set -eu\n${strategy === "delete and begin" ? emptying : ""}${accepting}`;
-      await connections.runAsRoot(hostOf(service), `accepting the loss of ${service.name}'s data`, script);
+      await connections.runAsRoot(
+        hostOf(service),
+        `accepting the loss of ${service.name}'s data`,
+        script,
+        noLimit,
+      );
     },
   };
 }

@@ -3,7 +3,7 @@
 import { requireLease } from "../../actions/records/lease.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { inParallel } from "../../runtime/in-parallel.js";
-import { limits } from "../../runtime/limits.js";
+import { noLimit } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
 import { createCopyVolume, directoryFormat, removeVolume } from "../../runtime/volume-directory.js";
@@ -78,12 +78,7 @@ export function restoreInPlace({
     ConnectionPool.during((connections) =>
       inParallel(servers.length, servers, (server) => {
         requireLease();
-        return connections.runAsRoot(
-          server,
-          what,
-          inPlaceScripts(stack, network, rebuilt)[name],
-          limits.transferSeconds,
-        );
+        return connections.runAsRoot(server, what, inPlaceScripts(stack, network, rebuilt)[name], noLimit);
       }),
     );
   return {

@@ -29,8 +29,10 @@ interface MountedClaim {
 /** Start timeout of a helper pod. Attaching a cloud disk can take minutes. */
 const startSeconds = 180;
 const obstacleSeconds = 30;
+/** The lifetime of a pod that writes to volumes. Their service is down until the operation is resumed, which replaces it. */
+export const untilRemoved = 2 ** 31 - 1;
 /** Maximum lifetime of a helper pod. A pod left behind by a killed command releases its volume after this time. */
-const lifetimeSeconds = { read: 900, write: 86_400 };
+const lifetimeSeconds = { read: 900, write: untilRemoved };
 const smallResources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "1", memory: "128Mi" } };
 
 /**

@@ -1,4 +1,5 @@
-import { containerOf, dataVolume, limitsOf } from "../context.js";
+import { sizeLimits } from "../../config/fabric/size-limits.js";
+import { containerOf, dataVolume, inDirectory, limitsOf } from "../context.js";
 import type { PlannedService } from "../model/service.js";
 import type { FabricContext } from "./context.js";
 import { material, secretFile, textFile } from "./material.js";
@@ -29,11 +30,11 @@ export function planCouchDB(context: FabricContext, peer: PeerOnServer): CouchDB
     command: [],
     env: {},
     hosts: {},
-    volumes: [dataVolume(context, name, "data", "/opt/couchdb/data")],
+    volumes: [inDirectory(dataVolume(context, name, "data", "/opt/couchdb/data"), peer.dataDirectory)],
     files: [
       textFile(
         "/opt/couchdb/etc/local.d/10-consortium.ini",
-        `[chttpd]\nbind_address = ${context.placement.ownAddress()}\nport = ${http}\n\n[couchdb]\nsingle_node = true\nmax_dbs_open = 8000\n\n[cluster]\nn = 1\nq = 8\n`,
+        `[chttpd]\nbind_address = ${context.placement.ownAddress()}\nport = ${http}\n\n[couchdb]\nsingle_node = true\nmax_dbs_open = 8000\nmax_document_size = ${sizeLimits.document}\n\n[cluster]\nn = 1\nq = 8\n`,
       ),
       // CouchDB writes the password hash to this file at startup, because it is loaded last. The official image makes
       // the file world-readable in the container.

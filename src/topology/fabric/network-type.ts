@@ -10,7 +10,8 @@ import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./history/
 import { fabricGenesisSettings } from "./history/genesis-settings.js";
 import { channelIdentities, fabricIdentities, storedOrganizations } from "./history/identities.js";
 import { checkFormerChannels, creatorChanges, droppedPartners } from "./history/known-channels.js";
-import { readFabricStatus } from "./history/records.js";
+import { unsupportedMoves } from "./history/moves.js";
+import { channelPeersIn, readFabricStatus } from "./history/records.js";
 import { fabricRefusals } from "./history/refusals.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
@@ -81,7 +82,7 @@ export const fabricNetworkType: NetworkType = {
   ledgerIdentities: ({ networks: { fabric } }) => channelIdentities(fabric?.channels ?? []),
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
-  history: (state) => ({ fabric: endpointHistory(state) }),
+  history: (state) => ({ fabric: endpointHistory(state), channelPeers: channelPeersIn(state) }),
   refusals: ({ networks: { fabric } }, state) =>
     fabric ? fabricRefusals(fabric, readFabricStatus(state)) : [],
   reconcile(plan, previous, now) {
@@ -99,6 +100,7 @@ export const fabricNetworkType: NetworkType = {
       ...endpointChanges(plan, state),
       ...addedBeforeRemoval(plan, state),
       ...creatorChanges(plan, state),
+      ...unsupportedMoves(plan, state),
       ...droppedPartners(plan, state),
       ...replacedInPlace(chaincodes, state),
       ...uncheckedBuilds(chaincodes, state),

@@ -12,6 +12,7 @@ export interface WrittenNode {
   /** The explicitly configured port, if any. */
   readonly port?: number | undefined;
   readonly logLevel: string;
+  readonly dataDirectory?: string | undefined;
   readonly externalEndpoint?: Endpoint | undefined;
   /** Additional names and addresses for its TLS certificate. */
   readonly sans?: readonly string[] | undefined;

@@ -1,4 +1,4 @@
-import { containerOf, dataVolume, limitsOf } from "../context.js";
+import { containerOf, dataVolume, inDirectory, limitsOf } from "../context.js";
 import type { PlannedService } from "../model/service.js";
 import { defaultMspId, nodeName, sortedEntries } from "../names.js";
 import { secondaryPort } from "../ports.js";
@@ -22,16 +22,39 @@ export interface PeerMember extends PlannedService {
 }
 
 const directory = "/etc/hyperledger/peer";
+const dataPath = "/var/hyperledger/production";
 const passwordPath = `${directory}/couchdb-password`;
 
 /**
  * Returns a `peer node` command for the peer's container. With CouchDB, the process reads the password from a file,
  * which keeps it out of the container definition.
  */
-export function peerCommand(action: "start" | "rebuild-dbs", withCouchdb: boolean): string[] {
+export function peerCommand(
+  action: "start" | "rebuild-dbs" | `unjoin -c ${string}`,
+  withCouchdb: boolean,
+): string[] {
   return withCouchdb
     ? ["sh", "-c", `CORE_LEDGER_STATE_COUCHDBCONFIG_PASSWORD=$(cat ${passwordPath}) exec peer node ${action}`]
-    : ["peer", "node", action];
+    : ["peer", "node", ...action.split(" ")];
+}
+
+/**
+ * Returns a start command that first pauses these channels, and resumes those that an earlier start has paused. Fabric can do
+ * neither while the peer runs. A channel is paused only once, because that would cancel an interrupted unjoin.
+ */
+export function withPaused(
+  command: readonly string[],
+  channels: readonly string[],
+  data = `${dataPath}/ledgersData`,
+): string[] {
+  const script = [
+    `set -e; d=${data}; paused=' ${channels.join(" ")} '`,
+    "change() { [ ! -d $d/chains/chains/$c ] || peer node $1 -c $c; }",
+    'for c in $(ls $d/paused 2>/dev/null); do case $paused in *" $c "*) ;; *) rm -f $d/paused/$c/done; change resume; rmdir $d/paused/$c ;; esac; done',
+    "for c in $paused; do [ -e $d/paused/$c/done ] || { mkdir -p $d/paused/$c; change pause; touch $d/paused/$c/done; }; done",
+    'exec "$@"',
+  ];
+  return ["sh", "-c", script.join("; "), "sh", ...command];
 }
 
 /** Assigns addresses and ports to all peers, sorted by organisation, then name. */
@@ -52,6 +75,7 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
         host: hostOf(context, { name, server: placed.server }),
         published: externalEndpointOf(context, placed, grpc) ?? { host: address, port: grpc },
         logLevel: placed.logLevel,
+        dataDirectory: placed.dataDirectory,
         grpc,
         chaincode: allocateSecondary(own.chaincode),
         operations: allocateSecondary(own.operations),
@@ -172,10 +196,13 @@ export function planPeer(
     },
     ...nameResolution(context, [peer, ...orderers.dialled]),
     volumes: [
-      dataVolume(context, peer.name, "ledger", "/var/hyperledger/production", {
-        mspId,
-        stateDatabase: organization.stateDatabase,
-      }),
+      inDirectory(
+        dataVolume(context, peer.name, "ledger", dataPath, {
+          mspId,
+          stateDatabase: organization.stateDatabase,
+        }),
+        peer.dataDirectory,
+      ),
     ],
     files: [...nodeFiles(directory, peer.organization, peer.name), ...password, ...start.files],
     ports: [

@@ -12,6 +12,7 @@ export interface ServiceOnServer {
   readonly server: string;
   /** The explicitly configured port, if any. */
   readonly port?: number | undefined;
+  readonly dataDirectory?: string | undefined;
   /** Path of the entry below the stack's configuration. */
   readonly path: Path;
 }

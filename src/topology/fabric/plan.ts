@@ -11,6 +11,7 @@ import { chaincodeBridges, planChaincodeServices, planChannels } from "./chainco
 import type { FabricContext } from "./context.js";
 import { planCouchDB } from "./couchdb.js";
 import { foreignHosts, hostsFileEntries, planExternal } from "./endpoints.js";
+import type { ChannelPeers } from "./history/records.js";
 import { clustersOf } from "./ordering/clusters.js";
 import type { Consensus } from "./ordering/consensus.js";
 import { planConsensus } from "./ordering/kinds.js";
@@ -18,7 +19,7 @@ import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } fro
 import { usesBrokers } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
 import { planPartners } from "./partners.js";
-import { type PeerMember, placePeers, planPeer } from "./peer.js";
+import { type PeerMember, placePeers, planPeer, withPaused } from "./peer.js";
 import { domainOf } from "./pki/issued.js";
 import { withLocalMsps } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
@@ -79,12 +80,20 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     dialled: consensus.orderersDialEachOther ? [] : orderers,
     overrides: addressOverrides(context, orderers, endpoints, planExternal(context, orderers).external),
   };
-  const peers = placed.map((peer) => planPeer(context, peer, placed, ordering, couchdbs.get(peer.name)));
+  const channels = planChannels(context, placed).map((one) => withPausedPeers(context, one, placed));
+  const known = new Map<string, ChannelPeers>([
+    ...(context.packages.channelPeers ?? []),
+    ...channels.map((one) => [one.name, one] as const),
+  ]);
+  const peers = placed.map((peer) => {
+    const planned = planPeer(context, peer, placed, ordering, couchdbs.get(peer.name));
+    const paused = [...known].flatMap(([name, one]) => (one.paused?.includes(peer.name) ? name : []));
+    return { ...planned, command: withPaused(planned.command, paused.sort()) };
+  });
   const inheritsAddresses =
     !usesBrokers(fabric.ordering) &&
     !fabric.ordering.endpoints &&
     context.packages.fabric?.form === "addresses";
-  const channels = planChannels(context, placed);
   const chaincodes = planChaincodeServices(context, channels, peers);
   const all = planOrganizations(context, orderers, placed);
   const organizations = all.filter(({ name }) => Object.hasOwn(fabric.organizations, name));
@@ -140,6 +149,22 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     },
   } satisfies NetworkPart;
   return withLocalMsps(part, part.own.fabric);
+}
+
+/** If a whole organisation leaves, its peers must endorse until the channel is updated. The orderers then reject them. */
+function withPausedPeers(
+  { packages }: FabricContext,
+  channel: PlannedChannel,
+  placed: readonly PeerOnServer[],
+): PlannedChannel {
+  const before = packages.channelPeers?.get(channel.name);
+  const ofMembers = placed
+    .filter(({ organization }) => channel.organizations.includes(organization))
+    .map(({ name }) => name);
+  const paused = (before?.peers ?? []).filter(
+    (name) => !channel.peers.includes(name) && (ofMembers.includes(name) || before?.paused?.includes(name)),
+  );
+  return paused.length > 0 ? { ...channel, paused } : channel;
 }
 
 function enrollmentsOf(

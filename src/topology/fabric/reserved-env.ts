@@ -19,6 +19,16 @@ const operations = {
   pattern: /^(CORE|ORDERER)_(OPERATIONS|METRICS=|METRICS_PROVIDER=)/,
   reason: "the gates and `status` read health and metrics from the operations endpoint",
 };
+const unplannedPort = "it opens an unauthenticated port that the plan and its firewall rules do not have";
+const profiler = {
+  pattern: /^(CORE_PEER|ORDERER_GENERAL)_PROFILE(=|_ENABLED=(?!false$))/,
+  reason: unplannedPort,
+};
+const messageSize = {
+  pattern: /^(CORE_PEER|ORDERER_GENERAL)_MAX(RECV|SEND)MSGSIZE=/,
+  reason: "every node must accept the blocks and the private data that the others send",
+  alternative: "fabric.ordering.batch.absoluteMaxBytes",
+};
 const listens = {
   reason: "the stack assigns addresses and ports",
   alternative: "the node's `server` and `port`",
@@ -32,6 +42,8 @@ export const peerEnv: readonly ReservedEnv[] = [
   logLevel,
   configurationFile,
   operations,
+  profiler,
+  messageSize,
   { pattern: /^CORE_PEER_(LISTEN|CHAINCODE|CHAINCODELISTEN)?ADDRESS(AUTODETECT)?=/, ...listens },
   {
     pattern: /^CORE_PEER_GOSSIP_(EXTERNAL)?ENDPOINT=/,
@@ -80,6 +92,8 @@ export const ordererEnv: readonly ReservedEnv[] = [
   logLevel,
   configurationFile,
   operations,
+  profiler,
+  messageSize,
   { pattern: /^ORDERER_GENERAL_(CLUSTER_)?LISTEN(ADDRESS|PORT)=/, ...listens },
   { pattern: /^ORDERER_GENERAL_(TLS|CLUSTER_(CLIENT|SERVER|ROOTCAS))/, reason: tls },
   { pattern: /^ORDERER_GENERAL_LOCALMSPID=/, reason: identity, alternative: "the organisation's `mspId`" },
@@ -113,6 +127,7 @@ export const javaServerEnv: readonly ReservedEnv[] = [
     pattern: /^\w*JAVA\w*=.*-Dzookeeper\./s,
     reason: "ZooKeeper's system properties control durability, TLS and the commands that the gates use",
   },
+  { pattern: /^\w*JAVA\w*=.*(jmxremote\.(rmi\.)?port|jdwp)/s, reason: unplannedPort },
   {
     pattern: /^(_JAVA_OPTIONS|CLASSPATH|JAVA_OPTS|\w*JVMFLAGS|JMX_?PORT|KAFKA_\w*OPTS)=/,
     reason: "the stack starts the JVM with its own command line",

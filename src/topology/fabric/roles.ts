@@ -52,7 +52,10 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     backup: "rebuilt",
     hostOnly: ["http"],
     dataPaths: () => ["/opt/couchdb/data"],
-    capabilities: switchesUser,
+    // CouchDB's documentation ("Backing up CouchDB") allows copying its append-only files while it runs.
+    temporaryFiles: ["/volumes/*/1/**/*.compact", "/volumes/*/1/**/*.compact.*", "/volumes/*/1/.delete"],
+    // The official image's tini stays root, and must signal CouchDB's user.
+    capabilities: [...switchesUser, "KILL"],
     // CouchDB replaces the password in this file with a hash.
     rewrites: ["/opt/couchdb/etc/local.d/docker.ini"],
     writes: ["/opt/couchdb/etc/local.d"],
@@ -62,6 +65,8 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
   peer: {
     title: "Peers",
     backup: "each member",
+    // Installed chaincodes are elsewhere. They hold the address of the peer's own chaincode servers.
+    seed: { data: "ledgersData", ledgers: "ledgersData/chains/chains" },
     showsOwner: true,
     callers: { grpc: ["peer", "clients"] },
     hostOnly: ["chaincode", "operations"],

@@ -9,6 +9,7 @@ import type { FabricVersion } from "./blocks/channel-groups.js";
 import type { Batch, ClientCas, PolicyOverrides } from "./blocks/index.js";
 import type { PartnerOrganization } from "./blocks/partners.js";
 import type { CertificateNames } from "./certificate-names.js";
+import type { ChannelPeers } from "./history/records.js";
 
 /** A host name or IP address with a port. */
 export interface Endpoint {
@@ -103,6 +104,7 @@ export interface PeerOnServer {
   /** The endpoint that service discovery reports, and that other organisations' peers connect to. */
   readonly published: Endpoint;
   readonly logLevel: string;
+  readonly dataDirectory?: string | undefined;
   readonly grpc: number;
   readonly chaincode: number;
   readonly operations: number;
@@ -149,6 +151,8 @@ export interface PlannedChannel {
   readonly addOrderers?: true;
   /** Services of the peers that join it. */
   readonly peers: readonly string[];
+  /** The peers that were taken off it. They keep its ledger, and receive no blocks. Absent if there are none. */
+  readonly paused?: readonly string[];
   /** Absent: the defaults of Fabric's sample configuration apply. */
   readonly agreement?: PolicyOverrides;
   readonly chaincodes: readonly PlannedChaincode[];
@@ -258,6 +262,8 @@ export interface EndpointHistory extends Partial<EndpointRecord> {
 declare module "../context.js" {
   interface Packages {
     readonly fabric?: EndpointHistory;
+    /** By channel, including those that the stack file no longer has. */
+    readonly channelPeers?: ReadonlyMap<string, ChannelPeers>;
     /** The public keys (PEM) of users' CSRs, by the path in the stack file. */
     readonly requestedKeys?: Readonly<Record<string, string>>;
     /** By their names in the stack file. */

@@ -55,7 +55,7 @@ export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNod
     env: {},
     hosts: {},
     volumes: [
-      node.dataDirectory === undefined ? ledger : inDirectory(ledger, node.dataDirectory),
+      inDirectory(ledger, node.dataDirectory),
       dataVolume(context, node.name, "log", `${nodeDirectory}/log`),
     ],
     files: [

@@ -22,7 +22,7 @@ export interface ReservedEnv {
  *   saved at different times could elect a leader that lacks committed blocks.
  * - `together`: all such services are stopped at once, because their data refers to each other.
  * - `with owner`: like `together`, but separately for each owner. Services without a volume are stopped too.
- * - `rebuilt`: the volumes are not saved, because their content is derived from other data.
+ * - `rebuilt`: the content is derived from other data. Only a sidecar's is saved, while its member is stopped.
  */
 export type BackupMethod = "each member" | "one member" | "together" | "with owner" | "rebuilt";
 
@@ -38,6 +38,15 @@ export interface RoleTraits {
   readonly dials?: readonly string[];
   /** Set if its software accepts only IP addresses as endpoints, so its server's address cannot be a DNS name. */
   readonly needsIpAddress?: true;
+  /** restic patterns of the files that a running sidecar creates and deletes by itself. It must only append to the others. */
+  readonly temporaryFiles?: readonly string[];
+  /** Set if a node can start from the backup of another node of its owner. Both paths are relative to its first volume. */
+  readonly seed?: {
+    /** The directory that holds nothing specific to one node. */
+    readonly data: string;
+    /** The directory that has a subdirectory for each ledger. */
+    readonly ledgers: string;
+  };
   /** Ports restricted to the local server, because they expose administration or data. */
   readonly hostOnly?: readonly string[];
   /**

@@ -52,6 +52,7 @@ export function whyDown(member: Member, health: Health): string {
   if (status !== "running")
     return `its container is ${status}${exitCode === undefined ? "" : `, exit code ${exitCode}`}${memory}`;
   if (response.expired) return `its certificate expired at ${response.expired}`;
+  if (response.replay) return response.replay;
   if (response.unprobed) return `could not be probed${problem}`;
   return health.rules.notReadyReason?.(member, health) ?? `is running but not ready${problem}${memory}`;
 }

@@ -30,6 +30,8 @@ export interface MemberProbeResult {
   readonly container: ContainerState;
   /** The reason the last probe failed. */
   readonly problem?: string;
+  /** Set while it rebuilds its databases from its own blocks. The text changes as long as that progresses. */
+  readonly replay?: string;
   /** Set if the member runs, but the probe failed before it reached the member, e.g. without a client certificate. */
   readonly unprobed?: true;
   /** Set if the member's certificate has expired (ISO 8601). The member counts as down, as new connections fail. */

@@ -116,6 +116,11 @@ export const commonAlarms = {
     cause: "the service is down, starting, overloaded, or missing a dependency",
     action: "run npx consortium logs SERVICE; if the service hangs, run npx consortium restart SERVICE",
   },
+  replaying: {
+    cause:
+      "the node is rebuilding its databases from its own blocks, and serves no client until it has finished",
+    action: "wait while the figures rise; see docs/guides/scale.md for the time that it takes",
+  },
   "backup-overdue": {
     cause:
       "the scheduled backup failed or did not run, or none was created since the set-up, a restore, or a change of keys or revocations",

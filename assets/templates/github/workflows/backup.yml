@@ -14,7 +14,8 @@ jobs:
       matrix:
         stack: ${{ fromJSON(vars.BACKUPS || '["none"]') }}
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
-    timeout-minutes: 170
+    # The work grows with the ledger. This is GitHub's maximum; its hosted runners end a job after 6 hours.
+    timeout-minutes: 7200
     environment: ${{ matrix.stack }}-backup
     # Separate from the group in up.yml, so that it cancels no pending update. The lease keeps the two apart.
     concurrency:

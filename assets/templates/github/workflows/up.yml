@@ -49,7 +49,8 @@ jobs:
       matrix:
         stack: ${{ fromJSON(vars.STACKS || '["none"]') }}
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
-    timeout-minutes: 150
+    # The work grows with the ledger. This is GitHub's maximum; its hosted runners end a job after 6 hours.
+    timeout-minutes: 7200
     environment: ${{ matrix.stack }}
     # Shared with teardown.yml, so that two runs never change a stack concurrently and no running job is cancelled.
     # GitHub keeps only the newest pending run per group, which includes the commits of the older ones.

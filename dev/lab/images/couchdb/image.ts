@@ -21,7 +21,7 @@ export function couchdbImage(version: keyof typeof builds): LabImage {
       return {
         config: {
           env: [searchPath],
-          entrypoint: ["/docker-entrypoint.sh"],
+          entrypoint: ["tini", "--", "/docker-entrypoint.sh"],
           command: ["/opt/couchdb/bin/couchdb"],
           volumes: ["/opt/couchdb/data"],
           ports: ["5984/tcp"],
@@ -29,7 +29,7 @@ export function couchdbImage(version: keyof typeof builds): LabImage {
         },
         layers: [
           await baseEntries({ couchdb: 5984 }),
-          (await debianParts(["libc6"], onLine)).entries,
+          (await debianParts(["libc6", "tini"], onLine)).entries,
           await packageEntries(version, onLine),
           [
             await fileEntry("/docker-entrypoint.sh", `${folder}/docker-entrypoint.sh`),

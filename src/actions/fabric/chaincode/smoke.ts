@@ -44,7 +44,7 @@ async function waitForSameHeight(
     const behind = Object.entries(heights).filter(([, height]) => height < goal);
     if (behind.length === 0 && goal > 0) return { done: goal };
     return {
-      observed: behind.map(([name, height]) => `${name} is at height ${height} of ${goal}`).join(", "),
+      observed: behind.map(([name, height]) => `${name} is at height ${height} of ${goal}`).join("; "),
     };
   });
 }

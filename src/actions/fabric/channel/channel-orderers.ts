@@ -3,6 +3,8 @@ import type { common } from "@hyperledger/fabric-protos";
 import { shortReason } from "../../../runtime/exchange.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import type { Runtime } from "../../../runtime/runtime.js";
+import { blockLimitRefusal } from "../../../topology/fabric/blocks/batch.js";
+import { readBlock } from "../../../topology/fabric/blocks/block.js";
 import { oversizedGroups } from "../../../topology/fabric/blocks/changes/partner-warnings.js";
 import type { UpdateProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
 import { reviewProposal, updateProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
@@ -23,9 +25,10 @@ import {
 } from "../../../topology/fabric/blocks/index.js";
 import { admissible, decidesConsentersOf } from "../../../topology/fabric/blocks/partners.js";
 import { refersTo } from "../../../topology/fabric/endpoints.js";
+import { channelHeight, membershipObstacles } from "../../../topology/fabric/ordering/membership-change.js";
 import { isByzantine } from "../../../topology/fabric/ordering/traits.js";
 import type { Refusal } from "../chaincode/actions.js";
-import { channelClients, type OrdererClient } from "../orderer-client.js";
+import { channelClients, OrdererClient } from "../orderer-client.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "../specs.js";
 import { ChannelReader, trustOf } from "./channel-reader.js";
 import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
@@ -40,6 +43,9 @@ import { isTransientRejection } from "./through-orderers.js";
 
 /** How long to wait for an accepted update to appear in a block before resending it to the next orderer. */
 const resendMs = 5000;
+
+/** An orderer has caught up if it has the height that the channel had at most this long ago. A follower polls every 10 s. */
+const lagSeconds = 30;
 
 /** The orderers rejected an update because its block would exceed `absoluteMaxBytes` (Fabric, sizefilter.go). */
 export class ConfigTooLargeError extends Error {}
@@ -136,7 +142,14 @@ export class ChannelOrderers {
       );
       return behind.length === 0
         ? { done: true }
-        : { observed: behind.map(({ orderer, state }) => `${orderer.name} is ${state?.status}`).join(", ") };
+        : {
+            observed: behind
+              .map(
+                ({ orderer, state }) =>
+                  `${orderer.name} is ${state?.status}, at height ${state?.height} of ${Math.max(...heights.filter(Number.isFinite))}`,
+              )
+              .join("; "),
+          };
     });
   }
 
@@ -214,7 +227,10 @@ export class ChannelOrderers {
 
   /** Returns the update for a change, and its signers. @throws Error if it would lock admins out or lacks a signer */
   authorize(present: common.ConfigGroup, { what, to }: ChannelChange) {
-    const decision = authorizeUpdate(this.#channel, present, to, this.#secrets);
+    const tooSmall = blockLimitRefusal(present, to);
+    const decision = tooSmall
+      ? { refused: tooSmall }
+      : authorizeUpdate(this.#channel, present, to, this.#secrets);
     if ("refused" in decision) throw new Error(`${this.#channel}: ${what}. ${decision.refused}`);
     return decision;
   }
@@ -227,18 +243,19 @@ export class ChannelOrderers {
     const { what, consenter } = change;
     const { envelope } = await this.sign(config, change);
     await this.submit(config, what, envelope);
+    this.#deadline.renew();
     if (consenter !== undefined) this.#added.push(consenter);
     for (const added of this.#added) await this.#untilFollowing(added);
   }
 
   /** Returns a change with all the signatures that it needs. @throws like {@link change} */
   async sign(config: common.Config, change: ChannelChange): Promise<UpdateProposal> {
-    const { what, consenter } = change;
+    const { what } = change;
     const present = config.getChannelGroup();
     if (!present) throw new Error(`the configuration of ${this.#channel} is empty`);
     if (change.leaving) this.reader.requireProven(decidesConsentersOf(present, change.leaving));
     const { update, signers, needsOthers } = this.authorize(present, change);
-    if (consenter !== undefined) await this.#untilCaughtUp(consenter);
+    await this.#untilCaughtUp(present, change);
     const signatures = signers.map((admin) => configSignature(update, admin, randomBytes(24)));
     let proposal = updateProposal(updateEnvelope(update, signatures));
     if (needsOthers) {
@@ -316,7 +333,7 @@ export class ChannelOrderers {
       const { state, problem } = await this.#stateAt(orderer);
       if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
       // The orderer can deadlock here: hyperledger/fabric#4201.
-      const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock while catching up, so use 2.5.6 or later";
+      const known = "if the height does not rise on Fabric 2.5.0 to 2.5.2, use 2.5.6 or later";
       return { observed: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
     });
   }
@@ -327,14 +344,53 @@ export class ChannelOrderers {
     return orderer;
   }
 
-  async #untilCaughtUp(address: string): Promise<void> {
-    const orderer = this.#ordererAt(address);
-    await pollUntil(this.#deadline, `${orderer.name} to replicate ${this.#channel}`, async () => {
-      const { state, problem } = await this.#stateAt(orderer);
-      return state?.status === "active"
-        ? { done: true }
-        : { observed: problem ?? `${state?.status ?? "absent"}, at height ${state?.height ?? 0}` };
+  /** If a change affects who votes, waits until the new consenter set has the ledger. */
+  async #untilCaughtUp(present: common.ConfigGroup, { to, consenter }: ChannelChange): Promise<void> {
+    const membership = membershipIn(to);
+    if (!membership || membership !== membershipIn(present)) return;
+    const next = membership.of(to);
+    if (consenter === undefined && next.length === membership.of(present).length) return;
+    const joining = consenter === undefined ? undefined : this.#ordererAt(consenter).name;
+    const voters = this.#orderers.filter((orderer) => next.some((one) => refersTo(one, orderer)));
+    const relays = channelClients({ orderers: [], relays: this.#relays }, this.#secrets, this.#runtime);
+    let [goal, validity] = [0, new Deadline(0)];
+    await pollUntil(this.#deadline, `the next consenters of ${this.#channel} to catch up`, async () => {
+      const own = await Promise.all(
+        voters.map(async (one) => ({ name: one.name, height: await this.#heightOf(one).catch(shortReason) })),
+      );
+      if (validity.left === 0) {
+        const relayed = await Promise.all(
+          relays.map((client) => this.#deliveredHeight(client).catch(shortReason)),
+        );
+        const heights = [
+          ...own.filter(({ name }) => name !== joining).map(({ height }) => height),
+          ...relayed,
+        ];
+        const known = heights.filter((one) => typeof one === "number");
+        if (known.length === 0 && heights.length > 0) return { observed: heights.join("; ") };
+        [goal, validity] = [channelHeight(known), new Deadline(lagSeconds)];
+      }
+      const obstacles = membershipObstacles(
+        { type: consensusTypeIn(to).getType(), size: next.length, own, joining },
+        goal,
+      );
+      return obstacles.length === 0 ? { done: true } : { observed: obstacles.join("; ") };
     });
+  }
+
+  /** Only the admin port reports the height of a follower. */
+  async #heightOf(orderer: ChannelOrderer): Promise<number> {
+    if (!orderer.admin || !this.#secrets.clients[orderer.organization])
+      return this.#deliveredHeight(new OrdererClient(orderer, this.#secrets.sender, this.#runtime));
+    const state = await this.#adminPortOf(orderer).channel(this.#channel);
+    if (!state || state.status === "failed") throw new Error(state?.status ?? "has not joined the channel");
+    return state.height;
+  }
+
+  async #deliveredHeight(client: OrdererClient): Promise<number> {
+    const newest = await client.block(this.#channel, "newest");
+    if (newest instanceof Uint8Array) return readBlock(newest).number + 1;
+    throw new Error(newest.status);
   }
 
   async #stateAt(

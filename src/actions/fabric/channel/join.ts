@@ -1,5 +1,4 @@
-import { Deadline, pollUntil, sleep } from "../../../runtime/poll.js";
-import { logProgress } from "../../../runtime/scope.js";
+import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import { readBlock } from "../../../topology/fabric/blocks/index.js";
 import { joinAction } from "../chaincode/actions.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
@@ -46,21 +45,19 @@ async function catchUp(
   goal: number,
 ): Promise<number> {
   const what = `${target.node.name} to reach height ${goal} of ${channel}`;
-  for (let reached = 0; ; await sleep(1000)) {
-    reached = await pollUntil(new Deadline(client.deadline.seconds), what, async () => {
-      const height = (await queryPeerHeight(client, target, channel)) ?? 0;
-      return height > reached
-        ? { done: height }
-        : {
-            observed:
-              height > 0
-                ? `height ${height}`
-                : `it lacks the block that admitted its organisation; check that it reaches the orderers (${client.logsHint(target.node)}). If their CA or addresses have changed, accept a new invitation. FORBIDDEN in the log means that the admission was withdrawn`,
-          };
-    });
-    if (reached >= goal) return reached;
-    logProgress(`waiting for ${what}: height ${reached}`);
-  }
+  const reached = await pollUntil(new Deadline(client.adminContext.deadlineSeconds), what, async () => {
+    const height = (await queryPeerHeight(client, target, channel)) ?? 0;
+    return height >= goal
+      ? { done: height }
+      : {
+          observed:
+            height > 0
+              ? `height ${height} of ${goal}`
+              : `it lacks the block that admitted its organisation; check that it reaches the orderers (${client.logsHint(target.node)}). If their CA or addresses have changed, accept a new invitation. FORBIDDEN in the log means that the admission was withdrawn`,
+        };
+  });
+  client.deadline.renew();
+  return reached;
 }
 
 /** Returns the hash of one of the peer's blocks, or undefined when it has not joined. */

@@ -35,14 +35,47 @@ export async function queryPeer(
   service: ServiceHandle,
   member: GateMember,
 ): Promise<MemberResponse<PeerResponse>> {
+  let isListening = false;
   try {
-    await probeTls(await service.dial(member.server.address, member.port), "h2");
+    const socket = await service.dial(member.server.address, member.port);
+    isListening = true;
+    await probeTls(socket, "h2");
   } catch (error) {
-    return { ...unreachableResponse, problem: shortReason(error) };
+    const replay =
+      isListening && !member.quiet && (await queryReplay(service, member).catch(() => undefined));
+    return { ...unreachableResponse, problem: shortReason(error), ...(replay && { replay }) };
   }
   return queryFabricNode(service, member, (metrics) => ({
     peersKnown: byLabel(metrics, "gossip_membership_total_peers_known", "channel"),
   }));
+}
+
+/** A peer has no metric for a replay. It logs every 1,000th block at the level info, so its reads are the finer measure. */
+async function queryReplay(service: ServiceHandle, member: GateMember): Promise<string | undefined> {
+  const node = await queryFabricNode(service, member, (metrics) => ({
+    isStarting: !/^grpc_comm_conn_opened/m.test(metrics),
+  }));
+  if (!("isStarting" in node && node.isStarting)) return undefined;
+  const [log, io] = await Promise.all([
+    service.searchLog("Recommitt", { tail: 50_000 }),
+    service.run(["cat", "/proc/1/io"]),
+  ]);
+  return describeReplay(log, Number(/^rchar: (\d+)/m.exec(io.stdout)?.[1] ?? 0));
+}
+
+/** Reads are counted in such steps, which the probes of an idle peer do not reach within a gate's deadline. */
+const readStepMiB = 8;
+
+/** Describes a starting peer's replay from its log (kvledger/kv_ledger.go) and the bytes that it has read. */
+export function describeReplay(log: string, readBytes: number): string | undefined {
+  const passes = log.split("Recommitting lost blocks");
+  const pass = passes.at(-1) ?? "";
+  const [, first, last] = /^ - firstBlockNum=(\d+), lastBlockNum=(\d+)/.exec(pass) ?? [];
+  const readMiB = Math.floor(readBytes / 1024 ** 2 / readStepMiB) * readStepMiB;
+  if (last === undefined || pass.includes("Recommitted lost blocks"))
+    return readMiB > 0 ? `is opening its ledgers, and has read ${readMiB} MiB` : undefined;
+  const at = [...pass.matchAll(/Recommitting block \[(\d+)\]/g)].at(-1)?.[1] ?? first;
+  return `is replaying its blocks (pass ${passes.length - 1}): height ${at} of ${Number(last) + 1}, and has read ${readMiB} MiB`;
 }
 
 /** Checks that a node's client port accepts connections, and parses its heights and, with `read`, other metrics. Never throws. */

@@ -2,7 +2,7 @@ import { copyVolume, dockerVolume } from "../../../actions/copy-volume.js";
 import { tlsExpiry } from "../../../actions/gates/client-port.js";
 import { gateMember, serverOf } from "../../../actions/gates/member.js";
 import { inParallel } from "../../../runtime/in-parallel.js";
-import { limits } from "../../../runtime/limits.js";
+import { noLimit } from "../../../runtime/limits.js";
 import { asHost } from "../../../runtime/pod.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import { stateChange } from "../../../topology/fabric/migration/changes.js";
@@ -88,12 +88,7 @@ async function runOnOrderingVolumes(
         const volumes = services
           .filter((service) => service.server === server.name)
           .flatMap((service) => service.volumes.map(({ name }) => name));
-        const printed = await context.connections.runAsRoot(
-          server,
-          what,
-          script(volumes),
-          limits.transferSeconds,
-        );
+        const printed = await context.connections.runAsRoot(server, what, script(volumes), noLimit);
         return [server.name, printed] as const;
       }),
   );
@@ -174,11 +169,14 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
         const behind = joined.filter(
           ({ peer, channel }) => (heights[peer]?.[channel] ?? 0) < (goal[channel] ?? 0),
         );
-        const names = behind.map(({ peer, channel }) => `${peer} in ${channel}`);
+        const names = behind.map(
+          ({ peer, channel }) =>
+            `${peer} in ${channel}: height ${heights[peer]?.[channel] ?? 0} of ${goal[channel]}`,
+        );
         return names.length === 0
           ? { done: true }
           : {
-              observed: `behind: ${names.join(", ")}. To rebuild a peer after the migration, pass --accept unread-ledger:PEER`,
+              observed: `${names.join("; ")}. To rebuild a peer after the migration, pass --accept unread-ledger:PEER`,
             };
       },
     );

@@ -19,6 +19,7 @@ import { hasFabric } from "../../../topology/fabric/types.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 import { wavesOf } from "../../../topology/waves.js";
 import { cancelRestarts } from "../../backup/backup-records.js";
+import { stageCopies } from "../../backup/stage-copies.js";
 import { quorumWithClient } from "../../command-context.js";
 import { UsageError } from "../../errors.js";
 import type { Operation, OperationPhase } from "../../operation.js";
@@ -90,6 +91,7 @@ export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
       async run() {
         await cancelRestarts(context, quorum.members);
         await stopWaves(wavesOf(plan, quorum.members), context);
+        await stageCopies(stackRef, context, from, rebuilt);
         await copySurvivor(recovery, connections);
         // `pulumi up` does not wait for a leader between the members that it creates.
         await Promise.all(volumes.orderers.map(async (one) => (await runtime.to(one)).remove(one.name)));

@@ -1,4 +1,4 @@
-import { orderer } from "@hyperledger/fabric-protos";
+import { type common, orderer } from "@hyperledger/fabric-protos";
 import { goDuration } from "../../formats/go-duration.js";
 import { create, type Message } from "./message.js";
 
@@ -17,4 +17,17 @@ export function batchValues(batch: Batch): Record<string, Message> {
     BatchSize: create(orderer.BatchSize, { maxMessageCount, absoluteMaxBytes, preferredMaxBytes }),
     BatchTimeout: create(orderer.BatchTimeout, { timeout: goDuration(timeoutMs) }),
   };
+}
+
+/** Returns why `absoluteMaxBytes` must not be lowered. A configuration transaction holds the configuration and the update. */
+export function blockLimitRefusal(present: common.ConfigGroup, to: common.ConfigGroup): string | undefined {
+  const [before = 0, after = 0] = [present, to].map((root) => {
+    const value = root.getGroupsMap().get("Orderer")?.getValuesMap().get("BatchSize");
+    return value && orderer.BatchSize.deserializeBinary(value.getValue_asU8()).getAbsoluteMaxBytes();
+  });
+  if (after >= before) return undefined;
+  const needed = 2 * to.serializeBinary().length;
+  return after >= needed
+    ? undefined
+    : `With ${after} bytes, the orderers could reject every later update. Set ordering.batch.absoluteMaxBytes to at least ${needed} bytes`;
 }

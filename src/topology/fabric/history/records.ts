@@ -51,6 +51,10 @@ export const channelRecord = {
         members: z.record(z.string(), z.string()),
         /** Absent only in a preview. */
         participants: participants.optional(),
+        /** Every peer that it has ever listed. */
+        peers: names.optional(),
+        /** Those of them that were taken off it. */
+        paused: names.optional(),
       })
       .optional(),
     removed,
@@ -126,4 +130,12 @@ export function deployedIn<Value>(
   return new Map(
     [...records].flatMap(([subject, one]) => (one.applied && !one.removed ? [[subject, one.applied]] : [])),
   );
+}
+
+/** The peers in a channel's record. */
+export type ChannelPeers = Partial<Readonly<Record<"peers" | "paused", readonly string[] | undefined>>>;
+
+/** Returns the recorded peers by channel. */
+export function channelPeersIn(state: State): ReadonlyMap<string, ChannelPeers> {
+  return new Map([...readRecords(state, channelRecord)].map(([name, { applied = {} }]) => [name, applied]));
 }

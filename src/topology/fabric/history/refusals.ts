@@ -14,7 +14,7 @@ export const fabricChange = {
   id: "fabric-change",
   severity: "error",
   holds:
-    "an update must not downgrade Fabric, remove or reorder brokers, delete the keys that must sign it, or contradict a committed chaincode definition",
+    "an update must not downgrade Fabric, remove or reorder brokers, exchange all peers of an organisation in a channel, move more than one ledger, delete the keys that must sign it, or contradict a committed chaincode definition",
   source: "Fabric docs, upgrade.rst and chaincode_lifecycle.md; hyperledger/fabric#3022",
 } as const satisfies RuleDescription;
 
@@ -34,6 +34,7 @@ export function fabricRefusals(fabric: FabricPlan, status: FabricStatus): Findin
       return planned.includes(name) ? channelRefusals(name, before, plannedFacts(fabric, name), signers) : [];
     }),
     ...definitionRefusals(fabric, status),
+    ...exchangedPeers(fabric, status),
   ];
   return findings.filter((one) => findings.find(({ path }) => path === one.path) === one);
 }
@@ -162,5 +163,24 @@ function definitionRefusals({ channels }: FabricPlan, status: FabricStatus): Fin
       remedy:
         "correct the definition. If a newer one than that of the last completed update is committed on the channel, first run pulumi up with it",
     };
+  });
+}
+
+/** A peer is paused before others join, and they can fetch private data only from a running peer. */
+function exchangedPeers({ channels, organizations }: FabricPlan, status: FabricStatus): Finding[] {
+  return channels.flatMap((channel) => {
+    const { peers = [], paused = [] } = status.channels.get(channel.name)?.applied ?? {};
+    return organizations.flatMap(({ name, peers: own }) => {
+      const serving = own.filter((one) => peers.includes(one) && !paused.includes(one));
+      if (serving.length === 0 || !serving.every((one) => channel.paused?.includes(one))) return [];
+      return {
+        ...error,
+        path: formatPath(["fabric", "channels", channel.name, "peers", name]),
+        message: `no peer of ${name} would have the channel's ledger and private data`,
+        found: own.filter((one) => channel.peers.includes(one)).join(", "),
+        allowed: `a list with one of ${serving.join(", ")}`,
+        remedy: "add the new peer and run pulumi up, then take the old one off the channel",
+      };
+    });
   });
 }

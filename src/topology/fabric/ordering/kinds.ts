@@ -1,3 +1,4 @@
+import { sizeLimits } from "../../../config/fabric/size-limits.js";
 import type { FabricContext } from "../context.js";
 import { material, publicFile } from "../material.js";
 import type { BftPlan, RaftPlan } from "../types.js";
@@ -54,6 +55,8 @@ function planEmbeddedConsensus(
       return {
         env: {
           ORDERER_CHANNELPARTICIPATION_ENABLED: "true",
+          // With the default of 1 MB, no orderer could join a channel whose configuration has outgrown that.
+          ORDERER_CHANNELPARTICIPATION_MAXREQUESTBODYSIZE: `${sizeLimits.message / 1024 ** 2} MB`,
           ...env(data),
           ORDERER_ADMIN_TLS_ENABLED: "true",
           ORDERER_ADMIN_TLS_PRIVATEKEY: `${directory}/tls/server.key`,

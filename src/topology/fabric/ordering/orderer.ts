@@ -1,4 +1,4 @@
-import { containerOf, dataVolume, limitsOf } from "../../context.js";
+import { containerOf, dataVolume, inDirectory, limitsOf } from "../../context.js";
 import type { PlannedFile, PlannedService } from "../../model/service.js";
 import { nodeName } from "../../names.js";
 import { secondaryPort } from "../../ports.js";
@@ -42,7 +42,7 @@ function planOrderer(
   context: FabricContext,
   consensus: Consensus,
   organization: WrittenOrganization,
-  { name: short, server, port, logLevel }: WrittenNode,
+  { name: short, server, port, logLevel, dataDirectory }: WrittenNode,
 ): OrdererMember {
   const { placement } = context;
   const name = nodeName(short, organization.domain);
@@ -84,7 +84,12 @@ function planOrderer(
       ...part.lastEnv,
     },
     ...nameResolution(context, [{ name, server }, ...consensus.dialled]),
-    volumes: [dataVolume(context, name, "ledger", data, { mspId: organization.mspId, ...consensus.frozen })],
+    volumes: [
+      inDirectory(
+        dataVolume(context, name, "ledger", data, { mspId: organization.mspId, ...consensus.frozen }),
+        dataDirectory,
+      ),
+    ],
     files: [
       ...nodeFiles(directory, organization.name, name),
       ...(consensus.systemChannel ? [genesisFile] : []),

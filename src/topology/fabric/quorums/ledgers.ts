@@ -226,7 +226,7 @@ function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerRespo
     if (joined.some((name) => heightOf(name) >= height)) return [];
     // If no other peer is in the channel and none is down, the organisation is removing its last peer from the channel.
     return [
-      ...joined.map((member) => ({ member, condition: `lags at height ${heightOf(member)}` })),
+      ...joined.map((member) => ({ member, condition: `lags at height ${heightOf(member)} of ${height}` })),
       ...downMembers(quorum, health),
     ].map(({ member, condition }) => ({
       member,

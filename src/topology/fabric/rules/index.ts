@@ -34,7 +34,7 @@ import {
 import { bftQuorum, consensusVersion, consenterSurplus, ordererCount, ordererNames } from "./orderers.js";
 import { invitationUsable, partnerRules } from "./partners.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
-import { explicitPortRequired, sharedServer } from "./placement.js";
+import { dataDirectoryOnCluster, explicitPortRequired, sharedServer } from "./placement.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
 import type { FabricStack } from "./stack.js";
 
@@ -44,6 +44,7 @@ const stackRules: readonly Rule<FabricStack>[] = [
   consenterSurplus,
   sharedServer,
   explicitPortRequired,
+  dataDirectoryOnCluster,
   imageVersion,
   editionLimit,
   certificateLifetime,

@@ -64,3 +64,21 @@ export const sharedServer: Rule<FabricStack> = {
     });
   },
 };
+
+export const dataDirectoryOnCluster: Rule<FabricStack> = {
+  id: "data-directory",
+  severity: "error",
+  holds: "`dataDirectory` applies only to servers",
+  source: "project rule: a pod's data is in a PersistentVolumeClaim",
+  check: ({ cluster, fabric }, at) =>
+    placementsOf(fabric).flatMap(({ path, dataDirectory }) =>
+      cluster && dataDirectory !== undefined
+        ? at([...path, "dataDirectory"], {
+            message: "a pod cannot use a server's directory",
+            found: dataDirectory,
+            allowed: "nothing",
+            remedy: "remove the key. For more space, raise cluster.disks",
+          })
+        : [],
+    ),
+};

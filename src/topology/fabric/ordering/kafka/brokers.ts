@@ -1,3 +1,4 @@
+import { sizeLimits } from "../../../../config/fabric/size-limits.js";
 import { containerOf, dataVolume, limitsOf } from "../../../context.js";
 import type { PlannedService } from "../../../model/service.js";
 import { sortedEntries } from "../../../names.js";
@@ -17,9 +18,6 @@ export interface KafkaMember extends PlannedService {
   readonly memberId: number;
   readonly clientPort: number;
 }
-
-/** Allowance for message headers on top of the largest block (Fabric docs, kafka.rst: 1 MiB is enough). */
-const headerBytes = 1024 ** 2;
 
 /** The garbage collector settings that Kafka's documentation recommends ("Java Version"). */
 const gcOptions = [
@@ -57,7 +55,7 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
   // Kafka cannot spread replicas over racks if only some brokers name a rack.
   const everyBrokerHasZone = brokers.every((b) => zoneOf(b.server) !== undefined);
   const hosts = placement.hostEntries([...zookeeper, ...brokers]);
-  const messageMaxBytes = String(batch.absoluteMaxBytes + headerBytes);
+  const messageMaxBytes = String(batch.absoluteMaxBytes + sizeLimits.headers);
 
   const tls = usesMessagingTls(context.tier, context.fabric.ordering);
   const names = brokers.map(({ name }) => name);

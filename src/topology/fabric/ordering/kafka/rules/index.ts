@@ -1,5 +1,6 @@
 import { BlockList, isIP, isIPv6 } from "node:net";
 import type { KafkaOrderingSettings } from "../../../../../config/fabric/ordering.js";
+import { sizeLimits } from "../../../../../config/fabric/size-limits.js";
 import type { Finding } from "../../../../../config/findings.js";
 import { formatSize } from "../../../../../config/units.js";
 import { heapMiBOf } from "../../../../overrides.js";
@@ -160,7 +161,7 @@ export const kafkaHeap: Rule<KafkaStack> = {
       ...Object.entries(ordering.kafka).map(([name, own]) => heapMiBOf(stack, { name, role: "kafka" }, own)),
     );
     const { absoluteMaxBytes } = ordering.batch;
-    if ((absoluteMaxBytes + MiB) * messagesInHeap <= heapMiB * MiB) return [];
+    if ((absoluteMaxBytes + sizeLimits.headers) * messagesInHeap <= heapMiB * MiB) return [];
     return at(["fabric", "ordering", "batch", "absoluteMaxBytes"], {
       message: "a few concurrent blocks of this size would exhaust a broker's heap",
       found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB`,

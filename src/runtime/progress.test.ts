@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatDuration } from "./duration.js";
+import { formatDuration } from "./progress.js";
 
 test.each([
   { seconds: 0, text: "0s" },
