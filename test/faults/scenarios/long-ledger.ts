@@ -29,7 +29,8 @@ async function fill(testEnv: TestEnvironment, count: number, bytes: number): Pro
       `value-${bytes}-${index % 500}`,
       String(bytes),
     ]);
-    const { code } = await (await endorsed.submit()).getStatus();
+    await endorsed.submit();
+    const code = await peer.commitStatus("mychannel", endorsed.getTransactionId());
     if (code !== 0) throw new Error(`value ${index} has the validation code ${code}`);
   }).finally(() => peer.close());
 }
@@ -83,8 +84,8 @@ function peerSteps({ testEnv, findings }: ScenarioContext): Steps {
     async "move of a peer"() {
       await onHost("s3", "mkdir -p /mnt/disk2");
       await apply(testEnv, (config) =>
-        Object.assign(organizationOf(config, "Org5").peers, {
-          foo27: { server: "s3", dataDirectory: "/mnt/disk2" },
+        Object.assign(organizationOf(config, "Org5"), {
+          peers: { bar: "s4", foo27: { server: "s3", dataDirectory: "/mnt/disk2" } },
         }),
       );
       await onHost("s3", "ls /mnt/disk2/*/ledgersData/chains/chains/mychannel /mnt/disk2/*/shards");

@@ -1,8 +1,10 @@
 /** A run of each operation on a {@link FakeStack}. */
+
 import { expect, vi } from "vitest";
 import { currentMode } from "../../../components/journal.js";
 import * as copies from "../../../src/actions/copy-volume.js";
 import * as startChecks from "../../../src/actions/fabric/ledger/start-check.js";
+import * as storedNodes from "../../../src/actions/fabric/ledger/stored-nodes.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import { backupOperation } from "../../../src/operations/backup/create.js";
 import { pruneOperation } from "../../../src/operations/backup/prune.js";
@@ -15,6 +17,7 @@ import { migrateOperation } from "../../../src/operations/fabric/migration/migra
 import * as migration from "../../../src/operations/fabric/migration/run.js";
 import * as recovery from "../../../src/operations/fabric/recovery/assess.js";
 import { recoverQuorumOperation } from "../../../src/operations/fabric/recovery/run.js";
+import { unjoinOperation } from "../../../src/operations/fabric/unjoin.js";
 import * as labelled from "../../../src/operations/inspect/labelled.js";
 import type { Operation } from "../../../src/operations/operation.js";
 import { hibernateOperation, wakeOperation } from "../../../src/operations/power/hibernation.js";
@@ -30,6 +33,7 @@ import * as target from "../../../src/operations/target.js";
 import type { TargetOperations } from "../../../src/operations/target-operations.js";
 import * as ssh from "../../../src/runtime/ssh/index.js";
 import { storedCommand, storedJournal } from "../../../src/state/testing.js";
+import * as records from "../../../src/topology/fabric/history/records.js";
 import type { Phase } from "../../../src/topology/fabric/migration/phases.js";
 import type { PlannedService } from "../../../src/topology/model/service.js";
 import { shortName } from "./effects.js";
@@ -101,7 +105,32 @@ function allowMigration(stack: FakeStack): void {
     );
 }
 
+/** peer1 was taken off the channel `audit`, and retains 5 blocks. */
+export const unjoinExample = {
+  line: "channel unjoin audit peer1.org1.example.com",
+  operation: unjoinOperation,
+  input: {
+    ...stacks.raft,
+    fabric: {
+      ...stacks.raft.fabric,
+      channels: {
+        ...stacks.raft.fabric.channels,
+        audit: { organizations: ["Org1"], peers: { Org1: ["peer0"] } },
+      },
+    },
+  },
+  given(stack) {
+    const name = "peer1.org1.example.com";
+    vi.spyOn(records, "channelPeersIn").mockReturnValue(new Map([["audit", { peers: [name] }]]));
+    vi.spyOn(storedNodes, "readNodes").mockResolvedValue([
+      { name, ledgers: new Map([["audit", { height: 5 }]]) },
+    ] as never);
+    stack.nodes.get(name).heights = { trade: 10 };
+  },
+} satisfies Example;
+
 export const examples: readonly Example[] = [
+  unjoinExample,
   {
     line: "start",
     operation: startOperation,

@@ -8,7 +8,7 @@ import { keyTexts, newPrivateKey } from "../../../../dev/providers/tls/keys.js";
 import type { ServiceHandle } from "../../../runtime/runtime.js";
 import { quorum } from "../../gates/testing.js";
 import type { GateMember } from "../../specs.js";
-import { queryPeer } from "./ledger.js";
+import { describeReplay, queryPeer } from "./ledger.js";
 
 afterEach(() => {
   vi.useRealTimers();
@@ -74,3 +74,23 @@ test("a peer counts as serving and reports its heights once it completes the TLS
   server.close();
   expect(response).toEqual({ serves: true, heights: { mychannel: 310 }, peersKnown: {} });
 });
+
+const replayStart = "Recommitting lost blocks - firstBlockNum=20, lastBlockNum=4999, recoverables=[]\n";
+
+test.each([
+  { log: "", readMiB: 1, text: undefined },
+  { log: "", readMiB: 20, text: "is opening its ledgers, and has read 16 MiB" },
+  {
+    log: replayStart,
+    readMiB: 1,
+    text: "is replaying its blocks (pass 1): height 20 of 5000, and has read 0 MiB",
+  },
+  { log: `${replayStart}Recommitted lost blocks`, readMiB: 1, text: undefined },
+  {
+    log: `${replayStart}Recommitting block [4000]\n${replayStart}Recommitting block [1000]`,
+    readMiB: 8,
+    text: "is replaying its blocks (pass 2): height 1000 of 5000, and has read 8 MiB",
+  },
+])("a starting peer $text", ({ log, readMiB, text }) =>
+  expect(describeReplay(log, readMiB * 1024 ** 2)).toBe(text),
+);
