@@ -47,6 +47,7 @@ export class GatewayPeer {
       {
         "grpc.ssl_target_name_override": node.name,
         "grpc.default_authority": node.name,
+        "grpc.max_receive_message_length": -1,
         // Reconnect quickly to a recovered peer. gRPC's default backoff grows to two minutes.
         "grpc.initial_reconnect_backoff_ms": 500,
         "grpc.max_reconnect_backoff_ms": 2_000,
