@@ -44,6 +44,7 @@ services:
       ORDERER_ADMIN_TLS_ENABLED: "true"
       ORDERER_ADMIN_TLS_PRIVATEKEY: /etc/hyperledger/orderer/tls/server.key
       ORDERER_CHANNELPARTICIPATION_ENABLED: "true"
+      ORDERER_CHANNELPARTICIPATION_MAXREQUESTBODYSIZE: 100 MB
       ORDERER_CONSENSUS_WALDIR: /var/hyperledger/production/orderer/smartbft/wal
       ORDERER_FILELEDGER_LOCATION: /var/hyperledger/production/orderer
       ORDERER_GENERAL_LISTENADDRESS: 10.231.0.12

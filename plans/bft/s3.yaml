@@ -48,6 +48,7 @@ services:
       ORDERER_ADMIN_TLS_ENABLED: "true"
       ORDERER_ADMIN_TLS_PRIVATEKEY: /etc/hyperledger/orderer/tls/server.key
       ORDERER_CHANNELPARTICIPATION_ENABLED: "true"
+      ORDERER_CHANNELPARTICIPATION_MAXREQUESTBODYSIZE: 100 MB
       ORDERER_CONSENSUS_WALDIR: /var/hyperledger/production/orderer/smartbft/wal
       ORDERER_FILELEDGER_LOCATION: /var/hyperledger/production/orderer
       ORDERER_GENERAL_LISTENADDRESS: 10.231.0.13
@@ -89,6 +90,10 @@ services:
     role: peer
     image: .cache/images/fabric-3.1/fabric-peer.tar
     command:
+      - sh
+      - -c
+      - set -e; d=/var/hyperledger/production/ledgersData; paused='  '; change() { [ ! -d $d/chains/chains/$c ] || peer node $1 -c $c; }; for c in $(ls $d/paused 2>/dev/null); do case $paused in *" $c "*) ;; *) rm -f $d/paused/$c/done; change resume; rmdir $d/paused/$c ;; esac; done; for c in $paused; do [ -e $d/paused/$c/done ] || { mkdir -p $d/paused/$c; change pause; touch $d/paused/$c/done; }; done; exec "$@"
+      - sh
       - peer
       - node
       - start

@@ -27,6 +27,10 @@ services:
     role: peer
     image: .cache/images/fabric-peer.tar
     command:
+      - sh
+      - -c
+      - set -e; d=/var/hyperledger/production/ledgersData; paused='  '; change() { [ ! -d $d/chains/chains/$c ] || peer node $1 -c $c; }; for c in $(ls $d/paused 2>/dev/null); do case $paused in *" $c "*) ;; *) rm -f $d/paused/$c/done; change resume; rmdir $d/paused/$c ;; esac; done; for c in $paused; do [ -e $d/paused/$c/done ] || { mkdir -p $d/paused/$c; change pause; touch $d/paused/$c/done; }; done; exec "$@"
+      - sh
       - peer
       - node
       - start

@@ -3,7 +3,6 @@ import { ConnectionPool } from "../runtime/connection-pool.js";
 import { withRuntime } from "../runtime/create-runtime.js";
 import type { Host } from "../runtime/host.js";
 import { noLimit } from "../runtime/limits.js";
-import { asHost } from "../runtime/pod.js";
 import { logWarning } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { quote } from "../runtime/ssh/quote.js";
@@ -16,18 +15,18 @@ import { waitUntilStoppable } from "./gates/quorum-check.js";
 import { stopIfPresent } from "./gates/stop-member.js";
 import { volumeState } from "./records/bootstrap-marker.js";
 import { createUpLease, withLease } from "./records/lease.js";
-import type { GateMember, GateQuorum } from "./specs.js";
+import type { GateQuorum } from "./specs.js";
 
 /** Creates a ledger's directory. Its parent must exist, which detects a mistyped mount point. */
 export async function createDirectory(
-  { name, server }: Pick<GateMember, "name" | "server">,
+  { name, server }: { readonly name: string; readonly server: Host },
   directory: string | undefined,
   connections: ConnectionPool,
 ): Promise<void> {
   if (directory === undefined) return;
   const parent = dirname(directory);
   const script = `if [ -d ${quote(parent)} ]; then mkdir -p -m 0700 ${quote(directory)}; else echo missing; fi`;
-  if ((await connections.runAsRoot(asHost(server), `creating ${directory}`, script)).trim() === "") return;
+  if ((await connections.runAsRoot(server, `creating ${directory}`, script)).trim() === "") return;
   throw new Error(
     `the dataDirectory of ${name}, ${parent}, is not a directory on ${server.name}. No node was changed.\n` +
       "Next: mount the disk there or correct the path, then run pulumi up again.",

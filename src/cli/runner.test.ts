@@ -3,8 +3,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "commander";
-import { afterEach, assert, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, assert, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { issue } from "../../dev/lab/stubs/testing/certificates.js";
+import * as storedNodes from "../actions/fabric/ledger/stored-nodes.js";
 import { newChain, storedNetwork } from "../actions/fabric/testing/stored-network.js";
 import { readRecordScript } from "../actions/records/server-record.js";
 import type { StackInput } from "../config/schema.js";
@@ -19,6 +20,7 @@ import {
 } from "../topology/fabric/blocks/index.js";
 import { bundleText, invitationText } from "../topology/fabric/blocks/testing/bundles.js";
 import { organization, origin, raftChannel } from "../topology/fabric/blocks/testing/network.js";
+import * as fabricRecords from "../topology/fabric/history/records.js";
 import { connectionProfile } from "../topology/fabric/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
@@ -317,6 +319,22 @@ function loseRaftQuorum(): void {
   stubs.open = async ({ name }) => (name === "orderer0.example.com" ? shellOf("o0") : undefined);
 }
 
+/** Takes foo27 off the channel, whose ledger it still has. */
+function pausePeer(): void {
+  const [stack, peer] = [referenceStack(), "foo27.org5.example.com"];
+  Object.assign(stack.fabric.channels?.mychannel ?? {}, { peers: { Org5: ["bar"] } });
+  writeStack(stack);
+  const spies = [
+    vi.spyOn(fabricRecords, "channelPeersIn").mockReturnValue(new Map([["mychannel", { peers: [peer] }]])),
+    vi
+      .spyOn(storedNodes, "readNodes")
+      .mockResolvedValue([{ name: peer, ledgers: new Map([["mychannel", { height: 5 }]]) }] as never),
+  ];
+  onTestFinished(() => {
+    for (const spy of spies) spy.mockRestore();
+  });
+}
+
 /** Adds backup settings, and a repository with one backup. */
 function enableBackups(): void {
   const backup = { repository: "s3:https://s3.example.com/ledger", password: "0123456789abcdef" };
@@ -447,6 +465,12 @@ const mutating: Record<string, Example> = {
   exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
   restart: { args: chaincode, shows: chaincode, prompts: true },
   stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
+  "channel unjoin": {
+    args: "mychannel foo27.org5.example.com --accept=data-loss",
+    shows: "state and private data of mychannel",
+    prompts: true,
+    given: pausePeer,
+  },
   start: { args: "kafka1", shows: "to be started: kafka1" },
   hibernate: { args: "--accept=unread-ledger", shows: "there are no heights to record", prompts: true },
   wake: { args: "", shows: "stack dev: start zookeeper1", given: hibernate },
@@ -694,7 +718,7 @@ describe("the help", () => {
   test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
     expect(events).toContain(
-      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  org export\n  org import\n  channel invite\n  channel accept\n  channel remove\n  proposal sign\n  proposal submit\n  restart\n",
+      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  org export\n  org import\n  channel invite\n  channel accept\n  channel remove\n  channel unjoin\n  proposal sign\n  proposal submit\n  restart\n",
     );
   });
 });

@@ -180,6 +180,9 @@ describe("rules", () => {
 
   test.each([
     ["peer", "FABRIC_LOGGING_SPEC=debug", "`logLevel`"],
+    ["peer", "CORE_PEER_PROFILE_ENABLED=true", "unauthenticated port"],
+    ["kafka", "JAVA_TOOL_OPTIONS=-Dcom.sun.management.jmxremote.port=9999", "unauthenticated port"],
+    ["orderer", "ORDERER_GENERAL_MAXRECVMSGSIZE=4096", "absoluteMaxBytes"],
     ["peer", "CORE_PEER_FILESYSTEMPATH=/tmp", "without its ledger"],
     ["peer", "CORE_LEDGER_STATE_STATEDATABASE=CouchDB", "`stateDatabase`"],
     ["peer", "CORE_LEDGER_STATE_COUCHDBCONFIG_PASSWORD=[secret]", "`stateDatabase`"],

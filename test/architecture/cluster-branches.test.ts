@@ -53,6 +53,7 @@ const otherReferences = {
   "src/actions/fisco/move.ts": 3,
   "src/actions/fisco/prepare.ts": 2,
   // And the inputs of other actions that run only on servers.
+  "components/fabric/data-directories.ts": 1,
   "components/monitoring/monitoring.ts": 1,
   "components/service/data-guard.ts": 1,
   "components/wefe/federation.ts": 3,

@@ -33,6 +33,7 @@ const bounds: readonly Bound[] = [
   ["dev", `${ordering}.options.maxInflightBlocks`, 1, 0],
   ["dev", `${ordering}.options.snapshotIntervalSize`, "4294967295B", "4GiB"],
   // sampleconfig/configtx.yaml
+  ["dev", `${ordering}.batch.absoluteMaxBytes`, "1MiB", "1048575B"],
   ["dev", `${ordering}.batch.absoluteMaxBytes`, "49MiB", "51380225B"],
   ["kafka", `${ordering}.batch.absoluteMaxBytes`, "49MiB", "51380225B"],
   ["dev", `${ordering}.batch.preferredMaxBytes`, "10MiB", "10485761B"],

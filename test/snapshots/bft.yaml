@@ -36,9 +36,9 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
-  orderers-healthy: 93af6aa285147026
-  peers-Org1-healthy: b047bc59f96805e1
-  peers-Org5-healthy: 9cc210e232e2e108
+  orderers-healthy: e2202e9d641d0178
+  peers-Org1-healthy: b1e2b6034ee15fd6
+  peers-Org5-healthy: 18580ca835daa559
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 59b7cad628f11a38
   foo27.org5.example.com-in-sync: 37df4c771bc9f60c
@@ -48,11 +48,11 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: 815f6c9064d1be1d
+  preflight: 5d6e689a24d670cb
 consortium:gate:Ready:
-  orderers-ready: 2549dac5dad6937f
-  peers-Org1-ready: c8c005ef623c0f6f
-  peers-Org5-ready: f3a23accb5eacf7c
+  orderers-ready: a9bc9aae108c1dac
+  peers-Org1-ready: 67af50e5ad5f2d43
+  peers-Org5-ready: 66f8e894d904f695
 consortium:gate:Registry:
   images-registry-ready: 8daf8f7e6acac977
 consortium:gate:Service:
@@ -75,16 +75,16 @@ consortium:server:HostsFile:
   s3-hosts: f930ed465a4869a7
   s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: 81b9e349cd38cf33 spec addcbb1bbb62a368
-  bft-foo27.org5.example.com: 0d57592c92ea57bb spec 277d853c7715adcf
+  bft-bar.org5.example.com: 6b16eaa14b1f665f spec a1de50f9e05f9094
+  bft-foo27.org5.example.com: 568df6a1a8efeb36 spec 1e7b2250c2f3fca3
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
-  bft-orderer0.example.com: 5e718d378e7576d5 spec b3b5347c4c5eab46
-  bft-orderer1.example.com: 79a034ceca45055a spec be80515765cd362d
-  bft-orderer2.example.com: 897d4415f3f3b68e spec 05fc63ddc03f30d5
-  bft-orderer3.example.com: 9e1995b0e5620ff5 spec 819d95764e4c8a2d
-  bft-peer0.org1.example.com: 7593660620bbe665 spec 3d9c26a772763059
+  bft-orderer0.example.com: 35d2c15d2c0dce00 spec 72cb529cef809114
+  bft-orderer1.example.com: 797e891b132f7d70 spec cca9bf64585fe332
+  bft-orderer2.example.com: 59f36ee59f3c735b spec 2b2ccf9a9605eee3
+  bft-orderer3.example.com: 91327cd5156fad03 spec 3b3a0fdb594a56d7
+  bft-peer0.org1.example.com: 5ff634f4cb5e052e spec 4bd58089a6de2cb2
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461
@@ -114,7 +114,7 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: c969c32fe4bfcc7e
   fabric-orderer-endpoints: 949b5346afb9f980
-  mychannel-channel-status: 0c569170230a15ec
+  mychannel-channel-status: 718b80397364e85b
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: e556df73144e76a2

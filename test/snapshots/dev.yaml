@@ -35,9 +35,9 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: 86fb006c2afcb255
 consortium:gate:Healthy:
-  orderers-healthy: 75701edeca837bda
-  peers-Org1-healthy: c8f2ce60699e859b
-  peers-Org5-healthy: 0d62d05230727e34
+  orderers-healthy: 502f7483a3bd0d40
+  peers-Org1-healthy: 7842da759fb22873
+  peers-Org5-healthy: e373d46386822a8b
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: e8ac34b7aa1dfccd
   foo27.org5.example.com-in-sync: 72148dd30e1b2872
@@ -46,11 +46,11 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: e04213af6814b4c3
   peer0.org1.example.com-in-sync: 514e7002170aa5e3
 consortium:gate:Preflight:
-  preflight: 86a1f8668a17df57
+  preflight: ea4f5b90074f3717
 consortium:gate:Ready:
-  orderers-ready: dc20712a82f7869b
-  peers-Org1-ready: b2f6cb7819f716df
-  peers-Org5-ready: a4b3ebfcfb1515cd
+  orderers-ready: bf7cc31fc6ab92f9
+  peers-Org1-ready: da88d69881655dcc
+  peers-Org5-ready: d4a2752174b3c42e
 consortium:gate:Registry:
   images-registry-ready: 6a85ef0cac3bbaec
 consortium:gate:Service:
@@ -73,15 +73,15 @@ consortium:server:HostsFile:
   s3-hosts: fb6f9e72dc7132a1
   s4-hosts: ef3d15a791a58d35
 docker:index/container:Container:
-  dev-bar.org5.example.com: d648ba5a432cec78 spec 4ce0dce3cfa567dc
-  dev-foo27.org5.example.com: b1009520b919b863 spec fddbfd8460ce9d0a
+  dev-bar.org5.example.com: 72fc0fbc7b7a2358 spec 42b67ab6f33107bc
+  dev-foo27.org5.example.com: fff597af358a08f8 spec 103e373c35d25eba
   dev-mycc-23664-mychannel-bar.org5.example.com: c422ddaea6d4f9e4 spec 24cb23911b867b5a
   dev-mycc-23664-mychannel-foo27.org5.example.com: 8e1e17dcb115be3b spec d2ffdd514a18d367
   dev-mycc-23664-mychannel-peer0.org1.example.com: a8d1282c345a6d31 spec 1efc4ea07b756ead
-  dev-orderer0.example.com: 833a787131846fcc spec 0184da8da77e25cc
-  dev-orderer1.example.com: c95012499b5fe1ee spec fde12671829d9f9d
-  dev-orderer2.example.com: bd13e4c78d127338 spec c5528e33a9e101fb
-  dev-peer0.org1.example.com: 37f8b8fd510900b4 spec 8b7077279d69ff9e
+  dev-orderer0.example.com: 92368b9a36e00592 spec 629e0efea423e52d
+  dev-orderer1.example.com: 2241a60ff700ef63 spec c50f56e3f9828eb0
+  dev-orderer2.example.com: a6dc3cd64c2c4404 spec 4fe84b9fdb779231
+  dev-peer0.org1.example.com: 25ba6690fe1d7873 spec 0ed9fcd5b8602985
   dev-registry: a3bf7acea3e3ff4e spec b9d8a181f90f7624
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff
@@ -109,7 +109,7 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 1e15e31d886747ed
-  mychannel-channel-status: 651b9806e681ca6a
+  mychannel-channel-status: 98560a6f53ca31ba
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: a710c7327d432f46

@@ -47,8 +47,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: b1efbec1458dfc1d
   orderers-healthy: 9f7cbd41579442fe
-  peers-Org1-healthy: f35adb47c890d3ae
-  peers-Org5-healthy: 54b9875de861e049
+  peers-Org1-healthy: 7e7d6093ee5b1486
+  peers-Org5-healthy: de751bcc36253527
   zookeeper-healthy: c4373c778be252ce
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
@@ -65,12 +65,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: f877574abd9b400a
   zookeeper3-in-sync: 209fcabe45a21a11
 consortium:gate:Preflight:
-  preflight: c96fef21acdba67d
+  preflight: 4c890f8a69ce30bd
 consortium:gate:Ready:
   kafka-ready: 27aa7868f637abc6
   orderers-ready: f3a5cbd4fca0e8b2
-  peers-Org1-ready: 6e84461bfd5de127
-  peers-Org5-ready: 201366c3d873a1ff
+  peers-Org1-ready: 7bc1cee94ecf9430
+  peers-Org5-ready: 84353773eeb8d6b6
   zookeeper-ready: b071fdd956c8e601
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
@@ -89,8 +89,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: e12d4667bb7a2f3d
 docker:index/container:Container:
-  kafka-bar.org5.example.com: 7d59c3154c2fd0fb spec da5942a7148a91b8
-  kafka-foo27.org5.example.com: 51b93f357629ddaa spec f8dc065af6e39c29
+  kafka-bar.org5.example.com: dab9122f79f873a0 spec 2dc36c806b256181
+  kafka-foo27.org5.example.com: a9087daa1c55875b spec 2c9e0b8e126aa75f
   kafka-kafka1: 9849b7d6c756f6b0 spec 533ca91f9740e569
   kafka-kafka2: eadc83df2043e6c5 spec 821203d0e16349ca
   kafka-kafka3: e425cb77c1fbf846 spec f5f372d14a1f93d4
@@ -101,7 +101,7 @@ docker:index/container:Container:
   kafka-orderer0.example.com: 7d2cbe6419fa95fa spec 090b96c79c35cce7
   kafka-orderer1.example.com: 664ffa522f878639 spec d2a9d77f38ad94db
   kafka-orderer2.example.com: 46297bae22b84820 spec 348ebe82d89f52b3
-  kafka-peer0.org1.example.com: 0aa03a2bf4442f5e spec a4eb99468be7ee54
+  kafka-peer0.org1.example.com: c7dd1f8552ee023d spec 1affdcc3dcbc32ef
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
   kafka-zookeeper1: 7cdc855b2c5cf244 spec 4aeeb4cf404e2322
   kafka-zookeeper2: a67ede66bcc5936e spec dbc23c50a7026157
@@ -149,14 +149,14 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: ed87423b295fab03
+  mychannel-channel-status: 584fdac7520a04cd
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
   status-format: c65c7d9b27dd4045
-  system-channel-channel-status: e451b9090a54731b
+  system-channel-channel-status: 42a22dd4f8b0d986
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c
   b2-docker: 021d5e763d984f03

@@ -31,11 +31,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: e2c84625e6fe362a
+  preflight: 5c0a8773b4541d92
 consortium:gate:Healthy:
-  orderers-healthy: a4c8d2a441086383
-  peers-Org1-healthy: 3ad91113b4f61aaa
-  peers-Org5-healthy: 60ffac298c0cad47
+  orderers-healthy: 434fbf433766150d
+  peers-Org1-healthy: 1ecc449e71b2010b
+  peers-Org5-healthy: 251bf7d146987ac6
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -44,9 +44,9 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: 6e085a397a550312
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
-  orderers-ready: d428db4c43cdfdb0
-  peers-Org1-ready: 44232a718168fd5c
-  peers-Org5-ready: 6bf6c6ad50b1228b
+  orderers-ready: 5b68b9ec5a040383
+  peers-Org1-ready: 731f0949ffefe898
+  peers-Org5-ready: e21075687a68866b
 consortium:gate:Service:
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
@@ -58,23 +58,23 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 4aea911d66a47280
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 962e5f7bae9ba661
-  foo27.org5.example.com-pod: cbc5b324c2a8856e
-  orderer0.example.com-pod: dc5454bb61544575
-  orderer1.example.com-pod: 85590daa2f134d9b
-  orderer2.example.com-pod: cebf6148e9cacabf
-  peer0.org1.example.com-pod: bc2065be7624f801
+  bar.org5.example.com-pod: 0343a023330accd3
+  foo27.org5.example.com-pod: aae6ecc62a7ca500
+  orderer0.example.com-pod: d29be9325cc3c90d
+  orderer1.example.com-pod: 5c0956b6c8773872
+  orderer2.example.com-pod: 2c70f964a48ac899
+  peer0.org1.example.com-pod: b55ebae783a145d9
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: d9e8bf7b16255563
-  foo27-org5-example-com: b983ce2e0cded009
-  orderer0-example-com: 497620bc908e3720
-  orderer1-example-com: cf9e29462ff3a03d
-  orderer2-example-com: f1ee351f2d9019fa
-  peer0-org1-example-com: 1a6bbf278da1432d
+  bar-org5-example-com: 19df691aaf24c1ea
+  foo27-org5-example-com: 3f0c8e62ff3ee79e
+  orderer0-example-com: 00bab557ec7a583c
+  orderer1-example-com: 1634fd2df925cdd7
+  orderer2-example-com: 379c9dec3a7c3b3c
+  peer0-org1-example-com: 7156853f7c388cf6
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -124,7 +124,7 @@ kubernetes:policy/v1:PodDisruptionBudget:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 33d8bbd209c74a7a
-  mychannel-channel-status: 87deba61a1f35734
+  mychannel-channel-status: 471f37936a88da93
   mychannel/mycc-chaincode-status: 81e4e52460e173cc
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: aa906d9540166dff
@@ -134,13 +134,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 917d6669a720bb6d
+  bar-org5-example-com-revision: 88ee74f1a0d9c5a4
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 2a742b7b47b1a9e3
-  orderer0-example-com-revision: 8214662bf32f3e35
-  orderer1-example-com-revision: 38dea363b2c094c6
-  orderer2-example-com-revision: ac55e4413d2fd446
-  peer0-org1-example-com-revision: d2f6329f36c44fa6
+  foo27-org5-example-com-revision: 14510a29f559d067
+  orderer0-example-com-revision: e11beb4e523b6cfe
+  orderer1-example-com-revision: 495451ff6bed3766
+  orderer2-example-com-revision: a24e196db6be3fe5
+  peer0-org1-example-com-revision: 5f70451c1771559a
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

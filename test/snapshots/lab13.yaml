@@ -58,8 +58,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 590992b34a4c8f13
   orderers-healthy: 8fcdb866436f0118
-  peers-Org1-healthy: 4854792b72653844
-  peers-Org5-healthy: b178486cea7b040b
+  peers-Org1-healthy: e0b15a73c882b195
+  peers-Org5-healthy: 4432c0d806ea0fe5
   zookeeper-healthy: c1867ad145e27b36
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 7c654a23834baa68
@@ -76,12 +76,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: 1e2d7f6c4b955137
+  preflight: acc769770d291a92
 consortium:gate:Ready:
   kafka-ready: b8964d701ef51690
   orderers-ready: da7fdc914961704a
-  peers-Org1-ready: 33f023a3a0d09fc1
-  peers-Org5-ready: 5f1e7884ee520519
+  peers-Org1-ready: 17e5bb661fb7b157
+  peers-Org5-ready: 72f2fd914153592d
   zookeeper-ready: c76bb44c315ab365
 consortium:gate:Registry:
   images-registry-ready: 491bcb5c3088a686
@@ -100,8 +100,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 879c789858352df1
 docker:index/container:Container:
-  lab13-bar.org5.example.com: 4bf822df49316778 spec fcd1c4f23a81abb9
-  lab13-foo27.org5.example.com: c34aaf7a8c79e747 spec b0f9fd3dbccf16fc
+  lab13-bar.org5.example.com: a62955ad2c4938ba spec 2e5fc00bc7a1bf84
+  lab13-foo27.org5.example.com: 9bee375117b905a6 spec 9c32604f4f6bff41
   lab13-kafka1: acb31eee3e1df763 spec 7d8c2f20e9952ab9
   lab13-kafka2: 98261c9a96ef089f spec c6bc7d1f9822f70e
   lab13-kafka3: 8c64276592e89916 spec 451e1db7677a6693
@@ -112,7 +112,7 @@ docker:index/container:Container:
   lab13-orderer0.example.com: ef03e0a898c06209 spec 92a2396fe99042ae
   lab13-orderer1.example.com: 7c1592c4ef89d44e spec 010266ef76089382
   lab13-orderer2.example.com: 86e5a6ace5dcf73b spec 5fffbcc6d63b3a86
-  lab13-peer0.org1.example.com: 7ec14b75b3b999b1 spec 74b0d20cceeb4a75
+  lab13-peer0.org1.example.com: 306a691b8242e230 spec b75a25b03ea27550
   lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
   lab13-zookeeper1: 2dece93f8dca13fc spec d8314ee10b140f7f
   lab13-zookeeper2: ac4e1fbb6a4d06b3 spec 010aa134a4c375f1
@@ -160,14 +160,14 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: e043da932be7fd95
+  mychannel-channel-status: 5f50b8a62e53e050
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
   status-format: c65c7d9b27dd4045
-  system-channel-channel-status: ba874b420363d687
+  system-channel-channel-status: d2f3894e937847dd
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9
   k2-docker: 564561d28261cd15

@@ -58,8 +58,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 396d445f5e883b5d
   orderers-healthy: 4124ffb35479374a
-  peers-Org1-healthy: b58ec33c2eb1fa60
-  peers-Org5-healthy: 7b949dc446f6bb48
+  peers-Org1-healthy: 440b5d47ec365d78
+  peers-Org5-healthy: 11adda0d94439ac5
   zookeeper-healthy: 04d0864728dc962a
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
@@ -76,12 +76,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: dcdca304036fafec
+  preflight: 5e71a0390f42eba5
 consortium:gate:Ready:
   kafka-ready: be8ff6d5725cca27
   orderers-ready: c2b1499a87c32755
-  peers-Org1-ready: 9e2ef4ca3185f3c2
-  peers-Org5-ready: 8924315c98c7b4a5
+  peers-Org1-ready: 3bb51ab5bda7c1a6
+  peers-Org5-ready: efcae0b4de592811
   zookeeper-ready: da39419597112f72
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
@@ -98,8 +98,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: ef6803d8d7f293ac
 docker:index/container:Container:
-  prod-bar.org5.example.com: c068cb1c3272b8ac spec d8539897275a5365
-  prod-foo27.org5.example.com: d2c160cef7b6f87f spec 35f08d23dd1e781f
+  prod-bar.org5.example.com: 579b7ed308b12116 spec f9e4ecd27740f563
+  prod-foo27.org5.example.com: 1a63fabad2278ee9 spec 3eef0c68b5f767fb
   prod-kafka1: 18cb373a8f77db7a spec 506fcbb644b60d9a
   prod-kafka2: 009702b41186328e spec 7f2e710bfe9c1a8d
   prod-kafka3: 29e460dc01160c79 spec 46dfea4e123642d3
@@ -110,7 +110,7 @@ docker:index/container:Container:
   prod-orderer0.example.com: c13c079c083f3427 spec 72d4f6949fbecf94
   prod-orderer1.example.com: 50b9b50282f5f8e0 spec 1394df903f52e58e
   prod-orderer2.example.com: a6bc70103af8eb7a spec 37ffc096d09e0924
-  prod-peer0.org1.example.com: 065c1b94a6cdfd0f spec 0eede3067f8ef3ec
+  prod-peer0.org1.example.com: 36b7684dcc1b5be8 spec a84e470261aa808f
   prod-zookeeper1: d5808e08e9de2777 spec 20cd769d5ee718b9
   prod-zookeeper2: ebde489145412f91 spec 48318f999f5af006
   prod-zookeeper3: f45cb95d57a6b13f spec 692a9a6d0cca913f
@@ -155,14 +155,14 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: 093727d4999dc7b2
+  mychannel-channel-status: d9d757bf6bbfb5cd
   mychannel/mycc-chaincode-status: 6b17b4b29b43001a
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
   status-format: c65c7d9b27dd4045
-  system-channel-channel-status: 2c13aaf13703c1ec
+  system-channel-channel-status: bc21ce8809ad46d8
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe
   k2-docker: e5e17e9cd782b547

@@ -35,9 +35,9 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: 231ee4ba80b4ebb7
 consortium:gate:Healthy:
-  orderers-healthy: 8ae9b96ce13e1d37
-  peers-Org1-healthy: e34c88217ad1bf9e
-  peers-Org5-healthy: 195f1b7a8e7dd018
+  orderers-healthy: 1a536abc0eefe12c
+  peers-Org1-healthy: ffe9041e8634f117
+  peers-Org5-healthy: 67699674bc60c7da
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 77c1e3950a200662
   foo27.org5.example.com-in-sync: ed87cda3f038742e
@@ -46,11 +46,11 @@ consortium:gate:InSync:
   orderer1.example.com-in-sync: 500af7dad54f7a28
   peer0.org1.example.com-in-sync: 0298d7504dba449a
 consortium:gate:Preflight:
-  preflight: 8e2e90e13fd7b48e
+  preflight: ad5b5348d8e816a4
 consortium:gate:Ready:
-  orderers-ready: 49ab16a46165d71e
-  peers-Org1-ready: 022543d10af32111
-  peers-Org5-ready: 97599ecab424c664
+  orderers-ready: 6c0367f159652fff
+  peers-Org1-ready: 7da9a64a92153813
+  peers-Org5-ready: d4b4d3ed0e0ed8b6
 consortium:gate:Registry:
   images-registry-ready: 246b73195ecbd004
 consortium:gate:Service:
@@ -68,15 +68,15 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 50a971d3d5b3478c
 docker:index/container:Container:
-  raft-orgs-bar.org5.example.com: fd87cc747b04a7f9 spec 12a9fe43ece07fa2
-  raft-orgs-foo27.org5.example.com: cfc6fa1a370d6c04 spec 9638a84e8b2c0c6c
+  raft-orgs-bar.org5.example.com: 869efe6392267d5f spec fd077f7b2435e40e
+  raft-orgs-foo27.org5.example.com: 72cdd28d7faf00b4 spec c36e26e5bb3e3763
   raft-orgs-mycc-23664-mychannel-bar.org5.example.com: aae7464ae3a4f8ae spec 4b716f4d5de4e55b
   raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: c2893aca6cb01bbe spec b9ee9076b537b5ee
   raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 8864d1b02b56ec6b spec bd0795b22afaf151
-  raft-orgs-orderer0.example.com: 9a3ab27f0c0cdeaf spec aa463bb13035b1b5
-  raft-orgs-orderer0.org1.example.com: 56464488eb380a4b spec c8b8924df61e6469
-  raft-orgs-orderer1.example.com: 740ba368137eb38f spec d32d9d40fc40ffb3
-  raft-orgs-peer0.org1.example.com: 00b33fb0874b3c50 spec 9e71d2218463df85
+  raft-orgs-orderer0.example.com: 697c786c998835a1 spec 984316a3c86f9ae4
+  raft-orgs-orderer0.org1.example.com: 330163b946f83ca2 spec 42ec01be3831d5e6
+  raft-orgs-orderer1.example.com: 7a231aa3dbabe1a6 spec 9b71df49740d9fbe
+  raft-orgs-peer0.org1.example.com: 34f01e2044a93df2 spec 749f52e4c9e4543e
   raft-orgs-registry: beb76c172177d668 spec 87ef9df8ef6ad143
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976
@@ -104,7 +104,7 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: f21c54928562aa30
   fabric-orderer-endpoints: 766a87b303aa8fc5
-  mychannel-channel-status: 9118e0a28b8460e6
+  mychannel-channel-status: 4b39bf58b5c32c30
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: d9438f9db7575cbd

@@ -162,6 +162,8 @@ StatefulSet:
           value: /etc/hyperledger/orderer/tls/server.key
         - name: ORDERER_CHANNELPARTICIPATION_ENABLED
           value: "true"
+        - name: ORDERER_CHANNELPARTICIPATION_MAXREQUESTBODYSIZE
+          value: 100 MB
         - name: ORDERER_CONSENSUS_SNAPDIR
           value: /var/hyperledger/production/orderer/etcdraft/snapshot
         - name: ORDERER_CONSENSUS_WALDIR

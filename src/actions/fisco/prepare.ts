@@ -52,7 +52,12 @@ export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly so
             requireVersion(one, sources[one.name]?.image ?? "", chain.version, connections),
           ),
         );
-      for (const member of reachable) await createDirectory(member, directories[member.name], connections);
+      for (const member of reachable)
+        await createDirectory(
+          { ...member, server: asHost(member.server) },
+          directories[member.name],
+          connections,
+        );
       const withUpLease = (work: () => Promise<unknown>) =>
         withLease(createUpLease(quorum), connections, "give back", work);
       // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.

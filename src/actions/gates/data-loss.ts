@@ -1,10 +1,11 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { isPod } from "../../runtime/pod.js";
+import type { Runtime } from "../../runtime/runtime.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 import type { Action } from "../action.js";
 import { volumeState } from "../records/bootstrap-marker.js";
 import type { DataLossCheckSpec, GateMember, GuardedVolumes } from "../specs.js";
+import { runContainerAction } from "./container-action.js";
 
 /** Checks that a server's services still have their data. See {@link DataLossCheckSpec}. */
 export const dataLossCheck: Action<DataLossCheckSpec> = {
@@ -25,20 +26,16 @@ export const dataLossCheck: Action<DataLossCheckSpec> = {
  */
 export async function refuseRecreatedVolumes(
   { name, container, server, volumes }: Pick<GateMember, "name" | "container" | "server" | "volumes">,
-  connections: ConnectionPool,
+  runtime: Runtime,
   remedy: (volume: string) => string,
 ): Promise<void> {
-  // A pod's init container checks its volumes.
-  if (isPod(server) || volumes.length === 0) return;
-  const script = `lost=$(docker volume inspect --format '{{if not .Labels}}{{.Name}}{{end}}' ${volumes.map(quote).join(" ")})
-[ -z "$lost" ] || docker stop ${quote(container)} >/dev/null
-echo "$lost"`;
-  const printed = await connections.runAsRoot(server, "checking the data volumes", script);
-  const lost = volumes.find((one) => printed.split("\n").includes(one));
-  if (lost)
-    throw new Error(
-      `${lost} was deleted while ${name} was replaced, so ${name} started without its data, and was stopped.\nNext: ${remedy(lost)}`,
-    );
+  if (volumes.length === 0) return;
+  const [lost] = (await (await runtime.to({ container, server })).unlabelledVolumes?.(volumes)) ?? [];
+  if (!lost) return;
+  await runContainerAction("stop", { name, container, server, stopSeconds: 30 }, runtime);
+  throw new Error(
+    `${lost} was deleted while ${name} was replaced, so ${name} started without its data, and was stopped.\nNext: ${remedy(lost)}`,
+  );
 }
 
 /** A volume that held data and is now absent or empty. */

@@ -25,7 +25,7 @@ export const inSync: Action<InSyncSpec, GateSecrets, { readonly container: strin
       for (const own of quorum.members.filter(({ name }) => name === member))
         await refuseRecreatedVolumes(
           own,
-          connections,
+          runtime,
           () => `npx consortium replace ${member} --with-data --stack ${quorum.stack}`,
         );
       const back = { quorum, member, after: plannedAfter(quorum, member, spec.order) };

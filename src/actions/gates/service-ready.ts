@@ -11,7 +11,7 @@ export const serviceReady: Action<ServiceReadySpec> = {
     withRuntime(async (runtime, connections) => {
       await refuseRecreatedVolumes(
         { ...spec, volumes: spec.data?.volumes ?? [] },
-        connections,
+        runtime,
         (volume) =>
           `${platformOf(spec.server).removalCommand(spec.container, volume)}, then pulumi up --refresh`,
       );

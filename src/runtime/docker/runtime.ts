@@ -111,6 +111,18 @@ function dockerServiceHandle(connection: Connection, container: string, server: 
     logs: (range, mode, signal) => dockerLogs(connection, container, range, mode, signal),
     auxiliaryContainers: (role) => listAuxiliaryContainers(connection, container, role),
     lastLines: () => lastLogLines(connection, container),
+    async unlabelledVolumes(names) {
+      const command = commandLine([
+        "docker",
+        "volume",
+        "inspect",
+        "--format",
+        "{{if not .Labels}}{{.Name}}{{end}}",
+        ...names,
+      ]);
+      const printed = outputOf(container, "inspecting its volumes", await connection.exec(command));
+      return names.filter((name) => printed.split("\n").includes(name));
+    },
     async searchLog(words, { tail } = {}) {
       const since = `"$(docker inspect --format '{{.State.StartedAt}}' ${quote(container)})"`;
       const last = tail === undefined ? "" : ` --tail ${tail}`;

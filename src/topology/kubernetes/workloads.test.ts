@@ -28,7 +28,7 @@ test("CouchDB runs as a sidecar of its peer and mounts none of the peer's keys",
   ]);
   expect(initContainers[2]).toMatchObject({ restartPolicy: "Always" });
   expect(JSON.stringify(initContainers)).not.toContain("etc_hyperledger");
-  expect(containers[0]?.args?.[2]).toContain("=$$(cat ");
+  expect(containers[0]?.args?.at(-1)).toContain("=$$(cat ");
 });
 
 test.each([

@@ -110,7 +110,7 @@ test("keys and passwords are shown by name, and public files by their hash", () 
   const files = text.split("\n").filter((line) => /^ {6}\/\S+: 0\d{3} /.test(line));
   expect(files.map((line) => line.trim())).toEqual([
     // printf '[chttpd]\nbind_address = …' | sha256sum
-    "/opt/couchdb/etc/local.d/10-consortium.ini: 0644 sha256:ec3da5f9889a05d9c2bdd6c6a41e0aac1d83b61a0cee6da0990ffc531dbd9281",
+    "/opt/couchdb/etc/local.d/10-consortium.ini: 0644 sha256:6ad2239f2cd6ca79b2f0e2310cdf7741c5c57365de459134d245363d3b45d5bc",
     "/opt/couchdb/etc/local.d/docker.ini: 0600 secret:couchdb/peer0.org1.example.com/admins",
     "/etc/hyperledger/peer/couchdb-password: 0600 secret:couchdb/peer0.org1.example.com/password",
     "/etc/hyperledger/peer/msp/cacerts/ca.pem: 0644 certificate:Org1/ca",

@@ -13,6 +13,7 @@ afterEach(() => vi.restoreAllMocks());
 function joinPeer(height: () => number, orderedHeight: () => number) {
   const client = {
     deadline: new Deadline(1),
+    adminContext: { deadlineSeconds: 1 },
     reader: () => ({ genesisBlock: async () => genesisBlock(raftChannel, origin) }),
     orderedHeight: async () => orderedHeight(),
     async queryWithRetry(_target: unknown, call: ChaincodeCall) {

@@ -75,7 +75,7 @@ test.each([
     "the other peers lag",
     peer([]),
     [lagging, lagging],
-    "lags at height 4, so old may hold the only copy of private data",
+    "lags at height 4 of 5, so old may hold the only copy of private data",
   ],
   [
     "the other peer of its channel may be the stopped one",

@@ -1,12 +1,15 @@
 import { expect, test } from "vitest";
 import { fabricWith, pathsOf } from "../../rules/testing/stack.js";
+import { blockLimitRefusal } from "../blocks/batch.js";
+import { channelRoot } from "../blocks/channel-groups.js";
+import { raftChannel } from "../blocks/testing/network.js";
 import { batchPreferred, batchSizes } from "./batch.js";
 
 test.each([
   { absolute: "10MiB", preferred: "512KiB", timeout: "2s", paths: [] },
   { absolute: "49MiB", preferred: "1MiB", timeout: "1ms", paths: [] },
-  { absolute: "512KiB", preferred: "512KiB", timeout: "2s", paths: [] },
-  { absolute: "512KiB", preferred: "513KiB", timeout: "2s", paths: ["batch.preferredMaxBytes"] },
+  { absolute: "1MiB", preferred: "1MiB", timeout: "2s", paths: [] },
+  { absolute: "1MiB", preferred: "1025KiB", timeout: "2s", paths: ["batch.preferredMaxBytes"] },
 ])(
   "reports $paths for absolute size $absolute, preferred size $preferred and timeout $timeout",
   ({ absolute, preferred, timeout, paths }) => {
@@ -21,4 +24,18 @@ test.each([
 ])("the preferred-size rule evaluates $preferred (warning: $warned)", ({ preferred, warned }) => {
   const { ordering } = fabricWith({ "fabric.ordering.batch": { preferredMaxBytes: preferred } });
   expect(pathsOf(batchPreferred, ordering)).toEqual(warned ? ["batch.preferredMaxBytes"] : []);
+});
+
+test.each([
+  { from: 10_000_000, to: 4096, isRefused: true },
+  { from: 10_000_000, to: 1_048_576, isRefused: false },
+  { from: 2048, to: 4096, isRefused: false },
+])("a channel's limit of $from bytes becomes $to (refused: $isRefused)", ({ from, to, isRefused }) => {
+  const { ordering } = raftChannel;
+  const limited = (absoluteMaxBytes: number) =>
+    channelRoot({
+      ...raftChannel,
+      ordering: { ...ordering, batch: { ...ordering.batch, absoluteMaxBytes } },
+    });
+  expect(blockLimitRefusal(limited(from), limited(to)) !== undefined).toBe(isRefused);
 });
