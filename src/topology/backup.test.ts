@@ -26,7 +26,7 @@ test.each([
     last: "together: orderer0 orderer1 orderer2 kafka1 kafka2 kafka3 kafka4 zookeeper1 zookeeper2 zookeeper3",
   },
 ] as const)(
-  "on $type, the peers are saved before the ordering service, and CouchDB is not saved",
+  "on $type, the peers are saved before the ordering service, and CouchDB has no stage of its own",
   ({ type, last }) => {
     const stages = backupStages(planOf(type)).map(
       ({ method, services }) => `${method}: ${services.map(({ name }) => name.split(".")[0]).join(" ")}`,

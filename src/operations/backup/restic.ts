@@ -17,6 +17,7 @@ import { commandLine, quote } from "../../runtime/ssh/index.js";
 import { stagingDirectory } from "../../runtime/volume-directory.js";
 import type { StateExport } from "../../state/export.js";
 import { quorumOfService, repositoryOf, savedVolumes, stackRepository } from "../../topology/backup.js";
+import type { RoleTraits } from "../../topology/model/role-traits.js";
 import type { PlannedService, PlannedVolume } from "../../topology/model/service.js";
 import { traitsOf } from "../../topology/networks.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
@@ -250,8 +251,7 @@ export class VolumeJob {
   readonly #job: Job;
   /** The service's volumes, followed by those of its sidecars. */
   readonly #volumes: readonly PlannedVolume[];
-  /** Patterns of the files that are not saved. */
-  readonly #excluded: readonly string[];
+  readonly #liveFiles: readonly NonNullable<RoleTraits["liveFiles"]>[];
   /** The volumes that must not be empty. Outside a quorum, a service may not have written anything yet. */
   readonly #required: readonly PlannedVolume[];
 
@@ -262,8 +262,8 @@ export class VolumeJob {
     this.#pass = pass;
     this.#job = job;
     this.#volumes = savedVolumes(plan, service);
-    this.#excluded = sidecarsOf(service, plan.services).flatMap(
-      ({ role }) => traitsOf(role).temporaryFiles ?? [],
+    this.#liveFiles = sidecarsOf(service, plan.services).flatMap(
+      ({ role }) => traitsOf(role).liveFiles ?? [],
     );
   }
 
@@ -325,14 +325,17 @@ export class VolumeJob {
       "backup",
       "--json",
       ...args,
-      ...this.#excluded.map((one) => `--exclude=${one}`),
+      ...this.#liveFiles.flatMap(({ temporary }) => temporary).map((one) => `--exclude=${one}`),
       ...paths,
     );
     const listing = `ls -lAR --full-time ${[...volumes.keys()].join(" ")}`;
     // A service that starts writes files, even if it has stopped again by the end.
     const unchanged = [
       `before=$(${listing}) || exit`,
-      `${command} & trap 'kill $!; wait' TERM; wait $! || exit`,
+      untilStable(
+        command,
+        this.#liveFiles.map(({ data }) => data),
+      ),
       `[ "$before" = "$(${listing})" ] || { echo "the files changed while they were saved" >&2; exit ${exitStatus.notStarted}; }`,
     ];
     const result = await this.#run(
@@ -459,6 +462,17 @@ export class VolumeJob {
     });
     return { ...result, summary };
   }
+}
+
+/**
+ * Returns shell code that repeats a command until no file with such a name was replaced during it. restic silently omits a
+ * file that a compaction is just replacing. The compactions end, because the sidecar gets no more writes.
+ */
+export function untilStable(command: string, patterns: readonly string[]): string {
+  const once = `${command} & trap 'kill $!; wait' TERM; wait $! || exit`;
+  if (patterns.length === 0) return once;
+  const inodes = `$(ls -iAR | grep ${patterns.map((one) => `-e ${quote(one)}`).join(" ")})`;
+  return `while :; do files=${inodes}; ${once}; [ "$files" != "${inodes}" ] || break; done`;
 }
 
 /** Parses the KiB that `du` prints, followed by rows of `df -Pk`. */

@@ -53,7 +53,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     hostOnly: ["http"],
     dataPaths: () => ["/opt/couchdb/data"],
     // CouchDB's documentation ("Backing up CouchDB") allows copying its append-only files while it runs.
-    temporaryFiles: ["/volumes/*/1/**/*.compact", "/volumes/*/1/**/*.compact.*", "/volumes/*/1/.delete"],
+    liveFiles: { data: "\\.couch$", temporary: ["/volumes/*/1/**/*.compact.*", "/volumes/*/1/.delete"] },
     // The official image's tini stays root, and must signal CouchDB's user.
     capabilities: [...switchesUser, "KILL"],
     // CouchDB replaces the password in this file with a hash.

@@ -38,8 +38,13 @@ export interface RoleTraits {
   readonly dials?: readonly string[];
   /** Set if its software accepts only IP addresses as endpoints, so its server's address cannot be a DNS name. */
   readonly needsIpAddress?: true;
-  /** restic patterns of the files that a running sidecar creates and deletes by itself. It must only append to the others. */
-  readonly temporaryFiles?: readonly string[];
+  /** The files of a sidecar, which is saved while it runs. */
+  readonly liveFiles?: {
+    /** A pattern for `grep` of its data files. It only appends to them, or replaces them when it compacts. */
+    readonly data: string;
+    /** restic patterns of the files that are not saved. */
+    readonly temporary: readonly string[];
+  };
   /** Set if a node can start from the backup of another node of its owner. Both paths are relative to its first volume. */
   readonly seed?: {
     /** The directory that holds nothing specific to one node. */
