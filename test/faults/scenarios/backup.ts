@@ -38,7 +38,9 @@ interface Variant {
   /** The node that loses its disk and is restored alone. */
   readonly node: string;
   /** Runs before the backup. Returns what runs between the backup and the loss, which returns the check after the restore. */
-  prepare?(stage: ScenarioContext): Promise<() => Promise<() => Promise<void>>>;
+  prepare(
+    stage: ScenarioContext,
+  ): Promise<(restoreNode: () => Promise<unknown>) => Promise<() => Promise<void>>>;
 }
 
 function backupScenario({
@@ -60,7 +62,7 @@ function backupScenario({
     run: (stage) =>
       withBackups(stage, async (backend) => {
         const { testEnv, findings } = stage;
-        const afterBackup = await prepare?.(stage);
+        const afterBackup = await prepare(stage);
         let created: Awaited<ReturnType<typeof backUp>> | undefined;
         const record = await underLoad(name, stage, async () => {
           created = await backUp(stage, backend, killAt);
@@ -74,11 +76,12 @@ function backupScenario({
         if (testEnv.onCluster)
           left.pods = await kubectlInNamespace("get pods -l consortium.role=restic -o name");
         findings.expect(Object.values(left).join("").trim() === "", "restic containers remain");
-        const afterRestore = await afterBackup?.();
-        await underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node));
+        const afterRestore = await afterBackup(() =>
+          underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node)),
+        );
 
         await loseAndRestore(stage, killRestoreAt);
-        await afterRestore?.();
+        await afterRestore();
         await underLoad(`${name}-after`, stage, async (load) => {
           const transactions = record.transactions.filter(({ ended }) => ended < begun);
           const { lost, differing } = await load.audit({ ...record, transactions }, 60);
@@ -120,7 +123,7 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
   await stack.consortium("chaincode", "invoke", "notes", "write", "n1", "--transient", transient, ...asOrg5);
   const user = "Eve@org5.example.com";
   const stolen = await steal(testEnv, [user]);
-  return async () => {
+  return async (restoreNode: () => Promise<unknown>) => {
     await stack.consortium(
       ...documented("revocation.md", /^certs revoke/, { "Eve@org1.example.com": user }),
       "--yes",
@@ -128,6 +131,7 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
     const onBuilder = async () =>
       (await run(["docker", "images", "--quiet", "--filter=reference=consortium.invalid/*notes*"])).trim();
     await run(["docker", "rmi", "--force", ...new Set((await onBuilder()).split("\n"))]);
+    await restoreNode();
     return async () => {
       findings.expect((await onBuilder()) === "", "the restore built the chaincode again");
       const read = await stack.consortium<{ result: string }>(
@@ -154,7 +158,7 @@ async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContex
   await writeFile(transient, JSON.stringify({ value: "confidential" }));
   const call = ["mycc", "private", "notes", "n1", "--org", "Org5"];
   await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
-  return async () => {
+  return async (restoreNode: () => Promise<unknown>) => {
     const { batch } = parse(await readFile(stack.file, "utf8")).config["consortium:fabric"].ordering;
     await testEnv.configurePermanently((config) =>
       Object.assign(config["consortium:fabric"].ordering, { batch: { timeout: "1s" } }),
@@ -163,6 +167,7 @@ async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContex
     const { stderr } = await stack.tryConsortium("restore", "latest", "--dry-run");
     findings.expectOutput(stderr, "with the configuration changes in blocks");
     findings.expectOutput(stderr, "Revert them until the recovery is complete");
+    await restoreNode();
     await testEnv.configurePermanently((config) =>
       Object.assign(config["consortium:fabric"].ordering, { batch }),
     );
@@ -179,11 +184,12 @@ async function dataDiskAndRotation({ testEnv, findings }: ScenarioContext) {
     useNodes({ ...initialNodes, node4: { ...initialNodes.node4, dataDirectory: disks[0] } }),
   );
   await testEnv.up();
-  return async () => {
+  return async (restoreNode: () => Promise<unknown>) => {
     const { nodeIds } = await testEnv.chain();
     await testEnv.stack.consortium("certs", "rotate", "node1", "--yes");
     await testEnv.keepRotations();
     await testEnv.up();
+    await restoreNode();
     return async () => {
       findings.expect((await testEnv.chain()).nodeIds.node1 !== nodeIds.node1, "node1 has its old key again");
       await requireDeclaredChain(testEnv);
