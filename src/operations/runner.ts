@@ -86,7 +86,7 @@ export async function planOperation<Args, Facts>(
   if (confirmed.refused.length > 0) return refuse(confirmed);
   if (!isProcedure<Facts>(planned)) return { report: report({}) };
 
-  const { audit, lease, confirm, auditName, alternative } = planned;
+  const { audit, lease, confirm, auditName, alternative: lastResort } = planned;
   const leased = new AbortController();
   const progress: { next?: string | undefined } = {};
   const underLease = async (): Promise<() => Promise<Outcome>> => {
@@ -115,6 +115,7 @@ export async function planOperation<Args, Facts>(
   };
   const fail = (error: unknown): Outcome => {
     const next = error instanceof StateLockedError ? cliCommand(stackRef, "repair") : progress.next;
+    const alternative = error instanceof StateLockedError ? undefined : lastResort;
     const failed = messageOf(error);
     return {
       report: report({ failed, next: [next, alternative].filter((one) => one !== undefined) }),

@@ -25,7 +25,7 @@ Examples:
 Exit status:
   0  the backup was created
   1  a precondition or the backup failed
-  2  the repository, the state or a server could not be queried
+  2  the repository or the state could not be queried
   3  the backup is partial`,
   needs: "connections",
   dryRun: "show the order and any outage without creating a backup",

@@ -20,7 +20,7 @@ On Kubernetes, only steps 3 and 6 are needed, because the next update adopts orp
 
 The command fails if the state predates the network's last update. See "Stale state" in docs/guides/troubleshooting.md.
 
-Before you run this command, make sure that no other Pulumi process is using the stack. Afterwards, run pulumi up.
+Before you run this command, make sure that no other Pulumi process is using the stack. It prints the next command.
 
 Examples:
   npx consortium repair --stack dev
