@@ -154,6 +154,14 @@ const replaceAbandoned: Scenario = {
     const { testEnv, findings } = stage;
     const { stack } = testEnv;
     const replace = ["replace", "orderer2.example.com", "--yes"];
+    const countRevoked = async () => {
+      const counts = await queryEachOrderer(testEnv, async (client) => {
+        const { root } = configOf(requireBlock(await client.configBlock("mychannel")));
+        return Object.keys(settingsOf(root)).filter((one) => one.includes("/CRL/")).length;
+      });
+      return Math.max(...counts.values());
+    };
+    const revoked = await countRevoked();
     await underLoad("replace-abandoned", stage, async () => {
       await stack.consortium("certs", "revoke", "orderer0.example.com", "--yes");
       for (const [moment, reported] of [
@@ -169,22 +177,17 @@ const replaceAbandoned: Scenario = {
         );
         if (at === undefined) throw new Error(`the rebuild was not killed:\n${text.slice(-2000)}`);
         await stack.consortium(...replace, "--abandon");
-        if (moment === "phase release-voters") {
-          const blocks = await queryEachOrderer(testEnv, async (client) =>
-            requireBlock(await client.configBlock("mychannel")),
+        if (moment === "phase release-voters")
+          findings.expect(
+            (await countRevoked()) === revoked,
+            "the channel rejects the key with which orderer0 still signs its blocks",
           );
-          if (
-            [...blocks.values()].some((block) =>
-              Object.keys(settingsOf(configOf(block).root)).some((one) => one.includes("/CRL/")),
-            )
-          )
-            throw new Error("the channel rejects the key with which orderer0 still signs its blocks");
-        }
         findings.expectOutput((await stack.tryConsortium("status")).stdout, reported);
         findings.note((await heal(commandsOf(testEnv))).join("; "));
         findings.expectOutput((await stack.tryConsortium("status")).stdout, '"active": 3');
       }
     });
+    findings.expect((await countRevoked()) > revoked, "the revocation has not reached the channel");
   },
 };
 
