@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
+import { channelRoot } from "../../../topology/fabric/blocks/channel-groups.js";
+import { bytesOf } from "../../../topology/fabric/blocks/group.js";
 import { configSignature, mspsOf, readBlock, settingsOf } from "../../../topology/fabric/blocks/index.js";
 import { policyOf } from "../../../topology/fabric/blocks/policy/policies.js";
 import { asPartner } from "../../../topology/fabric/blocks/testing/bundles.js";
@@ -160,7 +162,13 @@ test("a partner that fills the configuration is named, and its removal lets the 
   // Lowering the limit takes one update, and filling the default one would take fifteen.
   const limit = channel.batch({ absoluteMaxBytes: 1024 ** 2, preferredMaxBytes: 1024 });
   const [org2, org3] = [network.organization("Org2"), network.organization("Org3")];
-  await channel.up({ ...limit, organizations: [org2, org3], partners: [partner("Org1")] });
+  await expect(
+    channel.up({ ...limit, organizations: [org2, org3], partners: [partner("Org1")] }),
+  ).rejects.toThrow("Set ordering.batch.absoluteMaxBytes to at least");
+  const size = bytesOf(groupAt(channelRoot({ ...channel.genesis, ...limit }), "Orderer"), "BatchSize");
+  await channel.updateManually(
+    (root) => void groupAt(root, "Orderer").getValuesMap().get("BatchSize")?.setValue(size),
+  );
   const revocation = { ...limit, organizations: [{ ...org2, crls: [network.crl("User1", "Org2")] }, org3] };
   await expect(channel.up({ ...revocation, partners: [partner("Org1")] })).rejects.toThrow(
     `npx consortium channel remove ${channel.name} Org1MSP`,
