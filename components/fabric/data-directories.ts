@@ -29,10 +29,13 @@ export function dataDirectories(
         directory ? { name: one.name, server: hostOf(one), directory } : [],
       ),
     );
-  const { service, from = "" } =
-    movingLedgers(plan, previous).find((one) =>
-      quorum.members.some(({ name }) => name === one.service.name),
-    ) ?? {};
+  const {
+    service,
+    from = "",
+    origin = from,
+  } = movingLedgers(plan, previous).find((one) =>
+    quorum.members.some(({ name }) => name === one.service.name),
+  ) ?? {};
   if (!service && directories.length === 0) return {};
   return {
     movedFrom: service ? { [service.name]: service.server } : {},
@@ -41,14 +44,14 @@ export function dataDirectories(
       if (!service) return;
       // All volumes in one directory have the same suffix.
       const { name = "", resource = name } = service.volumes[0] ?? {};
-      const suffix = from.slice(resource.length);
       const parts = partsOf(service).flatMap(({ name, container, stopSeconds, volumes }) =>
         volumes.map((one) => ({
           name,
           container,
           stopSeconds,
           path: one.path,
-          from: (one.resource ?? one.name) + suffix,
+          from: (one.resource ?? one.name) + from.slice(resource.length),
+          origin: (one.resource ?? one.name) + origin.slice(resource.length),
           to: one.name,
         })),
       );

@@ -6,6 +6,7 @@ import { noLimit } from "../runtime/limits.js";
 import { logWarning } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { quote } from "../runtime/ssh/quote.js";
+import { stagingDirectory, volumeDirectory } from "../runtime/volume-directory.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { Action } from "./action.js";
 import type { CopiedVolume } from "./copy-volume.js";
@@ -42,6 +43,8 @@ export interface MoveSpec {
     readonly path: string;
     /** The volume that has the data, unless the container exists and mounts another. */
     readonly from: string;
+    /** The volume from before an unfinished move. The member may have been started on it after the copy. */
+    readonly origin: string;
     readonly to: string;
   })[];
 }
@@ -102,7 +105,7 @@ async function planCopies({ server, parts }: MoveSpec, connections: ConnectionPo
     const from =
       (await run(
         `set -e; id=$(docker ps -aq -f ${quote(`name=^${container}$`)}); [ -z "$id" ] || docker inspect -f ${quote(format)} "$id"`,
-      )) || part.from;
+      )) || ((await run(writtenLaterScript(part.origin, part.from))) === "yes" ? part.origin : part.from);
     if (from === to) continue;
     if ((await run(volumeState(from))) !== "data") {
       // The ready gate reports the loss.
@@ -124,4 +127,11 @@ async function planCopies({ server, parts }: MoveSpec, connections: ConnectionPo
     copies.push({ source, target });
   }
   return copies;
+}
+
+/** Returns a script that prints `yes` if a volume has a newer file than another. A copy preserves the times. */
+export function writtenLaterScript(volume: string, other: string): string {
+  const newest = (name: string) =>
+    `$({ echo 0; at=$(${volumeDirectory(name)}) && find "$at" -name ${stagingDirectory} -prune -o -type f -exec stat -c %Y {} +; } | sort -n | tail -n 1)`;
+  return `[ ${newest(volume)} -le ${newest(other)} ] || echo yes`;
 }

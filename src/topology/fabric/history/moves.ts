@@ -18,7 +18,8 @@ interface GateSpec {
 
 /**
  * Returns the nodes whose `dataDirectory` has changed, until the update that moves them has completed. `from` is the ledger's
- * volume at the last ready gate, which follows the copy. It is undefined if the node is not deployed.
+ * volume at the last ready gate, which follows the copy. It is undefined if the node is not deployed. `origin` is the
+ * volume of the last completed update.
  */
 export function movingLedgers({ services }: Plan, state: State) {
   const [started = [], completed = []] = ["gate:Ready", "gate:Healthy"].map((type) =>
@@ -38,7 +39,7 @@ export function movingLedgers({ services }: Plan, state: State) {
       if (last && last.server.name !== service.server) return [];
       const known = [last?.volumes[0], before?.volumes[0], stored.get(resource)];
       return known.some((one) => one !== undefined && one !== name)
-        ? { service, from: last?.volumes[0] }
+        ? { service, from: last?.volumes[0], origin: before?.volumes[0] }
         : [];
     });
 }
