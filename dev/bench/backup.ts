@@ -1,8 +1,5 @@
 /** Measures `backup create` and `restore` of a 2 GiB volume against plain restic. */
 
-import { once } from "node:events";
-import { readFile } from "node:fs/promises";
-import { createInterface } from "node:readline";
 import type { ResticImageSpec } from "../../src/actions/backup.js";
 import { commandLine } from "../../src/runtime/ssh/index.js";
 import { volumeDirectory } from "../../src/runtime/volume-directory.js";
@@ -13,8 +10,7 @@ import { Findings } from "../../test/faults/result.js";
 import { withBackups } from "../../test/faults/scenarios/backup-steps.js";
 import { TestEnvironment } from "../../test/faults/test-environment.js";
 import type { BackupServer } from "../../test/support/backup-server.js";
-import { ProcessTreeMonitor } from "../tools/processes.js";
-import { timed } from "./measure.js";
+import { timed, timedCommand } from "./measure.js";
 import { tableOf } from "./report.js";
 import { median } from "./statistics.js";
 
@@ -64,18 +60,18 @@ async function measureRound(
 
   await onHost(server, `rm -f ${ballast}`);
   await backend.empty();
-  const small = await runCommand(testEnv, "backup", "create", "--yes");
+  const small = await timedCommand(testEnv.stack.spawnConsortium("backup", "create", "--yes"));
   await testEnv.loseDisk(peer);
-  const smallRestore = await runCommand(testEnv, "restore", "latest", peer, "--yes");
+  const smallRestore = await timedCommand(testEnv.stack.spawnConsortium("restore", "latest", peer, "--yes"));
   await onHost(server, `head -c 2G /dev/urandom >${ballast}; sync`);
   await backend.empty();
   const plainBackup = (await restic(volume, "init")) + (await restic(volume, "backup", "/data"));
   const plainRestore = await restic("plain", "restore", "latest:/data", "--target", "/data");
   await onHost(server, "docker volume rm plain; sync");
   await backend.empty();
-  const backup = await runCommand(testEnv, "backup", "create", "--yes");
+  const backup = await timedCommand(testEnv.stack.spawnConsortium("backup", "create", "--yes"));
   await testEnv.loseDisk(peer);
-  const restore = await runCommand(testEnv, "restore", "latest", peer, "--yes");
+  const restore = await timedCommand(testEnv.stack.spawnConsortium("restore", "latest", peer, "--yes"));
 
   const stopped = (run: typeof backup) => run.sum(new RegExp(`^${peer}: saved in ([\\d.]+) s`));
   const backupWork = (run: typeof backup) =>
@@ -98,32 +94,5 @@ async function measureRound(
       (restoreWork(restore) - restoreWork(smallRestore)) / plainRestore,
     "its peak memory with `pulumi up`, MiB": restore.peakMiB,
     "its peak memory without the 2 GiB, MiB": smallRestore.peakMiB,
-  };
-}
-
-/** Runs a command, and records when it printed each line. */
-async function runCommand({ stack }: TestEnvironment, ...args: string[]) {
-  const begun = performance.now();
-  const elapsed = () => (performance.now() - begun) / 1000;
-  const child = stack.spawnConsortium(...args);
-  const monitor = new ProcessTreeMonitor(child.pid ?? 0);
-  // The monitor counts only the children. The sum of both peaks is an upper bound.
-  let ownMiB = 0;
-  const sampler = setInterval(async () => {
-    const status = await readFile(`/proc/${child.pid}/status`, "utf8").catch(() => "");
-    ownMiB = Math.max(ownMiB, Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? 0) / 1024);
-  }, 500);
-  const lines: [string, number][] = [];
-  for (const input of [child.stdout, child.stderr])
-    createInterface({ input }).on("line", (line) => lines.push([line, elapsed()]));
-  const [code] = await once(child, "close");
-  clearInterval(sampler);
-  await monitor.stop();
-  if (code !== 0) throw new Error(`${args.join(" ")} failed:\n${lines.map(([line]) => line).join("\n")}`);
-  return {
-    seconds: elapsed(),
-    peakMiB: ownMiB + monitor.usage.peakMiB,
-    at: (pattern: RegExp) => lines.find(([line]) => pattern.test(line))?.[1] ?? Number.NaN,
-    sum: (pattern: RegExp) => lines.reduce((sum, [line]) => sum + Number(pattern.exec(line)?.[1] ?? 0), 0),
   };
 }

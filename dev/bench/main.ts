@@ -20,10 +20,11 @@ import {
   rejectOtherStacks,
   removeBenchEnvironment,
 } from "./environment.js";
+import { benchLedger } from "./ledger.js";
 import { lineOf, measure } from "./measure.js";
 import { benchMonitoring } from "./monitoring.js";
 import type { ContenderOperations } from "./operation.js";
-import { parseContenders, parseRuns, parseServerCount, parseSizes } from "./options.js";
+import { parseBlocks, parseContenders, parseRuns, parseServerCount, parseSizes } from "./options.js";
 import { plotOf } from "./plot.js";
 import { installPython } from "./python-on-hosts.js";
 import { writeHosts, writeRecipe } from "./recipe.js";
@@ -219,6 +220,17 @@ program
   .description("compare the backup and the restore of a 2 GiB volume with plain restic")
   .option("--runs <number>", "number of runs", parseRuns, 3)
   .action(({ runs }: { runs: number }) => record("backup", "Backup and restore", () => benchBackup(runs)));
+
+program
+  .command("ledger")
+  .description(
+    "compare commands on a short and a long ledger, and a restore with a replay; takes about 2 hours and 30 GB",
+  )
+  .option("--blocks <number>", "length of the long ledger", parseBlocks, 20_000)
+  .option("--runs <number>", "number of runs of status, verify and up", parseRuns, 3)
+  .action(({ blocks, runs }: { blocks: number; runs: number }) =>
+    record("ledger", "A long ledger", () => benchLedger(blocks, runs)),
+  );
 
 program
   .command("monitoring")

@@ -1,3 +1,8 @@
+import type { ChildProcessByStdio } from "node:child_process";
+import { once } from "node:events";
+import { readFile } from "node:fs/promises";
+import { createInterface } from "node:readline";
+import type { Readable } from "node:stream";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { currentLab } from "../lab/lab.js";
 import { ProcessTreeMonitor, type Usage } from "../tools/processes.js";
@@ -66,4 +71,31 @@ export function lineOf(one: Measurement): string {
     `${one.seconds.toFixed(1).padStart(6)} s  ${one.cpuSeconds.toFixed(1)} CPU s  ${one.peakMiB.toFixed(0)} MiB  ` +
     `${one.logins} logins  ${(one.bytes / 1000).toFixed(0)} kB`
   );
+}
+
+/** Measures a command that was just started, and records when it printed each line. */
+export async function timedCommand(child: ChildProcessByStdio<null, Readable, Readable>) {
+  const begun = performance.now();
+  const elapsed = () => (performance.now() - begun) / 1000;
+  const monitor = new ProcessTreeMonitor(child.pid ?? 0);
+  // The monitor counts only the children. The sum of both peaks is an upper bound.
+  let ownMiB = 0;
+  const sampler = setInterval(async () => {
+    const status = await readFile(`/proc/${child.pid}/status`, "utf8").catch(() => "");
+    ownMiB = Math.max(ownMiB, Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? 0) / 1024);
+  }, 500);
+  const lines: [string, number][] = [];
+  for (const input of [child.stdout, child.stderr])
+    createInterface({ input }).on("line", (line) => lines.push([line, elapsed()]));
+  const [code] = await once(child, "close");
+  clearInterval(sampler);
+  await monitor.stop();
+  if (code !== 0)
+    throw new Error(`${child.spawnargs.join(" ")} failed:\n${lines.map(([line]) => line).join("\n")}`);
+  return {
+    seconds: elapsed(),
+    peakMiB: ownMiB + monitor.usage.peakMiB,
+    at: (pattern: RegExp) => lines.find(([line]) => pattern.test(line))?.[1] ?? Number.NaN,
+    sum: (pattern: RegExp) => lines.reduce((sum, [line]) => sum + Number(pattern.exec(line)?.[1] ?? 0), 0),
+  };
 }

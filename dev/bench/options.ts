@@ -24,6 +24,13 @@ export function parseServerCount(text: string): number {
   return Number(text);
 }
 
+/** Parses `ledger --blocks 20000`. @throws InvalidArgumentError below 1,000, where a replay ends before it can be interrupted */
+export function parseBlocks(text: string): number {
+  if (!/^[1-9]\d{3,6}$/.test(text))
+    throw new InvalidArgumentError("Use a whole number from 1000 to 9999999.");
+  return Number(text);
+}
+
 function chosen<T extends string | number>(text: string, all: readonly T[]): T[] {
   const words = text.split(",").map((word) => word.trim());
   const unknown = words.find((word) => !all.some((one) => String(one) === word));

@@ -2,6 +2,7 @@ import { injectFault } from "../../../dev/lab/faults/index.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf } from "../../support/load/gateway-peer.js";
+import { retryUntil } from "../../support/load/load.js";
 import { longestGap } from "../../support/load/record.js";
 import type { Edit } from "../edits.js";
 import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
@@ -13,7 +14,7 @@ import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { withBackups } from "./backup-steps.js";
 
-const [bar, foo] = ["bar.org5.example.com", "foo27.org5.example.com"] as const;
+export const [bar, foo] = ["bar.org5.example.com", "foo27.org5.example.com"] as const;
 /** With the default of 20,000 blocks, the ledger has more than 2 GiB, and one copy at this rate takes 11 minutes. */
 const [valueBytes, rate] = [105_000, "26mbit"];
 
@@ -23,7 +24,7 @@ async function fill(testEnv: TestEnvironment, count: number, bytes: number): Pro
   const node = operations.organizations.flatMap(peersOf).find(({ name }) => name === bar);
   if (!node) throw new Error(`no ${bar}`);
   const peer = new GatewayPeer(node, userOf(operations, "Org5", "User1"));
-  await inParallel(8, [...Array(count).keys()], async (index) => {
+  const commit = async (index: number) => {
     const endorsed = await peer.endorse("mychannel", "mycc", [
       "fill",
       `value-${bytes}-${index % 500}`,
@@ -32,7 +33,10 @@ async function fill(testEnv: TestEnvironment, count: number, bytes: number): Pro
     await endorsed.submit();
     const code = await peer.commitStatus("mychannel", endorsed.getTransactionId());
     if (code !== 0) throw new Error(`value ${index} has the validation code ${code}`);
-  }).finally(() => peer.close());
+  };
+  await inParallel(8, [...Array(count).keys()], (index) =>
+    retryUntil(Date.now() + 120_000, () => commit(index)),
+  ).finally(() => peer.close());
 }
 
 /** Kills a command at a line. @throws Error if it does not print one */
@@ -45,6 +49,7 @@ async function killAt(
   return `killed at: ${at}`;
 }
 
+type Stage = Pick<ScenarioContext, "testEnv" | "findings">;
 type Steps = Readonly<Record<string, () => Promise<unknown>>>;
 
 const apply = (testEnv: TestEnvironment, edit: Edit) =>
@@ -55,7 +60,7 @@ const withOrderers =
     config["consortium:fabric"].ordering.orderers = { ...orderers };
   };
 
-function peerSteps({ testEnv, findings }: ScenarioContext): Steps {
+function peerSteps({ testEnv, findings }: Stage): Steps {
   const { stack } = testEnv;
   const status = async () => (await stack.tryConsortium("status")).stdout;
   const restore = async (...options: string[]) => {
@@ -109,7 +114,7 @@ function peerSteps({ testEnv, findings }: ScenarioContext): Steps {
   };
 }
 
-function ordererSteps({ testEnv, findings }: ScenarioContext): Steps {
+function ordererSteps({ testEnv, findings }: Stage): Steps {
   const { stack } = testEnv;
   return {
     async "one orderer to three"() {
@@ -141,6 +146,56 @@ function ordererSteps({ testEnv, findings }: ScenarioContext): Steps {
   };
 }
 
+/**
+ * Runs the scenario.
+ * @param measure called without load, at about 20 blocks and again with all of them
+ * @returns the seconds that each step took
+ */
+export async function runLongLedger(
+  stage: Stage,
+  blocks = 20_000,
+  measure = async () => {},
+): Promise<Record<string, number>> {
+  const { testEnv, findings } = stage;
+  const durations: Record<string, number> = {};
+  await apply(testEnv, (config) => {
+    delete config["consortium:images"]?.registry;
+    const { organizations, ordering } = config["consortium:fabric"];
+    delete organizations.Org1;
+    Object.assign(ordering, { orderers: { orderer0: "s1" }, batch: { preferredMaxBytes: "64KiB" } });
+    mychannelOf(config).organizations = ["Org5"];
+    redefineChaincode(config, { sequence: 1, policy: "OR('Org5MSP.peer')" });
+  });
+  await withBackups(stage, async () => {
+    await fill(testEnv, 15, valueBytes);
+    await measure();
+    await fill(testEnv, blocks, valueBytes);
+    await fill(testEnv, 1, 9_000_000);
+    // A probe that reads the newest block would otherwise be measured on the largest.
+    await fill(testEnv, 1, valueBytes);
+    findings.note(`generated ${blocks} blocks, and one with a value of 9 MB`);
+    await measure();
+    for (const [name, step] of Object.entries({ ...peerSteps(stage), ...ordererSteps(stage) })) {
+      const record = await underLoad("long-ledger", stage, async () => {
+        const begun = Date.now();
+        await step();
+        durations[name] = Math.round((Date.now() - begun) / 1000);
+      });
+      const seconds = durations[name];
+      if (seconds === undefined) throw new Error(`${name} failed`);
+      findings.note(`${name}: ${seconds} s, longest gap ${Math.round(longestGap(record) / 1000)} s`);
+    }
+  });
+  findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+  const database = `${testEnv.stack.name}-couchdb-${foo}`;
+  const exited = await onHost(
+    "s3",
+    `docker stop ${database} >/dev/null; docker wait ${database}; docker start ${database} >/dev/null`,
+  );
+  findings.expect(exited.trim() === "0", `CouchDB stops with exit status ${exited}`);
+  return durations;
+}
+
 export const longLedger: Scenario = {
   name: "long-ledger",
   title:
@@ -150,36 +205,6 @@ export const longLedger: Scenario = {
   starts: "nothing",
   testEnv: "couchdb",
   async run(stage) {
-    const { testEnv, findings, steps: blocks = 20_000 } = stage;
-    await apply(testEnv, (config) => {
-      delete config["consortium:images"]?.registry;
-      const { organizations, ordering } = config["consortium:fabric"];
-      delete organizations.Org1;
-      Object.assign(ordering, { orderers: { orderer0: "s1" }, batch: { preferredMaxBytes: "64KiB" } });
-      mychannelOf(config).organizations = ["Org5"];
-      redefineChaincode(config, { sequence: 1, policy: "OR('Org5MSP.peer')" });
-    });
-    await fill(testEnv, blocks, valueBytes);
-    await fill(testEnv, 1, 9_000_000);
-    findings.note(`generated ${blocks} blocks, and one with a value of 9 MB`);
-    await withBackups(stage, async () => {
-      for (const [name, step] of Object.entries({ ...peerSteps(stage), ...ordererSteps(stage) })) {
-        let seconds: number | undefined;
-        const record = await underLoad("long-ledger", stage, async () => {
-          const begun = Date.now();
-          await step();
-          seconds = Math.round((Date.now() - begun) / 1000);
-        });
-        if (seconds === undefined) throw new Error(`${name} failed`);
-        findings.note(`${name}: ${seconds} s, longest gap ${Math.round(longestGap(record) / 1000)} s`);
-      }
-    });
-    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
-    const database = `${testEnv.stack.name}-couchdb-${foo}`;
-    const exited = await onHost(
-      "s3",
-      `docker stop ${database} >/dev/null; docker wait ${database}; docker start ${database} >/dev/null`,
-    );
-    findings.expect(exited.trim() === "0", `CouchDB stops with exit status ${exited}`);
+    await runLongLedger(stage, stage.steps);
   },
 };
