@@ -31,6 +31,8 @@ export interface GateMember {
   readonly client?: TlsClient;
   /** Set for a continuous probe. It omits the connection without TLS, for which a node logs an error. */
   readonly quiet?: true;
+  /** A ledger that probes omit. */
+  readonly ignoredLedger?: string;
   /** The physical names of the volumes whose data the member must not lose. */
   readonly volumes: readonly string[];
 }

@@ -319,6 +319,15 @@ function loseRaftQuorum(): void {
   stubs.open = async ({ name }) => (name === "orderer0.example.com" ? shellOf("o0") : undefined);
 }
 
+/** Switches to Raft, with a node that has data of a channel that the stack file no longer has. */
+function retainChannel(): void {
+  loseRaftQuorum();
+  const spy = vi
+    .spyOn(storedNodes, "hasEntry")
+    .mockImplementation(async ({ name }) => name.startsWith("foo27"));
+  onTestFinished(() => spy.mockRestore());
+}
+
 /** Takes foo27 off the channel, whose ledger it still has. */
 function pausePeer(): void {
   const [stack, peer] = [referenceStack(), "foo27.org5.example.com"];
@@ -465,6 +474,12 @@ const mutating: Record<string, Example> = {
   exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
   restart: { args: chaincode, shows: chaincode, prompts: true },
   stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
+  "channel delete": {
+    args: "old",
+    shows: "state and private data of old",
+    prompts: true,
+    given: retainChannel,
+  },
   "channel unjoin": {
     args: "mychannel foo27.org5.example.com --accept=data-loss",
     shows: "state and private data of mychannel",
@@ -718,7 +733,7 @@ describe("the help", () => {
   test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
     expect(events).toContain(
-      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  org export\n  org import\n  channel invite\n  channel accept\n  channel remove\n  channel unjoin\n  proposal sign\n  proposal submit\n  restart\n",
+      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  org export\n  org import\n  channel invite\n  channel accept\n  channel remove\n  channel unjoin\n  channel delete\n  proposal sign\n  proposal submit\n  restart\n",
     );
   });
 });

@@ -117,6 +117,7 @@ export function restoreIn(state: State) {
 export const whileServing = [
   "rotation",
   "replace",
+  "channel delete",
   "restore-service:start",
   "recover-quorum:start",
   "restore:start",

@@ -1,7 +1,9 @@
 import { expect, test, vi } from "vitest";
 import * as catalog from "../../src/operations/backup/catalog.js";
-import { unjoinExample } from "./support/examples.js";
+import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
+import { deleteChannelExample, unjoinExample } from "./support/examples.js";
 import { FakeStack } from "./support/stack.js";
+import { stacks } from "./support/stacks.js";
 
 const [peer0, peer1] = ["peer0.org1.example.com", "peer1.org1.example.com"];
 
@@ -38,4 +40,27 @@ test.each([
 ])("a peer is not seeded if $reason", async ({ from, reason }) => {
   const stack = await withLostPeer("trade", "payroll");
   await stack.expectRefusal(`restore latest ${peer1} --from ${from}`, reason);
+});
+
+test.each([
+  { channel: "trade", reason: "trade is in use" },
+  { channel: "typo", reason: "no node has a channel typo" },
+  { channel: "*", reason: "is not a channel name" },
+  { input: stacks.kafka, reason: "cannot delete a channel on Kafka" },
+  { members: raftChannel, reason: "members of other owners (Org5MSP)" },
+  { down: "orderer1", reason: "the ledgers of orderer1.example.com cannot be read" },
+])("a channel is not deleted: $reason", async ({ channel = "old", input, members, down, reason }) => {
+  const stack = new FakeStack(input);
+  deleteChannelExample.given(stack, members);
+  if (down) stack.nodes.get(down).status = "absent";
+  await stack.expectRefusal(`channel delete ${channel}`, reason);
+});
+
+test("a deletion removes the records of that channel only", async () => {
+  const stack = new FakeStack();
+  deleteChannelExample.given(stack);
+  await stack.expectSuccess(deleteChannelExample.line);
+  expect(stack.resources.flatMap(({ urn }) => /Stash::(.*)/.exec(urn)?.[1] ?? [])).toEqual([
+    "older-channel-status",
+  ]);
 });

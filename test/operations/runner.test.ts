@@ -110,6 +110,7 @@ test.each([
   { entry: "recover-quorum:start", allowed: [...power, ...recoveries, "backup prune"] },
   { entry: "restore-service:download", allowed: ["restore-service", "start", "backup create"] },
   { entry: "restore-service:start", allowed: [...power, ...recoveries, "backup create"] },
+  { entry: "channel delete:orderers", allowed: [...power, ...recoveries, "channel delete", "backup create"] },
   { entry: "restore:download", allowed: [] },
   { entry: "restore:start", allowed: [...power, "replace", "recover-quorum"] },
   {

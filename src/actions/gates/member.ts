@@ -44,12 +44,15 @@ export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedServic
 /** Converts a planned quorum to the input of a gate. */
 export function watchedQuorum(
   plan: Plan,
-  { name, kind, members, minInSync, shared }: PlannedQuorum,
+  { name, kind, members, minInSync, shared, ignoredLedger }: PlannedQuorum,
 ): WatchedQuorum {
   return {
     name,
     kind,
-    members: members.map((service) => gateMember(service, serverOf(plan, service))),
+    members: members.map((service) => ({
+      ...gateMember(service, serverOf(plan, service)),
+      ...(ignoredLedger && { ignoredLedger }),
+    })),
     deadlineSeconds,
     ...(minInSync === undefined ? {} : { minInSync }),
     ...(shared && { shared }),

@@ -120,16 +120,44 @@ Exit status:
     ),
 };
 
+const deleteChannel: CliCommand = {
+  name: "delete",
+  summary: "Delete a channel from the stack's peers and orderers",
+  details: `
+Remove the channel from the stack file and run pulumi up first, which keeps its ledgers. This command restarts the nodes
+that have it, one at a time, and deletes its blocks, state and private data. Other owners' nodes and earlier backups keep
+them. If it is interrupted, run it again.
+
+Examples:
+  npx consortium channel delete trade --stack prod
+
+Exit status:
+  0  no node of the stack has the channel
+  1  a precondition failed, or a node did not recover
+  2  the name is invalid, or the state could not be read`,
+  needs: "connections",
+  configure: (command) => command.argument("<channel>"),
+  accepts: ["partner-outage"],
+  dryRun: "show what would be deleted",
+  json: "print the result as JSON {stack, refused, done, next}",
+  run: async (invocation, channel: string) =>
+    planOperation(
+      (await import("../../operations/fabric/delete-channel.js")).deleteChannelOperation,
+      channel,
+      invocation,
+    ),
+};
+
 export const channel: ParentCommand = {
   name: "channel",
-  summary: "Invite to, join or leave a channel",
+  summary: "Invite to, join, leave or delete a channel",
   details: `
 See docs/guides/partners.md.
 
 Examples:
   npx consortium channel invite trade Org2 --stack prod
   npx consortium channel accept trade.invitation.json --stack prod`,
-  subcommands: [invite, accept, remove, unjoin],
+  subcommands: [invite, accept, remove, unjoin, deleteChannel],
 };
 
 const list: CliCommand = {

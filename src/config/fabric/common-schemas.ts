@@ -79,3 +79,6 @@ export const placedNodeSchema = z
     }),
   )
   .meta({ description: "`NAME: SERVER` is short for `NAME: { server: SERVER }`." });
+
+/** A channel's name (Fabric, common/configtx/validator.go). */
+export const channelPattern = /^[a-z][a-z0-9.-]{0,248}$/;

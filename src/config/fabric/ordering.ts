@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { bytes, domain, milliseconds, name } from "../server-schema.js";
-import { mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.js";
+import { channelPattern, mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.js";
 import { sizeLimits } from "./size-limits.js";
 
 /** The maximum unsigned 32-bit integer. A channel configuration stores counts in this type. */
@@ -96,7 +96,7 @@ const kafka = z.strictObject({
   }),
   systemChannel: z
     .string()
-    .regex(/^[a-z][a-z0-9.-]{0,248}$/, "lower-case letters, digits, dots and hyphens")
+    .regex(channelPattern, "lower-case letters, digits, dots and hyphens")
     .default("system-channel")
     .meta({ description: "Name of the orderer system channel. Immutable." }),
 });

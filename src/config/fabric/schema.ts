@@ -4,7 +4,7 @@ import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
 import { domain, fingerprintOf, name, networkAddress, port, sha256Hex } from "../server-schema.js";
 import { certificates, intermediateCa, revocation } from "./certificates.js";
-import { mspId, placedNodeSchema } from "./common-schemas.js";
+import { channelPattern, mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
 
 /** Maximum of the 32-bit integers in the collections file. */
@@ -416,10 +416,7 @@ export const fabric = z.strictObject({
     .record(
       z
         .string()
-        .regex(
-          /^[a-z][a-z0-9.-]{0,248}$/,
-          "lower-case letters, digits, dots and hyphens, starting with a letter",
-        ),
+        .regex(channelPattern, "lower-case letters, digits, dots and hyphens, starting with a letter"),
       channel,
     )
     .default({})

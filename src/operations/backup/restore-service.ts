@@ -51,7 +51,7 @@ export const restoreServiceOperation: Operation<
 > = {
   kind: "restore-service",
   // Their updates stop at a service that has lost its data.
-  allowedDuring: ["rotation", "replace", "recover-quorum:start"],
+  allowedDuring: ["rotation", "replace", "recover-quorum:start", "channel delete"],
   async plan(request, { id, pattern, abandon, from }) {
     const {
       stackRef,

@@ -6,7 +6,7 @@ import type { PlannedService } from "../../../src/topology/model/service.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { FabricTarget } from "../../support/load/fabric.js";
 import { kubectlInNamespace } from "../cluster.js";
-import { organizationOf } from "../edits.js";
+import { mychannelOf, organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { interruptCommand } from "../interrupt.js";
 import { queryEachOrderer, requireBlock } from "../orderers.js";
@@ -118,6 +118,70 @@ function overlapping(on: EnvironmentName): Scenario {
   };
 }
 
+const onLedgers: Scenario = {
+  ...described,
+  name: "overlap-ledgers",
+  title:
+    "a new peer starts from a backup; then faults and a second operation arrive inside the deletion of a channel, an unjoin and a move to another disk, under load",
+  testEnv: "raft",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const [bar, foo] = ["bar.org5.example.com", "foo27.org5.example.com"];
+    const placePeers = (peers: object) =>
+      testEnv.configurePermanently((config) =>
+        Object.assign(organizationOf(config, "Org5"), { peers: { bar: "s4", ...peers } }),
+      );
+    const audit =
+      (...Org5: string[]) =>
+      () =>
+        testEnv.configurePermanently((config) => {
+          const mychannel = mychannelOf(config);
+          const second = { ...structuredClone(mychannel), peers: { Org5 } };
+          config["consortium:fabric"].channels = { mychannel, ...(Org5.length > 0 && { audit: second }) };
+        });
+    let disks = 0;
+    const operated: OperatedStack = {
+      ...commandsOf(testEnv),
+      members: [foo, ...[0, 1, 2].map((index) => `orderer${index}.example.com`)],
+      faults: dockerFaults((member) => testEnv.service(member)),
+      edits: {
+        "add audit": audit("bar", "foo27"),
+        "take foo27 off": audit("bar"),
+        "remove audit": audit(),
+        async "move foo27"() {
+          const dataDirectory = `/mnt/disk${++disks}`;
+          await onHost("s3", `mkdir -p ${dataDirectory}`);
+          await placePeers({ foo27: { server: "s3", dataDirectory } });
+        },
+      },
+      operations: [
+        ["add audit", "pulumi up", "remove audit", "pulumi up", cli("channel delete audit")],
+        ["add audit", "pulumi up", "take foo27 off", "pulumi up", cli(`channel unjoin audit ${foo}`)],
+        ["move foo27", "pulumi up"],
+      ],
+    };
+    await placePeers({});
+    await testEnv.up();
+    await withBackups(stage, async () => {
+      await testEnv.stack.consortium("backup", "create", "--yes");
+      await placePeers({ foo27: "s3" });
+      await testEnv.stack.consortium(
+        "restore",
+        "latest",
+        foo,
+        "--from",
+        bar,
+        "--accept=pending-changes",
+        "--yes",
+      );
+      await underLoad("overlap-ledgers", stage, (load) =>
+        runOverlapping(operated, stage, () => load.waitForCommits(5, 180)),
+      );
+    });
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+  },
+};
+
 const withPartners: Scenario = {
   ...described,
   name: "overlap-partners",
@@ -225,5 +289,6 @@ export const overlapScenarios: readonly Scenario[] = [
   overlapping("raft"),
   overlapping("kafka"),
   overlapping("kubernetes"),
+  onLedgers,
   withPartners,
 ];

@@ -23,6 +23,8 @@ export interface OperatedStack {
   readonly faults: Readonly<Record<string, (member: string) => Promise<unknown>>>;
   /** Each operation is a list of commands, and the last one is overlapped. `MEMBER` stands for a random member. */
   readonly operations: readonly (readonly string[])[];
+  /** Named edits of the stack file, which an operation can list before its last command. */
+  readonly edits?: Readonly<Record<string, () => Promise<unknown>>>;
   /** Lets other owners do what an update's output waits for. @returns whether they did anything */
   answer?(output: string): Promise<boolean>;
 }
@@ -127,6 +129,11 @@ export async function runOverlapping(
     ];
     const [at, isKilled] = [1 + Math.floor(chance() * 3), chance() < 0.6];
     for (const line of lines.slice(0, -1)) {
+      const edit = stack.edits?.[line];
+      if (edit) {
+        await edit();
+        continue;
+      }
       const { code, text } = await execute(stack, line);
       if (code !== 0) throw new Error(`${line} failed on a healthy network:\n${text.slice(-2000)}`);
     }

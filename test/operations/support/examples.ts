@@ -12,6 +12,7 @@ import { restoreOperation } from "../../../src/operations/backup/restore.js";
 import { restoreServiceOperation } from "../../../src/operations/backup/restore-service.js";
 import { restoreStateOperation } from "../../../src/operations/backup/restore-state.js";
 import { fabricCommandHooks } from "../../../src/operations/fabric/command-hooks.js";
+import { deleteChannelOperation } from "../../../src/operations/fabric/delete-channel.js";
 import * as channels from "../../../src/operations/fabric/migration/channels.js";
 import { migrateOperation } from "../../../src/operations/fabric/migration/migrate.js";
 import * as migration from "../../../src/operations/fabric/migration/run.js";
@@ -33,6 +34,8 @@ import * as target from "../../../src/operations/target.js";
 import type { TargetOperations } from "../../../src/operations/target-operations.js";
 import * as ssh from "../../../src/runtime/ssh/index.js";
 import { storedCommand, storedJournal } from "../../../src/state/testing.js";
+import { type Genesis, genesisBlock } from "../../../src/topology/fabric/blocks/index.js";
+import { origin, raftChannel } from "../../../src/topology/fabric/blocks/testing/network.js";
 import * as records from "../../../src/topology/fabric/history/records.js";
 import type { Phase } from "../../../src/topology/fabric/migration/phases.js";
 import type { PlannedService } from "../../../src/topology/model/service.js";
@@ -129,7 +132,31 @@ export const unjoinExample = {
   },
 } satisfies Example;
 
+/** Every node has 5 blocks of the channel `old`, which the stack file no longer has, until it is stopped. */
+export const deleteChannelExample = {
+  line: "channel delete old",
+  operation: deleteChannelOperation,
+  given(stack, members: Genesis = { ...raftChannel, organizations: raftChannel.organizations.slice(0, 1) }) {
+    for (const name of ["old-channel", "old/cc-sequence", "older-channel"])
+      stack.store(`${name}-status`, "pulumi:index:Stash", { input: { removed: true } });
+    stack.store("fabric-former-channels", "pulumi:index:Stash", { input: { old: { members: {} } } });
+    const deleted = new Set<string>();
+    for (const name of ["peer0", "peer1", "orderer0", "orderer1", "orderer2"])
+      stack.effects.before(`stop ${name}`, () => deleted.add(name));
+    const ledger = { height: 5, configAt: async () => genesisBlock(members, origin) };
+    vi.spyOn(storedNodes, "readNodes").mockImplementation(
+      async (_role, volumes) =>
+        volumes.map(({ name }) => ({
+          name,
+          ledgers: new Map(deleted.has(shortName(name)) ? [] : [["old", ledger]]),
+          problem: stack.nodes.get(name).status === "absent" ? "no route" : undefined,
+        })) as never,
+    );
+  },
+} satisfies Example;
+
 export const examples: readonly Example[] = [
+  deleteChannelExample,
   unjoinExample,
   {
     line: "start",

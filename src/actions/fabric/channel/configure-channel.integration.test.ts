@@ -1,14 +1,23 @@
-import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { common } from "@hyperledger/fabric-protos";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import {
+  afterAll,
+  afterEach,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  onTestFinished,
+  test,
+  vi,
+} from "vitest";
+import { inScope } from "../../../runtime/scope.js";
 import { batchValues } from "../../../topology/fabric/blocks/batch.js";
 import { configValue } from "../../../topology/fabric/blocks/group.js";
 import {
   authorizeUpdate,
-  proposalOf,
+  membershipIn,
   settingsOf,
-  signContent,
   signedUpdate,
 } from "../../../topology/fabric/blocks/index.js";
 import { policyOf } from "../../../topology/fabric/blocks/policy/policies.js";
@@ -17,6 +26,7 @@ import { OrdererClient } from "../orderer-client.js";
 import { direct, LoopbackOrderers } from "../testing/loopback-orderers.js";
 import { TestChannel } from "../testing/test-channel.js";
 import { ChannelOrderers } from "./channel-orderers.js";
+import { adminPortOf } from "./participation.js";
 import { addCrls } from "./publish-crls.js";
 
 describe("against real orderers", () => {
@@ -286,15 +296,7 @@ describe("against real orderers", () => {
 
   test("a block of 45 MiB does not prevent an update", async () => {
     const channel = await created();
-    const call = { channel: channel.name, chaincode: "any", function: "any", args: [] };
-    const { proposal } = proposalOf(call, org1("User1"), { timestamp: new Date(), nonce: randomBytes(24) });
-    const payload = new common.Payload();
-    payload.setHeader(common.Header.deserializeBinary(proposal.getHeader_asU8()));
-    payload.setData(new Uint8Array(45 * 1024 ** 2));
-    const envelope = new common.Envelope();
-    envelope.setPayload(payload.serializeBinary());
-    envelope.setSignature(signContent(envelope.getPayload_asU8(), org1("User1")));
-    expect(await channel.client().broadcast(envelope.serializeBinary())).toBeUndefined();
+    await channel.order(45 * 1024 ** 2);
     await vi.waitUntil(async () => (await channel.client().block(channel.name, 1)) instanceof Uint8Array, {
       timeout: 30_000,
       interval: 500,
@@ -313,4 +315,43 @@ describe("against real orderers", () => {
     await channel.up({ ordering, ...revoking("User1") });
     expect(await channel.canRead(org1("User1"))).toBe(false);
   });
+});
+
+test("an exchange that is interrupted and retried changes no consenter before the new orderer has the ledger", {
+  timeout: 180_000,
+}, async () => {
+  const [network, blocks] = [new LoopbackOrderers(), 100];
+  onTestFinished(() => network.stop());
+  await network.start(2e6);
+  const channel = new TestChannel(network, 2);
+  const batch = { ...channel.genesis.ordering.batch, preferredMaxBytes: 65_536 };
+  await channel.up(channel.batch(batch));
+  for (let block = 0; block < blocks; block++) await channel.order(100_000);
+  const newcomer = adminPortOf(network.orderers[2] ?? expect.unreachable(), network.secrets.clients, direct);
+  const height = async () => (await newcomer.channel(channel.name))?.height ?? 0;
+  const heightsAtUpdates: number[] = [];
+  const { submit } = ChannelOrderers.prototype;
+  const spy = vi.spyOn(ChannelOrderers.prototype, "submit").mockImplementation(async function (
+    this: ChannelOrderers,
+    ...args
+  ) {
+    heightsAtUpdates.push(await height());
+    return submit.apply(this, args);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const ordering = { ...network.genesis(channel.name, 3, 1).ordering, batch };
+
+  const kill = new AbortController();
+  const first = inScope({ signal: kill.signal, log() {}, ssh: undefined as never }, () =>
+    channel.up({ ordering }),
+  );
+  // The orderer is active from the last configuration block, which is block 1.
+  await vi.waitUntil(async () => (await height()) > 10, { timeout: 60_000 });
+  kill.abort(new Error("killed"));
+  await expect(first).rejects.toThrow("killed");
+  await channel.up({ ordering });
+
+  expect(Math.min(...heightsAtUpdates)).toBeGreaterThan(blocks);
+  const { root } = await channel.config();
+  expect(membershipIn(root)?.of(root)).toEqual(ordering.organizations[0]?.endpoints);
 });

@@ -91,7 +91,8 @@ export async function queryFabricNode<Read>(
     if (!member.quiet) (await service.dial(member.server.address, member.port)).destroy();
     const { status, body } = await httpGet(await service.dial(host, port), host, "/metrics");
     if (status !== 200) throw new Error(`/metrics returned ${status}; is the metrics provider prometheus?`);
-    return { serves: true, heights: readHeights(body), ...(await read(body)) };
+    const metrics = member.ignoredLedger ? body.replaceAll(`channel="${member.ignoredLedger}"`, "") : body;
+    return { serves: true, heights: readHeights(metrics), ...(await read(metrics)) };
   } catch (error) {
     return { ...unreachableResponse, problem: shortReason(error) };
   }

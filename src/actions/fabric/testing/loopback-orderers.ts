@@ -1,9 +1,11 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { type AddressInfo, connect, createServer } from "node:net";
+import { type AddressInfo, connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pipeline } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
 import { cachePath } from "../../../cli/checkout.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import type { Genesis, SigningIdentity } from "../../../topology/fabric/blocks/index.js";
@@ -30,7 +32,10 @@ export class LoopbackOrderers {
   readonly processes: ChildProcess[] = [];
   readonly #folder = mkdtempSync(join(tmpdir(), "orderers-"));
 
-  async start(): Promise<void> {
+  readonly #links: Server[] = [];
+
+  /** @param bytesPerSecond limits what an orderer sends on each connection to its client port, as on a slow link */
+  async start(bytesPerSecond?: number): Promise<void> {
     const organization = (Name: string, Count: number) => ({
       ...{ Name, Domain: Name.toLowerCase(), EnableNodeOUs: true },
       ...{ Template: { Count, SANS: [host] }, Users: { Count: 2 } },
@@ -43,10 +48,12 @@ export class LoopbackOrderers {
       `--config=${config}`,
       `--output=${this.#folder}`,
     ]);
-    const ports = await freePorts(6);
+    const ports = await freePorts(9);
     for (const index of [0, 1, 2]) {
       const name = `orderer${index}.orderer`;
-      const [port = 0, admin = 0] = ports.slice(index * 2);
+      const [ListenPort = 0, admin = 0, throttled = 0] = ports.slice(index * 3);
+      if (bytesPerSecond) this.#links.push(slowLink(ListenPort, bytesPerSecond).listen(throttled, host));
+      const port = bytesPerSecond ? throttled : ListenPort;
       const at = this.#path("Orderer", "orderers", name);
       const TLS = {
         Enabled: true,
@@ -56,8 +63,12 @@ export class LoopbackOrderers {
       };
       const settings = {
         General: {
-          ...{ ListenAddress: host, ListenPort: port, TLS, BootstrapMethod: "none" },
-          ...{ LocalMSPDir: `${at}/msp`, LocalMSPID: "OrdererMSP", Cluster: { SendBufferSize: 100 } },
+          ...{ ListenAddress: host, ListenPort, TLS, BootstrapMethod: "none" },
+          ...{
+            LocalMSPDir: `${at}/msp`,
+            LocalMSPID: "OrdererMSP",
+            Cluster: { SendBufferSize: 100, ReplicationBufferSize: 1 },
+          },
         },
         FileLedger: { Location: `${at}/ledger` },
         Consensus: { WALDir: `${at}/wal`, SnapDir: `${at}/snapshots` },
@@ -87,6 +98,7 @@ export class LoopbackOrderers {
   }
 
   stop(): void {
+    for (const link of this.#links) link.close();
     for (const process of this.processes) process.kill("SIGKILL");
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
@@ -120,12 +132,14 @@ export class LoopbackOrderers {
     };
   }
 
-  /** Returns the genesis settings of a channel of Org1 and Org2 that uses the first `count` orderers. */
-  genesis(channel: string, count: number): Genesis {
-    const consenters = this.orderers.slice(0, count).map(({ name, port }) => ({
-      ...{ host, port },
-      certificate: this.#read("Orderer", "orderers", name, "tls/server.crt"),
-    }));
+  /** Returns the genesis settings of a channel of Org1 and Org2 that uses the first `count` orderers, without `except`. */
+  genesis(channel: string, count: number, except?: number): Genesis {
+    const consenters = this.orderers
+      .filter((_, index) => index < count && index !== except)
+      .map(({ name, port }) => ({
+        ...{ host, port },
+        certificate: this.#read("Orderer", "orderers", name, "tls/server.crt"),
+      }));
     const options = {
       tickInterval: 100,
       electionTick: 20,
@@ -196,4 +210,15 @@ async function freePorts(count: number): Promise<number[]> {
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
   await Promise.all(servers.map((server) => once(server.close(), "close")));
   return ports;
+}
+
+function slowLink(port: number, bytesPerSecond: number): Server {
+  async function* throttle(chunks: AsyncIterable<Buffer>) {
+    for await (const chunk of chunks) yield await sleep((1000 * chunk.length) / bytesPerSecond, chunk);
+  }
+  return createServer({ noDelay: true }, (client) => {
+    const orderer = connect(port, host).setNoDelay();
+    pipeline(client, orderer, () => {});
+    pipeline(orderer, throttle, client, () => {});
+  });
 }

@@ -7,8 +7,10 @@ import {
   configUpdate,
   type Genesis,
   genesisBlock,
+  proposalOf,
   readBlock,
   type SigningIdentity,
+  signContent,
   updateEnvelope,
 } from "../../../topology/fabric/blocks/index.js";
 import type { Edit } from "../../../topology/fabric/blocks/testing/edits.js";
@@ -49,9 +51,8 @@ export class TestChannel {
     const file = { kind: "application", desired: { ...this.genesis, ...edits } } as const;
     const managed = mergeManaged(this.#managed, file);
     this.#managed = managed;
-    const orderers = this.#network.orderers.slice(
-      0,
-      file.desired.ordering.organizations[0]?.endpoints.length,
+    const orderers = this.#network.orderers.filter(({ port }) =>
+      file.desired.ordering.organizations[0]?.endpoints.some((one) => one.endsWith(`:${port}`)),
     );
     const { admins, nodes = [], ...secrets } = this.#network.secrets;
     const isOwn = ({ mspId }: { readonly mspId: string }) => this.own?.includes(mspId) ?? true;
@@ -98,6 +99,21 @@ export class TestChannel {
       const found = block instanceof Uint8Array ? configOf(block) : undefined;
       return found && found.number >= atLeast ? { done: found } : { observed: "not yet" };
     });
+  }
+
+  /** Submits a transaction of this size. @throws Error when the orderer rejects it */
+  async order(bytes: number): Promise<void> {
+    const user = this.#network.identity("Org1", "User1");
+    const call = { channel: this.name, chaincode: "any", function: "any", args: [] };
+    const { proposal } = proposalOf(call, user, { timestamp: new Date(), nonce: randomBytes(24) });
+    const payload = new common.Payload();
+    payload.setHeader(common.Header.deserializeBinary(proposal.getHeader_asU8()));
+    payload.setData(new Uint8Array(bytes));
+    const envelope = new common.Envelope();
+    envelope.setPayload(payload.serializeBinary());
+    envelope.setSignature(signContent(envelope.getPayload_asU8(), user));
+    const refused = await this.client().broadcast(envelope.serializeBinary());
+    if (refused) throw new Error(refused.info);
   }
 
   /** Returns the MSP IDs of the last update's signers. */

@@ -1,5 +1,5 @@
 import { quote } from "../../../runtime/ssh/quote.js";
-import { createCopyVolume } from "../../../runtime/volume-directory.js";
+import { createCopyVolume, directoryFormat } from "../../../runtime/volume-directory.js";
 import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
 
 /** The volumes to back up on one server, and their owner. */
@@ -23,15 +23,17 @@ export function removeScript({ direction, volumes }: Pick<BackupSpec, "direction
   return `docker volume rm --force ${volumes.map((volume) => quote(backupName(volume, direction))).join(" ")} >/dev/null\n`;
 }
 
-/** Returns a script that prints the KiB needed for the backups and for staging their restore, and the KiB free for Docker volumes. */
+/** Returns a script that prints the KiB needed for the backups and for staging their restore, and the KiB free on the fullest of their disks. */
 export function freeSpaceScript({ volumes }: Pick<BackupSpec, "volumes">): string {
-  const names = volumes.map(quote);
-  return (
-    `set -eu\nat() { docker volume inspect --format '{{.Mountpoint}}' "$1"; }\n` +
-    `need=0\nfor volume in ${names.join(" ")}; do\n` +
-    `  data=$(at "$volume")\n  size=$(du -sk --apparent-size "$data" | cut -f 1)\n  need=$((need + 2 * size))\ndone\n` +
-    `echo "$need $(df -Pk "$data" | awk 'NR == 2 { print $4 }')"\n`
-  );
+  return `set -eu
+need=0
+for volume in ${volumes.map(quote).join(" ")}; do
+  data=$(docker volume inspect --format ${directoryFormat} "$volume")
+  set -- "$@" "$data" "$(docker volume inspect --format '{{.Mountpoint}}' "$volume")/.."
+  need=$((need + 2 * $(du -sk --apparent-size "$data" | cut -f 1)))
+done
+echo "$need $(df -Pk "$@" | awk 'NR > 1 { print $4 }' | sort -n | head -n 1)"
+`;
 }
 
 /** Returns an error message if the backups do not fit on the disk. @param printed output of {@link freeSpaceScript} */

@@ -1,0 +1,206 @@
+import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import { hasEntry, readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
+import { channelPattern } from "../../config/fabric/common-schemas.js";
+import { limits } from "../../runtime/limits.js";
+import { withVolumes } from "../../runtime/volume.js";
+import { nameIn, type StateExport, type StateResource, storedResources } from "../../state/export.js";
+import { readRecords, recordName } from "../../state/records.js";
+import { configOf, mspsOf } from "../../topology/fabric/blocks/index.js";
+import { formerChannelsName, participantsIn } from "../../topology/fabric/history/known-channels.js";
+import {
+  chaincodeRecord,
+  chaincodeSubject,
+  channelRecord,
+  sequenceRecord,
+  sharingRecord,
+} from "../../topology/fabric/history/records.js";
+import { hasSystemChannel } from "../../topology/fabric/ordering/traits.js";
+import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { wavesOf } from "../../topology/waves.js";
+import { type CommandContext, queryContainerStates } from "../command-context.js";
+import { UsageError } from "../errors.js";
+import { type Operation, reachableQuorums } from "../operation.js";
+import { planRestart, rollingRestart } from "../power/rolling-restart.js";
+import { readCurrentState } from "../stack/current-state.js";
+import { forgetResources } from "../stack/forget-state.js";
+import { pendingSettings } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import { listText } from "../text/lines.js";
+import { offlineCommand } from "./command-hooks.js";
+
+/** Deletes a channel that the stack file no longer has from the stack's peers and orderers, in a rolling restart. */
+export const deleteChannelOperation: Operation<
+  string,
+  { readonly channel: string; readonly nodes: readonly string[] }
+> = {
+  kind: "channel delete",
+  allowedDuring: [],
+  async plan({ stackRef, observed, context: given, earlier }, channel) {
+    if (!channelPattern.test(channel))
+      throw new UsageError(
+        `${JSON.stringify(channel)} is not a channel name. npx consortium status lists the channels`,
+      );
+    const refuse = (message: string, next?: string) => ({ refusals: [{ message, next }] });
+    if (!hasFabric(given.plan)) return refuse("the stack has no Fabric network");
+    const plan = ignoringLedger(given.plan, channel);
+    const context = { ...given, plan };
+    const { ordering, organizations, channels } = plan.networks.fabric;
+    if (hasSystemChannel(ordering.consensus))
+      return refuse(
+        "Fabric cannot delete a channel on Kafka, where the system channel lists it. Migrate to Raft first: docs/guides/migrate-raft.md",
+      );
+    if (earlier && earlier.facts.channel !== channel)
+      return refuse(`finish the other deletion first: ${earlier.next}`, earlier.next);
+    const state = await readCurrentState(observed, plan);
+    const resources = storedResources(state);
+    if (
+      channels.some(({ name }) => name === channel) ||
+      participantsIn(resources).some(([name]) => name === channel)
+    )
+      return refuse(
+        `${channel} is in use. Remove it from fabric.channels${earlier ? "" : ", and run pulumi up"}`,
+      );
+
+    const { holders, unread, members } = await findLedgers(plan, context, channel);
+    const record = readRecords(resources, channelRecord).get(channel);
+    if (!earlier && !record && holders.size + unread.size === 0)
+      return refuse(`no node has a channel ${channel}. npx consortium status lists their channels`);
+    // The stack file could omit a node that has the channel.
+    const edits = pendingSettings(stackRef, resources).map(
+      (one) => `the stack file has a change that is not deployed (${one}). Run pulumi up, or revert it`,
+    );
+    const own = [...organizations, ...ordering.organizations].map(({ mspId }) => mspId);
+    const others = new Set([
+      ...members.filter((mspId) => !own.includes(mspId)),
+      ...(record?.applied?.participants?.partners ?? []),
+      ...(record?.applied?.invited ? ["its creator"] : []),
+    ]);
+    // An interrupted run may have left a node stopped after its ledger was deleted.
+    const { stopped } = await queryContainerStates(
+      plan.services.filter(({ name }) => earlier?.facts.nodes.includes(name) && !unread.has(name)),
+      context,
+    );
+    const services = plan.services.filter((one) => holders.has(one.name) || stopped.includes(one));
+    const nodes = services.map(({ name }) => name);
+    const { refused, warnings } = await planRestart(wavesOf(plan, services), context);
+    const deleteFrom = (role: keyof typeof deleteLedger) => () => {
+      const chosen = services.filter((one) => one.role === role);
+      const tasks = chosen
+        .filter(({ name }) => holders.has(name))
+        .map((one) => [one.name, () => deleteLedger[role](one, channel, context)] as const);
+      return rollingRestart(wavesOf(plan, chosen), context, () => {}, new Map(tasks));
+    };
+    const verify = async () => {
+      const left = await findLedgers(plan, context, channel);
+      const problems = [
+        ...left.unread.values(),
+        ...[...left.holders.keys()].map((name) => `${name} still has it`),
+      ];
+      if (problems.length > 0) throw new Error(listText(`${channel} is not deleted everywhere`, problems));
+    };
+    return {
+      intent: [
+        listText(
+          `stack ${stackRef.stack}: delete the blocks, state and private data of ${channel}, and restart these nodes one at a time`,
+          nodes.map((name) => `${name}: ${holders.get(name) ?? 0} blocks`),
+        ),
+        ...warnings.map((one) => `warning: ${one}`),
+      ],
+      refusals: [
+        ...refused,
+        // Once it has begun, the other nodes go on: a lost orderer cannot be replaced while they have a channel without a quorum.
+        ...(earlier ? [] : [...unread.values(), ...edits]),
+        ...(others.size === 0
+          ? []
+          : [
+              {
+                message: `${channel} has or had members of other owners (${[...others].join(", ")}). They keep the channel, lose your orderers, and get none of your later revocations. First remove them, or have your organisations removed: docs/guides/partners.md`,
+                accept: "partner-outage" as const,
+              },
+            ]),
+      ],
+      confirm: { question: "Type the channel's name to delete it:", answer: channel },
+      audit: { channel, nodes },
+      lease: { ...reachableQuorums, services },
+      journal: { command: `channel delete ${channel}`, facts: { channel, nodes } },
+      // Each run starts at the first phase, because a restored node may have the channel again.
+      phases: [
+        { name: "peers", run: deleteFrom("peer") },
+        { name: "orderers", run: deleteFrom("orderer") },
+        { name: "verify", run: verify },
+        { name: "forget", edit: (current) => withoutChannel(current, channel) },
+      ],
+      finish: async () => ({
+        text: `${channel} is deleted from the stack's nodes. Earlier backups still have it\n`,
+      }),
+    };
+  },
+};
+
+/** Returns a plan whose gates do not wait for this channel, which loses its quorum. */
+function ignoringLedger(plan: PlanWithFabric, ignoredLedger: string): PlanWithFabric {
+  return { ...plan, quorums: plan.quorums.map((quorum) => ({ ...quorum, ignoredLedger })) };
+}
+
+/** Returns the heights of the nodes that have data of a channel, the problems of unreadable nodes, and the members' MSP IDs. */
+function findLedgers(plan: PlanWithFabric, { connections }: CommandContext, channel: string) {
+  const { peers, orderers } = ledgerVolumes(plan);
+  return withVolumes(connections, "read", async (open) => {
+    const nodes = (
+      await Promise.all([readNodes("peer", peers, open), readNodes("orderer", orderers, open)])
+    ).flat();
+    const [holders, unread] = [new Map<string, number>(), new Map<string, string>()];
+    for (const node of nodes) {
+      const { name, ledgers, problem } = node;
+      if (problem)
+        unread.set(name, `the ledgers of ${name} cannot be read: ${problem}. Run npx consortium status`);
+      else if (ledgers.has(channel) || (await hasEntry(node, `*/wal/${channel}`)))
+        holders.set(name, ledgers.get(channel)?.height ?? 0);
+    }
+    const [newest] = nodes
+      .flatMap(({ ledgers }) => ledgers.get(channel) ?? [])
+      .sort((a, b) => b.height - a.height);
+    const members = newest ? [...mspsOf(configOf(await newest.configAt(newest.height - 1)).root).keys()] : [];
+    return { holders, unread, members };
+  });
+}
+
+/** Deletes a channel from a stopped node. */
+const deleteLedger = {
+  peer: (peer, channel, { plan, connections }) =>
+    operationsOf(plan).dropState(peer, offlineCommand(plan.stack, peer, `unjoin -c ${channel}`), connections),
+  // `osnadmin channel remove` writes the same marker, which an orderer completes when it starts (fileledger/factory.go). That
+  // command keeps the channel's metrics, and its WAL, which has recent blocks and breaks a later channel of that name.
+  orderer: ({ name }, channel, { plan, connections }) =>
+    withVolumes(connections, "write", async (open) => {
+      const volume = ledgerVolumes(plan).orderers.find((one) => one.name === name);
+      const shell = volume && (await open(volume));
+      await shell?.(
+        `rm -f pendingops/join/${channel}.join && touch pendingops/remove/${channel}.remove && sync pendingops/remove && rm -rf */snapshot/${channel} */wal/${channel}`,
+        { timeoutSeconds: limits.dockerSeconds },
+      );
+    }),
+} satisfies Record<
+  string,
+  (node: PlannedService, channel: string, context: CommandContext & { plan: PlanWithFabric }) => Promise<void>
+>;
+
+/** Removes a channel's records, so that it restricts no later change and its name is free. */
+function withoutChannel(state: StateExport, channel: string): StateExport {
+  const resources = storedResources(state);
+  const { [channel]: _deleted, ...input } = Object(
+    resources.find(({ name }) => name === formerChannelsName)?.outputs.input,
+  );
+  const names = [channelRecord, sharingRecord, chaincodeRecord, sequenceRecord].flatMap((kind) =>
+    [...readRecords<unknown>(resources, kind).keys()]
+      .filter((subject) => subject === channel || subject.startsWith(chaincodeSubject(channel, "")))
+      .map((subject) => recordName(kind, subject)),
+  );
+  if (Object.keys(input).length === 0) names.push(formerChannelsName);
+  const edit = (one: StateResource) =>
+    nameIn(one.urn) === formerChannelsName
+      ? { ...one, inputs: { ...one.inputs, input }, outputs: { ...one.outputs, input } }
+      : one;
+  return forgetResources(state, ({ urn }) => names.includes(nameIn(urn)), edit).state;
+}
