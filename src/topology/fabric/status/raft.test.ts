@@ -78,3 +78,16 @@ test("a lagging orderer is reported as behind, and a consenter without the chann
     "warn orderer2: runs without the ledger of channel mychannel; run npx consortium replace orderer2 --with-data",
   ]);
 });
+
+test("a new orderer that is catching up is left to the update", () => {
+  const quorum = orderers("LFF", 900);
+  const orderer2 = {
+    ...quorum.health.members.orderer2,
+    heights: { mychannel: 5 },
+    consents: {},
+  } as RaftResponse;
+  const health = { ...quorum.health, members: { ...quorum.health.members, orderer2 } };
+  expect(evaluateStatus({ ...quorum, health }).message.join()).toContain(
+    "orderer2: is replicating channel mychannel, at height 5 of 900; pulumi up then",
+  );
+});

@@ -1,6 +1,6 @@
 import { byName } from "../../names.js";
 import { isUp } from "../../quorum/health.js";
-import { heightsOf } from "../../quorum/heights.js";
+import { heightsOf, heightsOfOthers, toleratedLag } from "../../quorum/heights.js";
 import type { Health } from "../../quorum/rules.js";
 import type { ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
@@ -66,12 +66,21 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
         message: `${problem}; run ${next}`,
         next,
       });
+      const lag = (channel: string) => {
+        const [own, top = 0] = [heightsOf, heightsOfOthers].map((read) => read(health, member.name)[channel]);
+        return own !== undefined && own + toleratedLag < top ? `height ${own} of ${top}` : undefined;
+      };
       const isEmpty = Object.keys(heightsOf(health, member.name)).length === 0;
       return (health.rules.voteless?.(member, health) ?? []).map((channel) =>
         // A consenter without its log must not vote again with the same keys.
         isEmpty && (channels[channel]?.size ?? 0) >= quorum.members.length
           ? warning(`runs without the ledger of channel ${channel}`, `${command} --with-data`)
-          : warning(`is not a consenter of channel ${channel}`, command),
+          : {
+              ...warning(`is not a consenter of channel ${channel}`, command),
+              ...(lag(channel) && {
+                message: `is replicating channel ${channel}, at ${lag(channel)}; pulumi up then makes it a consenter. If the height does not rise, run ${command}`,
+              }),
+            },
       );
     });
 }
