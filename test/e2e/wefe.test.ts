@@ -88,7 +88,18 @@ describe("the first up", () => {
       code: 0,
     });
     const { code, report } = await status();
-    expect([code, report.findings]).toEqual([0, []]);
+    const message = expect.stringContaining(
+      `waits for the member to join: log in at http://${addressOf("m1")}:80/portal/login`,
+    );
+    expect([code, report.findings]).toEqual([
+      0,
+      [{ level: "warn", subject: "alpha-wefe-gateway on m1", message }],
+    ]);
+    // What the board does when a user initialises the member. The later tests expect no finding.
+    const hex = (text: string) => `0x${Buffer.from(text).toString("hex")}`;
+    await sql(
+      `INSERT INTO wefe_board.global_config VALUES (2, NOW(), ${hex("member_info")}, ${hex("rsa_private_key")}, 0)`,
+    );
   });
 
   test("starts the services in WeFe's documented order", async () => {

@@ -2,10 +2,11 @@ import { isUnreachable } from "../../runtime/connection-pool.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { isPod } from "../../runtime/pod.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { logWarning } from "../../runtime/scope.js";
 import { SshError } from "../../runtime/ssh/index.js";
 import type { ReadyCheck } from "../../topology/model/service.js";
 import type { ServiceReadySpec } from "../specs.js";
-import { runReadyCheck } from "./ready-check.js";
+import { isWaiting, runReadyCheck } from "./ready-check.js";
 import { type ProbeResult, timeoutForObstacles } from "./wait.js";
 import { type Watched, waitOrExplain } from "./wait-or-explain.js";
 
@@ -13,7 +14,7 @@ import { type Watched, waitOrExplain } from "./wait-or-explain.js";
 export async function probeService(
   { name, container, server, checks }: Pick<ServiceReadySpec, "name" | "container" | "server" | "checks">,
   runtime: Runtime,
-): Promise<ProbeResult> {
+): Promise<ProbeResult & { readonly waiting?: string }> {
   const missing = (condition: string) => ({ member: name, condition });
   const notReady = (condition: string, restarts = {}) => ({ unmet: [missing(condition)], restarts });
   let service: ServiceHandle;
@@ -37,6 +38,9 @@ export async function probeService(
     }
     const memory = outOfMemory ? " (its memory limit was reached)" : "";
     if (status !== "running") return notReady(`its container is ${status}${memory}`, observed);
+    const manual = checks.find((check) => check.kind === "manual-step");
+    if (manual && (await isWaiting(service, manual)))
+      return { unmet: [], restarts: observed, waiting: manual.message };
     const checked =
       health === undefined ||
       health === "healthy" ||
@@ -67,6 +71,12 @@ export interface ServiceWait extends Watched {
 export async function waitForService(service: ServiceWait, runtime: Runtime): Promise<void> {
   const { name, deadlineSeconds, state = "ready", again } = service;
   const messages = { title: `${name} is not ${state}`, goal: `${name} is ${state}`, again };
-  const probe = () => probeService(service, runtime);
+  let waiting: string | undefined;
+  const probe = async () => {
+    const result = await probeService(service, runtime);
+    waiting = result.waiting;
+    return result;
+  };
   await waitOrExplain({ ...messages, deadlineSeconds, probe, watched: [service] }, runtime);
+  if (waiting) logWarning(`${name} ${waiting}`);
 }

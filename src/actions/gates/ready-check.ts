@@ -1,7 +1,7 @@
 import { httpGet, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
-import type { CaughtUpCheck, ReadyCheck } from "../../topology/model/service.js";
+import type { CaughtUpCheck, ManualStepCheck, ReadyCheck } from "../../topology/model/service.js";
 
 /** Runs a check. Returns the reason for its failure, or undefined when it passes. */
 export async function runReadyCheck(service: ServiceHandle, check: ReadyCheck): Promise<string | undefined> {
@@ -13,6 +13,7 @@ export async function runReadyCheck(service: ServiceHandle, check: ReadyCheck): 
           ? undefined
           : `its container cannot reach ${check.host}:${check.port} (${lastLine(stderr)}); restart Docker on the server, or check the firewall rules for Docker's networks`;
       }
+      case "manual-step":
       case "listens":
         return (await service.listens(check.port))
           ? undefined
@@ -57,9 +58,24 @@ async function findLag(
   if (new RegExp(idle).test(log)) return undefined;
   const [, height, newest] = [...log.matchAll(new RegExp(syncing, "g"))].at(-1) ?? [];
   if (height !== undefined) return `it is catching up with the ledger, at height ${height} of ${newest}`;
-  const { startedAt } = await service.state();
-  if (startedAt !== undefined && Date.now() - Date.parse(startedAt) >= silentSeconds * 1000) return undefined;
+  if (await hasRunFor(service, silentSeconds)) return undefined;
   return `its log shows no progress yet; this check is skipped if there is none ${silentSeconds} s after its start`;
+}
+
+/** Checks whether a running service waits for a manual step. */
+export async function isWaiting(
+  service: ServiceHandle,
+  { port, words, silentSeconds }: ManualStepCheck,
+): Promise<boolean> {
+  if (await service.listens(port)) return false;
+  return (
+    (await service.searchLog(words, { tail: progressLines })) !== "" || hasRunFor(service, silentSeconds)
+  );
+}
+
+async function hasRunFor(service: ServiceHandle, seconds: number): Promise<boolean> {
+  const { startedAt } = await service.state();
+  return startedAt !== undefined && Date.now() - Date.parse(startedAt) >= seconds * 1000;
 }
 
 function lastLine(text: string): string {

@@ -56,7 +56,7 @@ const connection: Pick<Connection, "connectTcp" | "connectUnix" | "exec"> = {
     }),
   connectUnix: () => connection.connectTcp("127.0.0.1", portOf(docker)),
   exec: async (command, { stdin } = {}) => ({
-    code: String(stdin).includes("dial 10.0.0.9 ") ? 1 : 0,
+    code: /dial (10.0.0.9 |127.0.0.1 50052)/.test(String(stdin)) ? 1 : 0,
     stdout:
       command === "docker exec stack-console ./console.sh getBlockNumber"
         ? "\n37\n\n"
@@ -187,5 +187,28 @@ test.each([
     log = lines.join("\n");
     const StartedAt = new Date(Date.now() - upSeconds * 1000).toISOString();
     expect(await missing({ ...running, StartedAt }, dataSyncCaughtUp)).toEqual(unmet);
+  },
+);
+
+test.each([
+  { port: 50_052, logged: "not initialized", upSeconds: 5, unmet: 0 },
+  { port: 50_052, logged: "", upSeconds: 5, unmet: 1 },
+  { port: 50_052, logged: "", upSeconds: 200, unmet: 0 },
+  { port: 80, logged: "not initialized", upSeconds: 200, unmet: 1 },
+])(
+  "only a closed port waits for a manual step: $port, $logged, after $upSeconds s",
+  async ({ port, logged, upSeconds, unmet }) => {
+    log = logged;
+    const StartedAt = new Date(Date.now() - upSeconds * 1000).toISOString();
+    const check = {
+      kind: "manual-step",
+      port,
+      words: "not initialized",
+      silentSeconds: 120,
+      message: "waits",
+    } as const;
+    expect(await missing({ ...running, StartedAt, Health: { Status: "unhealthy" } }, check)).toHaveLength(
+      unmet,
+    );
   },
 );

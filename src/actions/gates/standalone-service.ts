@@ -43,6 +43,8 @@ function describeCheck(check: ReadyCheck): string {
       return `its container reaches port ${check.port} of its server`;
     case "listens":
       return `its process listens on port ${check.port}`;
+    case "manual-step":
+      return `its process listens on port ${check.port} or waits for a manual step`;
     case "http":
       return `${check.path} responds on port ${check.port}`;
     case "command":

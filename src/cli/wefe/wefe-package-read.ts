@@ -2,17 +2,24 @@ import { join } from "node:path";
 import { type DigestSource, digestCacheFile, withDigestCache } from "../../artifacts/wefe/digest-cache.js";
 import { type ReadArchive, readVendorArchive } from "../../artifacts/wefe/load-archive.js";
 import { readPackage } from "../../artifacts/wefe/read-package.js";
-import type { Finding } from "../../config/findings.js";
+import { type Finding, hasErrors } from "../../config/findings.js";
 import { sameImage } from "../../topology/images/reference.js";
+import { dataFindings } from "../../topology/wefe/data.js";
 import { readComposePackage } from "../../topology/wefe/package/compose/package.js";
 import type { VendorNetwork, VendorService } from "../../topology/wefe/package/types.js";
+import { requestedPrivileges } from "../../topology/wefe/privileges.js";
 import { packageRoot } from "../../topology/wefe/service.js";
+import { wefeServices } from "../../topology/wefe/services.js";
+import { matchServices } from "../../topology/wefe/sides.js";
+import { layoutFindings } from "../../topology/wefe/vendor-package.js";
 
 /** A service in the package. */
 export interface ReadService extends Pick<VendorService, "name" | "folder" | "image" | "ports"> {
   readonly data: readonly { readonly path: string; readonly source: string }[];
   /** The architectures for which an archive contains this service's image. */
   readonly archives: readonly string[];
+  /** The host privileges that it requests, by Compose key. */
+  readonly privileges: Readonly<Record<string, string>>;
 }
 
 /** An image archive and its images by architecture. */
@@ -82,6 +89,14 @@ async function read(
   const compose = readComposePackage(reading.files, { vendorRoot: packageRoot });
   const loads = await Promise.all(archivePaths.map((one) => readVendorArchive(one, one, known)));
   const archives = loads.flatMap((load) => (load.archive ? [load.archive] : []));
+  const layout = layoutFindings(reading.files);
+  const data = matchServices(wefeServices, compose.services).flatMap((one) =>
+    dataFindings(reading.files, one),
+  );
+  const findings = [
+    ...(layout.length > 0 ? layout : [...compose.findings, ...data]),
+    ...loads.flatMap((load) => load.findings),
+  ];
   return {
     path,
     kind,
@@ -92,15 +107,13 @@ async function read(
       ...(subnet === undefined ? {} : { subnet }),
     })),
     archives: archives.map(archiveRow),
-    findings: [...compose.findings, ...loads.flatMap(({ findings }) => findings)],
-    pins: pinsOf({ path, sha256: digest }, archives, place),
+    findings,
+    pins: hasErrors(findings) ? { checksums: [] } : pinsOf({ path, sha256: digest }, archives, place),
   };
 }
 
-function serviceRow(
-  { name, folder, image, ports, mounts }: VendorService,
-  archives: readonly ReadArchive[],
-): ReadService {
+function serviceRow(service: VendorService, archives: readonly ReadArchive[]): ReadService {
+  const { name, folder, image, ports, mounts } = service;
   const held = archives.flatMap(({ images }) =>
     images.filter(({ tags }) => tags.some((tag) => sameImage(tag, image))),
   );
@@ -108,6 +121,7 @@ function serviceRow(
     ...{ name, folder, image, ports },
     data: mounts.flatMap(({ kind, path, source }) => (kind === "data" ? [{ path, source }] : [])),
     archives: architecturesOf(held),
+    privileges: Object.fromEntries(requestedPrivileges(service)),
   };
 }
 

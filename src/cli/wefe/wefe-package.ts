@@ -11,10 +11,10 @@ import { type PackageReport, readWefePackage } from "./wefe-package-read.js";
 const details = `
 Reads a vendor package offline, without a stack, and lists:
 
-  - the services in the Compose files, with their images, ports and data
+  - the services in the Compose files, with their images, ports, data and host privileges
   - the Docker networks
   - any unsupported settings, with the file name and line number
-  - the checksums to pin in the stack file or in the file that package.checksums references
+  - the checksums to pin in the stack file or in the file that package.checksums references, if there is no error
   - the images in each archive, if you pass --images
 
 The command writes nothing except a checksum cache, so that large files are hashed only once.
@@ -61,6 +61,11 @@ export function packageText(report: PackageReport, paint: Paint = plain): string
     rows(
       ["SERVICE", "IMAGE", ...(archives.length === 0 ? [] : ["ARCHIVES"]), "PORTS", "DATA"],
       services.map((service) => serviceCells(service, archives)),
+      paint,
+    ),
+    rows(
+      ["SERVICE", "HOST PRIVILEGE", "VALUE"],
+      services.flatMap(({ name, privileges }) => Object.entries(privileges).map((one) => [name, ...one])),
       paint,
     ),
     rows(

@@ -50,7 +50,7 @@ export function collectStatus(
     // If Pulumi or its state is unavailable, the report lists the skipped checks.
     const state = exportState(stackRef, outputSeconds).catch(() => undefined);
     const published = state.then(publicOutputs);
-    const [journal, servers, exitReasons, quorums, unanswered, outputs, called, examined] = await Promise.all(
+    const [journal, servers, exitReasons, quorums, standalone, outputs, called, examined] = await Promise.all(
       [
         state.then((known) => readJournal(plan, known, connections)),
         inspected,
@@ -76,7 +76,8 @@ export function collectStatus(
       ...servers,
       ...quorums,
       exitReasons,
-      unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
+      waiting: standalone.waiting,
+      unanswered: Object.assign({}, standalone.unanswered, ...called.map((one) => one.unanswered)),
       answered: called.flatMap(({ answered }) => answered),
       failedQueries: [
         ...(servers.failedQueries ?? []),
@@ -186,20 +187,18 @@ async function observeQuorums(
 }
 
 /** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */
-async function probeStandaloneServices(
-  runtime: Runtime,
-  plan: Plan,
-  services: readonly PlannedService[],
-): Promise<Observation["unanswered"]> {
-  const problems = await Promise.all(
+async function probeStandaloneServices(runtime: Runtime, plan: Plan, services: readonly PlannedService[]) {
+  const [unanswered, waiting]: [Record<string, string>, Record<string, string>] = [{}, {}];
+  await Promise.all(
     services.map(async (service) => {
       const checks = readyChecksOf(service) ?? [];
-      if (checks.length === 0) return [];
+      if (checks.length === 0) return;
       const { name, container } = service;
       const server = serverOf(plan, service);
-      const { unmet } = await probeService({ name, container, server, checks }, runtime);
-      return unmet.map(({ condition }): [string, string] => [name, condition]);
+      const found = await probeService({ name, container, server, checks }, runtime);
+      for (const { condition } of found.unmet) unanswered[name] = condition;
+      if (found.waiting) waiting[name] = found.waiting;
     }),
   );
-  return Object.fromEntries(problems.flat());
+  return { unanswered, waiting };
 }

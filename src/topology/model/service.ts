@@ -98,7 +98,21 @@ export type ReadyCheck =
   | { readonly kind: "listens"; readonly port: number }
   /** A command in its container prints a line that matches this expression. Its exit status is ignored. */
   | { readonly kind: "command"; readonly command: readonly string[]; readonly matches: string }
-  | CaughtUpCheck;
+  | CaughtUpCheck
+  | ManualStepCheck;
+
+/** The process listens only after a manual step. Until then, it counts as started, and its other checks are skipped. */
+export interface ManualStepCheck {
+  readonly kind: "manual-step";
+  /** In the container. */
+  readonly port: number;
+  /** Text that it logs repeatedly while it waits. */
+  readonly words: string;
+  /** After this uptime it counts as waiting without that text, because a release may log differently. */
+  readonly silentSeconds: number;
+  /** What it waits for, for `status`. */
+  readonly message: string;
+}
 
 /** A process that follows a ledger has logged, since its container started, that it reached the newest block. */
 export interface CaughtUpCheck {

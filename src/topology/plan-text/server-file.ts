@@ -168,6 +168,8 @@ function readyText(check: ReadyCheck): string {
       return `${endpoint(check.host, check.port)} accepts connections from its container`;
     case "listens":
       return `port ${check.port} accepts connections in its container`;
+    case "manual-step":
+      return `port ${check.port} accepts connections in its container, or it waits for a manual step`;
     case "command":
       return `${check.command.join(" ")} prints a line that matches ${check.matches}`;
     case "caught-up":

@@ -78,6 +78,8 @@ export interface Observation {
   readonly heights: Readonly<Record<string, number>>;
   /** Probe errors by service, for services outside any quorum. */
   readonly unanswered: Readonly<Record<string, string>>;
+  /** The manual steps that services wait for, by service. */
+  readonly waiting?: Readonly<Record<string, string>>;
   /** Explanations by service, for containers that recently exited for a known reason. */
   readonly exitReasons?: Readonly<Record<string, string>>;
   /** Services that responded to a client call. */

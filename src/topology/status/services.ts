@@ -77,6 +77,8 @@ function evaluateService(
   const runner = observed.servers[service.server]?.node === undefined ? "Docker" : "the kubelet";
   const [replay] = observed.quorums.flatMap(({ health }) => health.members[service.name]?.replay ?? []);
   if (replay) return { level: "bad", message: replay, alarm: "replaying" };
+  const waiting = observed.waiting?.[service.name];
+  if (waiting) return { level: "warn", message: waiting };
   const notReadyReason = notReadyReasonOf(service, observed);
   if (notReadyReason !== undefined)
     return observed.quorums.some(

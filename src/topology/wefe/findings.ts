@@ -72,6 +72,30 @@ export const wefePlanRules = [
       "WeFe deployment manual, 7.5: the name is stored only in MySQL. Without the password, you must set the name manually",
   },
   {
+    id: "wefe-data-volume",
+    severity: "error",
+    holds: "each database's data directory and each upload directory must be on a volume",
+    source: "the images' default paths, and `wefe.file.upload.dir` in WeFe 2.5",
+  },
+  {
+    id: "wefe-directory-writable",
+    severity: "warning",
+    holds: "a service should not be able to write to a directory of the package",
+    source: "project rule: backups save only volumes",
+  },
+  {
+    id: "wefe-data-moved",
+    severity: "error",
+    holds: "another package must mount every deployed volume at the same path, except those for logs",
+    source: "project rule: the service would start with empty data",
+  },
+  {
+    id: "wefe-database-image",
+    severity: "warning",
+    holds: "another package should keep the images of the databases",
+    source: "MySQL and MongoDB documentation: upgraded data files cannot be downgraded in place",
+  },
+  {
     id: "wefe-data-shared",
     severity: "warning",
     holds: "two services must not store data at the same host path",

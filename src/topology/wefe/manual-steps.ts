@@ -23,6 +23,9 @@ export function manualSteps(
     ]);
 }
 
+/** Returns the login page of the member on this server. */
+export const portalOf = (address: string) => `http://${endpoint(address, 80)}/portal/login`;
+
 function rootOrganizationStep({ name, rootOrganization }: DeployedSide): WefeManualStep[] {
   if (rootOrganization === undefined) return [];
   const text = rootOrganization.replaceAll("\\", "\\\\").replaceAll("'", "''");
@@ -48,10 +51,7 @@ function memberSteps(
   const add = (where: string, what: string, value?: string) =>
     steps.push({ of: name, where, what, ...(value === undefined ? {} : { value }) });
 
-  add(
-    `http://${host}:80/portal/login`,
-    "Log in as superAdmin and change the default password, which is public.",
-  );
+  add(portalOf(own), "Log in as superAdmin and change the default password, which is public.");
   for (const app of apps)
     add(
       "IAM, application list",

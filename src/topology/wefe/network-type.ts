@@ -1,9 +1,11 @@
 import { commonTier } from "../../config/enums.js";
 import type { StackSettings } from "../../config/schema.js";
 import { chainNodeMiB, wefeHardware } from "../../config/wefe/tiers.js";
+import { appliedSettings } from "../../state/settings.js";
 import type { Shared } from "../context.js";
 import type { FiscoPlan } from "../fisco/types.js";
 import type { PlannedIdentity } from "../identities.js";
+import type { Plan } from "../model/plan.js";
 import type { RoleTraits } from "../model/role-traits.js";
 import type { Limits } from "../model/service.js";
 import type { NetworkType } from "../network-type.js";
@@ -12,6 +14,7 @@ import { runRules } from "../rules/rule.js";
 import { chainOf } from "./addresses.js";
 import { wefeAvailability } from "./availability.js";
 import { contractFilesOf } from "./contract-files.js";
+import { packageChanges } from "./data.js";
 import { wefePlanRules } from "./findings.js";
 import { deployedSides, wefeNeedsOf } from "./needs.js";
 import { packageRules } from "./package/findings.js";
@@ -104,6 +107,8 @@ export const wefeNetworkType: NetworkType = {
   phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
   quorums: [],
   reasons: [registeredTwice],
+  unsafeChanges: (plan, state) =>
+    plan.networks.wefe ? packageChanges(appliedSettings<Plan>(state)?.plan, plan) : [],
   identities: (settings, { networks: { wefe, fisco } }) => [
     ...(wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({
       id: side === "union" ? "the union" : `member ${name}`,

@@ -1,6 +1,7 @@
 import type { Finding } from "../../config/findings.js";
 import type { PlannedPort, ReadyCheck } from "../model/service.js";
 import { byName } from "../names.js";
+import { portalOf } from "./manual-steps.js";
 import { keyFinding } from "./package/findings.js";
 import { wefeStages } from "./services.js";
 import { unionClients } from "./settings.js";
@@ -98,6 +99,18 @@ export function readyChecks(
 ): ReadyCheck[] {
   const { health } = catalogue;
   const requested = part === "main" ? ports.find(({ port }) => port === health.port) : undefined;
+  if (health.kind === "joined" && part === "main") {
+    const message = `waits for the member to join: log in at ${portalOf(own)}, and follow pulumi stack output byHand. If it has joined, check the union and this service's log`;
+    return [
+      {
+        kind: "manual-step",
+        port: requested?.target ?? health.port,
+        words: health.words,
+        silentSeconds: 120,
+        message,
+      },
+    ];
+  }
   const port = requested ?? ports[0];
   if (port === undefined) return [];
   const at = { host: port.exposure === "public" ? own : port.address, port: port.port };

@@ -84,7 +84,7 @@ test.each([
           : one,
       ),
     }));
-    expect(findings.map(({ found }) => found)).toEqual(
+    expect(findings.filter(({ severity }) => severity === "error").map(({ found }) => found)).toEqual(
       refused ? ["wefe-gateway is writable, and wefe-gateway mounts wefe-gateway/config"] : [],
     );
   },

@@ -16,7 +16,7 @@ const harmlessCapabilities = new Set([
 ]);
 
 /** Returns the host privileges that a service's compose file requests, by key. */
-function requestedPrivileges({ options, attachment }: VendorService): [PrivilegeKey, string][] {
+export function requestedPrivileges({ options, attachment }: VendorService): [PrivilegeKey, string][] {
   const { privileged, capabilities, devices = [], securityOptions = [], groups = [] } = options;
   const requested: [PrivilegeKey, readonly string[]][] = [
     ["privileged", privileged ? ["true"] : []],

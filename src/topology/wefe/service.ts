@@ -13,6 +13,7 @@ import type {
 import { volumeName } from "../names.js";
 import { groupedBy } from "../services-on.js";
 import { type FederationAddresses, resolveHost } from "./addresses.js";
+import { dataFindings } from "./data.js";
 import { serviceFinding } from "./findings.js";
 import { readyChecks } from "./order.js";
 import type { VendorPort, VendorService } from "./package/types.js";
@@ -92,6 +93,7 @@ export function planService(context: WefeContext, one: SideService, where: Feder
       ...network.findings,
       ...platformOf(context, one),
       ...privilegeFindings(vendor, context.wefe.package),
+      ...dataFindings(context.vendorPackage.files, one),
     ],
   };
 }

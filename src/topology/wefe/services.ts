@@ -24,7 +24,9 @@ export type WefeHealth =
       readonly matches?: string;
       readonly port?: number;
     }
-  | { readonly kind: "tcp"; readonly port?: number };
+  | { readonly kind: "tcp"; readonly port?: number }
+  /** The port opens only after the member has joined the union. Until then, the service logs `words`. */
+  | { readonly kind: "joined"; readonly port: number; readonly words: string };
 
 export interface WefeService {
   /** Name of its package directory and its container. The vendor's `rundis-cli` uses the same name. */
@@ -44,10 +46,17 @@ export interface WefeService {
   readonly checks: readonly ReadyCheck[];
   /** Names of the published ports that have known callers, by port number. The role traits list those callers. */
   readonly portNames: Readonly<Record<number, string>>;
+  /** Its data directory in the official image, then in Bitnami's. One of them must be on a volume. */
+  readonly dataPaths: readonly string[];
+  /** The property that names a directory of user data. */
+  readonly dataProperty?: string;
 }
 
 /** The properties that have a default. */
-type Details = Pick<WefeService, "architectures" | "needs" | "health" | "checks" | "portNames">;
+type Details = Pick<
+  WefeService,
+  "architectures" | "needs" | "health" | "checks" | "portNames" | "dataPaths" | "dataProperty"
+>;
 
 const defaults: Details = {
   architectures: ["amd64", "arm64"],
@@ -55,6 +64,7 @@ const defaults: Details = {
   health: { kind: "tcp" },
   checks: [],
   portNames: {},
+  dataPaths: [],
 };
 
 /** Returns a function that creates the catalogue entries of one part of a side. */
@@ -80,9 +90,11 @@ const visualfl = entryFactory("member", "visualfl", { architectures: ["amd64"] }
 /** Accounts are in MySQL (WeFe deployment manual, 7.5). The use of redis and nacos is assumed. */
 const accountStores = ["mysql", "redis", "nacos"];
 
+const uploads = "wefe.file.upload.dir";
+
 /** All services, grouped as `upstart --center` and `--member` list them (WeFe deployment manual, 6.1). */
 export const wefeServices: readonly WefeService[] = [
-  union("data", "mongo"),
+  union("data", "mongo", { dataPaths: ["/data/db", "/bitnami/mongodb"] }),
   // Exits if a contract is missing or a transaction gets no receipt (BlockChainConfig.java, RegisterNodeInfoListener.java).
   union("services", "wefe-union-service", {
     needs: ["mongo", "chain", "wefe-blockchain-data-sync"],
@@ -101,21 +113,24 @@ export const wefeServices: readonly WefeService[] = [
   union("services", "wefe-manager-service", { needs: ["mongo", "chain"], portNames: { 8085: "manager" } }),
   union("websites", "wefe-manager-website", { portNames: { 85: "manager-pages" } }),
 
-  member("data", "mysql"),
-  member("data", "clickhouse"),
+  member("data", "mysql", { dataPaths: ["/var/lib/mysql", "/bitnami/mysql/data"] }),
+  member("data", "clickhouse", { dataPaths: ["/var/lib/clickhouse", "/bitnami/clickhouse"] }),
+  // Holds only sessions.
   member("data", "redis"),
-  member("data", "nacos"),
+  member("data", "nacos", { dataPaths: ["/home/nacos/data"] }),
   member("services", "welab-iam", { needs: accountStores }),
   member("services", "welab-gateway", { needs: accountStores }),
   member("services", "wefe-board-service", {
     needs: ["mysql"],
+    dataProperty: uploads,
     // AliveApi.java
     health: { kind: "http", path: "/board-service/service/alive" },
   }),
   // Exits if it cannot load its settings from MySQL (InitListener.java).
   member("services", "wefe-gateway", {
     needs: ["mysql"],
-    health: { kind: "tcp", port: 50_052 },
+    // MemberCache.java
+    health: { kind: "joined", port: 50_052, words: "member information has not been initialized" },
     portNames: { 50051: "gateway-internal", 50052: "gateway" },
   }),
   // Waits until the board has generated the member ID (flow/assembly/scripts/service.sh).
@@ -128,9 +143,9 @@ export const wefeServices: readonly WefeService[] = [
   member("websites", "iam-portal-web", { portNames: { 80: "portal" } }),
   member("websites", "wefe-board-website"),
 
-  serving("services", "wefe-serving-service", { portNames: { 8083: "serving" } }),
+  serving("services", "wefe-serving-service", { portNames: { 8083: "serving" }, dataProperty: uploads }),
   serving("websites", "wefe-serving-website"),
-  fusion("services", "wefe-fusion-service"),
+  fusion("services", "wefe-fusion-service", { dataProperty: uploads }),
   fusion("websites", "wefe-fusion-website"),
   flsql("services", "wefe-tee-attestation"),
   flsql("services", "wefe-tee-server"),

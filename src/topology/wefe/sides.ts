@@ -71,15 +71,25 @@ export interface SideService {
 
 /** Matches the services that a side runs to those in the package's directories. */
 export function sideServices(side: DeployedSide, vendors: readonly VendorService[]): SideService[] {
-  return servicesToDeploy(side).flatMap((catalogue) => {
+  return matchServices(servicesToDeploy(side), vendors).map((one) => ({
+    ...one,
+    side,
+    name: `${side.name}-${one.vendor.name}`,
+  }));
+}
+
+/** Matches services of the catalogue to those in the package's directories. */
+export function matchServices(
+  services: readonly WefeService[],
+  vendors: readonly VendorService[],
+): Omit<SideService, "side" | "name">[] {
+  return services.flatMap((catalogue) => {
     const found = vendors.filter(({ folder }) => folder === catalogue.name);
     const main =
       found.find(({ name, containerName }) => [name, containerName].includes(catalogue.name)) ?? found[0];
     return found.map((vendor) => ({
-      side,
       catalogue,
       vendor,
-      name: `${side.name}-${vendor.name}`,
       part: vendor === main ? "main" : "beside",
     }));
   });

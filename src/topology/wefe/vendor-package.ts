@@ -2,10 +2,12 @@ import type { Tier } from "../../config/enums.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { VendorArchive } from "../images/archive-image.js";
-import { readComposePackage } from "./package/compose/package.js";
+import { composeDirectories, readComposePackage } from "./package/compose/package.js";
+import { packageFinding } from "./package/findings.js";
 import { type Pins, pinFindings } from "./package/pins.js";
 import type { PackageFiles } from "./package/types.js";
 import { packageRoot } from "./service.js";
+import { wefeServices } from "./services.js";
 import { deployedSidesOf, servicesToDeploy } from "./sides.js";
 import type { VendorPackage } from "./types.js";
 
@@ -40,6 +42,8 @@ export function vendorPackageOf(
 ): PackageLoad {
   const { path } = stack.wefe.package;
   const pinned = pinFindings({ path, kind, expected: pins.of.get(path), found: files.digest });
+  const layout = layoutFindings(files);
+  if (layout.length > 0) return { findings: [...pins.findings, ...pinned, ...layout] };
   const folders = deployedSidesOf(stack).flatMap((side) => servicesToDeploy(side).map(({ name }) => name));
   const compose = readComposePackage(files, { vendorRoot: packageRoot, folders });
   const findings = [...pins.findings, ...pinned, ...compose.findings, ...(images?.findings ?? [])];
@@ -47,4 +51,23 @@ export function vendorPackageOf(
   const { services, networks } = compose;
   const vendorPackage = { files, services, networks, ...(images ? { archives: images.archives } : {}) };
   return { vendorPackage, findings };
+}
+
+/** Reports a package that has no service of WeFe 3.8. Any other finding would be a consequence. */
+export function layoutFindings(files: PackageFiles): Finding[] {
+  const folders = composeDirectories(files);
+  if (wefeServices.some(({ name }) => folders.includes(name))) return [];
+  const old = [...files.entries.keys()].find((path) =>
+    /(^|\/)(wefe\.cfg$|wefe_\w+_service(\/|$))/.test(path),
+  );
+  return [
+    packageFinding("package-layout", {
+      message: old
+        ? "this is a package of WeFe 2.x, which is not supported"
+        : "the package has no WeFe service",
+      found: old ?? (folders.filter(Boolean).join(", ") || "no directory with a Compose file"),
+      allowed: "a package of WeFe 3.8, with files such as wefe-gateway/docker-compose.yml",
+      remedy: "use the vendor's wefe-deploy-v3.8.x.tar, or the directory that it extracts to",
+    }),
+  ];
 }

@@ -5,7 +5,14 @@ import { runStore, stores } from "./stores.js";
 async function main([name, ...more]: readonly string[]): Promise<void> {
   if (name === undefined || more.length > 0) throw new Error("usage: wefe-stand-in SERVICE");
   const store = Object.hasOwn(stores, name) ? stores[name] : undefined;
-  const stop = store
+  // As PID 1, the process would otherwise ignore these signals while it waits.
+  let stop = () => {};
+  for (const signal of ["SIGTERM", "SIGINT"] as const)
+    process.once(signal, () => {
+      stop();
+      process.exit(0);
+    });
+  stop = store
     ? await runStore(name, store)
     : await runService(name, {
         config: process.env.STUB_CONFIG ?? "/opt/service/config",
@@ -14,11 +21,6 @@ async function main([name, ...more]: readonly string[]): Promise<void> {
         receiptSeconds: Number(process.env.STUB_RECEIPT_SECONDS ?? "20"),
         emptyBlockMs: Number(process.env.STUB_EMPTY_BLOCK_MS ?? "500"),
       });
-  for (const signal of ["SIGTERM", "SIGINT"] as const)
-    process.once(signal, () => {
-      stop();
-      process.exit(0);
-    });
 }
 
 main(process.argv.slice(2)).catch((error: unknown) => {

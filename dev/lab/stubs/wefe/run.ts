@@ -77,7 +77,8 @@ async function waitForDependency(
   deadline: number,
   log: Logger,
 ): Promise<void> {
-  const until = need.kind === "member id" ? Number.POSITIVE_INFINITY : deadline;
+  const isEndless = need.kind === "member id" || need.kind === "membership";
+  const until = isEndless ? Number.POSITIVE_INFINITY : deadline;
   for (let tries = 0; ; tries++) {
     try {
       await check(need, properties);
@@ -86,8 +87,8 @@ async function waitForDependency(
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       if (Date.now() > until) throw new Error(`${need.kind}: ${why}`);
-      if (tries === 0 || need.kind === "member id") log("INFO", `${need.kind}: waiting, ${why}`);
-      await new Promise((resolve) => setTimeout(resolve, need.kind === "member id" ? 3000 : 1000));
+      if (tries === 0 || isEndless) log("INFO", `${need.kind}: waiting, ${why}`);
+      await new Promise((resolve) => setTimeout(resolve, isEndless ? 3000 : 1000));
     }
   }
 }
@@ -131,8 +132,16 @@ async function check(need: Dependency, properties: Properties): Promise<void> {
         `http://${value("db.storage.clickhouse.host", "clickhouse.service")}:${value("db.storage.clickhouse.http.port", "8123")}/ping`,
         "Ok.",
       );
-    case "union":
-      return requirePage(new URL("service/alive", withSlash(value("wefe.union.base-url"))).href, '"code":0');
+    case "membership":
+      return withMysql(properties, async (query) => {
+        const rows = await query(
+          "SELECT 1 FROM global_config WHERE `group` = 'member_info' AND `name` = 'rsa_private_key'",
+        );
+        if (rows.length === 0) throw new Error("no key");
+        await requirePage(new URL("service/alive", withSlash(value("wefe.union.base-url"))).href, '"code":0');
+      }).catch((cause: unknown) => {
+        throw new Error("All member information has not been initialized", { cause });
+      });
     case "chain": {
       const client = await openChain(
         chainPeer(properties),

@@ -7,10 +7,11 @@ export type Dependency =
   | { readonly kind: "redis" }
   | { readonly kind: "nacos" }
   | { readonly kind: "clickhouse" }
-  | { readonly kind: "union" }
   | { readonly kind: "chain"; readonly contracts: readonly string[] }
   /** Waits for the member id without a timeout, as WeFe's flow service does. */
-  | { readonly kind: "member id" };
+  | { readonly kind: "member id" }
+  /** Waits without a timeout for the key that the board creates when a user initialises the member, and for the union. */
+  | { readonly kind: "membership" };
 
 /** The stub definition of a closed-source service. */
 export interface Service {
@@ -77,7 +78,7 @@ export const services: Readonly<Record<string, Service>> = {
   },
   "wefe-gateway": {
     keys: [...mysqlKeys, "wefe.union.base-url", "grpc.server.internal.port", "grpc.server.external.port"],
-    needs: [{ kind: "mysql", tables: ["global_config"] }, { kind: "union" }],
+    needs: [{ kind: "mysql", tables: ["global_config"] }, { kind: "membership" }],
     afterwards: "nothing",
     listens: [
       { kind: "tcp", port: 50051 },

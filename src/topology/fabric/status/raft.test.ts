@@ -82,6 +82,7 @@ test("a lagging orderer is reported as behind, and a consenter without the chann
 test("a new orderer that is catching up is left to the update", () => {
   const quorum = orderers("LFF", 900);
   const orderer2 = {
+    serves: true,
     ...quorum.health.members.orderer2,
     heights: { mychannel: 5 },
     consents: {},

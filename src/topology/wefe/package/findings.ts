@@ -30,6 +30,24 @@ export const packageRules = [
     source: "project rule: the package is extracted as root on the servers",
   },
   {
+    id: "package-layout",
+    severity: "error",
+    holds: "the package must have the layout of WeFe 3.8: SERVICE/docker-compose.yml",
+    source: "WeFe deployment manual, 2.1",
+  },
+  {
+    id: "compose-file-unread",
+    severity: "warning",
+    holds: "`wefe-package` should be able to read every Compose file of the package",
+    source: "project rule: only those at the top level and one level below are read and deployed",
+  },
+  {
+    id: "compose-file-missing",
+    severity: "error",
+    holds: "a file that a service mounts from the package must exist",
+    source: "Docker would mount an empty directory in its place",
+  },
+  {
     id: "compose-file-twice",
     severity: "warning",
     holds: "a directory must contain at most one Compose file",

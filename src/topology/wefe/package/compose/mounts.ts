@@ -23,6 +23,9 @@ export interface Mounts {
 /** Time zone files, which are the same on every Linux and may be read by any container. */
 const systemFiles = ["/etc/localtime", "/etc/timezone", "/usr/share/zoneinfo"] as const;
 
+/** A missing source with such a name is a file, and not a directory for data. */
+const fileName = /\.(jar|war|sql|sh|py|js|properties|conf|cnf|cfg|ini|env|xml|json|ya?ml|toml|crt|key|pem)$/;
+
 /** Host paths that no container may mount, including their subpaths, with what each would expose. */
 const refusedPaths: readonly { readonly path: string; readonly why: string }[] = [
   { path: "/var/run", why: "the server's service sockets, including Docker's" },
@@ -148,6 +151,12 @@ function classify(
     });
   const [content] = found;
   if (content !== undefined) return { kind: "package", source: content, path, access };
+  if (inPackage !== undefined && fileName.test(inPackage) && !files.entries.has(inPackage))
+    return item.report("compose-file-missing", {
+      message: `the package has no file ${inPackage}`,
+      found: source,
+      remedy: "get the complete package, or remove the mount",
+    });
   if (systemFiles.some((one) => within(one, absolute) !== undefined))
     return { kind: "system", source: absolute, path, access: "read" };
   const refused = refusedPaths.find((one) => within(one.path, absolute) !== undefined);

@@ -96,8 +96,23 @@ class PackageReader {
         ...duplicateServiceFindings(services),
         ...dependencyFindings(services),
         ...nestedData(services),
+        ...(this.#reading.folders ? [] : this.#unreadFiles()),
       ],
     };
+  }
+
+  #unreadFiles(): Finding[] {
+    return [...this.#files.entries.keys()]
+      .filter(
+        (path) =>
+          isComposeFile(posix.basename(path)) && folderOf(path).includes("/") && !this.#located.has(path),
+      )
+      .map((path) =>
+        fileFinding("compose-file-unread", path, {
+          message: "was not read, and its services are not deployed",
+          remedy: "if you need them, include it from SERVICE/docker-compose.yml",
+        }),
+      );
   }
 
   #readFile(file: string): void {
