@@ -20,7 +20,7 @@ consortium:gate:InSync:
   node0-in-sync: b30a21a2e4106bd0
   node1-in-sync: 7c732b1c7eff0fe7
 consortium:gate:Preflight:
-  preflight: 3e3b93fef4e59c78
+  preflight: 79e06ce479db1640
 consortium:gate:Ready:
   fisco-ready: 1dbe2ba502d83b57
 consortium:gate:Registry:
@@ -35,7 +35,7 @@ consortium:gate:Service:
   alpha-wefe-board-service-ready: 45196de5ad14c256
   alpha-wefe-board-website-ready: 0dbe65a457ebf38a
   alpha-wefe-flow-ready: 6b357953d2672d07
-  alpha-wefe-gateway-ready: 6f39bc434a3611a7
+  alpha-wefe-gateway-ready: 9986bfe5db73abda
   alpha-wefe-serving-service-ready: 9a0c43c7c38c09dd
   alpha-wefe-serving-website-ready: f5a97237c591bf7c
   alpha-welab-gateway-ready: d163e29bed4e4e27

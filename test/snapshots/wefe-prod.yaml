@@ -31,7 +31,7 @@ consortium:gate:InSync:
   node2-in-sync: 7c896a405cc5924f
   node3-in-sync: a97a4771fc6377ab
 consortium:gate:Preflight:
-  preflight: cf585084ef486a97
+  preflight: 2effedc080b43354
 consortium:gate:Ready:
   fisco-ready: 972c24bdbac436d5
 consortium:gate:Registry:
@@ -48,7 +48,7 @@ consortium:gate:Service:
   alpha-wefe-flow-ready: 120da0c58866f2d2
   alpha-wefe-fusion-service-ready: 7312565d2112e816
   alpha-wefe-fusion-website-ready: 58fa10b95c0024d2
-  alpha-wefe-gateway-ready: f6da8fe28e4f43ac
+  alpha-wefe-gateway-ready: 906e6998e2590b0a
   alpha-wefe-serving-service-ready: dea73805d995413e
   alpha-wefe-serving-website-ready: 548bd3a9a289a05b
   alpha-welab-gateway-ready: 81f66c5fb2b6d3f8
@@ -62,7 +62,7 @@ consortium:gate:Service:
   beta-wefe-board-service-ready: 0cf6fa13c9264fc3
   beta-wefe-board-website-ready: 4a0679a3f8db2f73
   beta-wefe-flow-ready: 72a4c28090f4b24b
-  beta-wefe-gateway-ready: 576b934a13e43bf9
+  beta-wefe-gateway-ready: ad7d8835841ff88a
   beta-welab-gateway-ready: b62e9d5f2a43a06f
   beta-welab-iam-ready: 11cde80219b1cf3d
   fisco-console-ready: 8122c2ecdd6bce35
@@ -75,7 +75,7 @@ consortium:gate:Service:
   gamma-wefe-board-service-ready: fd2f64db615d7faf
   gamma-wefe-board-website-ready: cbda10ced11b2556
   gamma-wefe-flow-ready: d627e8f32f0f144f
-  gamma-wefe-gateway-ready: ca4b3313d92e2fd8
+  gamma-wefe-gateway-ready: 962161bc9bfa1f3e
   gamma-welab-gateway-ready: 6c4724acc8058842
   gamma-welab-iam-ready: 3dc5b271a633dc5e
   union-mongo-ready: 6ce7f5c15e831d82

@@ -278,7 +278,7 @@ services:
     options:
       hostname: wefe-gateway
     ready:
-      - 198.51.100.35:50052 accepts connections
+      - port 50052 accepts connections in its container, or it waits for a manual step
     gate:
       phase: wefe-service
       after:
