@@ -161,7 +161,8 @@ async function seededFrom(run: Restore, from: string, service: PlannedService): 
   const snapshot = source && snapshotOf(manifest, source);
   if (!snapshot)
     return `--from ${from}: private data must stay with ${service.owner}, so name one of its nodes in the backup: ${namesOf(siblings) || "there is none"}`;
-  const allowed = channelsOf(plan)
+  // The planned channels, because the deployed ones do not list a new node.
+  const allowed = channelsOf({ networks: plan.networks, services: plan.services })
     .filter(({ nodes }) => nodes.some(({ name }) => name === service.name))
     .map(({ name }) => name);
   // The files also have the ledgers that the node no longer serves.
