@@ -40,8 +40,10 @@ export function obeyJournal(stack: string, previous: State): pulumi.RunError | u
   if (network && pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun()) publishUpdate(network, mode);
   const accepted = acceptedIn(stack);
   if (!mode && accepted.length > 0) void pulumi.log.warn(`${acceptVariable} accepts ${accepted.join(", ")}`);
+  // A deletion may need an update to recreate a node. That update ignores the channel, and refuses to add it back.
   const blocking = unfinished.filter(
-    ({ kind }) => kind !== "migrate" || !accepted.includes("unfinished-operation"),
+    ({ kind }) =>
+      kind !== "channel delete" && (kind !== "migrate" || !accepted.includes("unfinished-operation")),
   );
   if (mode || !blocking[0]) return undefined;
   const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}`;

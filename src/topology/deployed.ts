@@ -4,7 +4,7 @@ import { locate } from "../config/servers.js";
 import { appliedResources } from "../state/applied.js";
 import { hasOwnParent } from "../state/component.js";
 import { nameIn } from "../state/export.js";
-import { restoreIn } from "../state/journal.js";
+import { deletedChannelIn, restoreIn } from "../state/journal.js";
 import type { State } from "../state/records.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";
@@ -62,7 +62,7 @@ export function checkChanges(
     findings.push(...(reconciled?.findings ?? []));
     plan = reconciled?.plan ?? plan;
   }
-  return { plan, findings };
+  return { plan: ignoringLedger(plan, deletedChannelIn(state)), findings };
 }
 
 /** Returns errors for the genesis settings that differ from a state's. Only the transitions in that state count. */
@@ -184,11 +184,7 @@ export function withLocalAccess(stored: Plan, settings: LoadedSettings): Plan {
       // With another host and another key, it is a replacement that is not deployed yet.
       return ssh.host === one.ssh.host || ssh.hostKey === one.ssh.hostKey ? { ...one, ssh } : one;
     }),
-    // Commands compare services by identity, which JSON does not keep.
-    quorums: quorums.map((one) => ({
-      ...one,
-      members: one.members.flatMap(({ name }) => services.filter((service) => service.name === name)),
-    })),
+    quorums: withMembers(quorums, services),
   };
 }
 
@@ -202,4 +198,22 @@ export function unplannedWorkloads(
     .filter((one) => /:(Container|StatefulSet|Deployment)$/.test(one.type) && hasOwnParent(one))
     .map(({ urn }) => nameIn(urn))
     .filter((name) => !planned.has(name));
+}
+
+/** Returns a plan whose gates do not wait for a ledger that is being deleted, and therefore loses its quorum. */
+export function ignoringLedger<Planned extends Plan>(
+  plan: Planned,
+  ignoredLedger: string | undefined,
+): Planned {
+  if (!ignoredLedger) return plan;
+  const services = plan.services.map((one) => ({ ...one, ignoredLedger }));
+  return { ...plan, services, quorums: withMembers(plan.quorums, services) };
+}
+
+/** Commands compare services by identity, which neither JSON nor a copy keeps. */
+function withMembers(quorums: Plan["quorums"], services: Plan["services"]): Plan["quorums"] {
+  return quorums.map((one) => ({
+    ...one,
+    members: one.members.flatMap(({ name }) => services.filter((service) => service.name === name)),
+  }));
 }

@@ -23,6 +23,7 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
     ...(operations ? { operations: { host: operations.address, port: operations.port } } : {}),
     ...(service.memberId === undefined ? {} : { id: service.memberId }),
     ...(service.rekeyed ? { rekeyed: true } : {}),
+    ...(service.ignoredLedger && { ignoredLedger: service.ignoredLedger }),
     volumes: persistentVolumes(service).map(({ name }) => name),
   };
 }
@@ -44,15 +45,12 @@ export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedServic
 /** Converts a planned quorum to the input of a gate. */
 export function watchedQuorum(
   plan: Plan,
-  { name, kind, members, minInSync, shared, ignoredLedger }: PlannedQuorum,
+  { name, kind, members, minInSync, shared }: PlannedQuorum,
 ): WatchedQuorum {
   return {
     name,
     kind,
-    members: members.map((service) => ({
-      ...gateMember(service, serverOf(plan, service)),
-      ...(ignoredLedger && { ignoredLedger }),
-    })),
+    members: members.map((service) => gateMember(service, serverOf(plan, service))),
     deadlineSeconds,
     ...(minInSync === undefined ? {} : { minInSync }),
     ...(shared && { shared }),

@@ -5,6 +5,7 @@ import { limits } from "../../runtime/limits.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { nameIn, type StateExport, type StateResource, storedResources } from "../../state/export.js";
 import { readRecords, recordName } from "../../state/records.js";
+import { ignoringLedger } from "../../topology/deployed.js";
 import { configOf, mspsOf } from "../../topology/fabric/blocks/index.js";
 import { formerChannelsName, participantsIn } from "../../topology/fabric/history/known-channels.js";
 import {
@@ -109,8 +110,8 @@ export const deleteChannelOperation: Operation<
       ],
       refusals: [
         ...refused,
-        // Once it has begun, the other nodes go on: a lost orderer cannot be replaced while they have a channel without a quorum.
-        ...(earlier ? [] : [...unread.values(), ...edits]),
+        ...unread.values(),
+        ...edits,
         ...(others.size === 0
           ? []
           : [
@@ -137,11 +138,6 @@ export const deleteChannelOperation: Operation<
     };
   },
 };
-
-/** Returns a plan whose gates do not wait for this channel, which loses its quorum. */
-function ignoringLedger(plan: PlanWithFabric, ignoredLedger: string): PlanWithFabric {
-  return { ...plan, quorums: plan.quorums.map((quorum) => ({ ...quorum, ignoredLedger })) };
-}
 
 /** Returns the heights of the nodes that have data of a channel, the problems of unreadable nodes, and the members' MSP IDs. */
 function findLedgers(plan: PlanWithFabric, { connections }: CommandContext, channel: string) {

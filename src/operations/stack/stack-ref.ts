@@ -11,13 +11,22 @@ import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { logWarning } from "../../runtime/scope.js";
 import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
-import { outputsOf, resourcesOf, type StateExport, storedResources, versionOf } from "../../state/export.js";
+import {
+  outputsOf,
+  resourcesOf,
+  type StateExport,
+  type StateResource,
+  storedResources,
+  versionOf,
+} from "../../state/export.js";
+import { deletedChannelIn } from "../../state/journal.js";
 import type { State } from "../../state/records.js";
 import { requireFormat, StatusError } from "../../state/records.js";
 import { appliedSettings } from "../../state/settings.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import {
   checkChanges,
+  ignoringLedger,
   networkHistory,
   servingBuilds,
   unplannedWorkloads,
@@ -118,11 +127,15 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
   );
   throwOnErrors(label, all);
   if (!valid) throw new UsageError(`${file}: cannot be planned; run npx consortium validate ${file}`);
-  const plan: Plan = {
-    ...withDeployedPartners(valid.plan, resources),
-    deployedChannels: channelsOf(valid.plan, resources),
+  return { ...valid, plan: asDeployed(valid.plan, resources) };
+}
+
+/** Adds what the gates of a command need from the state. */
+function asDeployed(plan: Plan, resources: readonly StateResource[]): Plan {
+  return {
+    ...ignoringLedger(withDeployedPartners(plan, resources), deletedChannelIn(resources)),
+    deployedChannels: channelsOf(plan, resources),
   };
-  return { ...valid, plan };
 }
 
 /** Returns the errors with which `pulumi up` would stop on this state before it registers a resource. */
@@ -180,8 +193,7 @@ export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
     logWarning(
       `the local settings differ from the deployed ones (${edited[0]}${edited.length > 1 ? `, and ${edited.length - 1} more` : ""}). This command shows what is deployed`,
     );
-  const plan = withLocalAccess(applied.plan, settings);
-  return { ...withDeployedPartners(plan, resources), deployedChannels: channelsOf(plan, resources) };
+  return asDeployed(withLocalAccess(applied.plan, settings), resources);
 }
 
 /**

@@ -11,8 +11,6 @@ export interface PlannedQuorum {
   readonly minInSync?: number;
   /** Set if other owners have members too. */
   readonly shared?: true;
-  /** A ledger that gates ignore. Set only by the operation that deletes it. */
-  readonly ignoredLedger?: string;
 }
 
 /** Returns a member's client port, and its operations or RPC port. @throws Error if it has no client port */

@@ -203,6 +203,8 @@ export interface PlannedService {
   readonly memberId?: number;
   /** Set if one of the service's keys was revoked. Members with the new CRL may reject it until it is replaced. */
   readonly rekeyed?: true;
+  /** A ledger that its gates ignore. Set only while that is being deleted. */
+  readonly ignoredLedger?: string;
   /** Quorums, services or network steps that must be ready before it starts, by name. */
   readonly after?: readonly string[];
   /** The name of the gate that verifies the service. Default: `<name>-in-sync` or `<name>-ready`. */

@@ -16,7 +16,7 @@ import { withBackups } from "./backup-steps.js";
 
 export const [bar, foo] = ["bar.org5.example.com", "foo27.org5.example.com"] as const;
 /** With the default of 20,000 blocks, the ledger has more than 2 GiB, and one copy at this rate takes 11 minutes. */
-const [valueBytes, rate] = [105_000, "26mbit"];
+const [valueBytes, megabits] = [105_000, 26];
 
 /** Commits values of one size. Each gets its own block. The keys repeat, so the state is smaller than the ledger. */
 async function fill(testEnv: TestEnvironment, count: number, bytes: number): Promise<void> {
@@ -118,10 +118,12 @@ function ordererSteps({ testEnv, findings }: Stage): Steps {
   const { stack } = testEnv;
   return {
     async "one orderer to three"() {
-      await injectFault(testEnv.lab, "slow-link", ["s1", "s2", "s3"], { rate });
+      // Both new orderers share this link.
+      await injectFault(testEnv.lab, "slow-link", ["s1"], { rate: `${2 * megabits}mbit` });
       await apply(testEnv, withOrderers({ orderer0: "s1", orderer1: "s2", orderer2: "s3" }));
     },
     async "exchange of an orderer"() {
+      await injectFault(testEnv.lab, "slow-link", ["s1", "s2", "s3"], { rate: `${megabits}mbit` });
       await testEnv.configurePermanently(withOrderers({ orderer0: "s1", orderer1: "s2", orderer3: "s4" }));
       findings.note(
         await killAt(/orderer3\S+ height \d+ of \d+ \(/, (options) => interruptUp(stack, options)),

@@ -1,5 +1,6 @@
 import type { Finding } from "../../../config/findings.js";
 import { appliedResource, appliedResources, appliedSpecs } from "../../../state/applied.js";
+import { deletedChannelIn } from "../../../state/journal.js";
 import { readRecords } from "../../../state/records.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import { summarize } from "../../formats/certificate-summary.js";
@@ -79,9 +80,15 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
   return Object.fromEntries(Object.entries(channels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Returns errors for deployed channels whose `invitation` was added or removed. */
+/** Returns errors for deployed channels whose `invitation` was added or removed, or that are partly deleted. */
 export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
   return fabric.channels.flatMap(({ name, invitation }) => {
+    if (name === deletedChannelIn(state))
+      return {
+        ...{ path: `fabric.channels.${name}`, rule: identityRule.id, severity: "error" },
+        message: "some nodes have already deleted this channel",
+        remedy: `remove it, and finish with npx consortium channel delete ${name}. You can then create a new channel of that name`,
+      };
     const known =
       updatesIn(state).find(({ channel }) => channel === name)?.desired ??
       statusIn(state).get(name) ??
