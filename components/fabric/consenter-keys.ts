@@ -4,6 +4,7 @@
  * state records the generation of the key that it has started with, and of the key that all its channels know.
  */
 
+import { deletedChannelIn } from "../../src/state/journal.js";
 import { existsSync, rmSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
@@ -162,6 +163,7 @@ function keyUpdates(
     name,
     certificate,
     orderers: ordererInputs(plan, owners),
+    deleted: deletedChannelIn(previous),
     relays,
     genesisHashes,
     deadlineSeconds: adminDeadlineSeconds,

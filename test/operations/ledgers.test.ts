@@ -64,3 +64,15 @@ test("a deletion removes the records of that channel only", async () => {
     "older-channel-status",
   ]);
 });
+
+test.each([
+  { flag: "", isSaved: false },
+  { flag: " --accept outage", isSaved: true },
+])("backup create$flag saves the last running peer: $isSaved", async ({ flag, isSaved }) => {
+  const stack = new FakeStack();
+  stack.nodes.get("peer1").status = "absent";
+  const { status, output } = await stack.run(`backup create${flag}`);
+  expect(output.includes("pass --accept outage")).toBe(!isSaved);
+  expect(stack.storage.snapshots.some(({ source }) => source === "stopped peer0")).toBe(isSaved);
+  expect([status, stack.nodes.down()]).toEqual([3, ["peer1"]]);
+});

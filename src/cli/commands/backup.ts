@@ -30,7 +30,7 @@ Exit status:
   needs: "connections",
   dryRun: "show the order and any outage without creating a backup",
   json: "print the result as JSON {stack, stages, warnings, gaps, refused, backup, failed}; progress goes to stderr",
-  accepts: ["partner-fork"],
+  accepts: ["outage", "partner-fork"],
   run: (invocation) => planOperation(backupOperation, {}, invocation),
 };
 

@@ -1,5 +1,6 @@
 /** Decides what a backup can save now. */
 
+import { acceptedIn } from "../../actions/risks.js";
 import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
 import type { StateExport } from "../../state/export.js";
 import { channelsOf, servicesOf } from "../../topology/availability/channels.js";
@@ -21,6 +22,8 @@ export interface PlannedStage extends BackupStage {
   readonly stopping: readonly PlannedService[];
   /** The members that are saved instead, in this order, if the snapshot lacks blocks. */
   readonly fallbacks: readonly PlannedService[];
+  /** Set if it stops without a quorum check, because the operator has accepted the outage. */
+  readonly isIndispensable?: true;
 }
 
 /** The order of a backup, based on the current health of the network. */
@@ -73,7 +76,12 @@ export async function planBackup(context: CommandContext, state: StateExport): P
   for (const stage of possible) {
     const own = restart.refused.length > 0 ? await restartOf([stage]) : undefined;
     if (own?.refused[0]) {
-      gaps.push(...gapsOf(plan, stage, `it cannot be stopped: ${own.refused[0]}`));
+      // The last running replica is the one that needs a backup most.
+      const remedy = stage.method === "each member" ? ". To save it anyway, pass --accept outage" : "";
+      if (remedy && acceptedIn(plan.stack).includes("outage")) {
+        stages.push({ ...stage, isIndispensable: true });
+        warnings.push(`accepted outage: ${own.refused[0]}`);
+      } else gaps.push(...gapsOf(plan, stage, `it cannot be stopped: ${own.refused[0]}${remedy}`));
       continue;
     }
     stages.push(stage);

@@ -154,7 +154,7 @@ export async function saveVolumes(
 
 /** Stops a stage's services, runs `work`, and starts them again, also if `work` fails. */
 async function whileStopped(
-  { method, stopping }: PlannedStage,
+  { method, stopping, isIndispensable }: PlannedStage,
   given: CommandContext,
   work: () => Promise<unknown>,
 ): Promise<void> {
@@ -169,7 +169,7 @@ async function whileStopped(
       logProgress(`${namesOf(stopping)}: saved in ${secondsSince(begun)} s`);
     };
     try {
-      if (isOutage({ method }))
+      if (isIndispensable || isOutage({ method }))
         await stopWaves(waves, context)
           .then(save)
           .finally(() => startWaves(waves, context, () => {}, { again }));

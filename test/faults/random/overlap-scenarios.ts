@@ -177,6 +177,7 @@ const onLedgers: Scenario = {
       await underLoad("overlap-ledgers", stage, (load) =>
         runOverlapping(operated, stage, () => load.waitForCommits(5, 180)),
       );
+await testEnv.up();
     });
     findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
   },

@@ -22,6 +22,8 @@ export interface RotateConsenterSpec
   readonly certificate: string;
   /** Default: the channels that the orderer reports, for which it must be running. */
   readonly channels?: readonly string[];
+  /** A channel that is being deleted, and may have no quorum. */
+  readonly deleted?: string | undefined;
 }
 
 /** Calls `visit` with the update that gives a consenter its new certificate, for each of its channels that lacks it. */
@@ -41,6 +43,7 @@ function forEachUpdate(
     const certificate = pemBytes(spec.certificate, `TLS certificate of ${spec.name}`);
     const admin = adminPortOf(orderer, secrets.clients, runtime);
     for (const channel of spec.channels ?? (await admin.channels()).others) {
+      if (channel === spec.deleted) continue;
       const orderers = await orderersOf(channel, spec, secrets, runtime);
       for (;;) {
         const { config, root } = configOf(await orderers.configBlock());
