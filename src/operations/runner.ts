@@ -198,16 +198,21 @@ async function assess<Args, Facts>(
 /** A phase of a migration may need a service to be restarted first. */
 const overridable = ["start", "stop", "restart"];
 
+const rebuilds = ["replace", "restore-service", "recover-quorum"];
+
 function conflicts(
   { kind, allowedDuring }: Omit<Operation<never>, "plan">,
   unfinished: readonly UnfinishedWork[],
 ) {
   // A rotation that began during this operation waits for it.
   const own = unfinished.some((one) => one.kind === kind) ? [kind, "rotation"] : [];
+  // The others would read or write the new, empty volume. A rebuild may be meant to fill it.
+  if ([...overridable, "wake"].includes(kind)) own.push("move");
   return unfinished
     .filter((one) => allowedDuring !== "any" && !isAmong([...own, ...allowedDuring], one))
     .map((one) => ({
       ...one,
+      ...(one.kind === "move" && rebuilds.includes(kind) && { accept: "pending-changes" as const }),
       ...(one.kind === "migrate" &&
         overridable.includes(kind) && { accept: "unfinished-operation" as const }),
     }));

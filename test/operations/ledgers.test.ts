@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
 import * as catalog from "../../src/operations/backup/catalog.js";
 import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
+import { deletedChannelsIn } from "../../src/topology/fabric/history/records.js";
 import { deleteChannelExample, unjoinExample } from "./support/examples.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
@@ -61,8 +62,10 @@ test("a deletion removes the records of that channel only", async () => {
   deleteChannelExample.given(stack);
   await stack.expectSuccess(deleteChannelExample.line);
   expect(stack.resources.flatMap(({ urn }) => /Stash::(.*)/.exec(urn)?.[1] ?? [])).toEqual([
+    "old-channel-status",
     "older-channel-status",
   ]);
+  expect(deletedChannelsIn(stack.resources)).toEqual(["old"]);
 });
 
 test.each([
@@ -75,4 +78,23 @@ test.each([
   expect(output.includes("pass --accept outage")).toBe(!isSaved);
   expect(stack.storage.snapshots.some(({ source }) => source === "stopped peer0")).toBe(isSaved);
   expect([status, stack.nodes.down()]).toEqual([3, ["peer1"]]);
+});
+
+test.each(["backup create", "channel delete old", `replace ${peer0}`])(
+  "%s is refused after a failed move",
+  async (line) => {
+    const stack = new FakeStack();
+    const server = { name: "p1" };
+    stack.storeStep("gate:Ready", {
+      quorum: { members: [{ name: peer0, server, volumes: [`dev-${peer0}-ledger-1822d2db`] }] },
+    });
+    await stack.expectRefusal(line, "is not in its new dataDirectory yet");
+    await stack.expectSuccess(`restart ${peer0}`);
+  },
+);
+
+test("an orderer is not rebuilt while it votes in a channel that the stack file no longer has", async () => {
+  const stack = new FakeStack();
+  stack.nodes.get("orderer0").heights.old = 5;
+  await stack.expectRefusal("replace orderer1.example.com --with-data", "would not rejoin old");
 });

@@ -42,7 +42,7 @@ export const replace: CliCommand<Omit<ReplaceArgs, "pattern">> = {
       .option("--abandon", "give up an unfinished rebuild, so that pulumi up can run again"),
   dryRun: "show the planned changes without applying them",
   json: "print the result as JSON; progress goes to stderr",
-  accepts: ["pending-changes", "partner-fork"],
+  accepts: ["outage", "pending-changes", "partner-fork"],
   run: (invocation, pattern: string) =>
     planOperation(replaceOperation, { ...invocation.options, pattern }, invocation),
 };

@@ -182,21 +182,25 @@ const deleteLedger = {
   (node: PlannedService, channel: string, context: CommandContext & { plan: PlanWithFabric }) => Promise<void>
 >;
 
-/** Removes a channel's records, so that it restricts no later change and its name is free. */
+/** Removes a channel's records, so that it restricts no later change. Only its name stays. */
 function withoutChannel(state: StateExport, channel: string): StateExport {
   const resources = storedResources(state);
   const { [channel]: _deleted, ...input } = Object(
     resources.find(({ name }) => name === formerChannelsName)?.outputs.input,
   );
-  const names = [channelRecord, sharingRecord, chaincodeRecord, sequenceRecord].flatMap((kind) =>
+  const names = [sharingRecord, chaincodeRecord, sequenceRecord].flatMap((kind) =>
     [...readRecords<unknown>(resources, kind).keys()]
       .filter((subject) => subject === channel || subject.startsWith(chaincodeSubject(channel, "")))
       .map((subject) => recordName(kind, subject)),
   );
   if (Object.keys(input).length === 0) names.push(formerChannelsName);
-  const edit = (one: StateResource) =>
-    nameIn(one.urn) === formerChannelsName
-      ? { ...one, inputs: { ...one.inputs, input }, outputs: { ...one.outputs, input } }
-      : one;
+  const changed = new Map([
+    [formerChannelsName, input],
+    [recordName(channelRecord, channel), { removed: true, deleted: true }],
+  ]);
+  const edit = (one: StateResource) => {
+    const input = changed.get(nameIn(one.urn));
+    return input ? { ...one, inputs: { ...one.inputs, input }, outputs: { ...one.outputs, input } } : one;
+  };
   return forgetResources(state, ({ urn }) => names.includes(nameIn(urn)), edit).state;
 }

@@ -48,7 +48,11 @@ export async function examineLedgers(
   });
   const found = (await Promise.all([...forks, ...unread])).flat();
   const outdated = fabric
-    ? [...(await examinePartners(fabric, nodes)), ...retainedLedgers(fabric, peers)]
+    ? [
+        ...(await examinePartners(fabric, nodes)),
+        ...retainedLedgers(fabric, peers),
+        ...restoredLedgers(fabric, nodes),
+      ]
     : [];
   // Kafka-based orderers catch up from the topic. Other orderers can only replicate from each other.
   if (found.length > 0 || volumes.brokers.length > 0) return [...found, ...outdated];
@@ -68,6 +72,24 @@ export async function examineLedgers(
     }),
   );
   return [...ahead, ...outdated];
+}
+
+/** An earlier backup brings a deleted channel back. */
+function restoredLedgers(
+  { deletedChannels = [] }: FabricPlan,
+  nodes: readonly StoredNode[],
+): StatusFinding[] {
+  return deletedChannels.flatMap((channel) => {
+    const next = `npx consortium channel delete ${channel}`;
+    return nodes
+      .filter(({ ledgers }) => ledgers.has(channel))
+      .map(({ name }) => ({
+        level: "bad",
+        subject: name,
+        message: `has the deleted channel ${channel}; run ${next}`,
+        next,
+      }));
+  });
 }
 
 function retainedLedgers({ channels }: FabricPlan, peers: readonly StoredNode[]): StatusFinding[] {

@@ -26,7 +26,7 @@ import { commandHooks, readQuorumClients } from "../networks.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { notificationFindings } from "./notifications.js";
-import { recommendedCommands, unfinishedWork } from "./unfinished.js";
+import { isDeclarative, recommendedCommands, unfinishedWork } from "./unfinished.js";
 
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
@@ -93,7 +93,7 @@ export function collectStatus(
       .filter(({ phase }) => phase !== "hibernated")
       .map(
         ({ kind, message }): StatusFinding => ({
-          level: kind === "rotation" ? "warn" : "bad",
+          level: isDeclarative({ kind }) ? "warn" : "bad",
           subject: kind,
           message,
         }),

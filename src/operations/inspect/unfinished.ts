@@ -16,7 +16,7 @@ import { lostMembers } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import type { StackRef } from "../stack/stack-ref.js";
 
-/** Returns the journal's unfinished entries, followed by the rotations that `pulumi up` has yet to complete. */
+/** Returns the journal's unfinished entries, followed by the moves and rotations that `pulumi up` has yet to complete. */
 export function unfinishedWork(
   stackRef: StackRef,
   plan: Plan,
@@ -31,12 +31,37 @@ export function unfinishedWork(
       message: unfinishedText(one),
       next: one.next,
     })),
+    ...(state ? uncopiedLedgers(plan, state) : []).map((name) => {
+      const next = `pulumi up --stack ${stackRef.stack}`;
+      return {
+        kind: "move",
+        phase: "copy",
+        message: `the ledger of ${name} is not in its new dataDirectory yet. Keep or revert that change, and run ${next}`,
+        next,
+      };
+    }),
     ...rotations.map(({ phase, message, command }) => {
       const next = `${command} --stack ${stackRef.stack}`;
       return { kind: "rotation", phase, message: `${message}. Next: ${next}`, next };
     }),
   ];
 }
+
+/** Returns the members whose planned volume is not the one with their data. A quorum's first gate follows the copy. */
+function uncopiedLedgers({ services }: Plan, state: StateExport): string[] {
+  return appliedSpecs<ReadySpec>(resourcesOf(state), "gate:Ready")
+    .flatMap(({ quorum }) => quorum.members)
+    .filter(({ name, server, volumes: [used] }) => {
+      const [planned] =
+        services.find((one) => one.name === name && one.server === server.name)?.volumes ?? [];
+      return planned && used !== planned.name && used?.startsWith(planned.resource ?? planned.name);
+    })
+    .map(({ name }) => name);
+}
+
+/** Checks whether `pulumi up` continues this work. */
+export const isDeclarative = ({ kind }: Pick<UnfinishedWork, "kind">) =>
+  kind === "rotation" || kind === "move";
 
 interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
   readonly stackRef: StackRef;
@@ -89,8 +114,8 @@ export async function recommendedCommands(
   });
   const on = (commands: readonly (string | false)[]) =>
     commands.flatMap((one) => (one ? `${one} --stack ${stackRef.stack}` : []));
-  const continuing = (isRotation: boolean) =>
-    unfinished.filter(({ kind }) => (kind === "rotation") === isRotation).map(({ next }) => next);
+  const continuing = (byUpdate: boolean) =>
+    unfinished.filter((one) => isDeclarative(one) === byUpdate).map(({ next }) => next);
   const needsRepair =
     state !== undefined &&
     (Boolean(state.deployment?.pending_operations?.length) ||

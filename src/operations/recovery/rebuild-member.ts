@@ -3,6 +3,7 @@ import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
 import { logProgress } from "../../runtime/scope.js";
 import { nameIn, resourcesOf, type StateExport, withChanges } from "../../state/export.js";
 import { channelsOf } from "../../topology/availability/channels.js";
+import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { heightsOfOthers } from "../../topology/quorum/heights.js";
@@ -57,8 +58,10 @@ export async function waitUntilRebuilt(
       !quorums.includes(planned.name) && nodes.every(({ name }) => name !== service.name),
   );
   const missingIn = (health: Health) =>
-    missingLedgers(quorum, health, service.name).filter((ledger) =>
-      others.every(({ name }) => name !== ledger),
+    missingLedgers(quorum, health, service.name).filter(
+      (ledger) =>
+        others.every(({ name }) => name !== ledger) &&
+        !unplannedLedgers(context.plan, health, service.name).includes(ledger),
     );
   if (waiting.length > 0 && missingIn(await observe(quorum, context.runtime)).length > 0)
     throw new Error(listText(`${service.name} is running, and waits for other owners:`, waiting));
@@ -92,4 +95,11 @@ export function withNewKeys(state: StateExport, service: string): StateExport {
       !one.delete,
   );
   return withChanges(state, keys, { protect: false, taint: true });
+}
+
+/** Returns the other members' ledgers that a rebuilt member would have to join, but that no update joins it to. */
+export function unplannedLedgers({ networks, services }: Plan, health: Health, member: string): string[] {
+  if (health.rules.afterLoss !== "rejoin" && !health.rules.channelFault) return [];
+  const planned = channelsOf({ networks, services }).map(({ name }) => name);
+  return Object.keys(heightsOfOthers(health, member)).filter((ledger) => !planned.includes(ledger));
 }

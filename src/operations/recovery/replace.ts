@@ -22,7 +22,7 @@ import { selectService } from "../selection.js";
 import { readDeployedState } from "../stack/current-state.js";
 import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
-import { prepareRebuild, waitUntilRebuilt } from "./rebuild-member.js";
+import { prepareRebuild, unplannedLedgers, waitUntilRebuilt } from "./rebuild-member.js";
 import type { Replacement } from "./replacement.js";
 import { planReplacement } from "./replacement.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "./update.js";
@@ -72,6 +72,12 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
       warnings,
       alsoLost: [next],
     } = found;
+    const health = await observe(quorumWithClient(quorum, context), context.runtime);
+    const unplanned = unplannedLedgers(plan, health, service.name).map(
+      (ledger) =>
+        `${service.name} would not rejoin ${ledger}, which is not in the stack file. Add it back, and pass --accept pending-changes`,
+    );
+    const isVoter = health.rules.afterLoss === "rejoin";
     const rebuilt = plan.services.filter((one) => one === service || earlier?.facts.includes(one.name));
     const forEach = <T>(
       work: (one: PlannedService, own: PlannedQuorum, context: CommandContext) => Promise<T>,
@@ -112,13 +118,14 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
         ? []
         : [`  ${data}: ${volumes.join(", ")}`, `  start ${service.name} with empty volumes; ${refill}`]),
       "  run pulumi up --refresh",
-      ...warnings.map((warning) => `warning: ${warning}`),
+      ...[...warnings, ...(isVoter ? [] : unplanned)].map((warning) => `warning: ${warning}`),
     ];
     return {
       report: found,
       intent: refused.length > 0 ? [] : intent,
       refusals: [
         ...refused,
+        ...(isVoter ? unplanned : []).map((message) => ({ message, accept: "outage" as const })),
         ...(earlier && refused.length > 0 ? await missingContainers(request, service) : []),
         ...pendingChanges(stackRef, plan, state),
       ],

@@ -11,7 +11,7 @@ import { fabricGenesisSettings } from "./history/genesis-settings.js";
 import { channelIdentities, fabricIdentities, storedOrganizations } from "./history/identities.js";
 import { checkFormerChannels, creatorChanges, droppedPartners } from "./history/known-channels.js";
 import { unsupportedMoves } from "./history/moves.js";
-import { channelPeersIn, readFabricStatus } from "./history/records.js";
+import { channelPeersIn, deletedChannelsIn, readFabricStatus } from "./history/records.js";
 import { fabricRefusals } from "./history/refusals.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
@@ -82,7 +82,11 @@ export const fabricNetworkType: NetworkType = {
   ledgerIdentities: ({ networks: { fabric } }) => channelIdentities(fabric?.channels ?? []),
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
-  history: (state) => ({ fabric: endpointHistory(state), channelPeers: channelPeersIn(state) }),
+  history: (state) => ({
+    fabric: endpointHistory(state),
+    channelPeers: channelPeersIn(state),
+    deletedChannels: deletedChannelsIn(state),
+  }),
   refusals: ({ networks: { fabric } }, state) =>
     fabric ? fabricRefusals(fabric, readFabricStatus(state)) : [],
   reconcile(plan, previous, now) {

@@ -99,6 +99,9 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   const organizations = all.filter(({ name }) => Object.hasOwn(fabric.organizations, name));
 
   const partners = sortedEntries(context.packages.partners ?? {}).map(([, partner]) => partner);
+  const deletedChannels = (context.packages.deletedChannels ?? []).filter(
+    (name) => !Object.hasOwn(fabric.channels, name),
+  );
   const hostAliases = foreignHosts(context);
   const shared =
     channels.some(({ addOrderers }) => addOrderers) || partners.some((one) => one.orderers.length > 0);
@@ -129,6 +132,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
       fabric: {
         // The stack rules have rejected other versions.
         version: minorVersion(fabric.version) as FabricVersion,
+        ...(deletedChannels.length > 0 && { deletedChannels }),
         ordering: {
           organizations: all.filter((organization) => organization.orderers.length > 0),
           batch: { timeoutMs, maxMessageCount, absoluteMaxBytes, preferredMaxBytes },

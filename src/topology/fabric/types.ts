@@ -208,6 +208,8 @@ export interface FabricPlan {
   readonly organizations: readonly PlannedOrganization[];
   /** Absent if there are none. */
   readonly partners?: readonly Partner[];
+  /** The channels that no node should have. Absent if there are none. */
+  readonly deletedChannels?: readonly string[];
   /** Hashes of configuration blocks that need no verification. */
   readonly trustedBlocks?: readonly string[];
   /** IPv4 addresses for the host names of other owners' nodes. Absent if there are none. */
@@ -264,6 +266,7 @@ declare module "../context.js" {
     readonly fabric?: EndpointHistory;
     /** By channel, including those that the stack file no longer has. */
     readonly channelPeers?: ReadonlyMap<string, ChannelPeers>;
+    readonly deletedChannels?: readonly string[];
     /** The public keys (PEM) of users' CSRs, by the path in the stack file. */
     readonly requestedKeys?: Readonly<Record<string, string>>;
     /** By their names in the stack file. */

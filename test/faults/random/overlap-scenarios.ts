@@ -133,13 +133,15 @@ const onLedgers: Scenario = {
       );
     const audit =
       (...Org5: string[]) =>
-      () =>
+      (round: number) =>
         testEnv.configurePermanently((config) => {
           const mychannel = mychannelOf(config);
           const second = { ...structuredClone(mychannel), peers: { Org5 } };
-          config["consortium:fabric"].channels = { mychannel, ...(Org5.length > 0 && { audit: second }) };
+          const { channels = {} } = config["consortium:fabric"];
+          if (Org5.length > 0) channels[`audit${round}`] = second;
+          else delete channels[`audit${round}`];
         });
-    let disks = 0;
+
     const operated: OperatedStack = {
       ...commandsOf(testEnv),
       members: [foo, ...[0, 1, 2].map((index) => `orderer${index}.example.com`)],
@@ -148,15 +150,15 @@ const onLedgers: Scenario = {
         "add audit": audit("bar", "foo27"),
         "take foo27 off": audit("bar"),
         "remove audit": audit(),
-        async "move foo27"() {
-          const dataDirectory = `/mnt/disk${++disks}`;
+        async "move foo27"(round) {
+          const dataDirectory = `/mnt/disk${round}`;
           await onHost("s3", `mkdir -p ${dataDirectory}`);
           await placePeers({ foo27: { server: "s3", dataDirectory } });
         },
       },
       operations: [
-        ["add audit", "pulumi up", "remove audit", "pulumi up", cli("channel delete audit")],
-        ["add audit", "pulumi up", "take foo27 off", "pulumi up", cli(`channel unjoin audit ${foo}`)],
+        ["add audit", "pulumi up", "remove audit", "pulumi up", cli("channel delete auditROUND")],
+        ["add audit", "pulumi up", "take foo27 off", "pulumi up", cli(`channel unjoin auditROUND ${foo}`)],
         ["move foo27", "pulumi up"],
       ],
     };
@@ -177,7 +179,7 @@ const onLedgers: Scenario = {
       await underLoad("overlap-ledgers", stage, (load) =>
         runOverlapping(operated, stage, () => load.waitForCommits(5, 180)),
       );
-await testEnv.up();
+      await testEnv.up();
     });
     findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
   },

@@ -21,10 +21,10 @@ export interface OperatedStack {
   /** The members that faults may hit. */
   readonly members: readonly string[];
   readonly faults: Readonly<Record<string, (member: string) => Promise<unknown>>>;
-  /** Each operation is a list of commands, and the last one is overlapped. `MEMBER` stands for a random member. */
+  /** Each operation is a list of commands, and the last one is overlapped. `MEMBER` stands for a random member, and `ROUND` for the round's number. */
   readonly operations: readonly (readonly string[])[];
   /** Named edits of the stack file, which an operation can list before its last command. */
-  readonly edits?: Readonly<Record<string, () => Promise<unknown>>>;
+  readonly edits?: Readonly<Record<string, (round: number) => Promise<unknown>>>;
   /** Lets other owners do what an update's output waits for. @returns whether they did anything */
   answer?(output: string): Promise<boolean>;
 }
@@ -120,7 +120,8 @@ export async function runOverlapping(
     .sort((a, b) => a.rank - b.rank)
     .map(({ one }) => one);
   for (let round = 0; rows.length < steps; round++) {
-    const withMember = (line: string) => line.replace("MEMBER", pickRandom(chance, stack.members));
+    const withMember = (line: string) =>
+      line.replace("MEMBER", pickRandom(chance, stack.members)).replace("ROUND", String(round));
     const lines = (shuffled[round % shuffled.length] ?? []).map(withMember);
     const second = withMember(pickRandom(chance, secondOperations));
     const [[fault, inject], member] = [
@@ -131,7 +132,7 @@ export async function runOverlapping(
     for (const line of lines.slice(0, -1)) {
       const edit = stack.edits?.[line];
       if (edit) {
-        await edit();
+        await edit(round);
         continue;
       }
       const { code, text } = await execute(stack, line);

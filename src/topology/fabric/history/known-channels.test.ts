@@ -2,7 +2,13 @@ import { expect, test } from "vitest";
 import { stored, testCa } from "../../../../test/support/test-ca.js";
 import { storedAction } from "../../../state/testing.js";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
-import { checkFormerChannels, formerChannels, recordedGenesisHash } from "./known-channels.js";
+import {
+  checkFormerChannels,
+  creatorChanges,
+  formerChannels,
+  recordedGenesisHash,
+} from "./known-channels.js";
+import { plannedFacts } from "./refusals.js";
 
 const ca = await testCa();
 const org9 = { mspId: "Org9MSP", caCertificate: (await ca.issue("ca.org9.example.com")).certificate };
@@ -85,4 +91,30 @@ test("a channel cannot be removed while a failed update has left a removed clien
   const clientCas = { roots: [ca.certificate], intermediates: [], crls: [] };
   const state = [updated("old", [{ ...org9, mspId: "Org1MSP", clientCas }], ["Org1MSP"])];
   expect(checkFormerChannels(plan, state).map(({ rule }) => rule)).toEqual(["client-ca-in-channel"]);
+});
+
+test("the name of a deleted channel cannot be used again", () => {
+  const input = { removed: true, deleted: true };
+  const state = [{ ...stored("mychannel-channel-status", { input }), type: "pulumi:index:Stash" }];
+  expect(creatorChanges(plan, state)).toMatchObject([
+    { path: "fabric.channels.mychannel", severity: "error" },
+  ]);
+});
+
+test.each([
+  { channel: "old", name: "gone.example.com", errors: 1 },
+  { channel: "old", name: "orderer0.example.com", errors: 0 },
+  { channel: "mychannel", name: "gone.example.com", errors: 0 },
+])("the consenter $name of channel $channel gives $errors errors", ({ channel, name, errors }) => {
+  const participants = { partners: [], orderers: [{ name, address: "", listed: name }] };
+  const applied = {
+    ...plannedFacts(plan.networks.fabric, channel),
+    kind: "application",
+    members: {},
+    participants,
+  };
+  const state = [
+    { ...stored(`${channel}-channel-status`, { input: { applied } }), type: "pulumi:index:Stash" },
+  ];
+  expect(checkFormerChannels(plan, state)).toHaveLength(errors);
 });

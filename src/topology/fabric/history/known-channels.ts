@@ -13,7 +13,7 @@ import { sharesOrdering } from "../partners.js";
 import { clientCasOf } from "../pki/client-cas.js";
 import { domainOf, issuedIn } from "../pki/issued.js";
 import type { PlanWithFabric } from "../types.js";
-import { channelRecord, deployedIn, type Participants, sharingRecord } from "./records.js";
+import { channelRecord, deletedChannelsIn, deployedIn, type Participants, sharingRecord } from "./records.js";
 
 /** Name of the resource that holds {@link formerChannels}. */
 export const formerChannelsName = "fabric-former-channels";
@@ -80,14 +80,18 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
   return Object.fromEntries(Object.entries(channels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Returns errors for deployed channels whose `invitation` was added or removed, or that are partly deleted. */
+/** Returns errors for deployed channels whose `invitation` was added or removed, or that were deleted. */
 export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
   return fabric.channels.flatMap(({ name, invitation }) => {
-    if (name === deletedChannelIn(state))
+    // An invitation leads to the same ledger again.
+    if (name === deletedChannelIn(state) || (!invitation && deletedChannelsIn(state).includes(name)))
       return {
         ...{ path: `fabric.channels.${name}`, rule: identityRule.id, severity: "error" },
-        message: "some nodes have already deleted this channel",
-        remedy: `remove it, and finish with npx consortium channel delete ${name}. You can then create a new channel of that name`,
+        message:
+          "this channel was deleted, and a restored node could confuse its ledger with that of a new one",
+        found: name,
+        allowed: "a name that no channel has had",
+        remedy: "choose another name",
       };
     const known =
       updatesIn(state).find(({ channel }) => channel === name)?.desired ??
@@ -254,9 +258,33 @@ export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly s
   },
 };
 
+/** Returns errors for removed orderers that a channel outside the stack file needs. No update changes its consenters. */
+function droppedConsenters(plan: PlanWithFabric, state: State): Finding[] {
+  return [...readRecords(state, channelRecord)].flatMap(([channel, { applied }]) => {
+    if (
+      applied?.kind !== "application" ||
+      applied.invited ||
+      isPlanned(plan, channel) ||
+      channel === deletedChannelIn(state)
+    )
+      return [];
+    const dropped = (applied.participants?.orderers ?? []).filter(
+      ({ name, listed }) => listed && !Object.hasOwn(plan.networks.fabric.ordering.endpoints, name),
+    );
+    return dropped.slice(0, 1).map(({ name }) => ({
+      ...{ path: "fabric.channels", rule: organizationInChannel.id, severity: "error" },
+      message: `${name} was removed, but is still a consenter of channel ${channel}`,
+      found: `no channel ${channel}`,
+      allowed: "every channel whose consenters change",
+      remedy: `add the channel back for this update, or restore the orderer and run npx consortium channel delete ${channel} first`,
+    }));
+  });
+}
+
 /** Checks that the stack file still lists the organisations of channels that were removed from it. */
 export function checkFormerChannels(plan: PlanWithFabric, state: State): readonly Finding[] {
-  return runRules([organizationInChannel, clientCaInChannel], { plan, state }, ["fabric"]);
+  const findings = runRules([organizationInChannel, clientCaInChannel], { plan, state }, ["fabric"]);
+  return findings.length > 0 ? findings : droppedConsenters(plan, state);
 }
 
 /** Returns the channels that the stack's orderers serve, and that have or once had other owners as members. */

@@ -58,6 +58,8 @@ export const channelRecord = {
       })
       .optional(),
     removed,
+    /** Set by `channel delete`. The name stays reserved, because earlier backups have a ledger of that name. */
+    deleted: z.literal(true).optional(),
   }),
 };
 
@@ -139,3 +141,7 @@ export type ChannelPeers = Partial<Readonly<Record<"peers" | "paused", readonly 
 export function channelPeersIn(state: State): ReadonlyMap<string, ChannelPeers> {
   return new Map([...readRecords(state, channelRecord)].map(([name, { applied = {} }]) => [name, applied]));
 }
+
+/** Returns the channels that `channel delete` has deleted. */
+export const deletedChannelsIn = (state: State) =>
+  [...readRecords(state, channelRecord)].flatMap(([name, { deleted }]) => (deleted ? name : []));
