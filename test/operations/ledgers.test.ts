@@ -89,6 +89,7 @@ test.each(["backup create", "channel delete old", `replace ${peer0}`])(
       quorum: { members: [{ name: peer0, server, volumes: [`dev-${peer0}-ledger-1822d2db`] }] },
     });
     await stack.expectRefusal(line, "is not in its new dataDirectory yet");
+    await stack.expectRefusal(`replace ${peer0} --accept pending-changes`, "still uses its old volume");
     await stack.expectSuccess(`restart ${peer0}`);
   },
 );

@@ -133,7 +133,7 @@ export const deleteChannelOperation: Operation<
         { name: "forget", edit: (current) => withoutChannel(current, channel) },
       ],
       finish: async () => ({
-        text: `${channel} is deleted from the stack's nodes. Earlier backups still have it. Next: pulumi up\n`,
+        text: `${channel} is deleted from the stack's nodes. Earlier backups, and the unused volumes in npx consortium volumes list, may still have it. Next: pulumi up\n`,
       }),
     };
   },

@@ -48,7 +48,7 @@ export function unfinishedWork(
 }
 
 /** Returns the members whose planned volume is not the one with their data. A quorum's first gate follows the copy. */
-function uncopiedLedgers({ services }: Plan, state: StateExport): string[] {
+export function uncopiedLedgers({ services }: Plan, state: StateExport): string[] {
   return appliedSpecs<ReadySpec>(resourcesOf(state), "gate:Ready")
     .flatMap(({ quorum }) => quorum.members)
     .filter(({ name, server, volumes: [used] }) => {

@@ -15,6 +15,7 @@ import { heightsOf } from "../../topology/quorum/heights.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
+import { uncopiedLedgers } from "../inspect/unfinished.js";
 import { commandHooks } from "../networks.js";
 import type { Operation, OperationPhase, OperationRequest, Refusal } from "../operation.js";
 import { abandonment, cliCommand } from "../operation.js";
@@ -77,6 +78,16 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
       (ledger) =>
         `${service.name} would not rejoin ${ledger}, which is not in the stack file. Add it back, and pass --accept pending-changes`,
     );
+    // The accepted loss would otherwise stay on record for a member that keeps running on its old volume.
+    if (
+      uncopiedLedgers(plan, state).includes(service.name) &&
+      health.members[service.name]?.container.status !== "absent"
+    )
+      return {
+        refusals: [
+          `${service.name} still uses its old volume. To move it, run pulumi up. If that disk is lost, first run on ${service.server}: docker rm -f ${service.container}`,
+        ],
+      };
     const isVoter = health.rules.afterLoss === "rejoin";
     const rebuilt = plan.services.filter((one) => one === service || earlier?.facts.includes(one.name));
     const forEach = <T>(
