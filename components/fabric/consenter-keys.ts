@@ -4,11 +4,11 @@
  * state records the generation of the key that it has started with, and of the key that all its channels know.
  */
 
-import { deletedChannelIn } from "../../src/state/journal.js";
 import { existsSync, rmSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import { appliedResources } from "../../src/state/applied.js";
+import { deletedChannelIn } from "../../src/state/journal.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import { material } from "../../src/topology/fabric/material.js";

@@ -1,7 +1,7 @@
 /** Decides what a backup can save now. */
 
-import { acceptedIn } from "../../actions/risks.js";
 import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
+import { acceptedIn } from "../../actions/risks.js";
 import type { StateExport } from "../../state/export.js";
 import { channelsOf, servicesOf } from "../../topology/availability/channels.js";
 import type { BackupStage } from "../../topology/backup.js";
