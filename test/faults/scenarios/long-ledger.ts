@@ -14,7 +14,8 @@ import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { withBackups } from "./backup-steps.js";
 
-export const [bar, foo] = ["bar.org5.example.com", "foo27.org5.example.com"] as const;
+const bar = "bar.org5.example.com";
+export const foo = "foo27.org5.example.com";
 /** With the default of 20,000 blocks, the ledger has more than 2 GiB, and one copy at this rate takes 11 minutes. */
 const [valueBytes, megabits] = [105_000, 26];
 
