@@ -280,18 +280,26 @@ function inVolumes(
         for (const { name, path, directory } of service.volumes) {
           const shell = await open({ ...service, server, path, volume: platform.volumeName(name) });
           const at = quote(directory ?? "");
-          if (shell) {
-            // Docker does not delete the data of a volume with its own directory.
-            const removal = `${platform.removalCommand(service.container, name)}${directory ? ` && rm -rf ${at}` : ""}`;
-            if (String(await shell(script)).trim() !== "")
-              found.push({ service: service.name, location: name, hasVolume: true, removal });
-          } else if (directory && host) {
-            // A data disk can outlive its server, and be attached to the replacement.
-            const inDirectory = `set -eu; [ -d ${at} ] || exit 0; cd ${at}; ${script}`;
-            const removal = `run on ${server.name}: rm -rf ${at}`;
-            if ((await connections.runAsRoot(host, "inspecting a data disk", inDirectory)).trim() !== "")
-              found.push({ service: service.name, location: directory, hasVolume: false, removal });
-          }
+          // A data disk can outlive its server and be attached to the replacement, or be lost while its volume remains.
+          const printed =
+            directory && host
+              ? await connections.runAsRoot(
+                  host,
+                  "inspecting a data disk",
+                  `set -eu; [ -d ${at} ] || exit 0; cd ${at}; ${script}`,
+                )
+              : await shell?.(script);
+          if (String(printed ?? "").trim() === "") continue;
+          // Docker does not delete the data of a volume with its own directory.
+          const removal = shell
+            ? `${platform.removalCommand(service.container, name)}${directory ? ` && rm -rf ${at}` : ""}`
+            : `run on ${server.name}: rm -rf ${at}`;
+          found.push({
+            service: service.name,
+            location: (!shell && directory) || name,
+            hasVolume: shell !== undefined,
+            removal,
+          });
         }
       }
       return found;

@@ -106,6 +106,7 @@ export const deleteChannelOperation: Operation<
           `stack ${stackRef.stack}: delete the blocks, state and private data of ${channel}, and restart these nodes one at a time`,
           nodes.map((name) => `${name}: ${holders.get(name) ?? 0} blocks`),
         ),
+        `warning: the stack can never create another channel named ${channel}`,
         ...warnings.map((one) => `warning: ${one}`),
       ],
       refusals: [
@@ -133,7 +134,7 @@ export const deleteChannelOperation: Operation<
         { name: "forget", edit: (current) => withoutChannel(current, channel) },
       ],
       finish: async () => ({
-        text: `${channel} is deleted from the stack's nodes. Earlier backups, and the unused volumes in npx consortium volumes list, may still have it. Next: pulumi up\n`,
+        text: `${channel} is deleted from the stack's nodes. Earlier backups, and the unused volumes in npx consortium volumes list, may still have it. Next: pulumi up${plan.backup ? ", then npx consortium backup create" : ""}\n`,
       }),
     };
   },

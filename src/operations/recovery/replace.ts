@@ -7,6 +7,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { waitingIn } from "../../state/applied.js";
 import { resourcesOf } from "../../state/export.js";
 import { whileServing } from "../../state/journal.js";
+import { backupMethodOf } from "../../topology/backup.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { quorumRulesOf } from "../../topology/networks.js";
@@ -76,7 +77,7 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
     const health = await observe(quorumWithClient(quorum, context), context.runtime);
     const unplanned = unplannedLedgers(plan, health, service.name).map(
       (ledger) =>
-        `${service.name} would not rejoin ${ledger}, which is not in the stack file. Add it back, and pass --accept pending-changes`,
+        `${service.name} would not rejoin ${ledger}, which is not in the stack file. Delete that channel first, or add it back and pass --accept pending-changes`,
     );
     // The accepted loss would otherwise stay on record for a member that keeps running on its old volume.
     if (
@@ -129,6 +130,11 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
         ? []
         : [`  ${data}: ${volumes.join(", ")}`, `  start ${service.name} with empty volumes; ${refill}`]),
       "  run pulumi up --refresh",
+      ...(plan.backup && strategy === "begin" && backupMethodOf(plan, service) === "each member"
+        ? [
+            `warning: a backup may be faster, and have data that no other node has: npx consortium restore latest ${service.name}`,
+          ]
+        : []),
       ...[...warnings, ...(isVoter ? [] : unplanned)].map((warning) => `warning: ${warning}`),
     ];
     return {
