@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { sanitizeLines } from "../../src/runtime/sanitize.js";
-import { deletedChannelIn } from "../../src/state/journal.js";
+import { channelBeingDeleted } from "../../src/state/journal.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { KnownChannel } from "../../src/topology/fabric/history/known-channels.js";
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
@@ -98,7 +98,7 @@ export async function publishCrlsBeforePreflight(
   const former = formerChannels(plan, previous);
   const hashes = [...channels.map(({ name }) => name), ...Object.keys(former)]
     .map((name) => [name, recordedGenesisHash(previous, name)] as const)
-    .filter(([name, hash]) => hash && name !== deletedChannelIn(previous));
+    .filter(([name, hash]) => hash && name !== channelBeingDeleted(previous));
   const owner = organizations.find(({ planned }) => planned.orderers.length > 0) ?? organizations[0];
   const isDue = (pending.length > 0 || hasNewCrl) && hashes.length > 0;
   if (!isDue || !owner || currentMode() || pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return;

@@ -114,7 +114,7 @@ export function restoreIn(state: State) {
 }
 
 /** Returns the channel whose deletion is unfinished. */
-export const deletedChannelIn = (state: State) =>
+export const channelBeingDeleted = (state: State) =>
   entryOf<{ channel: string }>(journalIn(state), "channel delete")?.facts?.channel;
 
 /** The unfinished operations during which the network may serve. Other nodes may then be started, stopped and rebuilt. */

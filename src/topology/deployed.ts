@@ -4,7 +4,7 @@ import { locate } from "../config/servers.js";
 import { appliedResources } from "../state/applied.js";
 import { hasOwnParent } from "../state/component.js";
 import { nameIn } from "../state/export.js";
-import { deletedChannelIn, restoreIn } from "../state/journal.js";
+import { channelBeingDeleted, restoreIn } from "../state/journal.js";
 import type { State } from "../state/records.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";
@@ -62,7 +62,7 @@ export function checkChanges(
     findings.push(...(reconciled?.findings ?? []));
     plan = reconciled?.plan ?? plan;
   }
-  return { plan: ignoringLedger(plan, deletedChannelIn(state)), findings };
+  return { plan: ignoringLedger(plan, channelBeingDeleted(state)), findings };
 }
 
 /** Returns errors for the genesis settings that differ from a state's. Only the transitions in that state count. */

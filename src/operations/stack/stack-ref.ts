@@ -19,7 +19,7 @@ import {
   storedResources,
   versionOf,
 } from "../../state/export.js";
-import { deletedChannelIn } from "../../state/journal.js";
+import { channelBeingDeleted } from "../../state/journal.js";
 import type { State } from "../../state/records.js";
 import { requireFormat, StatusError } from "../../state/records.js";
 import { appliedSettings } from "../../state/settings.js";
@@ -133,7 +133,7 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
 /** Adds what the gates of a command need from the state. */
 function asDeployed(plan: Plan, resources: readonly StateResource[]): Plan {
   return {
-    ...ignoringLedger(withDeployedPartners(plan, resources), deletedChannelIn(resources)),
+    ...ignoringLedger(withDeployedPartners(plan, resources), channelBeingDeleted(resources)),
     deployedChannels: channelsOf(plan, resources),
   };
 }

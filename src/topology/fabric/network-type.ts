@@ -9,7 +9,7 @@ import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode/ch
 import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./history/endpoint-history.js";
 import { fabricGenesisSettings } from "./history/genesis-settings.js";
 import { channelIdentities, fabricIdentities, storedOrganizations } from "./history/identities.js";
-import { checkFormerChannels, creatorChanges, droppedPartners } from "./history/known-channels.js";
+import { channelIdentityErrors, checkFormerChannels, droppedPartners } from "./history/known-channels.js";
 import { unsupportedMoves } from "./history/moves.js";
 import { channelPeersIn, deletedChannelsIn, readFabricStatus } from "./history/records.js";
 import { fabricRefusals } from "./history/refusals.js";
@@ -103,7 +103,7 @@ export const fabricNetworkType: NetworkType = {
     return [
       ...endpointChanges(plan, state),
       ...addedBeforeRemoval(plan, state),
-      ...creatorChanges(plan, state),
+      ...channelIdentityErrors(plan, state),
       ...unsupportedMoves(plan, state),
       ...droppedPartners(plan, state),
       ...replacedInPlace(chaincodes, state),

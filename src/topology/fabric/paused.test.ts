@@ -73,3 +73,14 @@ describe("a channel that has only bar of Org5", () => {
     expect(fabricRefusals(fabric, status).map(({ path }) => path)).toEqual(refused);
   });
 });
+
+test("every peer pauses a deleted channel, which a backup may bring back", () => {
+  const { services } = planNetwork(settingsOf(referenceStack()), {
+    stack: "prod",
+    packages: { deletedChannels: ["old"] },
+  });
+  const pauses = services
+    .filter(({ role }) => role === "peer")
+    .map(({ command }) => command.join().includes("paused=' old '"));
+  expect(new Set(pauses)).toEqual(new Set([true]));
+});

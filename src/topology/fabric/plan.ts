@@ -85,10 +85,14 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     ...(context.packages.channelPeers ?? []),
     ...channels.map((one) => [one.name, one] as const),
   ]);
+  const deletedChannels = (context.packages.deletedChannels ?? []).filter(
+    (name) => !Object.hasOwn(fabric.channels, name),
+  );
   const peers = placed.map((peer) => {
     const planned = planPeer(context, peer, placed, ordering, couchdbs.get(peer.name));
     const paused = [...known].flatMap(([name, one]) => (one.paused?.includes(peer.name) ? name : []));
-    return { ...planned, command: withPaused(planned.command, paused.sort()) };
+    // A restored peer must not serve a deleted channel, which lacks all later revocations.
+    return { ...planned, command: withPaused(planned.command, [...paused, ...deletedChannels].sort()) };
   });
   const inheritsAddresses =
     !usesBrokers(fabric.ordering) &&
@@ -99,9 +103,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   const organizations = all.filter(({ name }) => Object.hasOwn(fabric.organizations, name));
 
   const partners = sortedEntries(context.packages.partners ?? {}).map(([, partner]) => partner);
-  const deletedChannels = (context.packages.deletedChannels ?? []).filter(
-    (name) => !Object.hasOwn(fabric.channels, name),
-  );
+
   const hostAliases = foreignHosts(context);
   const shared =
     channels.some(({ addOrderers }) => addOrderers) || partners.some((one) => one.orderers.length > 0);

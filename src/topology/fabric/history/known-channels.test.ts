@@ -3,8 +3,8 @@ import { stored, testCa } from "../../../../test/support/test-ca.js";
 import { storedAction } from "../../../state/testing.js";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
 import {
+  channelIdentityErrors,
   checkFormerChannels,
-  creatorChanges,
   formerChannels,
   recordedGenesisHash,
 } from "./known-channels.js";
@@ -96,7 +96,7 @@ test("a channel cannot be removed while a failed update has left a removed clien
 test("the name of a deleted channel cannot be used again", () => {
   const input = { removed: true, deleted: true };
   const state = [{ ...stored("mychannel-channel-status", { input }), type: "pulumi:index:Stash" }];
-  expect(creatorChanges(plan, state)).toMatchObject([
+  expect(channelIdentityErrors(plan, state)).toMatchObject([
     { path: "fabric.channels.mychannel", severity: "error" },
   ]);
 });

@@ -1,6 +1,6 @@
 import type { Finding } from "../../../config/findings.js";
 import { appliedResource, appliedResources, appliedSpecs } from "../../../state/applied.js";
-import { deletedChannelIn } from "../../../state/journal.js";
+import { channelBeingDeleted } from "../../../state/journal.js";
 import { readRecords } from "../../../state/records.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import { summarize } from "../../formats/certificate-summary.js";
@@ -81,10 +81,10 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
 }
 
 /** Returns errors for deployed channels whose `invitation` was added or removed, or that were deleted. */
-export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
+export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
   return fabric.channels.flatMap(({ name, invitation }) => {
     // An invitation leads to the same ledger again.
-    if (name === deletedChannelIn(state) || (!invitation && deletedChannelsIn(state).includes(name)))
+    if (name === channelBeingDeleted(state) || (!invitation && deletedChannelsIn(state).includes(name)))
       return {
         ...{ path: `fabric.channels.${name}`, rule: identityRule.id, severity: "error" },
         message:
@@ -265,7 +265,7 @@ function droppedConsenters(plan: PlanWithFabric, state: State): Finding[] {
       applied?.kind !== "application" ||
       applied.invited ||
       isPlanned(plan, channel) ||
-      channel === deletedChannelIn(state)
+      channel === channelBeingDeleted(state)
     )
       return [];
     const dropped = (applied.participants?.orderers ?? []).filter(
