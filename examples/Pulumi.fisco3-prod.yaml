@@ -70,13 +70,13 @@ config:
       memory: 32GiB
       disk: 600GiB
 
-  # Servers pull the published image that `version` selects. Pin it by digest before the first pulumi up:
+  # The image is built from upstream's release of `version`. Pin its checksum before the first pulumi up:
   #   npx consortium images pin --stack fisco3-prod
   # Mirrors, your own images and air-gapped sites: docs/guides/images.md.
   # consortium:images: { mirror: HOST/PATH }
 
   consortium:fisco:
-    version: "3.7.3"
+    version: "3.16.4"
     # (*) A node is a sealer with weight 1 by default. An agency's applications connect to both of its nodes.
     # To keep a ledger on its own disk: { server: a1, dataDirectory: /mnt/disk2 }
     agencies:

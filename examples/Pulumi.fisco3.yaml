@@ -10,7 +10,7 @@ config:
     archives: ../.cache/images
     registry: {server: a1}
   consortium:fisco:
-    version: "3.2.0"
+    version: "3.16.4"
     agencies:
       bank: {nodes: {node0: a1, node1: a2}}
       insurer: {nodes: {node2: a3, node3: a4, node4: {server: a4, role: observer}}}

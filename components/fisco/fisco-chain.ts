@@ -214,6 +214,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       founder: fisco.agencies.map(({ name }) => name),
       ca: this.#content(fiscoMaterial.certificate(certificateId.chain)),
       genesis: this.#content(fiscoMaterial.genesis),
+      version: fisco.version,
       nodes: joinOrder(fisco, nextRecord(fisco, this.#previous)).map(
         ({ name, agency, address, p2pPort }) => ({
           ...{ name: name.replace(`${agency}/`, ""), agency, address, p2pPort },

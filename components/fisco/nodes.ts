@@ -41,6 +41,7 @@ export interface ChainNodesArgs {
  * Creates a chain's nodes and reconciles its membership:
  *
  *   simulation → record → move or key rotation → new and broken nodes → membership → other nodes, one at a time → membership
+ *   → system settings
  *
  * The move and the first membership step run in hooks, so they are not recorded in the state.
  * @returns the gate that verifies that all nodes are healthy, and the step that completes the membership
@@ -199,12 +200,34 @@ export function chainNodes(
       },
     },
   );
+  const { systemConfig: values } = fisco;
+  if (values) {
+    const list = async () =>
+      reportTransactions(
+        "fisco",
+        await runAction({
+          action: "fisco-system-preview",
+          spec: { ...(pulumi.runtime.isDryRun() ? simulated : spec), values },
+        }),
+        signers,
+      );
+    const listing = bootstrapped
+      ? [new pulumi.ResourceHook("fisco-system-preview", list, { onDryRun: true })]
+      : [];
+    new ActionResource(
+      "fisco-system-config",
+      { action: "fisco:SystemConfig", spec: { ...spec, values }, ...(keys.admin ? { secrets } : {}) },
+      { parent, dependsOn: [membership], hooks: { beforeCreate: listing, beforeUpdate: listing } },
+    );
+  }
   return { healthGate, membership };
 }
+
+const signers = ["the chain's admin account"];
 
 /** Lists the membership changes. @throws Error if one would break the quorum */
 async function simulate(spec: Inputs<SimulationSpec>): Promise<void> {
   const { changes } = await runAction({ action: "fisco-simulate", spec });
   if (!changes) await pulumi.log.warn("fisco: no node responds, so changes of membership cannot be listed");
-  reportTransactions("fisco", changes ?? [], ["the chain's admin account"]);
+  reportTransactions("fisco", changes ?? [], signers);
 }

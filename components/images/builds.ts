@@ -27,6 +27,7 @@ export function buildImages(
   // One at a time: compilers use all CPUs, and a second build of the same source is then cached.
   return images
     .filter((image) => image.kind === "built")
+    .filter(({ build }) => !build.releases)
     .reduce((previous, image) => {
       const isPlanned = plan.servers.some(({ name }) => name === image.build.builder?.name);
       const spec = { ...buildSpec(image, []), ...(isPlanned ? { optional: true as const } : {}) };

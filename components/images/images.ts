@@ -6,6 +6,7 @@ import { imageResourceName } from "../../src/topology/images/delivery-name.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { ActionResource } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
+import { defined } from "../outputs.js";
 import type { Server } from "../server/server.js";
 import type { Material } from "../service/material.js";
 import { createContainer, dataVolumes, describeContainer } from "../service/service.js";
@@ -60,10 +61,13 @@ export class Images extends pulumi.ComponentResource {
     for (const image of images) {
       if (image.kind === "reference") this.#deliver(image, () => undefined);
       if (image.kind === "loaded") this.#deliver(image, (server) => loads.get(server));
-      if (image.kind === "built") this.#deliverBuild(image);
+      if (image.kind === "built" && !image.build.releases) this.#deliverBuild(image);
     }
     const filled = args.registry && this.#fillRegistry(name, args.registry);
     for (const image of images) if (image.kind === "registry") this.#deliver(image, () => filled);
+    for (const image of images)
+      if (image.kind === "built" && image.build.releases)
+        this.#deliver(image, (server) => this.#buildOn(server, image));
     this.registerOutputs({});
   }
 
@@ -72,6 +76,25 @@ export class Images extends pulumi.ComponentResource {
     const image = this.#present.get(service.server)?.get(service.image);
     if (!image) throw new Error(`image ${service.image} is not delivered to ${service.server}`);
     return image.imageId;
+  }
+
+  /** Builds an image from a release archive, on base images that the server has received. */
+  #buildOn(server: string, image: BuiltImage): ActionResource {
+    const { forSteps, prepared } = this.#args.server(server);
+    const bases = Object.entries(image.build.bases).map(([argument, { name }]) => {
+      const { reference } = defined(
+        this.#args.images.find((one) => one.name === name),
+        name,
+      );
+      return [argument, { name, reference }] as const;
+    });
+    const build = { ...image.build, bases: Object.fromEntries(bases), builder: forSteps };
+    const received = bases.flatMap(([, { name }]) => this.#present.get(server)?.get(name) ?? []);
+    return new ActionResource(
+      `${server}-build-${image.name}`,
+      { action: "images:Build", spec: buildSpec({ ...image, build }, [forSteps]) },
+      { parent: this, dependsOn: [prepared, ...received] },
+    );
   }
 
   #deliverBuild(image: BuiltImage): void {

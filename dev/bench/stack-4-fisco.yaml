@@ -8,7 +8,7 @@ config:
   consortium:images:
     archives: .cache/images
   consortium:fisco:
-    version: "3.2.0"
+    version: "3.16.4"
     agencies:
       bank: { nodes: { node0: s1, node1: s2 } }
       insurer: { nodes: { node2: s3, node3: s4 } }

@@ -13,6 +13,7 @@ export const risks = {
   "unverified-history": "no running node confirms that the backup is of the same chain",
   "unreachable-servers": "machines that ran this network cannot be inspected, and must never start again",
   "partner-outage": "other owners lose their quorum, or keys that they need",
+  "partner-version": "the nodes of other owners stop following the chain unless they have been upgraded",
   "partner-fork": "the chain forks if another owner has later blocks",
   "unfinished-operation": "a migration is unfinished, or the journal cannot be read",
 } as const;

@@ -12,7 +12,7 @@ import {
 } from "../topology/images/catalogue.js";
 import { neededImages } from "../topology/images/needed.js";
 import { registryAddress } from "../topology/images/registry.js";
-import { pulledSources, withoutLockedTags } from "../topology/images/sources.js";
+import { pulledSources, releaseArchives, withoutLockedTags } from "../topology/images/sources.js";
 import { type VendorImage, vendorImages } from "../topology/images/vendor-images.js";
 import type { Plan } from "../topology/model/plan.js";
 import { networkTypes } from "../topology/networks.js";
@@ -77,7 +77,11 @@ async function loadImageCatalogue(
   builds: ImageIds["builds"],
   directory: string,
 ) {
-  const needed = neededImages(plan);
+  // A server that builds for itself receives the base images like any other, with the stack's credentials.
+  const needed = neededImages(plan).flatMap((image) => {
+    const { releases, bases = {} } = builds[image.name] ?? {};
+    return [...(releases ? Object.values(bases).map(({ name }) => ({ ...image, name })) : []), image];
+  });
   const { archives } = settings.images;
   const names = archivesToRead(settings.images, needed).filter((name) => !builds[name]);
   const vendor = vendorImages(
@@ -100,11 +104,12 @@ async function loadImageCatalogue(
 
 /** Returns the existing archives of images that are pulled. @param written settings without resolved references */
 function ignoredArchives(written: LoadedSettings, directory: string): string[] {
-  const { archives } = written.images;
-  return pulledSources(written)
-    .flatMap(({ name, published }) =>
-      published && archives !== undefined ? join(archives, `${name}.tar`) : [],
-    )
+  const { archives, mirror } = written.images;
+  return [
+    ...pulledSources(written).filter(({ published }) => published),
+    ...(mirror ? releaseArchives(written) : []),
+  ]
+    .flatMap(({ name }) => (archives === undefined ? [] : join(archives, `${name}.tar`)))
     .filter((path) => existsSync(resolve(directory, path)));
 }
 

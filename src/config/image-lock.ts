@@ -16,7 +16,10 @@ const entry = z.strictObject({
   architectures: z.array(z.string()),
 });
 
-const lockSchema = z.strictObject({ images: z.record(z.string(), entry) });
+const lockSchema = z.strictObject({
+  images: z.record(z.string(), entry),
+  releases: z.record(z.string(), z.string().regex(/^[0-9a-f]{64}$/)).optional(),
+});
 
 /** An image whose tag was resolved to a digest. */
 export type LockedImage = z.output<typeof entry>;
@@ -27,6 +30,8 @@ export interface ImageLock {
   readonly file: string;
   /** Entries by image name. Empty if the file does not exist. */
   readonly images: ReadonlyMap<string, LockedImage>;
+  /** The SHA-256 of each release archive, by `IMAGE VERSION ARCHITECTURE`. */
+  readonly releases?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Reads a stack's lock file. @param configured the value of `images.lock` */
@@ -37,7 +42,11 @@ export function readImageLock(
   const file = configured ?? `Pulumi.${stack}.images.lock`;
   const content = readYaml(resolve(directory, file), file);
   const parsed = lockSchema.safeParse(content.ok ? content.value : undefined);
-  const lock = { file, images: new Map(Object.entries(parsed.data?.images ?? {})) };
+  const lock = {
+    file,
+    releases: parsed.data?.releases,
+    images: new Map(Object.entries(parsed.data?.images ?? {})),
+  };
   const [problem] = content.ok ? [] : content.findings;
   if (parsed.success || problem?.message === "file not found") return { lock, findings: [] };
   const invalid: Finding = {
@@ -55,7 +64,13 @@ export function readImageLock(
 }
 
 /** Renders a lock file, with the entries sorted by name. */
-export function imageLockText(images: ReadonlyMap<string, LockedImage>): string {
-  const text = stringify({ images }, { sortMapEntries: true, lineWidth: 0, aliasDuplicateObjects: false });
+export function imageLockText(
+  images: ReadonlyMap<string, LockedImage>,
+  releases: Readonly<Record<string, string>>,
+): string {
+  const text = stringify(
+    { images, ...(Object.keys(releases).length > 0 && { releases }) },
+    { sortMapEntries: true, lineWidth: 0, aliasDuplicateObjects: false },
+  );
   return `# Written by npx consortium images pin. Commit this file.\n${text}`;
 }

@@ -3,6 +3,7 @@
  * the archive that CONSORTIUM_FISCO3_IMAGE names. The tests depend on each other and run in order. The fault scenarios
  * cover changes under load.
  */
+
 import { createPrivateKey } from "node:crypto";
 import { mkdtemp, readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -10,6 +11,7 @@ import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
+import { splitAirImage } from "../../dev/lab/images/fisco-bcos-air/variants.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { submit } from "../../src/actions/fisco/submit.js";
@@ -33,6 +35,7 @@ const hosts = ["a1", "a2", "a3", "a4"] as const;
 const healthy = "healthy: 4 of 4 sealers active, 3 required";
 let stack: LabStack;
 let version: string;
+let releaseArchive: object;
 /** The directory that `sdk --admin` wrote. */
 let bundle: string;
 
@@ -41,9 +44,9 @@ async function status(): Promise<StatusReport & { readonly chain?: ChainHealth }
 }
 
 /** Sets node0's entry. Keeping its ledger in its own directory also tests the commands on such a volume. */
-function configure(node0: object = {}): Promise<void> {
+function configure(node0: object = {}, settings: object = { compatibilityVersion: "3.2.0" }): Promise<void> {
   return stack.configure(({ "consortium:fisco": fisco }) => {
-    fisco.version = version;
+    Object.assign(fisco, { version, releaseArchive }, settings);
     Object.assign(fisco.agencies.bank?.nodes ?? {}, {
       node0: { server: "a1", dataDirectory: "/mnt/disk2", ...node0 },
     });
@@ -77,6 +80,7 @@ beforeAll(async () => {
   const image = await inspectNodeImage(cachePath("images", "fisco-bcos-air.tar"), "a1");
   logProgress(`testing ${image.description}`);
   version = image.version;
+  releaseArchive = await splitAirImage(cachePath("images", "fisco-bcos-air.tar"), cachePath("images"));
   await onHost("a1", "mkdir -p /mnt/disk2");
   stack = await LabStack.create("fisco3", "examples/Pulumi.fisco3.yaml");
   await configure();
@@ -93,6 +97,9 @@ test("the first up creates four sealers and an observer", async () => {
   const { findings, chain } = await status();
   expect([findings, chain?.summary]).toEqual([[], healthy]);
   expect(await roles()).toEqual(["sealer", "sealer", "sealer", "sealer", "observer"]);
+  expect((await stack.tryConsortium("logs", "node0", "--grep", "^info.*PBFT")).stdout).toContain(
+    "reachNewView",
+  );
 });
 
 test.skipIf(!hasChromium)("the dashboard shows the sealers' tolerance, and finds that transaction", () =>
@@ -139,13 +146,18 @@ test("only the admin account can remove a node", async () => {
   expect((await roles()).at(-1)).toBe("free");
 });
 
-test("an update of another node does not undo that removal, but the remedy from drift does", async () => {
-  await configure({ dataDirectory: "/mnt/disk2/ledgers" });
+test("an update of another node and of the system settings does not undo that removal, but the remedy from drift does", async () => {
+  await configure(
+    { dataDirectory: "/mnt/disk2/ledgers" },
+    { compatibilityVersion: version, systemConfig: { tx_count_limit: 2000 } },
+  );
   await onHost("a1", "mkdir /mnt/disk2/ledgers");
-  await stack.up();
+  const { text } = await stack.up();
+  expect(text).toContain("tx_count_limit: 1000 → 2000 (block");
+  expect(text).toContain(`compatibility_version: 3.2.0 → ${version} (IRREVERSIBLE) (block`);
   expect(await roles()).toEqual(["sealer", "sealer", "sealer", "sealer", "free"]);
   const { drift } = JSON.parse((await stack.tryConsortium("drift")).stdout) as DriftReport;
-  const removed = drift.filter(({ kind }) => kind === "membership");
+  const removed = drift.filter(({ kind }) => kind === "membership" || kind === "setting");
   expect(removed).toMatchObject([{ name: "node4", expected: "observer", found: "free" }]);
   await stack.up("--replace", /--replace '(.+)'/.exec(removed[0]?.remedy ?? "")?.[1] ?? "");
   expect((await roles()).at(-1)).toBe("observer");

@@ -24,6 +24,7 @@ export function redefineChaincode(config: Configuration, changes: Partial<Return
 /** Makes the stack load its image archives from another directory. */
 export function useArchives(config: Configuration, archives: string): void {
   config["consortium:images"] = { ...config["consortium:images"], archives };
+  delete config["consortium:fisco"]?.releaseArchive;
 }
 
 /** Changes the log level of all orderers, which replaces their containers. */

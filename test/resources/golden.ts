@@ -9,7 +9,7 @@ import { imageLockText, type LockedImage } from "../../src/config/image-lock.js"
 import { loadStack, readStackFile } from "../../src/config/load.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import { digestOf } from "../../src/topology/images/manifest.js";
-import { pulledSources } from "../../src/topology/images/sources.js";
+import { pulledSources, releaseArchives } from "../../src/topology/images/sources.js";
 import { byName } from "../../src/topology/names.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, runProgram } from "./program.js";
@@ -110,7 +110,11 @@ function withLock(stack: string, raw: Readonly<Record<string, unknown>>, lock: s
         LockedImage,
       ],
   );
-  writeFileSync(lock, imageLockText(new Map(entries)));
+  const releases = (settings ? releaseArchives(settings) : []).map(({ key }) => [
+    key,
+    digestOf(key).slice(7),
+  ]);
+  writeFileSync(lock, imageLockText(new Map(entries), Object.fromEntries(releases)));
   return { ...raw, images: { ...(raw.images as object), lock } };
 }
 

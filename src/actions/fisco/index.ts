@@ -11,6 +11,8 @@ export const fiscoActions = {
     "fisco-prepare": async () => (await import("./prepare.js")).fiscoPrepare,
     "fisco-simulate": async () => (await import("./membership.js")).fiscoSimulation,
     "fisco:ConsensusMembership": async () => (await import("./membership.js")).fiscoMembership,
+    "fisco:SystemConfig": async () => (await import("./system-config.js")).fiscoSystemConfig,
+    "fisco-system-preview": async () => (await import("./system-config.js")).fiscoSystemPreview,
   },
   async prepareStart(plan, services, recorded) {
     const chain = plan.networks.fisco;

@@ -1,13 +1,6 @@
 import { expect, test } from "vitest";
-import { observer } from "../../topology/fisco/membership.js";
 import { refuseFailure } from "./membership.js";
 
-const change = {
-  name: "node4",
-  id: "ab".repeat(64),
-  from: { role: "sealer", weight: 1 },
-  to: observer,
-} as const;
 const word = (value: number) => `0x${BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, "0")}`;
 const revert = (text: string) =>
   `0x08c379a0${word(32).slice(2)}${word(text.length).slice(2)}${Buffer.from(text).toString("hex").padEnd(64, "0")}`;
@@ -21,7 +14,7 @@ test.each([
   {
     permissionControl: false,
     output: word(-50_000),
-    message: "is not permitted to change the membership (-50000)",
+    message: "is not permitted to make this change (-50000)",
   },
   { permissionControl: false, output: word(-51_103), message: "the chain rejected it (-51103)" },
   {
@@ -45,12 +38,12 @@ test.each([
   ({ permissionControl, status = 0, output, events = [], message }) => {
     const check = () =>
       refuseFailure(
-        change,
+        "the change",
         { block: 9, status, output, events },
         { permissionControl, version: permissionControl === undefined ? "2.9.1" : "3.2.0" },
       );
     if (message === undefined) return expect(check).not.toThrow();
     expect(check).toThrow(message);
-    expect(check).toThrow(/^"node4: sealer → observer" was not applied: .* Node ID: (ab){64}\nNext: /);
+    expect(check).toThrow(/^the change was not applied: .*\nNext: /);
   },
 );

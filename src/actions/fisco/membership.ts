@@ -7,7 +7,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Waiting } from "../../state/applied.js";
 import type { Receipt } from "../../topology/fisco/health/rpc.js";
 import { chainKey } from "../../topology/fisco/keys.js";
-import { type Change, changeText, type DesiredMember } from "../../topology/fisco/membership.js";
+import { changeText, type DesiredMember } from "../../topology/fisco/membership.js";
 import type { WaitingNode } from "../../topology/fisco/partners/admission.js";
 import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { nextChange, simulateChanges } from "../../topology/fisco/quorum/next-change.js";
@@ -186,7 +186,7 @@ export async function applyMembership(
         );
       },
     );
-    refuseFailure(next.change, receipt, spec.chain);
+    refuseFailure(`"${text}" (node ID ${next.change.id})`, receipt, spec.chain);
     logProgress(`${text} (block ${receipt.block})`);
     applied.push(text);
     height = receipt.block;
@@ -195,20 +195,18 @@ export async function applyMembership(
 
 /** Explanations of result codes (FISCO-BCOS bcos-executor, precompiled/common/Common.h). */
 const codes: Readonly<Record<string, string>> = {
-  "-50000": "the stack's account is not permitted to change the membership",
+  "-50000": "the stack's account is not permitted to make this change",
   "-51101": "the last sealer cannot be removed",
 };
 
 /** @throws Error unless the receipt shows that the change was executed */
 export function refuseFailure(
-  change: Change,
+  change: string,
   { status, output, events }: Receipt,
   chain: Pick<ChainIdentity, "version" | "permissionControl">,
 ): void {
   const fail = (reason: string, next = "apply the change in the console, then run pulumi up again") => {
-    throw new Error(
-      `"${changeText(change)}" was not applied: ${reason}. Node ID: ${change.id}\nNext: ${next}.`,
-    );
+    throw new Error(`${change} was not applied: ${reason}.\nNext: ${next}.`);
   };
   const word = (hex: string) => BigInt.asIntN(256, BigInt(`0x0${hex.replace(/^0x/, "").slice(0, 64)}`));
   if (status !== 0) {

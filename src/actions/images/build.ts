@@ -17,9 +17,11 @@ import { inParallel } from "../../runtime/in-parallel.js";
 import { lastLines, type ProcessResult } from "../../runtime/process.js";
 import { logProgress } from "../../runtime/scope.js";
 import type { BaseImage } from "../../topology/images/build.js";
+import { type ReleaseArchive, releaseFileName } from "../../topology/images/build.js";
 import type { Action } from "../action.js";
 import { type DockerCli, localDocker, remoteDocker } from "./docker-cli.js";
 import { loadImages } from "./load.js";
+import { readRelease } from "./release.js";
 import { loadStream, readPlannedImage } from "./source.js";
 import type { BuildImageSpec } from "./specs.js";
 
@@ -50,7 +52,7 @@ export const buildImage: Action<BuildImageSpec> = {
         );
       if (build.repository !== undefined) await ensurePushed(builder, spec);
       else await ensureBuilt(builder, spec);
-      if (lacking.length > 0) await deliver(builder, spec, lacking, pool);
+      if (lacking.length > 0 && !build.releases) await deliver(builder, spec, lacking, pool);
       return { reference };
     }),
 };
@@ -88,10 +90,13 @@ async function ensureBuilt(
   { name, reference, architecture, build }: BuildImageSpec,
 ): Promise<void> {
   if (await hasImage(builder, reference)) return;
-  const { directory } = build.context;
+  const release = build.releases?.[architecture];
+  const directory = build.context.directory ?? release?.location;
   const files = await readBuildContext(".", build.context);
   if (contextChecksum(files) !== build.checksum)
     throw new Error(`${directory} changed after planning. Run pulumi up again`);
+  if (release)
+    files.push({ name: releaseFileName, kind: "file", content: await readOnce(reference, release) });
   for (const base of Object.values(build.bases)) await loadBaseImage(builder, base);
   const args = [
     ...Object.entries(build.args),
@@ -122,6 +127,15 @@ async function ensureBuilt(
       `the build of ${directory} failed on ${builder.location}:\n${lastLines(log.join("\n"), logLines)}`,
     );
   logProgress(`${name}: built in ${Math.round((Date.now() - started) / 1000)} s`);
+}
+
+/** The release archives by image reference. All servers of an update share one download. */
+const releases = new Map<string, Promise<Buffer>>();
+
+function readOnce(reference: string, release: ReleaseArchive): Promise<Buffer> {
+  const content = releases.get(reference) ?? readRelease(release, ".");
+  releases.set(reference, content);
+  return content;
 }
 
 /** Lines of a failed build's output to show. BuildKit ends with about 20 lines that follow the compiler's messages. */

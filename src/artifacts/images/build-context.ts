@@ -27,7 +27,7 @@ const maxContextBytes = 512 * 1024 ** 2;
  * @throws Error if a file cannot be read, or the context is too large
  */
 export async function readBuildContext(project: string, context: BuildContext): Promise<ContextFile[]> {
-  const root = resolve(project, context.directory);
+  const root = resolve(project, context.directory ?? "");
   const own = await readFile(join(root, ".dockerignore"), "utf8").catch(() => "");
   const patterns = [...context.ignore, ...own.split(/\r?\n/).map((line) => line.trim())];
   const matcher = dockerignore.default({ ignorecase: false }).add(patterns);
@@ -61,7 +61,7 @@ export async function readBuildContext(project: string, context: BuildContext): 
       }
     }
   }
-  await walk("");
+  if (context.directory !== undefined) await walk("");
   return files;
 }
 

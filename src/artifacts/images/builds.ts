@@ -39,13 +39,13 @@ export async function readBuilds(
         rule: "image-build",
         severity: "error",
         message: `the source cannot be read: ${error.message}`,
-        found: build.context.directory,
+        found: build.context.directory ?? "",
         remedy: "list the files that the build does not need in .dockerignore in that directory",
       });
     });
     if (!files) continue;
     const checksum = contextChecksum(files);
-    checksums[name] = checksum;
+    if (!build.releases) checksums[name] = checksum;
     if (Object.keys(bases).length < Object.keys(build.bases).length) continue;
     const inputs = [
       checksum,

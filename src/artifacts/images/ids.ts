@@ -23,9 +23,10 @@ export async function readImageIds(
 ): Promise<ImageIds> {
   if (!settings) return { ids: {}, unreadable: [], builds: {}, findings: [] };
   const { archives, references } = settings.images;
-  const images = requiredImages(settings).filter(
-    ({ name, byContent, build }) =>
-      build ?? (archives !== undefined && byContent && !name.includes("/") && references[name] === undefined),
+  const images = requiredImages(settings).filter(({ name, byContent, build }) =>
+    build
+      ? !build.releases
+      : archives !== undefined && byContent && !name.includes("/") && references[name] === undefined,
   );
   const archived = images.filter(({ build }) => !build).map(({ name }) => name);
   const found = archived.length > 0 ? await findArchives(resolve(directory, archives ?? ""), archived) : {};
@@ -34,7 +35,7 @@ export async function readImageIds(
     ...Object.entries(found).flatMap(([name, one]) =>
       one.kind === "image" ? [[name, shortId(one.image.id)]] : [],
     ),
-    ...Object.entries(read.builds).map(([name, { id }]) => [name, id]),
+    ...Object.entries(read.builds).flatMap(([name, { id, releases }]) => (releases ? [] : [[name, id]])),
   ]);
   return {
     ...read,

@@ -2,8 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { InvalidArgumentError } from "commander";
 import { serverOf } from "../../actions/gates/member.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
-import { loadDeployedPlan, type StackRef } from "../../operations/stack/stack-ref.js";
-import { joinLines } from "../../operations/text/lines.js";
+import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { LogLine, LogRange } from "../../runtime/docker/logs.js";
@@ -11,8 +10,6 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { traitsOf } from "../../topology/networks.js";
-import { groupedBy } from "../../topology/services-on.js";
 import type { CliCommand } from "../command.js";
 import { byTime, logPrefix, logRenderer, matches, type SourcedLine } from "../output/log-text.js";
 import { sinceOption } from "../output/since.js";
@@ -23,9 +20,6 @@ With --grep, it searches the entire logs unless you also pass --tail or --since.
 
 With --follow, the command streams new lines until you press Ctrl-C. Streaming resumes automatically after a container
 restarts or a connection drops.
-
-Some services write their log to files instead of standard output. For them, the command also prints how to read the
-files.
 ${selectionHelp}
 
 Examples:
@@ -77,30 +71,12 @@ export const logs: CliCommand<LogsOptions> = {
       const { lines, problems } = await readAll(sources, rangeOf(options), options.grep);
       for (const line of lines) write(line);
       for (const problem of problems) process.stderr.write(`${problem}\n`);
-      process.stderr.write(logFilesNotice(stackRef, services));
+
       if (options.follow) await followAll(sources, { before: lines, write, grep: options.grep });
       return { status: problems.length > 0 && !options.follow ? 2 : 0 };
     }, interactiveDialPolicy);
   },
 };
-
-/** Returns, for each role that logs to files, the command that shows the end of the latest file. */
-export function logFilesNotice(
-  { stack }: Pick<StackRef, "stack">,
-  services: readonly PlannedService[],
-): string {
-  return joinLines(
-    [...groupedBy(services, ({ role }) => role)].flatMap(([role, own]) => {
-      const { logFiles } = traitsOf(role);
-      const names = own.map(({ name }) => name);
-      if (logFiles === undefined) return [];
-      return [
-        `${names.join(", ")}: the full log is in ${logFiles}. To read the latest file, run:`,
-        `  npx consortium exec --stack ${stack} ${names[0]} -- sh -c 'tail -n ${defaultTail} "$(ls -t ${logFiles} | head -n 1)"'`,
-      ];
-    }),
-  );
-}
 
 /** The log of one service. */
 interface Source extends Pick<SourcedLine, "server" | "service"> {

@@ -8,8 +8,10 @@ import { UsageError } from "../../operations/errors.js";
 import { currentProject, readSettings } from "../../operations/stack/project.js";
 import type { CheckedStack } from "../../topology/check.js";
 import type { ResolvedBuild } from "../../topology/images/build.js";
+import { releaseArchives } from "../../topology/images/sources.js";
 import { byName } from "../../topology/names.js";
 import { isPlanFile, type PlanSource, planFiles } from "../../topology/plan-text/plan-text.js";
+import { groupedBy } from "../../topology/services-on.js";
 import type { CliCommand } from "../command.js";
 import { unifiedDiff } from "../output/unified-diff.js";
 import {
@@ -253,9 +255,13 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
   const { plan, settings } = checked.valid;
   const inventories = settings.inventory === undefined ? [] : [settings.inventory];
   const files = [relative(directory, resolve(file)), ...inventories];
-  const built = Object.fromEntries(
-    sources.map(([name, checksum]) => [name, `built from source ${checksum}`]),
-  );
+  const built = Object.fromEntries([
+    ...sources.map(([name, checksum]) => [name, `built from source ${checksum}`]),
+    ...[...groupedBy(releaseArchives(settings), ({ name }) => name)].map(([name, own]) => [
+      name,
+      `built from ${own.map(({ location, sha256 = "not pinned" }) => `${location} (${sha256})`).join(", ")}`,
+    ]),
+  ]);
   const images = { ...settings.images, references: { ...settings.images.references, ...built } };
   return { stack, directory, plan, images, files, valid: checked.valid };
 }

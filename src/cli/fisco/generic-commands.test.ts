@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, assert, expect, test } from "vitest";
@@ -18,7 +18,6 @@ import { settingsOf } from "../../topology/fisco/testing/chain.js";
 import { planNetwork } from "../../topology/plan.js";
 import { serverFile } from "../../topology/plan-text/server-file.js";
 import { wavesOf } from "../../topology/waves.js";
-import { logFilesNotice } from "../commands/logs.js";
 
 /* The generic commands on a 3.x chain whose observer has its ledger on another disk. */
 
@@ -108,21 +107,4 @@ test.each([
   const facts = { ...parseFacts("complete\n"), directories };
   const rows = checkMachine(preflightSpec(plan, server, undefined), facts, link);
   expect(rows.filter(({ check }) => check === "data directory")).toMatchObject([{ verdict }]);
-});
-
-test("logs prints a command that reads the latest log file", () => {
-  const [title, command = ""] = logFilesNotice({ stack: "prod" }, plan.services).split("\n");
-  expect(title).toContain(`${all.join(", ")}: the full log is in /data/log/log_*`);
-  mkdirSync(join(disk, "log"));
-  for (const [name, time] of [
-    ["log_a", 2],
-    ["log_b", 1],
-  ] as const) {
-    writeFileSync(join(disk, "log", name), `${name}\n`);
-    utimesSync(join(disk, "log", name), time, time);
-  }
-  const inContainer = command
-    .replace("  npx consortium exec --stack prod node0 -- ", "")
-    .replace("/data", disk);
-  expect(execFileSync("sh", ["-c", inContainer], { encoding: "utf8" })).toBe("log_a\n");
 });

@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import { supportedVersions } from "../../topology/fisco/release.js";
+import { newestTested, supportedVersions } from "../../topology/fisco/release.js";
 import { canTolerateFault, fiscoStarter } from "../../topology/fisco/starter.js";
 import { AnswerError, oneOf, parseNames } from "../../topology/starter/answers.js";
 import type { Initializer } from "../command-extension.js";
@@ -15,7 +15,7 @@ interface FiscoInitOptions {
   readonly acceptNoFaultTolerance?: true;
 }
 
-const defaults = { version: "3.7.3", agencies: "agency1,agency2,agency3,agency4" };
+const defaults = { version: newestTested, agencies: "agency1,agency2,agency3,agency4" };
 
 /** `init` for a FISCO BCOS chain. */
 export const fiscoInitializer: Initializer<FiscoInitOptions> = {
@@ -36,7 +36,7 @@ export const fiscoInitializer: Initializer<FiscoInitOptions> = {
       text: `Version (${supportedVersions.text})`,
       assumed: defaults.version,
       read(response) {
-        if (supportedVersions.pattern.test(response)) return response;
+        if (supportedVersions.includes(response)) return response;
         throw new AnswerError(`${response}: choose from ${supportedVersions.text}`);
       },
     });

@@ -22,6 +22,7 @@ async function verify(ledgers: string[], write?: Behaviour) {
   const nodes = ledgers.map((_, index): VerifiedNode => {
     const last = () => (ledgers[index]?.length ?? 0) - 1;
     const rpc: NodeRpc = {
+      systemConfig: async () => "",
       block: () => Promise.reject(new Error("not used")),
       state: async () => ({ height: last() }) as never,
       blockHash: async (number) =>

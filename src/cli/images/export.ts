@@ -1,10 +1,11 @@
 import { createReadStream, createWriteStream } from "node:fs";
-import { mkdir, rename, rm } from "node:fs/promises";
+import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { Option } from "commander";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { parseCpuType } from "../../config/cpu-type.js";
+import { formatPath } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { UsageError } from "../../operations/errors.js";
 import { joinLines } from "../../operations/text/lines.js";
@@ -12,14 +13,15 @@ import { sizeText } from "../../operations/text/size.js";
 import { table } from "../../operations/text/table.js";
 import { blockBytes, fileHeader } from "../../topology/formats/tar-header.js";
 import { type Descriptor, digestOf } from "../../topology/images/manifest.js";
-import { registrySources, requiredImages } from "../../topology/images/sources.js";
+import { registrySources, releaseArchives, requiredImages } from "../../topology/images/sources.js";
 import type { CliCommand } from "../command.js";
-import { loadStackImages, pinImages, writeLock } from "./lock.js";
+import { loadStackImages, pinImages, pinReleases, writeLock } from "./lock.js";
 import type { Manifest, RemoteImage } from "./remote-image.js";
 
 const details = `
 Downloads every published or referenced image of the stack to DIRECTORY/NAME.tar, for a site without access to a
 registry. Use the directory there as images.archives. The archives also work with docker load and ctr images import.
+For an image that is built from a release archive, the command writes that archive and the base image.
 
 Images are downloaded by the digests in the lock file; images without an entry are pinned first. Archives that are up
 to date are skipped, so you can rerun the command after a failure. It accesses registries like images pin.
@@ -83,10 +85,18 @@ export const exportImages: CliCommand<{ readonly arch?: string }> = {
       const bytes = manifest.layers.reduce((sum, { size }) => sum + size, manifest.config.size);
       return { name, image: source.image, file, bytes };
     });
+    const releases = await pinReleases(
+      stack,
+      releaseArchives(stack.settings).filter(({ architecture }) => architecture === arch),
+    );
+    const fileOf = (key: string) => join(directory, `${key.replaceAll(" ", "-")}.tar.gz`);
+    for (const { name, key, location, content } of releases)
+      report.push({ name, image: location, file: fileOf(key), bytes: content.length });
     const rows = report.map(({ file, image, bytes }) => [file, image.replace(/@.*/, ""), sizeText(bytes)]);
     const apply = async () => {
-      writeLock(stack, pinned);
+      writeLock(stack, pinned, releases);
       await mkdir(directory, { recursive: true });
+      for (const { key, content } of releases) await writeFile(fileOf(key), content);
       for (const { source, remote, manifest, file } of archives) {
         const present = await readArchive(file).catch(() => undefined);
         const current = present?.id === manifest.config.digest;
@@ -98,13 +108,14 @@ export const exportImages: CliCommand<{ readonly arch?: string }> = {
         "",
         `To use the ${arch} archives, copy ${directory} to the site and change the stack file there:`,
         "  set images.archives to the directory",
+        releases.map(({ path, key }) => `  set ${formatPath([...path, arch])} to ${fileOf(key)}`),
         mirror !== undefined && "  remove images.mirror and any images.mirrorCaFile",
         Object.keys(references).length > 0 && "  remove images.references",
         archives.flatMap(({ name, source }) =>
           name === source.name ? [] : [`  replace ${source.name} with ${name}`],
         ),
         requiredImages(stack.settings)
-          .filter(({ name }) => !sources.some((source) => source.name === name))
+          .filter(({ name }) => ![...sources, ...releases].some((source) => source.name === name))
           .map(({ name }) => `  add your own ${name}.tar, which is in no registry`),
       );
       return { report, text };

@@ -13,14 +13,17 @@ import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { parse, stringify } from "yaml";
 import { serverIdentity } from "../../actions/images/testing/certificates.js";
 import { type Mirror, startMirror } from "../../actions/images/testing/mirror.js";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
+import { sha256 } from "../../topology/formats/sha256.js";
 import { createProgram } from "../program.js";
 
+const release = "fisco-bcos-air-3.16.4-amd64.tar.gz";
 const login = { username: "reader", password: "canary-password" };
 const archives = mkdtempSync(join(tmpdir(), "published-"));
 let folder = "";
@@ -36,7 +39,7 @@ async function publish(mirror: Mirror, tag: string, note = tag) {
     await writeLegacyArchive(file, { layers: [Buffer.alloc(70_000, note)], note, architecture });
     files.push(file);
   }
-  return mirror.publish(`hub/fiscoorg/fiscobcos:${tag}`, ...files);
+  return mirror.publish(`hub/library/ubuntu:${tag}`, ...files);
 }
 
 beforeAll(async () => {
@@ -44,8 +47,8 @@ beforeAll(async () => {
     startMirror("127.0.0.1", { login }),
     startMirror("127.0.0.1", { protocol: "http" }),
   ]);
-  digest = await publish(secure, "v3.7.3");
-  await publish(plain, "v3.7.3");
+  digest = await publish(secure, "24.04");
+  await publish(plain, "24.04");
 });
 afterAll(async () => {
   await Promise.all([secure.close(), plain.close()]);
@@ -55,6 +58,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "images-"));
   writeFileSync(join(folder, "Pulumi.yaml"), "name: test\n");
   vi.stubEnv("DOCKER_CONFIG", folder);
+  writeFileSync(join(folder, "node.tar.gz"), gzipSync("node"));
 });
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -67,12 +71,16 @@ const fromSecure = () => ({ mirror: `${secure.address}/hub`, mirrorCaFile: secur
 const fromPlain = () => ({ mirror: `${plain.address}/hub` });
 
 /** Runs the CLI on a stack file whose only server has no host key yet. */
-async function run(line: string, images: object, version = "3.7.3"): Promise<string> {
+async function run(line: string, images: object, amd64 = "node.tar.gz"): Promise<string> {
   const file = join(folder, "Pulumi.site.yaml");
   const config = {
     "consortium:servers": { s1: { address: "10.0.0.1", cpus: 8, memory: "32GiB", disk: "1TiB" } },
     "consortium:images": images,
-    "consortium:fisco": { version, agencies: { bank: { nodes: { node0: "s1" } } } },
+    "consortium:fisco": {
+      version: "3.16.4",
+      releaseArchive: { amd64 },
+      agencies: { bank: { nodes: { node0: "s1" } } },
+    },
   };
   writeFileSync(file, stringify({ config }));
   let output = "";
@@ -101,9 +109,9 @@ test("pin writes the digest of the index, through a mirror with a private CA and
   expect(existsSync(lockFile())).toBe(false);
   expect(await run("pin", images)).toContain("Wrote Pulumi.site.images.lock");
   expect(locked()).toEqual({
-    "fisco-bcos-air": {
-      requested: "3.7.3",
-      image: "docker.io/fiscoorg/fiscobcos:v3.7.3",
+    "base-ubuntu": {
+      requested: "default",
+      image: "docker.io/library/ubuntu:24.04",
       digest,
       architectures: ["amd64", "arm64"],
     },
@@ -123,20 +131,21 @@ test.each(["auths", "credential helper"])("pin uses the login that docker login 
   );
   vi.stubEnv("PATH", `${folder}:${process.env.PATH}`);
   await run("pin", fromSecure());
-  expect(locked()["fisco-bcos-air"].digest).toBe(digest);
+  expect(locked()["base-ubuntu"].digest).toBe(digest);
 });
 
 test("a tag that has moved changes the lock file only with --update", async () => {
-  const first = await publish(plain, "v3.2.7", "first");
-  await run("pin", fromPlain(), "3.2.7");
-  const second = await publish(plain, "v3.2.7", "second");
-  expect(await run("pin", fromPlain(), "3.2.7")).toContain("Every image was already pinned");
-  expect(locked()["fisco-bcos-air"].digest).toBe(first);
+  onTestFinished(async () => void (await publish(plain, "24.04")));
+  const first = await publish(plain, "24.04", "first");
+  await run("pin", fromPlain());
+  const second = await publish(plain, "24.04", "second");
+  expect(await run("pin", fromPlain())).toContain("Every image was already pinned");
+  expect(locked()["base-ubuntu"].digest).toBe(first);
   await expect(
-    run("pin", { ...fromSecure(), credentials: { address: secure.address, ...login } }, "3.2.7"),
+    run("pin", { ...fromSecure(), credentials: { address: secure.address, ...login } }),
   ).rejects.toThrow("does not have this digest");
-  await run("pin --update", fromPlain(), "3.2.7");
-  expect(locked()["fisco-bcos-air"].digest).toBe(second);
+  await run("pin --update", fromPlain());
+  expect(locked()["base-ubuntu"].digest).toBe(second);
 });
 
 test.each([
@@ -215,13 +224,13 @@ test.each([
   "export writes the $architecture archive that images.archives reads, and skips it the next time",
   async ({ args, architecture }) => {
     expect(await run(`export $OUT${args}`, { ...fromPlain(), archives: "out" })).toContain("downloaded");
-    const { manifestDigest } = await readArchive(join(archives, `v3.7.3-${architecture}.tar`));
-    expect(await readArchive(join(folder, "out/fisco-bcos-air.tar"))).toMatchObject({
+    const { manifestDigest } = await readArchive(join(archives, `24.04-${architecture}.tar`));
+    expect(await readArchive(join(folder, "out/base-ubuntu.tar"))).toMatchObject({
       architecture,
       manifestDigest,
-      tags: ["docker.io/fiscoorg/fiscobcos:v3.7.3"],
+      tags: ["docker.io/library/ubuntu:24.04"],
     });
-    expect(locked()["fisco-bcos-air"].digest).toBe(digest);
+    expect(locked()["base-ubuntu"].digest).toBe(digest);
     expect(await run(`export $OUT${args}`, fromPlain())).toContain("up to date");
   },
 );
@@ -252,9 +261,39 @@ test("export follows token authentication and redirects, and keeps nothing of a 
   });
   mkdirSync(join(folder, "out"));
   await expect(run("export $OUT", { mirror: `${mirror}/hub` })).rejects.toThrow("the registry sent sha256:");
-  expect(readdirSync(join(folder, "out"))).toEqual([]);
+  expect(readdirSync(join(folder, "out"))).toEqual([release]);
   damaged = false;
   await run("export $OUT", { mirror: `${mirror}/hub` });
-  expect(readdirSync(join(folder, "out"))).toEqual(["fisco-bcos-air.tar"]);
+  expect(readdirSync(join(folder, "out"))).toEqual(["base-ubuntu.tar", release]);
   expect(new Set(tokensAtStorage)).toEqual(new Set([undefined]));
+});
+
+test("a release archive is pinned through a redirect, and every other source must have the same content", async () => {
+  const { caCertificate, certificate: cert, key } = await serverIdentity("127.0.0.1");
+  const server = createTlsServer({ cert, key }, ({ url }, response) => {
+    if (url === "/release") response.writeHead(302, { location: "/asset" }).end();
+    else
+      response
+        .writeHead(url === "/missing" ? 404 : 200)
+        .end(url === "/asset" ? gzipSync("released") : "<html>");
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const site = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  await expect(run("pin", fromPlain(), `${site}/release`)).rejects.toThrow("certificate");
+  writeFileSync(join(folder, "ca.pem"), caCertificate);
+  vi.stubEnv("CURL_CA_BUNDLE", join(folder, "ca.pem"));
+  await expect(run("pin", fromPlain(), `${site}/missing`)).rejects.toThrow("404");
+  await expect(run("pin", fromPlain(), `${site}/login`)).rejects.toThrow("is not a .tar.gz archive");
+  expect(existsSync(lockFile())).toBe(false);
+
+  const pinned = () => parse(readFileSync(lockFile(), "utf8")).releases;
+  expect(await run("export $OUT", fromPlain(), `${site}/release`)).toContain(
+    "set fisco.releaseArchive.amd64 to",
+  );
+  expect(pinned()).toEqual({ "fisco-bcos-air 3.16.4 amd64": sha256(gzipSync("released")) });
+  expect(await run("pin", { archives: "out" }, `out/${release}`)).toContain("already pinned");
+  await expect(run("pin", fromPlain())).rejects.toThrow("images pin --update fisco-bcos-air");
+  await run("pin --update fisco-bcos-air", fromPlain());
+  expect(Object.values(pinned())).toEqual([sha256(gzipSync("node"))]);
 });

@@ -1,5 +1,6 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { readRelease } from "../../actions/images/release.js";
 import { readMirrorCa } from "../../artifacts/ca-files.js";
 import { imageLockText, type LockedImage } from "../../config/image-lock.js";
 import { type LoadedSettings, loadStack, throwOnErrors } from "../../config/load.js";
@@ -7,7 +8,14 @@ import { UsageError } from "../../operations/errors.js";
 import { findProject, readSettings } from "../../operations/stack/project.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { checkStack } from "../../topology/check.js";
-import { type ImageSource, pullReference, registrySources } from "../../topology/images/sources.js";
+import { sha256 } from "../../topology/formats/sha256.js";
+import type { ReleaseArchive } from "../../topology/images/build.js";
+import {
+  type ImageSource,
+  pullReference,
+  registrySources,
+  releaseArchives,
+} from "../../topology/images/sources.js";
 import { loginsOf } from "./logins.js";
 import type { RemoteImage } from "./remote-image.js";
 
@@ -16,6 +24,8 @@ export interface StackImages {
   readonly settings: LoadedSettings;
   /** Absolute path of the lock file. */
   readonly lockFile: string;
+  /** The project directory. */
+  readonly directory: string;
   open(source: ImageSource): RemoteImage;
 }
 
@@ -33,7 +43,8 @@ export async function loadStackImages(stackRef: StackRef): Promise<StackImages> 
   const relevant = checkStack(loaded).findings.filter(
     ({ path, rule }) =>
       !settings ||
-      (/^images|\.(version|image)$|^\w+$/.test(path) && !/^(image-(source|platform)|servers?-)/.test(rule)) ||
+      (/^images|\.(version|image)$|\.releaseArchive|^\w+$/.test(path) &&
+        !/^(image-(source|platform)|servers?-)/.test(rule)) ||
       rule === "image-lock",
   );
   throwOnErrors(stackRef.label, relevant);
@@ -45,6 +56,7 @@ export async function loadStackImages(stackRef: StackRef): Promise<StackImages> 
   const { RemoteImage } = await import("./remote-image.js");
   return {
     settings,
+    directory,
     lockFile: resolve(directory, settings.imageLock.file),
     open: (source) => new RemoteImage(pullReference(source, settings.images.mirror), access),
   };
@@ -78,12 +90,29 @@ export async function pinImages(stack: StackImages, sources: readonly ImageSourc
   return results.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
 }
 
+/** Reads release archives, and verifies those that are pinned. @throws UsageError */
+export function pinReleases({ directory }: StackImages, archives: ReturnType<typeof releaseArchives>) {
+  return Promise.all(
+    archives.map(async (archive) => {
+      const content = await readRelease(archive, directory);
+      return { ...archive, content, sha256: sha256(content) };
+    }),
+  );
+}
+
 /** Writes the lock file atomically. Entries of images that the stack no longer uses are dropped. */
-export function writeLock({ settings, lockFile }: StackImages, pinned: readonly PinnedImage[]): void {
+export function writeLock(
+  { settings, lockFile }: StackImages,
+  pinned: readonly PinnedImage[],
+  releases: readonly ReleaseArchive[],
+): void {
+  const checksums = [...releaseArchives(settings), ...releases].flatMap(({ key, sha256 }) =>
+    sha256 ? [[key, sha256]] : [],
+  );
   const entries = new Map<string, LockedImage>();
   for (const { name, locked } of [...registrySources(settings), ...pinned.map(({ source }) => source)])
     if (locked) entries.set(name, locked);
-  if (entries.size === 0 && settings.imageLock?.images.size === 0) return;
-  writeFileSync(`${lockFile}.tmp`, imageLockText(entries));
+  if (entries.size + checksums.length === 0 && settings.imageLock?.images.size === 0) return;
+  writeFileSync(`${lockFile}.tmp`, imageLockText(entries, Object.fromEntries(checksums)));
   renameSync(`${lockFile}.tmp`, lockFile);
 }

@@ -13,6 +13,56 @@ const nodePort = (what: string, first: number) =>
     description: `${what} Default: ${first}, or the next free port in steps of 1000. If \`p2pPort\` is set, the default is ${first} + (\`p2pPort\` - 30300).`,
   });
 
+const nodeConfig = z
+  .record(
+    z.string().regex(/^[a-z][a-z0-9_]*\.[a-z][a-z0-9_]*$/, "SECTION.KEY, e.g. txpool.limit"),
+    z
+      .union([z.number(), z.boolean(), z.string().regex(/^[ -~]*$/, "one line of ASCII text")], {
+        error: "a number, a boolean or one line of text",
+      })
+      .meta({ description: "Value of the key." }),
+  )
+  .optional();
+
+const archiveFor = (arch: string) =>
+  z
+    .string()
+    .regex(/^(https:\/\/[^\s@?]+|[^:@]+)$/, "a path, or an https:// URL without credentials or a query")
+    .optional()
+    .meta({
+      projectFile: true,
+      description: `URL, or path relative to the project directory, of the archive for ${arch} servers.`,
+    });
+
+/** The minimums are those of SystemConfigPrecompiled.cpp. */
+const systemConfig = z
+  .strictObject({
+    tx_count_limit: z
+      .int()
+      .min(1)
+      .max(1_000_000)
+      .optional()
+      .meta({ description: "Maximum number of transactions in a block." }),
+    tx_gas_limit: z.int().min(100_000).optional().meta({ description: "Gas limit per transaction." }),
+    consensus_leader_period: z
+      .int()
+      .min(1)
+      .max(1_000_000)
+      .optional()
+      .meta({ description: "3.x only: the number of consecutive blocks that a leader proposes." }),
+    consensus_timeout: z
+      .int()
+      .min(3)
+      .max(3600)
+      .optional()
+      .meta({ description: "2.9 only: time limit for executing a block, in seconds." }),
+  })
+  .optional()
+  .meta({
+    description:
+      "System settings on the chain, which `pulumi up` changes with transactions. Omitted settings stay as they are.",
+  });
+
 const role = z.enum(["sealer", "observer", "free"]).optional();
 const weight = z.int().min(1).max(1_000_000).optional();
 
@@ -48,6 +98,10 @@ const node = z
         8545,
       ),
       logLevel: logLevel.optional().meta({ description: "Log level of this node. Default: `logs.level`." }),
+      nodeConfig: nodeConfig.meta({
+        description:
+          "3.x only: keys of this node's `config.ini`. They take precedence over the chain's `nodeConfig`.",
+      }),
       ...overrideFields,
     }),
   )
@@ -132,9 +186,31 @@ export const fisco = z.strictObject({
     .regex(/^\d+\.\d+\.\d+$/, 'a three-part version, e.g. "2.9.1"')
     .meta({
       description:
-        "Node version: 3.7.3, 3.2.0 to 3.2.7, 2.9.0 or 2.9.1. Raising it upgrades a 3.x chain; `compatibility_version` remains the version that created the chain.",
-      examples: ["3.7.3"],
+        "Node version: 3.16.4 or a later 3.x, 3.7.3, 3.2.0 to 3.2.7, 2.9.0 or 2.9.1. Raising it upgrades the nodes of a 3.x chain.",
+      examples: ["3.16.4"],
     }),
+  compatibilityVersion: z
+    .string()
+    .regex(/^3(\.(0|[1-9]\d?)){2}$/, 'a three-part version, e.g. "3.16.4"')
+    .optional()
+    .meta({
+      description:
+        "3.x only: the chain's `compatibility_version`. Raising it enables the fixes of a newer release, and is irreversible. Default: unchanged; a new chain starts with its nodes' version, at most 3.16.4.",
+      examples: ["3.16.4"],
+    }),
+  releaseArchive: z
+    .strictObject({ amd64: archiveFor("amd64"), arm64: archiveFor("arm64") })
+    .optional()
+    .meta({
+      description:
+        "The `.tar.gz` file with the `fisco-bcos` binary, from which the nodes' image is built. Default: upstream's release on GitHub.",
+    }),
+  nodeConfig: nodeConfig.meta({
+    description:
+      "3.x only: keys of every node's `config.ini`, as `SECTION.KEY`. A change restarts the nodes one at a time.",
+    examples: [{ "txpool.limit": 150000 }],
+  }),
+  systemConfig,
   architecture: z.enum(["air"]).optional().meta({ description: "Only `air`, the default, is supported." }),
   crypto: z.enum(["ecdsa"]).optional().meta({ description: "Only `ecdsa`, the default, is supported." }),
   archive: z

@@ -33,6 +33,11 @@ export const fiscoUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key; every node uses RocksDB",
   },
   {
+    feature: "storage encryption and the key manager",
+    paths: ["fisco.storageSecurity|storage_security|keyManager|keyCenter"],
+    remedy: "remove the key, and put the ledgers on encrypted disks with `dataDirectory`",
+  },
+  {
     feature: "a choice of consensus, such as rPBFT or Raft",
     paths: ["fisco.consensus|consensusType", "fisco.genesis.consensus|consensusType|consensus_type"],
     remedy: "remove the key; every chain uses PBFT",

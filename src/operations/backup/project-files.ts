@@ -31,7 +31,9 @@ export async function copyProjectFiles(
   target: string,
 ): Promise<string> {
   const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
-  const contexts = requiredImages(settings).flatMap(({ build }) => build?.context ?? []);
+  const contexts = requiredImages(settings).flatMap(({ build }) =>
+    build?.context.directory === undefined ? [] : { ...build.context, directory: build.context.directory },
+  );
   const ownFiles = contexts.flatMap(({ directory: source, dockerfile }) => [
     join(source, ".dockerignore"),
     ...("file" in dockerfile ? [resolve(directory, source, dockerfile.file)] : []),

@@ -1,10 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { MembershipSpec } from "../../actions/fisco/membership.js";
 import { rpcOf } from "../../actions/fisco/sealer.js";
+import { fiscoSystemConfig, type SystemConfigSpec } from "../../actions/fisco/system-config.js";
 import { watchedQuorum } from "../../actions/gates/member.js";
 import { observe } from "../../actions/gates/observe.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
+import { shortReason } from "../../runtime/exchange.js";
 import { appliedResources } from "../../state/applied.js";
 import { nameIn, resourcesOf, storedResources } from "../../state/export.js";
 import { pendingCaRotation } from "../../topology/ca-rotation.js";
@@ -14,15 +16,16 @@ import { restoreRefusal } from "../../topology/fisco/partners/changes.js";
 import { isShared } from "../../topology/fisco/partners/plan.js";
 import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
+import { compatibilityKey } from "../../topology/fisco/quorum/system-config.js";
 import { nodeKind } from "../../topology/fisco/roles.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
-import type { CommandHooks } from "../command-hooks.js";
+import type { CommandHooks, FailedQuery } from "../command-hooks.js";
 import { findForks, type Replica } from "../inspect/forks.js";
 import { readChainBlock } from "./blocks.js";
 
 declare module "../../topology/drift/types.js" {
   interface DriftKinds {
-    readonly fisco: "membership";
+    readonly fisco: "membership" | "setting";
   }
 }
 
@@ -121,9 +124,24 @@ export const fiscoCommandHooks: CommandHooks = {
         found: standingText(standingOf(newest, node.id)),
         remedy: `set this role in the stack file, or undo the change: ${unprotect}pulumi up --replace '${resource?.urn}'`,
       }));
+    const [system] = appliedResources<SystemConfigSpec>(resourcesOf(state), "fisco:SystemConfig");
+    const failedQueries: FailedQuery[] = [];
+    const differing =
+      system &&
+      (await fiscoSystemConfig.observe?.(system.spec, {}).catch((error: unknown) => {
+        failedQueries.push({ what: "the system settings", reason: shortReason(error) });
+      }));
+    const settings = Object.entries(differing ?? {}).map(([name, found]) => ({
+      server: "-",
+      kind: "setting" as const,
+      name,
+      expected: system?.spec.values[name] ?? "",
+      found,
+      remedy: `set this value in the stack file${name === compatibilityKey ? "" : ", or undo the change: pulumi up --refresh"}`,
+    }));
     return {
-      drift: drift.filter(({ expected, found }) => expected !== found),
-      failedQueries: [],
+      drift: [...drift.filter(({ expected, found }) => expected !== found), ...settings],
+      failedQueries,
       skippedChecks: [],
     };
   },

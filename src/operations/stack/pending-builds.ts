@@ -15,7 +15,7 @@ import { exportState, type StackRef } from "./stack-ref.js";
 export async function requireDeployedSources(stackRef: StackRef): Promise<void> {
   const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
   const { settings } = loadStack(readSettings(stackRef.file).raw, { stack: stackRef.label, directory });
-  const built = settings ? requiredImages(settings).filter(({ build }) => build) : [];
+  const built = settings ? requiredImages(settings).filter(({ build }) => build && !build.releases) : [];
   if (!settings || built.length === 0) return;
   const [{ builds }, state] = await Promise.all([readBuilds(settings, directory), exportState(stackRef)]);
   const [last] = appliedResources<DeploymentRecord>(state.deployment?.resources ?? [], "index:Revision");

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { genesisFile } from "./material.js";
-import { genesisRecordOf, planOf, settingsOf } from "./testing/chain.js";
+import { type FiscoInput, genesisRecordOf, planOf, settingsOf } from "./testing/chain.js";
 
 type Files = Record<string, Record<string, object>>;
 
@@ -13,9 +13,9 @@ const upstream: Record<string, Files> = parse(
 );
 
 /** Returns the files of the first of two nodes, in the form of {@link upstream}. */
-function ownFiles(version: string): Files {
+function ownFiles(version: string, more: Partial<FiscoInput> = {}): Files {
   const { fisco, services } = planOf(
-    settingsOf({ version, agencies: { bank: { nodes: { n0: "a", n1: "b" } } } }),
+    settingsOf({ version, agencies: { bank: { nodes: { n0: "a", n1: "b" } } }, ...more }),
   );
   const textOf = (name: string) => {
     const source = services[0]?.files.find(({ path }) => path === `/data/${name}`)?.source;
@@ -114,4 +114,32 @@ test.each<{ version: string; differences: readonly Difference[] }>([
     .filter((key) => theirs.get(key) !== ours.get(key))
     .map((key) => [key, theirs.get(key), ours.get(key)]);
   expect(found.sort()).toEqual(differences.map((difference) => difference.slice(0, 3)).sort());
+});
+
+// The script of 3.16.4 writes key_page_size=0 and executor.version=1, with which a node cannot continue an older ledger.
+test.each(["3.16.4", "3.17.1"])("%s keeps the storage layout and the executor of 3.7.3", (version) => {
+  expect(ownFiles(version, { compatibilityVersion: "3.7.3" })).toEqual(ownFiles("3.7.3"));
+});
+
+test.each([
+  ["3.2.2", undefined, "3.2.0"],
+  ["3.16.4", undefined, "3.16.4"],
+  ["3.17.1", undefined, "3.16.4"],
+  ["3.17.1", "3.17.1", "3.16.4"],
+])(
+  "with version %s and compatibilityVersion %s, block 0 has %s",
+  (version, compatibilityVersion, expected) => {
+    expect(ownFiles(version, { compatibilityVersion })["config.genesis"]?.version).toEqual({
+      compatibility_version: expected,
+    });
+  },
+);
+
+test("a node's nodeConfig takes precedence over the chain's, and both over the defaults", () => {
+  const nodes = { n0: { server: "a", nodeConfig: { "txpool.limit": 7 } } };
+  const nodeConfig = { "txpool.limit": 9, "txpool.notify_worker_num": 1, "sync.tree_width": 4 };
+  expect(ownFiles("3.2.7", { nodeConfig, agencies: { bank: { nodes } } })["config.ini"]).toMatchObject({
+    txpool: { limit: "7", notify_worker_num: "1", txs_expiration_time: "600" },
+    sync: { tree_width: "4" },
+  });
 });

@@ -12,7 +12,7 @@ import type { FiscoNode, FiscoPlan, NodeEndpoint } from "./types.js";
 export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: FiscoNode): string {
   const { listenAddress = node.address } = node;
   const since37 = <Keys>(keys: Keys) => (isOlder(version, "3.7.0") ? {} : keys);
-  return iniText({
+  const defaults = {
     p2p: {
       listen_ip: listenAddress,
       listen_port: node.p2pPort,
@@ -56,7 +56,8 @@ export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: Fis
       max_log_file_size: node.log.maxFileMiB,
       ...since37({ enable_rate_collector: false }),
     },
-  });
+  };
+  return iniText(defaults, node.config);
 }
 
 /** Renders `nodes.json`, the P2P endpoints that a node connects to. */

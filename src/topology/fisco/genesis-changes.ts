@@ -21,8 +21,7 @@ const genesisReason =
 
 /** Returns the conflicts between the desired and the recorded genesis settings. */
 export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: DesiredFiscoGenesis): Finding[] {
-  const inConsole = (key: string) =>
-    `to change it on a running chain, run ${recorded.genesis.permissionControl ? "setSysConfigProposal" : "setSystemConfigByKey"} ${key} VALUE in the console${isAir(recorded) && recorded.genesis.permissionControl ? ", with the account from npx consortium sdk --admin" : ""}`;
+  const onChain = (key: string) => `to change it on a running chain, set fisco.systemConfig.${key}`;
   const compare = (
     key: string,
     read: (of: DesiredFiscoGenesis) => unknown,
@@ -64,12 +63,12 @@ export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: Des
       "the chain ID is part of every transaction's signature",
     ),
     compare("groupId", ({ groupId }) => groupId, "a different group is a separate ledger"),
-    compare("genesis.maxTransactions", ({ genesis }) => genesis.maxTransactions, inConsole("tx_count_limit")),
-    compare("genesis.gasLimit", ({ genesis }) => genesis.gasLimit, inConsole("tx_gas_limit")),
+    compare("genesis.maxTransactions", ({ genesis }) => genesis.maxTransactions, onChain("tx_count_limit")),
+    compare("genesis.gasLimit", ({ genesis }) => genesis.gasLimit, onChain("tx_gas_limit")),
     compare(
       "genesis.timeout",
       ({ genesis }) => `${genesis.timeoutMs / 1000}s`,
-      air ? newChain : inConsole("consensus_timeout"),
+      air ? newChain : onChain("consensus_timeout"),
     ),
     compare("genesis.permissionControl", ({ genesis }) => genesis.permissionControl, newChain),
     ...Object.entries(desired.nodes).map(([name, { agency, id, rekeyed }]) =>

@@ -1,3 +1,4 @@
+import { isOlder, knownCompatibility } from "./release.js";
 import type { FiscoPlan } from "./types.js";
 
 /** A chain's immutable genesis settings. Stored with the keys, so that a change is detected during preview. */
@@ -31,7 +32,12 @@ export interface DesiredFiscoGenesis extends Omit<FiscoGenesisSettings, "nodes">
 
 /** Returns the genesis settings of a plan that are known before any key is generated. */
 export function desiredFiscoGenesis(plan: FiscoPlan): DesiredFiscoGenesis {
-  const { version, chainId, groupId, genesis } = plan;
+  const { chainId, groupId, genesis } = plan;
+  const known = knownCompatibility(plan.version);
+  const { compatibility_version: desired = known } = plan.systemConfig ?? {};
+  // A later value is set by a transaction, after the nodes have shown that they support it.
+  const version = isOlder(desired, known) ? desired : known;
+
   const nodes = plan.nodes.map(({ name, agency, server, weight }) => [
     name,
     {

@@ -67,7 +67,12 @@ describe.each<{
   { change: "a new weight", nodes: { ...initial, n2: { server: "b", weight: 2 } }, names: ["n2"] },
   { change: "a new server", nodes: { ...initial, n2: "e" }, names: ["n2"], moving: ["n2"] },
   { change: "a new disk", nodes: { ...initial, n2: onDisk }, names: ["n2"], moving: ["n2"] },
-  { change: "an upgrade", nodes: initial, more: { version: "3.7.3" }, names: [] },
+  {
+    change: "an upgrade",
+    nodes: initial,
+    more: { version: "3.7.3", compatibilityVersion: "3.7.3" },
+    names: [],
+  },
 ])("$change", ({ nodes, more, names, moving = [] }) => {
   const changed = update(created.done, nodes, more);
 
@@ -275,4 +280,19 @@ describe("key rotation", () => {
       ["a", "1970-01-01T00:00:00.000Z"],
     ]);
   });
+});
+
+test("an upgrade warns that the compatibility version stays", () => {
+  expect(update(created.done, initial, { version: "3.16.4" }).errors).toMatchObject([
+    { path: "fisco.compatibilityVersion", severity: "warning" },
+  ]);
+});
+
+test("outside the trial tier, 3.2.0 is refused only for a new chain", () => {
+  const check = (state: readonly StoredResource[]) =>
+    unsupportedChanges({ ...created.plan, tier: "economy" }, created.fisco, state);
+  expect([check([]), check(created.done)]).toMatchObject([
+    [{ path: "fisco.version", severity: "error" }],
+    [],
+  ]);
 });

@@ -15,7 +15,7 @@ import { free } from "./membership.js";
 import { networkFiles, sealerQuorum } from "./node.js";
 import { chainDigest } from "./partners/files.js";
 import { invitationOf, partnerNodes } from "./partners/plan.js";
-import { isAir, isOlder } from "./release.js";
+import { isAir, isOlder, newestTested, securityFixes } from "./release.js";
 import type { FiscoNode, FiscoPlan, Invitation, NodeEndpoint, PartnerNode, Standing } from "./types.js";
 
 /** The nodes that a chain has ever had. Each update stores this record in the state before it changes a node. */
@@ -68,7 +68,7 @@ export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
   holds:
-    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, move more than one node or a node that is not deployed, or move or delete a member of another owner's chain",
+    "an update must not create a chain of 3.2.0 to 3.2.6 outside the trial tier, downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, move more than one node or a node that is not deployed, or move or delete a member of another owner's chain",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
@@ -338,8 +338,22 @@ function withPossibleKeys(fisco: FiscoPlan, state: State): FiscoPlan {
 export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State): Finding[] {
   const fisco = withPossibleKeys(planned, state);
   const last = storedRecord(state);
-  if (!last) return [];
   const { id: rule, severity } = fiscoChangeRule;
+  const [{ since, defect }] = securityFixes;
+  if (!last)
+    return plan.tier !== "trial" && isAir(fisco) && isOlder(fisco.version, since)
+      ? [
+          {
+            path: "fisco.version",
+            rule,
+            severity,
+            message: `a new chain cannot use this release, in which ${defect}`,
+            found: fisco.version,
+            allowed: `${since} or later`,
+            remedy: `use "${newestTested}"`,
+          },
+        ]
+      : [];
   const findings: Omit<Finding, "rule" | "severity">[] = [];
   // The membership step runs after all nodes were updated, so an upgrade that failed can still be reverted.
   const running = (completedUpdate(state) ?? last).version;
@@ -442,7 +456,7 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
       allowed: "a new server or dataDirectory for one node",
       remedy: `move ${moving[0]} first and the others in later updates`,
     });
-  const postponed = rekeyedNodes(planned, state)
+  const warnings = rekeyedNodes(planned, state)
     .filter((name) => planned.rotatedKeys?.[name] !== fisco.rotatedKeys?.[name])
     .map(
       (name): Finding => ({
@@ -451,5 +465,18 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
         remedy: "run pulumi up again afterwards",
       }),
     );
-  return [...findings.map((finding) => ({ ...finding, rule, severity })), ...postponed];
+  if (
+    completedUpdate(state) &&
+    isOlder(running, fisco.version) &&
+    !fisco.invitation &&
+    fisco.systemConfig?.compatibility_version !== fisco.version
+  )
+    warnings.push({
+      path: "fisco.compatibilityVersion",
+      rule,
+      severity: "warning",
+      message: `the upgrade leaves those fixes of ${fisco.version} off that change how transactions are executed`,
+      remedy: "once the new version has run well, raise it; see docs/networks/fisco-3.md",
+    });
+  return [...findings.map((finding) => ({ ...finding, rule, severity })), ...warnings];
 }

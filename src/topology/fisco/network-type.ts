@@ -8,6 +8,7 @@ import { referenced, runRules } from "../rules/rule.js";
 import { groupedBy } from "../services-on.js";
 import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
 import { fiscoChangeRule, unsupportedChanges, withHistory } from "./history.js";
+import { nodeImages } from "./image.js";
 import { certificateIdIn, certificateName } from "./material.js";
 import { standingText } from "./membership.js";
 import { sealerQuorum } from "./node.js";
@@ -17,8 +18,8 @@ import { isShared, partnerFileRule, partnerNodes, partnerWeightRule } from "./pa
 import { duplicateNodes, placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
 import { sealerRules } from "./quorum/sealer.js";
-import { isAir, publishedImage } from "./release.js";
-import { fiscoRoles, nodeKind } from "./roles.js";
+import { isAir } from "./release.js";
+import { fiscoRoles } from "./roles.js";
 import { fiscoStackRules } from "./rules/index.js";
 import type { FiscoStack } from "./rules/subject.js";
 import { fiscoStatus } from "./status/status.js";
@@ -46,10 +47,14 @@ export const fiscoNetworkType: NetworkType = {
           ...(fisco.console ? [{ server: fisco.console.server, path: ["fisco", "console", "server"] }] : []),
         ]
       : [],
-  images: ({ fisco }) => [
-    ...(fisco ? [referenced(nodeKind(fisco).image, publishedImage(fisco))] : []),
-    ...(fisco?.console && !isAir(fisco) ? [referenced("fisco-console")] : []),
-  ],
+  images(settings) {
+    const { fisco } = settings;
+    if (!fisco) return [];
+    return [
+      ...nodeImages(fisco, settings),
+      ...(fisco.console && !isAir(fisco) ? [referenced("fisco-console")] : []),
+    ];
+  },
   onKnownServers({ servers, fisco }) {
     if (!fisco) return {};
     const { console, ...rest } = fisco;
@@ -197,7 +202,15 @@ function partners(fisco: FiscoPlan): string {
   );
 }
 
-function chain({ tolerance, chainId, groupId, genesis, sdkCertificate, validityDays }: FiscoPlan): string {
+function chain({
+  systemConfig = {},
+  tolerance,
+  chainId,
+  groupId,
+  genesis,
+  sdkCertificate,
+  validityDays,
+}: FiscoPlan): string {
   const { sealers, weight, mayFail, needed } = tolerance;
   const weighted = weight === sealers ? "" : ` with a total weight of ${weight}`;
   return markdownTable(
@@ -205,12 +218,13 @@ function chain({ tolerance, chainId, groupId, genesis, sdkCertificate, validityD
     [
       ["sealers", `${sealers}${weighted}, of which ${mayFail} may fail: ${needed} must agree on a block`],
       ["chain, group (frozen)", `${chainId}, ${groupId}`],
-      ["transactions per block (frozen)", `at most ${genesis.maxTransactions}`],
-      ["gas per transaction (frozen)", `at most ${genesis.gasLimit}`],
+      ["transactions per block, at genesis", `at most ${genesis.maxTransactions}`],
+      ["gas per transaction, at genesis", `at most ${genesis.gasLimit}`],
       ["consensus timeout (frozen)", `${genesis.timeoutMs / 1000} s`],
       ...(genesis.permissionControl === undefined
         ? []
         : [["permission control (frozen)", genesis.permissionControl ? "on" : "off"]]),
+      ...Object.entries(systemConfig),
       ["SDK certificates", sdkCertificate],
       ["certificate validity", `${validityDays} days`],
     ],

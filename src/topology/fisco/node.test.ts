@@ -1,28 +1,23 @@
 import { spawn } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { setTimeout } from "node:timers/promises";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { startScript } from "./node.js";
 
 describe("start script", () => {
-  test("the start script has the expected text", () => {
-    expect(
-      startScript({
-        folder: "/data",
-        program: ["/usr/local/bin/fisco-bcos", "-c", "config.ini"],
-        keepMinutes: 10_080,
-      }),
-    ).toBe(`#!/bin/sh
-cd /data || exit 1
-while :; do
-  find log -maxdepth 1 -type f -name 'log_*' -mmin +10080 -exec rm -f {} +
-  sleep 3600
-done &
-exec /usr/local/bin/fisco-bcos -c config.ini
-`);
-  });
-
   /** A stub node: records its PID and exits on SIGTERM. */
   const program = `#!/bin/sh
 trap 'echo ended > ended; exit 0' TERM
@@ -41,7 +36,7 @@ while :; do sleep 0.05; done
   /** Creates a log file of the given age. */
   function logFile(name: string, ageMinutes: number): void {
     const path = join(folder, "log", name);
-    writeFileSync(path, "");
+    writeFileSync(path, "old\n");
     const at = Date.now() / 1000 - ageMinutes * 60;
     utimesSync(path, at, at);
   }
@@ -52,8 +47,40 @@ while :; do sleep 0.05; done
       startScript({ folder, program: [join(folder, "program")], keepMinutes: 60 }),
     );
     // A separate process group, so that all processes can be killed together as in a container.
-    return spawn("/bin/sh", [join(folder, "run.sh")], { stdio: "ignore", detached: true });
+    return spawn("/bin/sh", [join(folder, "run.sh")], {
+      stdio: ["ignore", "pipe", "ignore"],
+      detached: true,
+    });
   }
+
+  test("a new node starts when its peer listens, and its new log lines reach standard output across a rotation", async () => {
+    const peer = createServer((socket) => socket.destroy());
+    await once(peer.listen(0, "127.0.0.1"), "listening");
+    const { port } = peer.address() as AddressInfo;
+    peer.close();
+    writeFileSync(join(folder, "nodes.json"), `{"nodes":["127.0.0.1:${port}"]}`);
+    logFile("log_2026030100.00.log", 5);
+    const shell = start();
+    onTestFinished(() => {
+      peer.close();
+      process.kill(-(shell.pid ?? NaN), "SIGKILL");
+    });
+    let output = "";
+    shell.stdout.on("data", (chunk) => {
+      output += chunk;
+    });
+    await setTimeout(1200);
+    expect(existsSync(join(folder, "pid"))).toBe(false);
+    peer.listen(port, "127.0.0.1");
+    await vi.waitFor(() => readFileSync(join(folder, "pid")), 5000);
+    const log = (hour: number, text: string) =>
+      appendFileSync(join(folder, `log/log_202603010${hour}.00.log`), text);
+    log(1, "a\n");
+    await vi.waitFor(() => expect(output).toBe("a\n"), 9000);
+    log(1, "b\n");
+    log(2, "c\n");
+    await vi.waitFor(() => expect(output).toBe("a\nb\nc\n"), 9000);
+  }, 30_000);
 
   test("the node replaces the shell and receives SIGTERM, and only expired log files are deleted", async () => {
     logFile("log_2026030100.00.log", 120);

@@ -12,19 +12,19 @@ import type { FiscoContext, FiscoNode, FiscoPlan, NodeEndpoint } from "./types.j
 /** Name of the quorum of a chain's nodes. */
 export const sealerQuorum = "fisco";
 
-/** The image's own entrypoint (FISCO-BCOS tools/ci/Dockerfile). */
+/** The node's path, as in upstream's image (FISCO-BCOS tools/ci/Dockerfile). */
 export const nodeBinary = "/usr/local/bin/fisco-bcos";
 
 /** The settings that determine a node's files. */
 export type NodeChain = Pick<FiscoPlan, "version" | "chainId" | "groupId" | "sdkCertificate">;
 
 /** Returns the node's command line, which runs in {@link nodeDirectory}. */
-export function nodeProgram(chain: NodeChain): string[] {
+export function nodeProgram(chain: Pick<NodeChain, "version" | "groupId">): string[] {
   return [nodeBinary, "-c", "config.ini", ...(isAir(chain) ? ["-g", genesisPath(chain)] : [])];
 }
 
 /** Returns the path of the genesis file in {@link nodeDirectory}. */
-export function genesisPath(chain: NodeChain): string {
+export function genesisPath(chain: Pick<NodeChain, "version" | "groupId">): string {
   return isAir(chain) ? "config.genesis" : `conf/group.${chain.groupId}.genesis`;
 }
 
@@ -189,9 +189,12 @@ interface StartScript {
 }
 
 /**
- * Renders a script that runs the node and deletes old log files hourly. The node never deletes them, and can write
- * 10 to 20 GB a day (FISCO-BCOS issue 443). `exec` makes the node PID 1, so that it receives SIGTERM; the background
- * loop exits with it. `-exec rm` is used because busybox's find has no `-delete`.
+ * Renders the script that runs a node. `exec` makes the node PID 1, so that it receives SIGTERM; the loops exit with it.
+ *
+ * - The node never deletes its log files, and can write 10 to 20 GB a day (FISCO-BCOS issue 443). `-exec rm` is used
+ *   because busybox's find has no `-delete`.
+ * - The node logs either to files or, in 3.x, to standard output. The second loop copies new lines to the container's log.
+ * - The node dials when it starts, and then every 10 s. A new node therefore waits until the nodes that it dials listen.
  */
 export function startScript({ folder, program, keepMinutes }: StartScript): string {
   return `#!/bin/sh
@@ -200,6 +203,15 @@ while :; do
   find log -maxdepth 1 -type f -name 'log_*' -mmin +${keepMinutes} -exec rm -f {} +
   sleep 3600
 done &
+touch started
+while sleep 1; do
+  for latest in log/log_*; do :; done
+  [ -z "$open" ] || cat <&3
+  if [ "$latest" != "$open" ] && [ -f "$latest" ] && ! [ started -nt "$latest" ]; then exec 3<"$latest"; open=$latest; fi
+done &
+[ -n "$(ls data)" ] || timeout 9 bash -c 'for peer in $(grep -hosE "([0-9]+[.]){3}[0-9]+:[0-9]+" nodes.json config.ini); do
+  until : <"/dev/tcp/\${peer/://}"; do sleep 0.1; done
+done' 2>/dev/null
 exec ${program.join(" ")}
 `;
 }

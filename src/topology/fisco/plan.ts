@@ -56,8 +56,13 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
   const console = !air && fisco.console && consoleSdk && planConsole(context, fisco.console, consoleSdk);
   // The defaults are those of each release's build_chain.sh, except for permission control.
   const { maxTransactions, gasLimit = air ? 3_000_000_000 : 300_000_000, timeout } = fisco.genesis;
+  const system = Object.entries({
+    ...fisco.systemConfig,
+    compatibility_version: fisco.compatibilityVersion,
+  }).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]]));
   const chain: FiscoPlan = {
     version,
+    ...(system.length > 0 && { systemConfig: Object.fromEntries(system) }),
     chainId: fisco.chainId ?? (air ? "chain0" : 1),
     groupId: fisco.groupId ?? (air ? "group0" : 1),
     agencies,
@@ -116,6 +121,9 @@ function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNo
       ...{ name, agency, role, weight, server, address, p2pPort, channelPort, ...rpc, onMove },
       ...(listenAddress === address ? {} : { listenAddress }),
       ...(dataDirectory === undefined ? {} : { dataDirectory }),
+      ...((fisco.nodeConfig ?? settings.nodeConfig) && {
+        config: { ...fisco.nodeConfig, ...settings.nodeConfig },
+      }),
       dials: placements.slice(0, index).map((earlier) => earlier.name),
       log: { level: logLevel, maxFileMiB: fisco.logs.maxFileSize / 1024 ** 2 },
     };

@@ -1,10 +1,29 @@
-import type { PublishedImage } from "../rules/rule.js";
+/** The newest release that this project has run, and the default of `init`. */
+export const newestTested = "3.16.4";
 
-/** The supported versions. 3.7.3 is upstream's production release, and 3.2 is its earlier long-term series. */
+/** The accepted versions. 3.2 and 3.7 are upstream's earlier production series. */
 export const supportedVersions = {
-  pattern: /^(2\.9\.[01]|3\.2\.[0-7]|3\.7\.3)$/,
-  text: "2.9.0, 2.9.1, 3.2.0 to 3.2.7, or 3.7.3",
+  includes: (version: string) =>
+    /^(2\.9\.[01]|3\.2\.[0-7]|3\.7\.3)$/.test(version) ||
+    (/^3\.[1-9]\d*\.(0|[1-9]\d*)$/.test(version) && !isOlder(version, newestTested)),
+  text: `2.9.0, 2.9.1, 3.2.0 to 3.2.7, 3.7.3, or ${newestTested} or a later 3.x`,
 } as const;
+
+/** Upstream's security fixes in 3.x, each with the first release that has it and its number in FISCO-BCOS/FISCO-BCOS. */
+export const securityFixes = [
+  { since: "3.2.7", defect: "the RPC accepts a forged sender (#4228)" },
+  {
+    since: "3.12.3",
+    defect: "any client can send transactions as any account, including the governor (#4519)",
+  },
+  { since: "3.17.0", defect: "the findings of an audit of the pool, PBFT and P2P are open (#5392)" },
+  { since: "3.17.1", defect: "a malformed signature can abort a node (#5588)" },
+] as const;
+
+/** Returns the highest `compatibility_version` that a release is known to support (`MAX_VERSION` in its Protocol.h). */
+export function knownCompatibility(version: string): string {
+  return isOlder(newestTested, version) ? newestTested : version.replace(/^3\.2\.[12]$/, "3.2.0");
+}
 
 /** Checks whether a chain runs FISCO BCOS 3.x Air, which differs from 2.9 in its files, keys, RPC and transactions. */
 export function isAir({ version }: { readonly version: string }): boolean {
@@ -14,15 +33,6 @@ export function isAir({ version }: { readonly version: string }): boolean {
 /** Checks whether a three-part version precedes another. */
 export function isOlder(version: string, other: string): boolean {
   return version.localeCompare(other, "en", { numeric: true }) < 0;
-}
-
-/** Returns the node image that upstream's `build_chain.sh` runs. The release workflow of 3.x builds only amd64. */
-export function publishedImage({ version }: { readonly version: string }): PublishedImage {
-  return {
-    image: `fiscoorg/fiscobcos:v${version}`,
-    version,
-    ...(isAir({ version }) ? { architectures: ["amd64"] } : {}),
-  };
 }
 
 /** The node's directory in its container, as with `build_chain.sh -d`. */

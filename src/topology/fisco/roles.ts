@@ -11,8 +11,6 @@ export function nodeKind(chain: { readonly version: string }) {
     : ({ role: "fisco-node", image: "fisco-bcos" } as const);
 }
 
-const logFiles = "/data/log/log_*";
-
 /**
  * The roles of a chain. Nodes connect by IP address, so they need no host entries. The nodes that one dials depend on the
  * order in which they joined, which is recorded in the state.
@@ -25,7 +23,6 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
     needsIpAddress: true,
     hostOnly: ["rpc"],
     stateDependent: ["/data/config.ini"],
-    logFiles,
     dataPaths: () => ["/data/data"],
   },
   "fisco-air-node": {
@@ -34,7 +31,6 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { p2p: ["fisco-air-node"], rpc: ["clients"] },
     needsIpAddress: true,
     stateDependent: ["/data/nodes.json"],
-    logFiles,
     dataPaths: () => ["/data/data"],
   },
   "fisco-console": {

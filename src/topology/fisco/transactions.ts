@@ -38,6 +38,7 @@ const address = (number: number) => number.toString(16).padStart(40, "0");
 
 /** System contracts (FISCO-BCOS PrecompiledTypeDef.h in 3.x, libprecompiled/Common.h in 2.9). */
 const contracts = {
+  system: address(0x1000),
   consensus: address(0x1003),
   committee: address(0x10001),
   crypto: address(0x100a),
@@ -70,6 +71,16 @@ export function membershipCall(
   return direct(encodeCall(`${reweights ? "setWeight" : "addSealer"}(string,uint256)`, id, to.weight));
 }
 
+/** Returns the call that changes a system setting. */
+export function systemConfigCall(chain: ChainIdentity, key: string, value: string): Call {
+  return chain.permissionControl
+    ? {
+        to: contracts.committee,
+        input: encodeCall("createSetSysConfigProposal(string,string,uint256)", key, value, proposalBlocks),
+      }
+    : { to: contracts.system, input: encodeCall("setValueByKey(string,string)", key, value) };
+}
+
 /** Returns a call that any account may send and that changes no contract's state. */
 export function hashCall(chain: ChainIdentity, text: string): Call {
   return {
@@ -78,12 +89,16 @@ export function hashCall(chain: ChainIdentity, text: string): Call {
   };
 }
 
-/** Encodes a call in the Solidity ABI. The first argument is a string or bytes; the rest are integers or booleans. */
-function encodeCall(signature: string, first: string, ...rest: readonly number[]): Uint8Array {
-  const content = Buffer.from(first);
-  const words = [32 * (1 + rest.length), ...rest, content.length].map((value) => bigEndian(value, 32));
-  const padding = Buffer.alloc((32 - (content.length % 32)) % 32);
-  return join(keccak_256(Buffer.from(signature)).subarray(0, 4), ...words, content, padding);
+/** Encodes a call in the Solidity ABI. Text is a string or bytes; a number is an integer or a boolean. */
+function encodeCall(signature: string, ...values: readonly (string | number)[]): Uint8Array {
+  let tail = join();
+  const head = values.map((value) => {
+    if (typeof value === "number") return bigEndian(value, 32);
+    const [offset, length] = [32 * values.length + tail.length, Buffer.byteLength(value)];
+    tail = join(tail, bigEndian(length, 32), value, Buffer.alloc((32 - (length % 32)) % 32));
+    return bigEndian(offset, 32);
+  });
+  return join(keccak_256(Buffer.from(signature)).subarray(0, 4), ...head, tail);
 }
 
 /** Returns the address of a key's account, with `0x`. */

@@ -48,6 +48,8 @@ export interface FiscoNode extends Standing {
   readonly dials: readonly string[];
   /** `maxFileMiB` is the size at which a log file is rotated. */
   readonly log: { readonly level: string; readonly maxFileMiB: number };
+  /** 3.x: overrides of `config.ini`, by `SECTION.KEY`. */
+  readonly config?: Readonly<Record<string, string | number | boolean>>;
   /** The directory below which its ledger is stored. Default: Docker's data-root. */
   readonly dataDirectory?: string;
   /** How it gets its ledger when it moves to another server or disk. */
@@ -90,6 +92,8 @@ export interface Invitation {
   readonly certificate: string;
   /** The text of `config.genesis`. */
   readonly genesis: string;
+  /** The founder's `fisco.version`. The chain's `compatibility_version` may have been raised that far since block 0. */
+  readonly version?: string | undefined;
   /** All nodes, in the order in which they joined. Each dials those before it. */
   readonly nodes: readonly NodeEndpoint[];
 }
@@ -149,6 +153,8 @@ export interface FiscoPlan {
   /** Includes the partners' sealers. A stack that joins a chain knows only its own. */
   readonly tolerance: FaultTolerance;
   readonly genesis: GenesisSettings;
+  /** The system settings that the stack manages, including `compatibility_version`, by their keys on the chain. */
+  readonly systemConfig?: Readonly<Record<string, string>>;
   readonly sdkCertificate: "rsa" | "ec";
   readonly certificates: readonly PlannedFiscoCertificate[];
   readonly validityDays: number;

@@ -2,8 +2,8 @@ import type { Host } from "../../runtime/host.js";
 
 /** The files that Docker receives for a build. Their content identifies the image. */
 export interface BuildContext {
-  /** Relative to the project directory. */
-  readonly directory: string;
+  /** Relative to the project directory. Absent if the build has no source. */
+  readonly directory?: string;
   /** A built-in Dockerfile, or the path of one relative to `directory`. */
   readonly dockerfile: { readonly text: string } | { readonly file: string };
   /** Patterns that apply before those in the directory's .dockerignore. */
@@ -12,9 +12,24 @@ export interface BuildContext {
   readonly include: readonly string[];
 }
 
-/** How to build an image from source. */
+/** An archive with a project's released binaries. */
+export interface ReleaseArchive {
+  /** Its key in the lock file. It omits the location, so that a mirror or a local copy must have the pinned content. */
+  readonly key: string;
+  /** A URL, or a path relative to the project directory. */
+  readonly location: string;
+  /** In hex. Absent until it is pinned. */
+  readonly sha256?: string | undefined;
+}
+
+/** The name of a {@link ReleaseArchive} in a build context. */
+export const releaseFileName = "release.tar.gz";
+
+/** How to build an image. */
 export interface ImageBuild {
   readonly context: BuildContext;
+  /** By architecture. Such a build only unpacks the archive, so each server runs it for itself. */
+  readonly releases?: Readonly<Record<string, ReleaseArchive>>;
   /** Names of the base images in the catalogue, by the build argument that receives the reference. */
   readonly bases: Readonly<Record<string, string>>;
   readonly args: Readonly<Record<string, string>>;

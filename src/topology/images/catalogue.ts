@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import type { ImageSettings } from "../../config/schema.js";
+import { sha256 } from "../formats/sha256.js";
 import { byName } from "../names.js";
 import type { ArchiveImage, ArchiveLookup } from "./archive-image.js";
 import type { ResolvedBuild } from "./build.js";
@@ -81,7 +82,7 @@ export const imageRules = [
     id: "image-lock",
     severity: "error",
     holds:
-      "the lock file must be valid; outside the trial tier, it must pin every image that is pulled by tag",
+      "the lock file must be valid; outside the trial tier, it must pin every image that is pulled by tag, and every release archive",
     source: "project rule: a tag can be moved to an image that nobody has reviewed",
   },
   {
@@ -172,10 +173,17 @@ function builtImages({ name, servers }: NeededImage, build: ResolvedBuild): Buil
     .toLowerCase()
     .match(/[a-z0-9]+/g)
     ?.join("-")}`;
+  const tagOf = (architecture: string) => {
+    const release = build.releases?.[architecture];
+    const id = release
+      ? shortId(sha256(`${build.id} ${release.key} ${release.sha256 ?? release.location}`))
+      : build.id;
+    return `${id}-${architecture}`;
+  };
   return [...new Set(architectures)].sort(byName).map((architecture) => ({
     kind: "built",
     name,
-    reference: `${build.repository ?? local}:${build.id}-${architecture}`,
+    reference: `${build.repository ?? local}:${tagOf(architecture)}`,
     servers: servers.filter(({ arch }) => arch === architecture).map((server) => server.name),
     architecture,
     build,

@@ -56,7 +56,7 @@ test("a stack without image settings uses the published images", () => {
   });
   const chain = settingsOf(wefeStack({}, { images: { registry: { server: "u1" } }, fisco: wefeChain }));
   expect({ ...withResolvedImages(chain).images.references }).toEqual({
-    "fisco-bcos": "docker.io/fiscoorg/fiscobcos:v2.9.1",
+    "base-ubuntu": "docker.io/library/ubuntu:24.04",
     registry: "docker.io/library/registry:3.0.0",
   });
 });

@@ -36,6 +36,18 @@ export function requiredImages(settings: LoadedSettings): RequiredImage[] {
   ];
 }
 
+/** Returns the release archives from which the stack builds images. */
+export function releaseArchives(settings: LoadedSettings) {
+  return requiredImages(settings).flatMap(({ name, path, build }) =>
+    Object.entries(build?.releases ?? {}).map(([architecture, archive]) => ({
+      name,
+      path,
+      architecture,
+      ...archive,
+    })),
+  );
+}
+
 /** Returns every image that has a reference or is published, even if the stack takes it from an archive. */
 export function registrySources(settings: LoadedSettings): ImageSource[] {
   const written = (name: string, path: Path, image: string): ImageSource => ({

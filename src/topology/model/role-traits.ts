@@ -72,8 +72,7 @@ export interface RoleTraits {
   readonly rewrites?: readonly string[];
   /** Files whose content also depends on the Pulumi state. Without the state, `drift` cannot compare them. */
   readonly stateDependent?: readonly string[];
-  /** A shell pattern for the service's log files, if it writes little to standard output. */
-  readonly logFiles?: string;
+
   /**
    * Required Linux capabilities, without `CAP_`, e.g. `CHOWN`. Default: none. Vendor services keep those from their
    * package.

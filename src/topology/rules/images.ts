@@ -2,7 +2,7 @@ import { parseCpuType } from "../../config/cpu-type.js";
 import { type Finding, suggestion } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { imageName } from "../images/reference.js";
-import { pulledSources, pullReference, requiredImages } from "../images/sources.js";
+import { pulledSources, pullReference, releaseArchives, requiredImages } from "../images/sources.js";
 import type { Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
 import { type Rule, runRules } from "./rule.js";
@@ -37,7 +37,10 @@ export const referenceUnused: Rule<LoadedSettings> = {
   holds: "if a stack pulls published images, each name in `images.references` should be one of its images",
   source: "project rule",
   check(stack, at) {
-    const defaults = pulledSources(stack).flatMap(({ name, published }) => (published ? [name] : []));
+    const defaults = [
+      ...releaseArchives(stack),
+      ...pulledSources(stack).filter(({ published }) => published),
+    ].map(({ name }) => name);
     // The names of a vendor's images are known only to its package.
     if (defaults.length === 0 || hasOwnArchives(stack)) return [];
     const used = [...new Set(requiredImages(stack).map(({ name }) => name))];
@@ -101,20 +104,24 @@ export const imageUnpinned: Rule<LoadedSettings> = {
   id: "image-unpinned",
   severity: "warning",
   holds:
-    "every image that is pulled by tag should have an entry in the lock file; outside the trial tier, `pulumi up` requires it",
+    "every release archive, and every image that is pulled by tag, should have an entry in the lock file; outside the trial tier, `pulumi up` requires it",
   source: "project rule: a tag can be moved to an image that nobody has reviewed",
   check(stack, at) {
     const unpinned = pulledSources(stack).filter(
       ({ image, locked }) => !locked && !image.includes("@") && !exampleHost.test(image),
     );
-    if (unpinned.length === 0) return [];
+    const releases = releaseArchives(stack).flatMap(({ location, sha256 }) => (sha256 ? [] : location));
+    if (unpinned.length + releases.length === 0) return [];
     const { file = "the lock file", images } = stack.imageLock ?? {};
     const stale = unpinned.some(({ name }) => images?.has(name));
     const effect =
       stack.tier === "trial" ? "so servers pull whatever their tags name" : "so pulumi up refuses the stack";
     return at(["images"], {
       message: `${stale ? `images have changed since they were pinned in ${file}` : "images are not pinned by digest"}, ${effect}`,
-      found: unpinned.map((source) => pullReference(source, stack.images.mirror)).join(", "),
+      found: unpinned
+        .map((source) => pullReference(source, stack.images.mirror))
+        .concat(releases)
+        .join(", "),
       allowed: `an entry for each image in ${file}`,
       remedy: `run npx consortium images pin, and commit ${file}`,
     });

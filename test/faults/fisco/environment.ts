@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { relative } from "node:path";
 import { parse, stringify } from "yaml";
 import { ensureImages } from "../../../dev/lab/images/build.js";
-import { buildAirVariant } from "../../../dev/lab/images/fisco-bcos-air/variants.js";
+import { buildAirVariant, splitAirImage } from "../../../dev/lab/images/fisco-bcos-air/variants.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
 import { onHosts } from "../../e2e/support/hosts.js";
@@ -73,10 +73,11 @@ export async function prepareChain(logProgress: (line: string) => void): Promise
   const inventory = inventoryFile.replace(/\.yaml$/, "-fisco.yaml");
   const zoned = chainHosts.map((host) => [host, { ...servers[host], zone: host }]);
   await writeFile(inventory, stringify(Object.fromEntries(zoned)));
+  const releaseArchive = await splitAirImage(cachePath("images", "fisco-bcos-air.tar"), cachePath("images"));
   return (config) => {
     config["consortium:inventory"] = relative(root, inventory);
     config["consortium:images"] = { ...config["consortium:images"], registry: { server: chainHosts[0] } };
-    config["consortium:fisco"].version = version;
+    Object.assign(config["consortium:fisco"], { version, releaseArchive });
     useNodes(initialNodes)(config);
   };
 }

@@ -1,13 +1,18 @@
+import { X509Certificate } from "node:crypto";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join, relative } from "node:path";
+import { splitAirImage } from "../../../dev/lab/images/fisco-bcos-air/variants.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
+import { onHost } from "../../e2e/support/hosts.js";
 import { inspectNodeImage } from "../../e2e/support/node-image.js";
 import { connectToChain } from "../../support/load/fisco.js";
+import { retryUntil } from "../../support/load/load.js";
 import { type Edit, useArchives } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
+import type { TestEnvironment } from "../test-environment.js";
 import { initialNodes, labNode, nodeVariant } from "./environment.js";
-import { chainEpisode, keepDown } from "./episode.js";
+import { chainEpisode, keepDown, maxGapSeconds } from "./episode.js";
 
 const allNodes = Object.keys(initialNodes);
 
@@ -28,17 +33,27 @@ async function failAndRevert(
   await testEnv.up();
 }
 
+async function requireSettings(testEnv: TestEnvironment, expected: Readonly<Record<string, string>>) {
+  for (const node of connectToChain(await testEnv.chain()))
+    await retryUntil(Date.now() + 30_000, async () => {
+      for (const [key, value] of Object.entries(expected)) {
+        const found = await node.systemConfig(key);
+        if (found !== value) throw new Error(`${node.name} has ${key} ${found} instead of ${value}`);
+      }
+    }).finally(() => node.close());
+}
+
 function upgradeTo(archive: string): Episode[] {
   async function upgrade({ findings }: ScenarioContext): Promise<Edit> {
     const { version, description } = await inspectNodeImage(archive, "f6");
     findings.note(`upgrade to ${description}`);
     const folder = cachePath("images", "fisco-bcos-air-upgrade");
     await mkdir(folder, { recursive: true });
-    await copyFile(archive, join(folder, "fisco-bcos-air.tar"));
+    const releaseArchive = await splitAirImage(archive, folder);
     await copyFile(cachePath("images", "registry.tar"), join(folder, "registry.tar"));
     return (config) => {
-      config["consortium:fisco"].version = version;
       useArchives(config, relative(root, folder));
+      Object.assign(config["consortium:fisco"], { version, releaseArchive });
     };
   }
   const halted: Episode = {
@@ -53,14 +68,10 @@ function upgradeTo(archive: string): Episode[] {
     },
   };
   const upgraded = chainEpisode("all nodes are upgraded", allNodes, async (stage) => {
-    const { testEnv, findings } = stage;
+    const { testEnv } = stage;
     await testEnv.configurePermanently(await upgrade(stage));
     await testEnv.up("--skip-preview=false");
-    const first = await labNode();
-    for (const node of connectToChain(await testEnv.chain())) {
-      const found = await node.systemConfig("compatibility_version").finally(() => node.close());
-      findings.expect(found === first.version, `${node.name} has compatibility_version ${found}`);
-    }
+    await requireSettings(testEnv, { compatibility_version: (await labNode()).version });
   });
   const downgraded = chainEpisode("a downgrade is refused", 0, async (stage) => {
     const { version } = await labNode();
@@ -70,7 +81,38 @@ function upgradeTo(archive: string): Episode[] {
     };
     await failAndRevert(stage, downgrade, "cannot be downgraded");
   });
-  return [halted, upgraded, downgraded];
+  const raise: Edit = ({ "consortium:fisco": fisco }) => {
+    fisco.compatibilityVersion = fisco.version;
+  };
+  const postponed: Episode = {
+    title: "the raise is refused while the observer is stopped",
+    maxGapSeconds,
+    async run({ testEnv, findings }) {
+      await keepDown(testEnv, "node4");
+      await testEnv.configure(raise);
+      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "compatibility_version was not raised");
+      await testEnv.stack.consortium("start");
+      await requireSettings(testEnv, { compatibility_version: (await labNode()).version });
+    },
+  };
+  const raised = chainEpisode("compatibility_version is raised, and cannot be lowered", 0, async (stage) => {
+    const { testEnv, findings } = stage;
+    await testEnv.configurePermanently(raise);
+    findings.expectOutput((await testEnv.up("--skip-preview=false")).text, "IRREVERSIBLE");
+    await requireSettings(testEnv, { compatibility_version: (await testEnv.chain()).plan.version });
+    const { version: compatibilityVersion } = await labNode();
+    await failAndRevert(
+      stage,
+      (config) => Object.assign(config["consortium:fisco"], { compatibilityVersion }),
+      "cannot be lowered",
+    );
+  });
+  const rebuilt = chainEpisode(
+    "the observer is rebuilt from the blocks of both versions",
+    ["node4"],
+    ({ testEnv }) => testEnv.stack.consortium("replace", "node4", "--with-data", "--yes"),
+  );
+  return [halted, upgraded, downgraded, postponed, raised, rebuilt];
 }
 
 const newer = process.env.CONSORTIUM_FISCO3_UPGRADE_IMAGE;
@@ -90,10 +132,36 @@ export const fiscoUpgraded: Scenario = episodeScenario(
     chainEpisode("an image that exits at start is reverted", 1, async (stage) =>
       failAndRevert(stage, await useVariant("broken"), "broken test image"),
     ),
-    chainEpisode("all nodes change to another image of the same binary", allNodes, async ({ testEnv }) => {
-      await testEnv.configurePermanently(await useVariant("rebuilt"));
-      await testEnv.up("--skip-preview=false");
-    }),
+    chainEpisode(
+      "all nodes get another image, renewed certificates and other settings",
+      allNodes,
+      async ({ testEnv, findings }) => {
+        await testEnv.configurePermanently(await useVariant("rebuilt"));
+        await testEnv.configurePermanently((config) =>
+          Object.assign(config["consortium:fisco"], {
+            certificates: { validityDays: 4000 },
+            nodeConfig: { "consensus.min_seal_time": 900 },
+            systemConfig: { tx_count_limit: 2000, tx_gas_limit: 100_000, consensus_leader_period: 2 },
+          }),
+        );
+        await testEnv.up("--skip-preview=false");
+        await requireSettings(testEnv, {
+          tx_count_limit: "2000",
+          tx_gas_limit: "100000",
+          consensus_leader_period: "2",
+        });
+        for (const name of allNodes) {
+          const { server, container } = await testEnv.service(name);
+          const { validTo } = new X509Certificate(
+            await onHost(server, `docker exec ${container} cat conf/ssl.crt`),
+          );
+          findings.expect(
+            Date.parse(validTo) > Date.now() + 3990 * 86_400_000,
+            `${name} expires at ${validTo}`,
+          );
+        }
+      },
+    ),
     ...(newer ? upgradeTo(newer) : []),
   ],
 );

@@ -8,6 +8,8 @@ import { FabricTarget } from "../../support/load/fabric.js";
 import { kubectlInNamespace } from "../cluster.js";
 import { mychannelOf, organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
+import { initialNodes, labNode } from "../fisco/environment.js";
+import { requireDeclaredChain } from "../fisco/invariants.js";
 import { interruptCommand } from "../interrupt.js";
 import { queryEachOrderer, requireBlock } from "../orderers.js";
 import { orderTogether, signAndReturn } from "../partners/rotation.js";
@@ -185,6 +187,56 @@ const onLedgers: Scenario = {
   },
 };
 
+const onFisco: Scenario = {
+  ...described,
+  name: "overlap-fisco",
+  testEnv: "fisco",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const set = async (settings: object) => {
+      await testEnv.keepRotations();
+      await testEnv.configurePermanently((config) => Object.assign(config["consortium:fisco"], settings));
+    };
+    const operated: OperatedStack = {
+      ...commandsOf(testEnv),
+      members: Object.keys(initialNodes),
+      faults: dockerFaults((member) => testEnv.service(member)),
+      edits: {
+        "change settings": (round) =>
+          set({
+            nodeConfig: { "txpool.limit": 20_000 + round },
+            systemConfig: { tx_count_limit: 2000 + round },
+          }),
+        renew: (round) => set({ certificates: { validityDays: 4000 + round } }),
+        raise: async () => set({ compatibilityVersion: (await labNode()).version }),
+      },
+      operations: [
+        [cli("restart role:fisco-air-node")],
+        [cli("replace MEMBER --with-data")],
+        [cli("backup create")],
+        [cli("hibernate")],
+        applied("certs rotate MEMBER"),
+        ["change settings", "pulumi up"],
+        ["renew", "pulumi up"],
+        ["raise", "change settings", "pulumi up"],
+      ],
+    };
+    await testEnv.reset();
+    await set({ compatibilityVersion: "3.2.0" });
+    await testEnv.up();
+    await withBackups(stage, async () => {
+      await underLoad("overlap-fisco", stage, (load) =>
+        runOverlapping(operated, stage, async () => {
+          await load.waitForCommits(5, 180);
+          await requireDeclaredChain(testEnv);
+        }),
+      );
+    });
+    await testEnv.stack.consortium("drift");
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+  },
+};
+
 const withPartners: Scenario = {
   ...described,
   name: "overlap-partners",
@@ -293,5 +345,6 @@ export const overlapScenarios: readonly Scenario[] = [
   overlapping("kafka"),
   overlapping("kubernetes"),
   onLedgers,
+  onFisco,
   withPartners,
 ];

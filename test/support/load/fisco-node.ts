@@ -10,8 +10,7 @@ const requestMs = 5000;
 /** A direct connection to a 3.x node's RPC port. */
 export interface NodeConnection extends NodeRpc {
   readonly name: string;
-  /** Returns the value of a system setting, such as `compatibility_version`. */
-  systemConfig(key: string): Promise<unknown>;
+
   close(): void;
 }
 
@@ -34,13 +33,5 @@ export function connectToNode(
     const outgoing = request({ agent, host: address, port: channelPort, method: "POST", signal });
     return readBody(await responseTo(outgoing.end(body)));
   };
-  const rpc = rpcAir(post);
-  const systemConfig = async (setting: string) => {
-    const params = [(await rpc.state()).group, "", setting];
-    const response = await post(
-      JSON.stringify({ jsonrpc: "2.0", id: 1, method: "getSystemConfigByKey", params }),
-    );
-    return JSON.parse(response).result?.value;
-  };
-  return { ...rpc, name, systemConfig, close: () => agent.destroy() };
+  return { ...rpcAir(post), name, close: () => agent.destroy() };
 }

@@ -7,7 +7,7 @@ import { programEntry } from "../program.js";
 import type { SavedImage } from "../saved.js";
 import { stubLabels } from "../stub.js";
 
-const [name, version] = ["fisco-bcos-air", "3.2.0"];
+const [name, version] = ["fisco-bcos-air", "3.16.4"];
 
 /** Path of the node's program, as in upstream's image. */
 export const program = "/usr/local/bin/fisco-bcos";
@@ -35,12 +35,12 @@ const stub: LabImage = {
         await baseEntries(),
         await nodeEntries(onLine),
         [
-          await programEntry("/usr/local/lib/fisco-bcos.mjs", "dev/lab/stubs/fisco-air/main.ts"),
+          await programEntry("/usr/local/bin/fisco-bcos.mjs", "dev/lab/stubs/fisco-air/main.ts"),
           {
             kind: "file",
             path: program,
             mode: 0o755,
-            content: '#!/bin/sh\nexec node /usr/local/lib/fisco-bcos.mjs "$@"\n',
+            content: '#!/bin/sh\nexec node /usr/local/bin/fisco-bcos.mjs "$@"\n',
           },
         ],
       ],

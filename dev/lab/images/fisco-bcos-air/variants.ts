@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { link, mkdir, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { cachePath, root } from "../../../../src/cli/checkout.js";
@@ -45,4 +46,21 @@ export async function buildAirVariant(variant: keyof typeof variants, nodeVersio
   await writeFile(join(folder, `${name}.tar`), tar);
   await link(cachePath("images", "registry.tar"), join(folder, "registry.tar"));
   return relative(root, folder);
+}
+
+/**
+ * Splits a node image into a release archive, with the `/usr/local/bin` of its last layer, and a base image.
+ * @param archives the directory that receives both
+ * @returns the value of `fisco.releaseArchive`
+ */
+export async function splitAirImage(image: string, archives: string): Promise<Record<string, string>> {
+  const { config, layers } = await readSavedImage(image);
+  const arch = archOf(process.arch);
+  const { tar } = await imageArchive("base-ubuntu:lab", arch, config, layers.slice(0, -1));
+  await writeFile(join(archives, "base-ubuntu.tar"), tar);
+  const release = join(archives, "fisco-bcos.tar.gz");
+  const repack =
+    'd=$(mktemp -d) && tar -xC "$d" && tar -cC "$d/usr/local/bin" . | gzip -1 >"$0" && rm -r "$d"';
+  execFileSync("sh", ["-c", repack, release], { input: layers.at(-1) });
+  return { [arch]: relative(root, release) };
 }

@@ -22,7 +22,7 @@ import {
 } from "../fisco/settings.js";
 
 /** The FISCO BCOS version that the stub simulates. */
-export const simulatedVersion = "3.2.0";
+export const simulatedVersion = "3.16.4";
 
 const ip: Check = (value) => (isIP(value) ? undefined : "is not an IP address");
 const matches =

@@ -48,6 +48,7 @@ const groupMethods: Readonly<Record<string, Method>> = {
   getPbftView: ({ group }) => group.view,
   getPendingTxSize: ({ group }) => group.waiting,
   getSealerList: sealerList,
+  getSystemConfigByKey: ({ contracts }, [key]) => ({ value: contracts.settings.get(String(key)) }),
   getObserverList: ({ ledger }) => observersOf(ledger.members),
   getBlockHashByNumber: ({ ledger }, [number]) => {
     if (typeof number !== "number") throw new RpcError(-32600, "Value is not convertible to Int64.");

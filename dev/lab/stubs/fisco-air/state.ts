@@ -35,11 +35,19 @@ const failed = (message: string): Outcome => ({ ...reverted(message), status: st
  */
 export class Contracts implements State<Promise<Outcome>> {
   readonly members: Map<string, number>;
+  /** The system settings. They do not affect the stub. */
+  readonly settings: Map<string, string>;
   readonly #governor: string | undefined;
   readonly #evm: Evm;
   #proposals = 0;
 
-  constructor({ sealers, authCheck, admin, gasLimit }: Genesis) {
+  constructor({ sealers, authCheck, admin, gasLimit, maxTransactions, leaderPeriod, version }: Genesis) {
+    this.settings = new Map([
+      ["tx_count_limit", `${maxTransactions}`],
+      ["tx_gas_limit", `${gasLimit}`],
+      ["consensus_leader_period", `${leaderPeriod}`],
+      ["compatibility_version", version],
+    ]);
     this.members = new Map(sealers.map(({ nodeID, weight }) => [nodeID, weight]));
     this.#governor = authCheck ? normalised(admin) : undefined;
     this.#evm = new Evm(gasLimit);
@@ -48,7 +56,7 @@ export class Contracts implements State<Promise<Outcome>> {
   async execute({ from, to, data }: Transaction): Promise<Outcome> {
     if (to === "") return this.#evm.run("transaction", from, undefined, data);
     const address = normalised(to);
-    if (address === consensus) return this.#consensus(data);
+    if (address === consensus || address === precompiled(0x1000)) return this.#direct(data);
     if (address === committee && this.#governor !== undefined) return this.#committee(from, data);
     return address === crypto ? this.call(to, data) : this.#evm.run("transaction", from, address, data);
   }
@@ -62,12 +70,13 @@ export class Contracts implements State<Promise<Outcome>> {
       : { status: 0, output };
   }
 
-  #consensus(data: string): Outcome {
+  #direct(data: string): Outcome {
     if (this.#governor !== undefined) return { status: 0, output: encodeValues(codes.notAuthorized) };
     const result =
       dispatch<Result>(data, {
         "addSealer(string,uint256)": (values) => this.#change("addSealer", values.text(0), values.number(1)),
         "setWeight(string,uint256)": (values) => this.#change("setWeight", values.text(0), values.number(1)),
+        "setValueByKey(string,string)": (values) => this.#set(values.text(0), values.text(1)),
         "addObserver(string)": (values) => this.#change("addObserver", values.text(0), 0),
         "remove(string)": (values) => this.#change("remove", values.text(0), 0),
       }) ?? "ConsensusPrecompiled call undefined function!";
@@ -75,10 +84,10 @@ export class Contracts implements State<Promise<Outcome>> {
   }
 
   #committee(from: string, data: string): Outcome {
-    const propose = (method: Method, id: string, weight: number): Outcome => {
-      if (from !== this.#governor) return reverted("you must be governor");
-      if (id.length <= 1) return reverted("invalid node.");
-      const result = this.#change(method, id, weight);
+    if (from !== this.#governor) return reverted("you must be governor");
+    const propose = (method: Method, id: string, weight: number): Outcome =>
+      id.length <= 1 ? reverted("invalid node.") : executed(this.#change(method, id, weight));
+    const executed = (result: Result): Outcome => {
       // In 3.2.0 the contract does not notice an exception, and emits the first word of its encoding as the result.
       const code = typeof result === "string" ? failed(result).output.slice(0, 66) : encodeValues(result);
       const log = { address: committee.slice(2), topics: [execResult], data: code };
@@ -93,9 +102,17 @@ export class Contracts implements State<Promise<Outcome>> {
           weight,
         );
       },
+      "createSetSysConfigProposal(string,string,uint256)": (values) =>
+        executed(this.#set(values.text(0), values.text(1))),
       "createRmNodeProposal(string,uint256)": (values) => propose("remove", values.text(0), 0),
     });
     return outcome ?? { status: statuses.revert, output: "0x" };
+  }
+
+  #set(key: string, value: string): Result {
+    if (!this.settings.has(key)) return `unsupported key ${key}`;
+    this.settings.set(key, value);
+    return codes.success;
   }
 
   #change(method: Method, given: string, weight: number): Result {

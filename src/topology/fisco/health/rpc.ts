@@ -45,6 +45,8 @@ export interface NodeRpc {
   /** Returns the hash of a block, in hex without `0x`. */
   blockHash(number: number): Promise<string>;
   block(number: number): Promise<Block>;
+  /** Returns the value of a system setting, such as `tx_count_limit`. */
+  systemConfig(key: string): Promise<string>;
   /** Submits a signed transaction. A 3.x node responds only when the transaction is committed. */
   send(data: string): Promise<unknown>;
   /** Returns undefined if the transaction is not in the node's ledger. */
@@ -54,6 +56,7 @@ export interface NodeRpc {
 const nodeId = z.string().regex(/^[0-9a-f]{128}$/, "not a node id");
 const nodeIds = z.array(nodeId);
 const count = z.int().min(0);
+const setting = z.string().regex(/^[\w.+-]{1,64}$/, "not a system setting");
 /** 2.9 writes numbers in hex with 0x (libdevcore/CommonJS.h: toJS). */
 const quantity = z
   .string()
@@ -158,6 +161,7 @@ export function rpc29(transport: Transport, groupId: number): NodeRpc {
       );
       return { ...rest, previousHash: number === 0 ? "" : parentHash };
     },
+    systemConfig: (key) => query("getSystemConfigByKey", setting, key),
     send: (signed) => query("sendRawTransaction", z.unknown(), signed),
     async receipt(transaction) {
       const schema = z.object({
@@ -255,6 +259,8 @@ export function rpcAir(transport: Transport): NodeRpc {
       const { parentInfo: parents, ...rest } = await query("getBlockByNumber", schema, number, false, true);
       return { ...rest, previousHash: parents[0]?.blockHash ?? "" };
     },
+    systemConfig: async (key) =>
+      (await query("getSystemConfigByKey", z.object({ value: setting }), key)).value,
     send: (signed) => query("sendTransaction", z.unknown(), signed, false),
     async receipt(transaction) {
       const schema = z.object({

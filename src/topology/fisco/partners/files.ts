@@ -52,6 +52,10 @@ const invitation = {
     .string()
     .max(32_768)
     .regex(/^[ -~\n]+$/, "not a genesis file"),
+  version: z
+    .string()
+    .regex(/^3\.\d{1,3}\.\d{1,3}$/)
+    .optional(),
   nodes: z.array(z.strictObject({ ...endpoint, agency: name })).max(1000),
 };
 

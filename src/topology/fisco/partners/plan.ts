@@ -165,7 +165,7 @@ function invitationProblem(chain: FiscoPlan, invitation: Invitation): string | u
   const offered = ["chain_id", "group_id"].map((key) => genesisValue(invitation, key)).join("/");
   const own = `${chain.chainId}/${chain.groupId}`;
   if (offered !== own) return `the invitation is for the chain and group ${offered}, not ${own}`;
-  const version = genesisValue(invitation, "compatibility_version") ?? "";
+  const version = invitation.version ?? genesisValue(invitation, "compatibility_version") ?? "";
   return isOlder(chain.version, version)
     ? `the chain needs nodes of version ${version} or later, but fisco.version is ${chain.version}`
     : undefined;

@@ -11,6 +11,7 @@ const heavy = (server: string, weight: number) => ({ server, weight });
 /** A production chain: in each of four zones, an agency with a sealer (`a0`) and an observer (`a1`). */
 const valid = {
   tier: "production",
+  accept: ["fisco-missing-fixes"],
   servers: serversOf(
     Object.fromEntries([..."abcd"].flatMap((zone) => [0, 1].map((nth) => [zone + nth, zone]))),
   ),

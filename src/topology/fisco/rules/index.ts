@@ -13,7 +13,13 @@ import {
   uniqueNodeNames,
 } from "./agencies.js";
 import { severalOwners, unlessJoining, unlessShared } from "./owners.js";
-import { releaseSettings, supportedFiscoVersion } from "./release.js";
+import {
+  missingFixes,
+  nodeConfigKeys,
+  releaseSettings,
+  supportedFiscoVersion,
+  untestedVersion,
+} from "./release.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";
 import type { FiscoStack } from "./subject.js";
 
@@ -199,6 +205,9 @@ export const imageVersion: Rule<FiscoStack> = {
 /** Rules about a FISCO BCOS chain. Their subject is the whole stack, so they run without a base path. */
 export const fiscoStackRules: readonly Rule<FiscoStack>[] = [
   supportedFiscoVersion,
+  untestedVersion,
+  missingFixes,
+  nodeConfigKeys,
   releaseSettings,
   uniqueNodeNames,
   agencyName,

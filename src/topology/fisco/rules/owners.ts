@@ -10,7 +10,7 @@ export const severalOwners: Rule<FiscoStack> = {
   id: "fisco-owners",
   severity: "error",
   holds:
-    "a chain with several owners must be a 3.x chain with permission control and without a CA rotation in progress, and a stack that joins one must have one agency and no partners, genesis settings or rotated node keys",
+    "a chain with several owners must be a 3.x chain with permission control and without a CA rotation in progress, and a stack that joins one must have one agency and no partners, genesis or system settings, or rotated node keys",
   source: "project rule: the founder's stack holds the chain's CA and its only governor",
   check({ fisco }, at) {
     const joins = fisco.invitation !== undefined;
@@ -39,6 +39,9 @@ export const severalOwners: Rule<FiscoStack> = {
           "use one stack for each agency",
         ),
       fisco.partners && absent("partners", "only the founder admits agencies"),
+      ...(["systemConfig", "compatibilityVersion"] as const).map(
+        (key) => fisco[key] && absent(key, "only the founder changes the system settings"),
+      ),
       fisco.caRotation && absent("caRotation", "only the founder has the key of the chain's CA"),
       !isDeepStrictEqual({ ...fisco.genesis }, schema.shape.genesis.parse(undefined)) &&
         absent("genesis", "the genesis file comes from the invitation"),

@@ -1,7 +1,15 @@
 import type { Path } from "../../../config/findings.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
-import { isAir, supportedVersions } from "../release.js";
+import {
+  isAir,
+  isOlder,
+  knownCompatibility,
+  newestTested,
+  securityFixes,
+  supportedVersions,
+} from "../release.js";
+import { nodeKind } from "../roles.js";
 import type { FiscoStack } from "./subject.js";
 
 /** Rejects other versions, whose files differ or which have known defects. */
@@ -10,16 +18,105 @@ export const supportedFiscoVersion: Rule<FiscoStack> = {
   invalidates: true,
   severity: "error",
   holds: `the chain's version must be ${supportedVersions.text}`,
-  source:
-    "project rule: the configuration files change between releases; upstream recommends 3.7.3 for production",
+  source: "project rule: the configuration files change between releases",
   check({ fisco: { version } }, at) {
-    if (supportedVersions.pattern.test(version)) return [];
+    if (supportedVersions.includes(version)) return [];
     return at(["fisco", "version"], {
       message: `FISCO BCOS ${version} is not supported`,
       found: version,
       allowed: supportedVersions.text,
-      remedy: 'use "3.7.3", or "2.9.1" for a WeFe union',
+      remedy: `use "${newestTested}", or "2.9.1" for a WeFe union`,
     });
+  },
+};
+
+/** Only a warning, so that a security release can be installed before this project has run it. */
+export const untestedVersion: Rule<FiscoStack> = {
+  id: "fisco-untested-version",
+  severity: "warning",
+  holds: `the chain's version should not be later than ${newestTested}`,
+  source: "project rule: a later release may change its configuration files or its RPC",
+  check({ fisco: { version } }, at) {
+    if (!supportedVersions.includes(version) || !isOlder(newestTested, version)) return [];
+    return at(["fisco", "version"], {
+      message: `this tool was not tested with FISCO BCOS ${version}, and writes the files of ${newestTested}`,
+      found: version,
+      allowed: `up to ${newestTested}`,
+      remedy: "try the version on a test chain, then add fisco-untested-version to consortium:accept",
+    });
+  },
+};
+
+export const missingFixes: Rule<FiscoStack> = {
+  id: "fisco-missing-fixes",
+  severity: "warning",
+  holds: "outside the trial tier, a 3.x chain should have upstream's security fixes",
+  source: "FISCO-BCOS pull requests 4228, 4519 and 5392, and issue 5588",
+  check({ tier, fisco }, at) {
+    const { version } = fisco;
+    const missing = securityFixes.filter(({ since }) => isOlder(version, since));
+    if (tier === "trial" || !isAir(fisco) || !supportedVersions.includes(version) || missing.length === 0)
+      return [];
+    return at(["fisco", "version"], {
+      message: `this release lacks security fixes: ${missing.map(({ defect }) => defect).join("; ")}`,
+      found: version,
+      allowed: `${missing.at(-1)?.since} or later`,
+      remedy:
+        'upgrade (see "Choose a version" in docs/networks/fisco-3.md), or add fisco-missing-fixes to consortium:accept',
+    });
+  },
+};
+
+/** The sections of `config.ini` that can be overridden. */
+const openSections = [
+  "p2p",
+  "rpc",
+  "consensus",
+  "executor",
+  "storage",
+  "txpool",
+  "sync",
+  "flow_control",
+  "log",
+];
+
+/** The reserved keys of `config.ini`, with the reason. */
+const reservedKeys: readonly (readonly [RegExp, string])[] = [
+  [/^(p2p|rpc)\.(listen_|nodes_|uuid|readonly)/, "the stack connects the nodes; use p2pPort and rpcPort"],
+  [/ssl|^(cert|security|certificate_\w+)\./, "the stack manages TLS and the keys"],
+  [/^web3_rpc\.|^rpc\.tars_/, "it opens a port without authentication"],
+  [/^experimental\.|free_node|check_block_limit/, "it disables a check of transactions or nodes"],
+  [/^storage_security\./, "storage encryption needs a key manager, which is not supported"],
+  [
+    /^storage\.(data_path|type|key_page_size|pd_|.*archive|enable_separate)/,
+    "it changes where or how the ledger is stored",
+  ],
+  [
+    /^executor\.(?!enable_dag|vm_cache_size)|^consensus\.(consensus_|block_tx|leader_|epoch_)/,
+    "all nodes must agree on it; see genesis and systemConfig",
+  ],
+  [/^log\.(?!flush|format|enable_rate_collector)/, "the stack reads and deletes the log files; use logs"],
+];
+
+export const nodeConfigKeys: Rule<FiscoStack> = {
+  id: "fisco-node-config",
+  severity: "error",
+  holds: "`nodeConfig` must not set a reserved key or an unknown section of `config.ini`",
+  source: "project rule: these keys would disconnect a node, expose it or hide its ledger",
+  check({ fisco }, at) {
+    if (!isAir(fisco)) return [];
+    return [{ path: ["fisco"], settings: fisco }, ...placementsOf(fisco)].flatMap(({ path, settings }) =>
+      Object.keys(settings.nodeConfig ?? {}).flatMap((key) => {
+        const [, reason] = reservedKeys.find(([pattern]) => pattern.test(key)) ?? [];
+        if (!reason && openSections.includes(key.split(".")[0] ?? "")) return [];
+        return at([...path, "nodeConfig", key], {
+          message: reason ? `the key is reserved: ${reason}` : "the section cannot be set",
+          found: key,
+          allowed: `other keys of ${openSections.join(", ")}`,
+          remedy: "remove it",
+        });
+      }),
+    );
   },
 };
 
@@ -32,7 +129,7 @@ export const releaseSettings: Rule<FiscoStack> = {
   severity: "error",
   holds: "settings must apply to the chain's version, and only a sealer may have a weight",
   source: "project rule: a setting without effect is a mistake",
-  check({ fisco }, at) {
+  check({ fisco, images }, at) {
     const air = isAir(fisco);
     const found: [Path, Violation][] = [];
     const reject = (path: Path, value: unknown, message: string, allowed: string, remedy: string) => {
@@ -58,7 +155,28 @@ export const releaseSettings: Rule<FiscoStack> = {
           `use e.g. ${example}`,
         );
       }
+    const { image } = nodeKind(fisco);
+    if (fisco.releaseArchive)
+      reject(
+        ["images", "references", image],
+        images.references[image],
+        "fisco.releaseArchive is also a source of this image",
+        "one source",
+        "remove one of them",
+      );
+    const foreign = air ? "consensus_timeout" : "consensus_leader_period";
+    absent(["fisco", "systemConfig", foreign], fisco.systemConfig?.[foreign]);
     if (air) {
+      const { version, compatibilityVersion: desired } = fisco;
+      const highest = isOlder(newestTested, version) ? version : knownCompatibility(version);
+      if (desired && (isOlder(highest, desired) || isOlder(desired, "3.2.0")))
+        reject(
+          ["fisco", "compatibilityVersion"],
+          desired,
+          `nodes of version ${version} cannot use it`,
+          `3.2.0 to ${highest}`,
+          "correct it, or raise fisco.version",
+        );
       absent(["fisco", "sdkCertificate"], fisco.sdkCertificate);
       reject(
         ["fisco", "console"],
@@ -72,11 +190,14 @@ export const releaseSettings: Rule<FiscoStack> = {
       reject(["fisco", "logs", "maxFileSize"], tooSmall, "too small for 3.x", "100MiB or more", "raise it");
     } else {
       absent(["fisco", "genesis", "permissionControl"], fisco.genesis.permissionControl);
+      absent(["fisco", "compatibilityVersion"], fisco.compatibilityVersion);
+      absent(["fisco", "nodeConfig"], fisco.nodeConfig && Object.keys(fisco.nodeConfig));
       absent(["fisco", "caRotation"], fisco.caRotation?.phase);
       absent(["fisco", "rotatedKeys"], fisco.rotatedKeys && Object.keys(fisco.rotatedKeys));
     }
     for (const { path, role, settings } of placementsOf(fisco)) {
       if (air) absent([...path, "channelPort"], settings.channelPort, "; SDKs connect to rpcPort");
+      else absent([...path, "nodeConfig"], settings.nodeConfig && Object.keys(settings.nodeConfig));
       if (!air) absent([...path, "weight"], settings.weight);
       else if (role !== "sealer")
         reject(

@@ -3,7 +3,13 @@ import { repeated, runRules } from "../../rules/rule.js";
 import { serversOf } from "../testing/chain.js";
 import { agencyName, agencyNodes, consoleAgency, uniqueNodeNames } from "./agencies.js";
 import { fiscoStackRules, imageVersion, logLevel, portRange, uniqueNodePorts } from "./index.js";
-import { supportedFiscoVersion } from "./release.js";
+import {
+  missingFixes,
+  nodeConfigKeys,
+  releaseSettings,
+  supportedFiscoVersion,
+  untestedVersion,
+} from "./release.js";
 import { stackWith } from "./testing/stack.js";
 
 test("a fault-tolerant chain on separate servers has no findings", () => {
@@ -26,7 +32,10 @@ test.each([
   { version: "3.2.7", refused: [] },
   { version: "3.7.3", refused: [] },
   { version: "3.6.0", refused: ["FISCO BCOS 3.6.0 is not supported"] },
-  { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not supported"] },
+  { version: "3.16.4", refused: [] },
+  { version: "3.17.1", refused: [] },
+  { version: "3.16.3", refused: ["FISCO BCOS 3.16.3 is not supported"] },
+  { version: "4.0.0", refused: ["FISCO BCOS 4.0.0 is not supported"] },
   { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported"] },
 ])("version $version is validated (rejected: $refused)", ({ version, refused }) => {
   expect(runRules([supportedFiscoVersion], stackWith({ version })).map(({ message }) => message)).toEqual(
@@ -158,4 +167,47 @@ test.each([
 test("nodes on unknown servers are not reported by these rules", () => {
   const stack = stackWith({}, { servers: serversOf({ u1: undefined }) });
   expect(runRules(fiscoStackRules, stack).map(({ rule }) => rule)).toEqual([]);
+});
+
+test.each([
+  { version: "2.9.1", warned: [] },
+  { version: "3.2.6", warned: ["#4228", "#4519", "#5392", "#5588"] },
+  { version: "3.7.3", warned: ["#4519", "#5392", "#5588"] },
+  { version: "3.16.4", warned: ["#5392", "#5588"] },
+  { version: "3.17.0", warned: ["#5588", "not tested"] },
+  { version: "3.17.1", warned: ["not tested"] },
+])("the warnings about $version name $warned", ({ version, warned }) => {
+  const findings = runRules([missingFixes, untestedVersion], stackWith({ version }));
+  expect(findings.flatMap(({ message }) => message.match(/#\d+|not tested/g))).toEqual(warned);
+});
+
+test.each([
+  ["3.16.4", "3.7.3", 0],
+  ["3.16.4", "3.16.4", 0],
+  ["3.17.1", "3.17.1", 0],
+  ["3.7.3", "3.16.4", 1],
+  ["3.2.2", "3.2.2", 1],
+  ["3.16.4", "3.1.0", 1],
+  ["2.9.1", "3.2.0", 1],
+])("nodes of %s with compatibilityVersion %s give %i errors", (version, compatibilityVersion, errors) => {
+  expect(runRules([releaseSettings], stackWith({ version, compatibilityVersion }))).toHaveLength(errors);
+});
+
+test.each([
+  [
+    "txpool.limit consensus.min_seal_time storage.block_cache_size rpc.thread_count executor.enable_dag log.flush",
+    0,
+  ],
+  ["p2p.listen_port p2p.enable_ssl_verify rpc.disable_ssl rpc.tars_rpc_port web3_rpc.enable cert.ca_path", 6],
+  [
+    "storage.data_path storage.key_page_size storage.enable_archive storage_security.enable executor.baseline_scheduler",
+    5,
+  ],
+  ["experimental.force_sender txpool.enable_txs_from_free_node log.log_path tx_pool.limit", 4],
+])("of %s, %i keys are refused on the chain and on a node", (keys, refused) => {
+  const nodeConfig = Object.fromEntries(keys.split(" ").map((key) => [key, 1]));
+  const agencies = { bank: { nodes: { node0: { server: "b1", nodeConfig } } } };
+  expect(runRules([nodeConfigKeys], stackWith({ version: "3.16.4", nodeConfig, agencies }))).toHaveLength(
+    2 * refused,
+  );
 });

@@ -261,7 +261,7 @@ consensus_timeout=3000
 leader_period=1
 ${sealers.map((id, index) => `node.${index}=${id}: 1`).join("\n")}
 [version]
-compatibility_version=3.2.0
+compatibility_version=3.16.4
 [tx]
 gas_limit=3000000000
 [executor]

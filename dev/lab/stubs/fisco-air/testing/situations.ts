@@ -19,6 +19,8 @@ const setWeight = method(0x1003, "setWeight(string,uint256)");
 const remove = method(0x1003, "remove(string)");
 const proposeWeight = method(0x10001, "createSetConsensusWeightProposal(string,uint32,bool,uint256)");
 const proposeRemoval = method(0x10001, "createRmNodeProposal(string,uint256)");
+const setValue = method(0x1000, "setValueByKey(string,string)");
+const proposeValue = method(0x10001, "createSetSysConfigProposal(string,string,uint256)");
 const harmless = method(0x100a, "keccak256Hash(bytes)")(Buffer.from("consortium"));
 /** Deploys a contract that returns 42. */
 const deployment = { data: "0x600a600c600039600a6000f3602a60005260206000f3" };
@@ -135,6 +137,9 @@ async function transactions(recorder: Recorder): Promise<void> {
     "call of an address without a contract": () =>
       chain.rpc(0, "call", `0x${"ab".repeat(20)}`, harmless.data),
     deployment: () => chain.send(0, deployment),
+    "system setting": () => chain.send(0, setValue("tx_count_limit", "2000")),
+    getSystemConfigByKey: async () =>
+      Object((await chain.rpc(0, "getSystemConfigByKey", "tx_count_limit")).result).value,
     getBlockNumber: () => chain.rpc(0, "getBlockNumber"),
   };
   for (const [label, step] of Object.entries(steps)) await recorder.note(label, step());
@@ -230,6 +235,9 @@ async function permissions(recorder: Recorder): Promise<void> {
     "addObserver without a proposal": addObserver(id),
     "transaction with permission control": harmless,
     "deployment with permission control": deployment,
+    "system setting without a proposal": setValue("tx_count_limit", "2000"),
+    "proposal of an unknown setting": proposeValue("nothing", "1", 100),
+    "proposal of the lowest gas limit": proposeValue("tx_gas_limit", "100000", 100),
     "proposal to remove the last sealer": proposeRemoval(sealer, 100),
     "proposal to demote the last sealer": proposeWeight(sealer, 0, true, 100),
     "proposal of an unregistered sealer": proposeWeight(id, 1, true, 100),
@@ -256,7 +264,7 @@ async function startUp(recorder: Recorder): Promise<void> {
   await recorder.chain.kill(0);
   await attempt("a changed genesis", 0, "config.genesis", "gas_limit=3", "gas_limit=4");
   await attempt("a changed consensus_timeout", 0, "config.genesis", "timeout=3000", "timeout=4000");
-  await attempt("a newer compatibility_version", 1, "config.genesis", "=3.2.0", "=3.3.0");
+  await attempt("a newer compatibility_version", 1, "config.genesis", "=3.16.4", "=3.17.0");
   await attempt("no gas_limit", 0, "config.genesis", /gas_limit.*/, "");
   await attempt("a host name in nodes.json", 0, "nodes.json", "127.0.0.1", "localhost");
   await attempt("an empty list in nodes.json", 0, "nodes.json", /\[.*\]/, "[]");

@@ -1,0 +1,185 @@
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { scaled } from "../../runtime/limits.js";
+import { asHost } from "../../runtime/pod.js";
+import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
+import { lastLines } from "../../runtime/process.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
+import { quote } from "../../runtime/ssh/quote.js";
+import { chainKey } from "../../topology/fisco/keys.js";
+import { nodeProgram } from "../../topology/fisco/node.js";
+import {
+  type Consensus,
+  consensusOf,
+  type SealerHealth,
+  shortId,
+} from "../../topology/fisco/quorum/consensus.js";
+import {
+  compatibilityKey,
+  foreignIds,
+  type SettingChange,
+  settingText,
+  unableToFollow,
+} from "../../topology/fisco/quorum/system-config.js";
+import { isOlder, nodeDirectory } from "../../topology/fisco/release.js";
+import { systemConfigCall } from "../../topology/fisco/transactions.js";
+import type { Action } from "../action.js";
+import { waitForHealth } from "../gates/wait-for-health.js";
+import { createUpLease, requireLease, withLease } from "../records/lease.js";
+import { acceptance, acceptedIn } from "../risks.js";
+import type { GateMember } from "../specs.js";
+import { type MembershipSecrets, type MembershipSpec, observeChain, refuseFailure } from "./membership.js";
+import { rpcOf } from "./sealer.js";
+import { submit } from "./submit.js";
+
+/** The system settings that a stack manages. */
+export interface SystemConfigSpec extends MembershipSpec {
+  readonly values: Readonly<Record<string, string>>;
+}
+
+/** `fisco:SystemConfig`: sends one transaction for each setting that differs, and waits until the sealers report it. */
+export const fiscoSystemConfig: Action<SystemConfigSpec, MembershipSecrets> = {
+  run: (spec, { admin }) =>
+    ConnectionPool.during(async (connections) => {
+      const runtime = createRuntime(connections);
+      if ((await readChanges(spec, runtime)).changes.length === 0) return;
+      await withLease(createUpLease(spec.quorum), connections, "give back", async () => {
+        const { changes, sender, consensus } = await readChanges(spec, runtime);
+        for (const change of changes) {
+          const { key, to } = change;
+          if (key === compatibilityKey) {
+            refuseRaise(spec, change, consensus);
+            await waitForHealth(
+              {
+                title: `${key} was not raised`,
+                goal: "every node can follow",
+                quorum: spec.quorum,
+                evaluate: (health) => unableToFollow(spec.quorum, health as SealerHealth, spec.chain.version),
+              },
+              () => observeChain(spec, runtime),
+              runtime,
+            );
+            await requireSupport(spec, sender, to, connections);
+          }
+          requireLease();
+          const account = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"));
+          const receipt = await submit(
+            rpcOf(await runtime.to(sender), sender),
+            spec.chain,
+            systemConfigCall(spec.chain, key, to),
+            account,
+          );
+          refuseFailure(`"${settingText(change)}"`, receipt, spec.chain);
+          await pollUntil(new Deadline(agreementSeconds), `${key} to be ${to}`, async () => {
+            const left = (await readChanges(spec, runtime)).changes.find((one) => one.key === key);
+            return left ? { observed: left.from } : { done: true };
+          });
+          logProgress(`${settingText(change)} (block ${receipt.block})`);
+        }
+      });
+    }),
+  observe: (spec) =>
+    ConnectionPool.during(async (connections) => {
+      const { changes } = await readChanges(spec, createRuntime(connections), previewSeconds);
+      return Object.fromEntries(changes.map(({ key, from }) => [key, from]));
+    }, failFast),
+};
+
+/** `fisco-system-preview`: lists the transactions, and fails if the raise would be refused. */
+export const fiscoSystemPreview: Action<SystemConfigSpec, Record<string, never>, readonly string[]> = {
+  run: (spec) =>
+    ConnectionPool.during(async (connections) => {
+      const read = await readChanges(spec, createRuntime(connections), previewSeconds).catch(() => undefined);
+      // The update may be what starts the nodes.
+      if (!read)
+        return Object.entries(spec.values).map(([key, to]) => settingText({ key, from: "unknown", to }));
+      for (const change of read.changes)
+        if (change.key === compatibilityKey) refuseRaise(spec, change, read.consensus);
+      return read.changes.map(settingText);
+    }, failFast),
+};
+
+/** Time limits for the active sealers to report the same values. They differ while a block is being committed. */
+const [agreementSeconds, previewSeconds] = [60, 3];
+
+/** Returns the differing settings, the irreversible one last. No single node's response decides a change. */
+function readChanges(spec: SystemConfigSpec, runtime: Runtime, seconds = agreementSeconds) {
+  const keys = Object.keys(spec.values).sort(
+    (a, b) => Number(a === compatibilityKey) - Number(b === compatibilityKey),
+  );
+  const attempt = async () => {
+    const consensus = consensusOf(spec.quorum, await observeChain(spec, runtime));
+    const sealers = spec.quorum.members.filter((member) =>
+      consensus.responding.some(
+        ({ name, state }) => name === member.name && consensus.active.has(state.nodeId),
+      ),
+    );
+    const [sender] = sealers;
+    if (!sender) throw new Error("no sealer of this stack is active");
+    const changes: SettingChange[] = [];
+    for (const key of keys) {
+      const found = await Promise.all(
+        sealers.map(async (one) => rpcOf(await runtime.to(one), one).systemConfig(key)),
+      );
+      if (new Set(found).size > 1)
+        throw new Error(`${key} is ${sealers.map(({ name }, at) => `${found[at]} on ${name}`).join(", ")}`);
+      changes.push({ key, from: found[0] ?? "", to: spec.values[key] ?? "" });
+    }
+    return { done: { consensus, sender, changes: changes.filter(({ from, to }) => from !== to) } };
+  };
+  return pollUntil(new Deadline(seconds), "the chain's system settings", () =>
+    attempt().catch(failedAttempt),
+  );
+}
+
+function refuseRaise(
+  { nodes, quorum: { stack } }: SystemConfigSpec,
+  { from, to }: SettingChange,
+  consensus: Consensus,
+): void {
+  if (isOlder(to, from))
+    throw new Error(
+      `fisco.compatibilityVersion: the chain has ${from}, which cannot be lowered to ${to}.\nNext: set it to "${from}", or remove it.`,
+    );
+  const partners = nodes.filter(({ partner, role }) => partner && role !== "free").map(({ name }) => name);
+  const others = [
+    ...partners,
+    ...foreignIds(
+      consensus,
+      nodes.map(({ id }) => id),
+    ).map(shortId),
+  ];
+  if (others.length > 0 && !acceptedIn(stack).includes("partner-version"))
+    throw new Error(
+      `fisco.compatibilityVersion: the versions of ${others.join(", ")} cannot be read, and a node before ${to} would reject every later block.\n` +
+        `Next: when their owners have confirmed the upgrade, run ${acceptance(stack, "partner-version")} pulumi up`,
+    );
+}
+
+/**
+ * Starts a node's image without a network on an empty chain of this version. Some releases do not support their own version
+ * number (3.2.2, 3.10.3), and raising a chain to it would halt the chain.
+ */
+async function requireSupport(
+  { chain }: SystemConfigSpec,
+  { server, container }: GateMember,
+  version: string,
+  connections: ConnectionPool,
+): Promise<void> {
+  const start = `set -e; mkdir /check; cd /check; tar -x; echo '{"nodes":[]}' >nodes.json
+sed -i 's/^listen_ip=.*/listen_ip=127.0.0.1/; s/^${compatibilityKey}=.*/${compatibilityKey}=${version}/' config.*
+{ timeout 60 ${nodeProgram(chain).join(" ")} 2>&1 & } | while read -r line; do echo "$line"; case $line in *"is running"*) break; esac; done`;
+  const printed = await connections.runAsRoot(
+    asHost(server),
+    "starting a temporary node",
+    `docker exec ${quote(container)} tar -C ${nodeDirectory} -c conf config.ini config.genesis |
+docker run -i --rm --log-driver=none --network none --entrypoint sh "$(docker inspect -f '{{.Image}}' ${quote(container)})" -c ${quote(start)}`,
+    scaled(120),
+  );
+  if (!printed.includes("is running"))
+    throw new Error(
+      `fisco.compatibilityVersion was not raised, because a node does not start with ${version}:\n${lastLines(printed, 3)}\n` +
+        "Next: use the value from upstream's release notes.",
+    );
+}
