@@ -77,7 +77,7 @@ config:
 
   consortium:fisco:
     version: "3.16.4"
-    # (*) A node is a sealer with weight 1 by default. An agency's applications connect to both of its nodes.
+    # (*) A node is a sealer with weight 1 by default. An agency's applications send transactions to its sealer.
     # To keep a ledger on its own disk: { server: a1, dataDirectory: /mnt/disk2 }
     agencies:
       bank:

@@ -12,7 +12,7 @@ import {
 import type { BundleExporter } from "../command-extension.js";
 
 const help = `
-Writes config.toml, which lists the agency's sealers and observers, and the agency's SDK certificate and key in conf/.
+Writes config.toml, which lists the nodes to connect to, and the agency's SDK certificate and key in conf/.
 The Java SDK and the console of the chain's major version load these files unchanged.`;
 
 /** `sdk` for a FISCO BCOS chain. */

@@ -43,7 +43,11 @@ const systemConfig = z
       .max(1_000_000)
       .optional()
       .meta({ description: "Maximum number of transactions in a block." }),
-    tx_gas_limit: z.int().min(100_000).optional().meta({ description: "Gas limit per transaction." }),
+    tx_gas_limit: z
+      .int()
+      .min(100_000)
+      .optional()
+      .meta({ description: "Gas limit per transaction. With permission control, at least 10000000." }),
     consensus_leader_period: z
       .int()
       .min(1)

@@ -143,3 +143,15 @@ test("a node's nodeConfig takes precedence over the chain's, and both over the d
     sync: { tree_width: "4" },
   });
 });
+
+test.each([
+  ["3.7.3", ["1 2", "3"]],
+  ["3.16.4", ["1", "1"]],
+])("on %s, the agencies' applications connect to the servers %j", (version, expected) => {
+  const agencies = {
+    bank: { nodes: { n0: "a", n1: { server: "b", role: "observer" } } },
+    shop: { nodes: { n2: { server: "c", role: "observer" } } },
+  } as const;
+  const { sdks } = planOf(settingsOf({ version, agencies })).fisco;
+  expect(sdks.map(({ peers }) => peers.map((peer) => /(\d+):/.exec(peer)?.[1]).join(" "))).toEqual(expected);
+});

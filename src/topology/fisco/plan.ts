@@ -10,7 +10,7 @@ import { planNode, sealerQuorum } from "./node.js";
 import { pending } from "./partners/files.js";
 import { otherOwners, ownerFindings, plannedTolerance, planOwners } from "./partners/plan.js";
 import { placementsOf } from "./placements.js";
-import { isAir } from "./release.js";
+import { isAir, isOlder } from "./release.js";
 import { nodeKind, nodePorts } from "./roles.js";
 import { sdkConfigFile } from "./sdk-bundle.js";
 import type { FiscoContext, FiscoNode, FiscoPlan, FiscoSdk } from "./types.js";
@@ -134,11 +134,16 @@ function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNo
 function planSdk(agency: string, chain: Pick<FiscoPlan, "version" | "sdkCertificate" | "nodes">): FiscoSdk {
   const ownCa = !isAir(chain) && chain.sdkCertificate === "rsa";
   const ca = ownCa ? certificateId.channelAuthority(agency) : certificateId.chain;
+  const own = chain.nodes.filter((node) => node.agency === agency && node.role !== "free");
+  // An observer of 3.16.4 responds to a transaction with an empty receipt, which reports success even if it failed.
+  const sealers = [own, chain.nodes]
+    .map((nodes) => nodes.filter(({ role }) => role === "sealer"))
+    .find(({ length }) => length > 0);
   return {
     agency,
-    peers: chain.nodes
-      .filter((node) => node.agency === agency && node.role !== "free")
-      .map(({ address, channelPort }) => endpoint(address, channelPort)),
+    peers: (sealers && !isOlder(chain.version, "3.16.4") ? sealers : own).map(({ address, channelPort }) =>
+      endpoint(address, channelPort),
+    ),
     material: {
       ca: fiscoMaterial.certificate(ca),
       certificate: fiscoMaterial.certificate(certificateId.sdk(agency)),

@@ -3,7 +3,7 @@ import type { FiscoPlan } from "./types.js";
 
 /** An agency's entry in the stack output `sdks`. The files are PEM. */
 export interface SdkCredentials {
-  /** `address:port` of its sealers and observers. */
+  /** `address:port` of the nodes to connect to. */
   readonly peers: readonly string[];
   readonly ca: string;
   readonly certificate: string;

@@ -98,10 +98,10 @@ export interface Invitation {
   readonly nodes: readonly NodeEndpoint[];
 }
 
-/** Connection settings for an agency's applications, which dial their own agency's nodes. */
+/** Connection settings for an agency's applications. */
 export interface FiscoSdk {
   readonly agency: string;
-  /** `address:port` of the SDK ports of the agency's sealers and observers. */
+  /** `address:port` of the nodes' SDK ports. */
   readonly peers: readonly string[];
   /** Names of the generated contents of `ca.crt`, `sdk.crt` and `sdk.key`. */
   readonly material: { readonly ca: string; readonly certificate: string; readonly key: string };

@@ -77,7 +77,9 @@ export async function prepareChain(logProgress: (line: string) => void): Promise
   return (config) => {
     config["consortium:inventory"] = relative(root, inventory);
     config["consortium:images"] = { ...config["consortium:images"], registry: { server: chainHosts[0] } };
-    Object.assign(config["consortium:fisco"], { version, releaseArchive });
+    // Five real nodes share the CPUs with the commands, and their load depends on the number of blocks.
+    const nodeConfig = { "consensus.min_seal_time": 1500 };
+    Object.assign(config["consortium:fisco"], { version, releaseArchive, nodeConfig });
     useNodes(initialNodes)(config);
   };
 }

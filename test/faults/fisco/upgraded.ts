@@ -140,14 +140,14 @@ export const fiscoUpgraded: Scenario = episodeScenario(
         await testEnv.configurePermanently((config) =>
           Object.assign(config["consortium:fisco"], {
             certificates: { validityDays: 4000 },
-            nodeConfig: { "consensus.min_seal_time": 900 },
-            systemConfig: { tx_count_limit: 2000, tx_gas_limit: 100_000, consensus_leader_period: 2 },
+            nodeConfig: { "consensus.min_seal_time": 1400 },
+            systemConfig: { tx_count_limit: 2000, tx_gas_limit: 10_000_000, consensus_leader_period: 2 },
           }),
         );
         await testEnv.up("--skip-preview=false");
         await requireSettings(testEnv, {
           tx_count_limit: "2000",
-          tx_gas_limit: "100000",
+          tx_gas_limit: "10000000",
           consensus_leader_period: "2",
         });
         for (const name of allNodes) {

@@ -204,7 +204,7 @@ const onFisco: Scenario = {
       edits: {
         "change settings": (round) =>
           set({
-            nodeConfig: { "txpool.limit": 20_000 + round },
+            nodeConfig: { "consensus.min_seal_time": 1400 + round },
             systemConfig: { tx_count_limit: 2000 + round },
           }),
         renew: (round) => set({ certificates: { validityDays: 4000 + round } }),

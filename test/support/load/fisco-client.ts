@@ -98,9 +98,12 @@ export class FiscoClient implements Application {
       const node = this.#nodes.select(Date.now());
       try {
         const { block, status } = await node.send(data).then(
-          (response) => {
+          async (response) => {
             const { blockNumber, status } = acknowledgement.parse(response);
-            return { block: blockNumber, status };
+            // An observer of 3.16.4 responds with an empty receipt, whose status is always 0.
+            const receipt = blockNumber === 0 ? await node.receipt(hash) : { block: blockNumber, status };
+            if (!receipt) throw new Error("the acknowledged transaction has no receipt");
+            return receipt;
           },
           async (error: unknown) => {
             const receipt =

@@ -22,7 +22,7 @@ const agencies = ["bank", "insurer"] as const;
 /** A node that is synchronising stores a block at least this often. */
 const syncMs = 2000;
 
-/** Connects to all sealers and observers as an agency, starting with its own. */
+/** Connects to all sealers and observers as an agency, starting with its own sealers. */
 export function connectToChain(
   { plan, sdks }: FiscoClientSettings,
   agency: string = agencies[0],
@@ -31,7 +31,11 @@ export function connectToChain(
   if (!sdk) throw new Error(`the stack has no SDK certificate for ${agency}`);
   return plan.nodes
     .filter(({ role }) => role !== "free")
-    .toSorted((a, b) => Number(b.agency === agency) - Number(a.agency === agency))
+    .toSorted(
+      (a, b) =>
+        Number(b.role === "sealer") - Number(a.role === "sealer") ||
+        Number(b.agency === agency) - Number(a.agency === agency),
+    )
     .map((node) => connectToNode(node, sdk));
 }
 

@@ -69,7 +69,7 @@ const genesisSettings: Settings = {
     "node.N": optional(matches(/^[\da-f]{128}(:\s*[1-9]\d*)?$/i, "a node id with a positive weight")),
   },
   version: { compatibility_version: required(matches(/^3\.[1-9]\d*(\.\d+)?$/, "a version from 3.1.0")) },
-  tx: { gas_limit: required(integerInRange(100_001)) },
+  tx: { gas_limit: optional(integerInRange(100_001)) },
   executor: {
     is_wasm: required(off),
     is_auth_check: required(flag),
@@ -132,7 +132,7 @@ function readPeers(folder: string, name: string): string[] {
   if (!data) throw new Error(`${name}: unable to parse p2p connected nodes json`);
   for (const endpoint of data.nodes) {
     const [, host = "", digits = ""] = /^\[?(.*?)\]?:(\d+)$/.exec(endpoint) ?? [];
-    const problem = ip(host) ?? port(digits);
+    const problem = (host === "localhost" ? undefined : ip(host)) ?? port(digits);
     if (problem !== undefined) throw new Error(`${name}: the host is invalid, host=${endpoint} ${problem}`);
   }
   return [...new Set(data.nodes)];
@@ -159,7 +159,7 @@ export function readGenesis(folder: string, name: string) {
     groupId: setting(ini, "chain", "group_id"),
     maxTransactions: Number(setting(ini, "consensus", "block_tx_count_limit")),
     leaderPeriod: Number(setting(ini, "consensus", "leader_period")),
-    gasLimit: Number(setting(ini, "tx", "gas_limit")),
+    gasLimit: Number(setting(ini, "tx", "gas_limit", "3000000000")),
     serial: setting(ini, "executor", "is_serial_execute") === "true",
     version,
     authCheck,

@@ -1,5 +1,11 @@
 /** Receipt statuses other than 0 (bcos-protocol/TransactionStatus.h). */
-export const statuses = { unknown: 1, precompiledError: 15, revert: 16, noSuchContract: 19 } as const;
+export const statuses = {
+  unknown: 1,
+  outOfGas: 12,
+  precompiledError: 15,
+  revert: 16,
+  noSuchContract: 19,
+} as const;
 
 /** The result of a 3.x transaction or call. */
 export interface Outcome {

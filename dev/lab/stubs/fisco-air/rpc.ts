@@ -68,7 +68,7 @@ const groupMethods: Readonly<Record<string, Method>> = {
   getTransactionReceipt: async ({ ledger }, [hash]) => {
     const receipt = ledger.receipts.get(String(hash));
     if (!receipt) throw new RpcError(3008, "GetTransactionReceiptByHash");
-    return { ...(await describe(receipt)), input: receipt.transaction.data, transactionProof: null };
+    return { ...(await describe(receipt)), transactionProof: null };
   },
   call: async ({ ledger, contracts }, [to, data]) => {
     const { output, status } = await contracts.call(String(to), String(data));
@@ -106,7 +106,7 @@ export function groupInfo({ genesis, nodeId }: Chain) {
     nodeID: nodeId,
     protocol: {
       compatibilityVersion: versionNumber(genesis.version),
-      maxSupportedVersion: 1,
+      maxSupportedVersion: 2,
       minSupportedVersion: 0,
     },
     serviceInfo: Object.entries(services).map(([type, serviceName]) => ({ serviceName, type: Number(type) })),
@@ -123,7 +123,7 @@ export function groupInfo({ genesis, nodeId }: Chain) {
 }
 
 function sealerList({ ledger: { members } }: Chain) {
-  return sealersOf(members).map((nodeID) => ({ nodeID, weight: members.get(nodeID) }));
+  return sealersOf(members).map((nodeID) => ({ nodeID, termWeight: 0, weight: members.get(nodeID) }));
 }
 
 function getConsensusStatus(chain: Chain): string {
@@ -180,16 +180,20 @@ const refusals: Readonly<Record<Refusal, readonly [number, string]>> = {
 async function sendTransaction({ genesis, group, ledger }: Chain, [raw]: readonly unknown[]) {
   const { chainId, groupId, hash, from, nonce, blockLimit, to, data } = decodeTransaction(String(raw));
   if (groupId !== genesis.groupId) throw new RpcError(10007, "InvalidGroupId");
-  if (chainId !== genesis.chainId) throw new RpcError(10006, "InvalidChainId");
-  // 3.2.0 parses the nonce as a 256-bit number.
-  if (!/^[1-9]\d*$/.test(nonce) || BigInt(nonce) >= 2n ** 256n)
-    throw new RpcError(10003, "Unknown exception");
+  if (chainId !== genesis.chainId) throw new Error("Chain ID mismatch!");
   if (from === undefined) throw new RpcError(10008, "InvalidSignature");
   const refusal = group.submit({ hash, from, nonce, blockLimit, to, data });
   if (refusal) throw new RpcError(...refusals[refusal]);
   await once(group.events, hash);
   const stored = ledger.receipts.get(hash);
   const receipt = stored && (await describe(stored));
+  // An observer reports success even for a failed transaction.
+  if (group.index === -1)
+    return {
+      ...receipt,
+      ...{ blockNumber: 0, hash: "0x", status: 0, output: "0x", logEntries: [] },
+      ...{ contractAddress: "", checksumContractAddress: "" },
+    };
   return receipt?.status === 0 ? receipt : { ...receipt, hash: "0x" };
 }
 
@@ -206,6 +210,7 @@ async function describe({ transaction, block, outcome }: Receipt<Promise<Outcome
     from: transaction.from,
     gasUsed: "0",
     hash: keccak(Buffer.from(block.hash + transaction.hash)),
+    input: transaction.data,
     logEntries: logs,
     message: "",
     output,

@@ -35,7 +35,7 @@ const failed = (message: string): Outcome => ({ ...reverted(message), status: st
  */
 export class Contracts implements State<Promise<Outcome>> {
   readonly members: Map<string, number>;
-  /** The system settings. They do not affect the stub. */
+  /** The system settings. Only the gas limit has an effect, and only on proposals. */
   readonly settings: Map<string, string>;
   readonly #governor: string | undefined;
   readonly #evm: Evm;
@@ -85,12 +85,13 @@ export class Contracts implements State<Promise<Outcome>> {
 
   #committee(from: string, data: string): Outcome {
     if (from !== this.#governor) return reverted("you must be governor");
+    if (Number(this.settings.get("tx_gas_limit")) < 300_000)
+      return { ...reverted("Execution out of gas."), status: statuses.outOfGas };
     const propose = (method: Method, id: string, weight: number): Outcome =>
       id.length <= 1 ? reverted("invalid node.") : executed(this.#change(method, id, weight));
     const executed = (result: Result): Outcome => {
-      // In 3.2.0 the contract does not notice an exception, and emits the first word of its encoding as the result.
-      const code = typeof result === "string" ? failed(result).output.slice(0, 66) : encodeValues(result);
-      const log = { address: committee.slice(2), topics: [execResult], data: code };
+      if (typeof result === "string") return reverted(result);
+      const log = { address: committee.slice(2), topics: [execResult], data: encodeValues(result) };
       return { status: 0, output: encodeValues(++this.#proposals), logs: [log] };
     };
     const outcome = dispatch(data, {

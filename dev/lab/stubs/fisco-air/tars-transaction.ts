@@ -71,7 +71,8 @@ export function decodeTransaction(
   const { 1: version, 2: chainId, 3: groupId, 4: blockLimit, 5: nonce, 6: to, 7: input, 8: abi } = data;
   const fields = { version, chainId, groupId, blockLimit, nonce, to, data: hexOf(input), abi };
   const hash = hashOf(fields);
-  if (included.length > 0 && hexOf(included) !== hash) throw new Error("transaction hash mismatching");
+  if (included.length > 0 && hexOf(included) !== hash)
+    throw new Error("transaction hash mismatching, maybe transaction version not support.");
   return { ...fields, hash, from: signerOf(hash, signature) };
 }
 

@@ -179,7 +179,7 @@ test.each<[string, Changes, string[]]>([
 ])("%s is a warning, except in the trial tier", (_what, changes, rules) => {
   expect(findingsOf(changes, "error")).toEqual([]);
   expect(findingsOf(changes, "warning").map(({ rule }) => rule)).toEqual(rules);
-  expect(findingsOf({ ...changes, tier: "trial" }, "warning")).toEqual([]);
+  expect(findingsOf({ ...changes, tier: "trial", accept: [] }, "warning")).toEqual([]);
 });
 
 test.each([

@@ -123,6 +123,9 @@ export const nodeConfigKeys: Rule<FiscoStack> = {
 /** The smallest `max_log_file_size` with which a 3.7 node starts (BoostLogInitializer.cpp). */
 const minLogFileBytes = 100 * 1024 ** 2;
 
+/** A proposal used about 300,000 gas on 3.16.4. The margin is for further governors and later releases. */
+const minProposalGas = 10_000_000;
+
 /** Rejects settings that do not apply to the chain's release or to a node's role. */
 export const releaseSettings: Rule<FiscoStack> = {
   id: "fisco-release-setting",
@@ -177,6 +180,18 @@ export const releaseSettings: Rule<FiscoStack> = {
           `3.2.0 to ${highest}`,
           "correct it, or raise fisco.version",
         );
+      for (const [path, gas = Infinity] of [
+        [["genesis", "gasLimit"], fisco.genesis.gasLimit],
+        [["systemConfig", "tx_gas_limit"], fisco.systemConfig?.tx_gas_limit],
+      ] as const)
+        if (gas < minProposalGas && fisco.genesis.permissionControl !== false)
+          reject(
+            ["fisco", ...path],
+            gas,
+            "the governor's proposals could run out of gas, and nobody could remove a node or raise the limit again",
+            `${minProposalGas} or more`,
+            "raise it",
+          );
       absent(["fisco", "sdkCertificate"], fisco.sdkCertificate);
       reject(
         ["fisco", "console"],

@@ -211,3 +211,16 @@ test.each([
     2 * refused,
   );
 });
+
+test.each([
+  [100_000, true, 2],
+  [10_000_000, true, 0],
+  [100_000, false, 0],
+])("gas limits of %i with permissionControl %s give %i errors", (gasLimit, permissionControl, errors) => {
+  const stack = stackWith({
+    version: "3.16.4",
+    genesis: { gasLimit, permissionControl },
+    systemConfig: { tx_gas_limit: gasLimit },
+  });
+  expect(runRules([releaseSettings], stack)).toHaveLength(errors);
+});

@@ -42,7 +42,8 @@ class Recorder {
   async note(label: string, answer: Promise<unknown>): Promise<void> {
     const named = this.chain.ids.reduce(
       (text, id, node) => text.replaceAll(id, `node${node}`),
-      JSON.stringify(await answer),
+      // An exception's message starts with a path of the machine that compiled the node.
+      JSON.stringify(await answer).replace(/(?<="message":").*what: /, ""),
     );
     this.answers[label] = JSON.parse(named);
   }
@@ -125,11 +126,7 @@ async function transactions(recorder: Recorder): Promise<void> {
     "another group id": () => chain.send(0, { ...harmless, groupId: "group9" }),
     "hexadecimal nonce": () => chain.send(0, { ...harmless, nonce: "abcdef" }),
     "invalid signature": () => raw(`${chain.sign(harmless).raw.slice(0, -130)}${"0".repeat(130)}`),
-    "changed field": async () => {
-      const { error } = await raw(chain.sign(harmless).raw.replace("636861696e30", "636861696e31"));
-      // The message starts with a path of the machine that compiled the node.
-      return JSON.parse(JSON.stringify({ error }).replace(/(?<="message":").*what: /, ""));
-    },
+    "changed field": () => raw(chain.sign(harmless).raw.replace("636861696e30", "636861696e31")),
     "address without 0x": () => chain.send(0, { ...harmless, to: harmless.to.slice(2) }),
     "address without a contract": () => chain.send(0, { ...harmless, to: `0x${"ab".repeat(20)}` }),
     "unknown method of a precompiled contract": () => chain.send(0, { ...harmless, to: precompiled(0x1003) }),
@@ -237,7 +234,7 @@ async function permissions(recorder: Recorder): Promise<void> {
     "deployment with permission control": deployment,
     "system setting without a proposal": setValue("tx_count_limit", "2000"),
     "proposal of an unknown setting": proposeValue("nothing", "1", 100),
-    "proposal of the lowest gas limit": proposeValue("tx_gas_limit", "100000", 100),
+
     "proposal to remove the last sealer": proposeRemoval(sealer, 100),
     "proposal to demote the last sealer": proposeWeight(sealer, 0, true, 100),
     "proposal of an unregistered sealer": proposeWeight(id, 1, true, 100),
@@ -249,6 +246,8 @@ async function permissions(recorder: Recorder): Promise<void> {
     "proposal of a weight": proposeWeight(sealer, 5, false, 100),
     "proposal of a sealer": proposeWeight(id, 1, true, 100),
     "proposal to remove a sealer that is down": proposeRemoval(id, 100),
+    "proposal of the lowest gas limit": proposeValue("tx_gas_limit", "100000", 100),
+    "proposal to raise that limit again": proposeValue("tx_gas_limit", "3000000000", 100),
   }))
     await recorder.note(label, chain.send(0, content));
   await recorder.note("getSealerList after the proposals", chain.rpc(0, "getSealerList"));
