@@ -376,6 +376,11 @@ describe("an agency", () => {
       "3.7.3 or later",
     ],
     [
+      "one from a founder that has upgraded",
+      agency(invitationWith({ version: "3.16.4" })),
+      "3.16.4 or later",
+    ],
+    [
       "one for another genesis block",
       agency(invitationWith({ genesis: `${offer.genesis}x=1\n` }, 1), joined),
       "for another chain",
@@ -448,6 +453,7 @@ const rotation = (phase: "trust" | "complete") => ({
 test.each<[Partial<FiscoInput>, string | undefined]>([
   [{ partners }, undefined],
   [{ partners, version: "2.9.1" }, "partners"],
+  [{ partners, version: "3.7.3" }, "partners"],
   [{ partners, genesis: { permissionControl: false } }, "genesis.permissionControl"],
   [{ partners, ...rotation("trust") }, "caRotation"],
   [{ partners, ...rotation("complete") }, undefined],
@@ -460,7 +466,10 @@ test.each<[Partial<FiscoInput>, string | undefined]>([
   [{ ...joins, rotatedKeys: { n1: 2 } }, "rotatedKeys.n1"],
   [{ ...joins, rotatedKeys: { "sdk@shop": 2 } }, undefined],
 ])("the settings %j have an error at %s", (settings, key) => {
-  const findings = runRules(fiscoStackRules, stackWith({ version: "3.7.3", ...settings }, { tier: "trial" }));
+  const findings = runRules(
+    fiscoStackRules,
+    stackWith({ version: "3.16.4", ...settings }, { tier: "trial" }),
+  );
   expect(findings.map(({ path }) => path)).toEqual(key ? [`fisco.${key}`] : []);
 });
 

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { fisco as schema } from "../../../config/fisco/schema.js";
 import { caGenerations } from "../../ca-rotation.js";
 import type { Rule } from "../../rules/rule.js";
-import { isAir } from "../release.js";
+import { isAir, isOlder } from "../release.js";
 import type { FiscoStack } from "./subject.js";
 
 /** Rejects the settings that cannot work if a chain has several owners. */
@@ -10,7 +10,7 @@ export const severalOwners: Rule<FiscoStack> = {
   id: "fisco-owners",
   severity: "error",
   holds:
-    "a chain with several owners must be a 3.x chain with permission control and without a CA rotation in progress, and a stack that joins one must have one agency and no partners, genesis or system settings, or rotated node keys",
+    "a chain with several owners must run 3.16.4 or later, with permission control and without a CA rotation in progress, and a stack that joins one must have one agency and no partners, genesis or system settings, or rotated node keys",
   source: "project rule: the founder's stack holds the chain's CA and its only governor",
   check({ fisco }, at) {
     const joins = fisco.invitation !== undefined;
@@ -19,13 +19,15 @@ export const severalOwners: Rule<FiscoStack> = {
       at(["fisco", ...key.split(".")], { message, found: String(found), allowed, remedy });
     const absent = (key: string, message: string, remedy = "remove it") =>
       reject(key, message, "a value", "no value", remedy);
-    if (!isAir(fisco))
+    if (isOlder(fisco.version, "3.16.4"))
       return reject(
         joins ? "invitation" : "partners",
-        "2.9 has no governor here, so any agency could remove the others' sealers",
+        isAir(fisco)
+          ? "in this release, any agency can act as the governor, even after its removal (FISCO-BCOS#4519)"
+          : "2.9 has no governor here, so any agency could remove the others' sealers",
         `version ${fisco.version}`,
-        "a 3.x chain",
-        "use 3.x, or list all agencies in one stack",
+        "3.16.4 or later",
+        "use such a version, or list all agencies in one stack",
       );
     const agencies = Object.keys(fisco.agencies);
     const nodeKeys = Object.keys(fisco.rotatedKeys ?? {}).filter((name) => !name.startsWith("sdk@"));
