@@ -17,13 +17,13 @@ command:local:Command:
   insurer1-quorum-check: c7dadd0c585f7a35
   network-teardown: 8c57ad5fbbef3a24
 consortium:fisco:ChainRecord:
-  fisco-record: 39ea5fac7a1eea62
+  fisco-record: b19a322be334d6fc
 consortium:fisco:ConsensusMembership:
-  fisco-membership: 4f3111341b310809
+  fisco-membership: 12feb95be87ade46
 consortium:fisco:GenesisRecord:
-  fisco-genesis: 57825c5b5ef93ce8
+  fisco-genesis: 28c67f437eb1f54b
 consortium:gate:Healthy:
-  fisco-healthy: 0516e1f85cf3945d
+  fisco-healthy: e156a7a3be3adb69
 consortium:gate:InSync:
   auditor0-in-sync: 28a8fa4e3fda2288
   auditor1-in-sync: 154b4bf88f89e040
@@ -34,31 +34,48 @@ consortium:gate:InSync:
   insurer0-in-sync: b213de37334e8656
   insurer1-in-sync: 0a77c04db41e3c6e
 consortium:gate:Preflight:
-  preflight: dd90ddcb94218219
+  preflight: dc92761bd9507ec8
 consortium:gate:Ready:
-  fisco-ready: d92cd7d40624f82c
+  fisco-ready: d476a4a5b1cf9ca5
+consortium:images:Build:
+  a1-build-fisco-bcos-air: bc74ef1f8d5fe273
+  a2-build-fisco-bcos-air: 30e2bc144d768b0f
+  b1-build-fisco-bcos-air: 095edb13d796b536
+  b2-build-fisco-bcos-air: 0a541a0b597adbc7
+  c1-build-fisco-bcos-air: 87e57847ed25f711
+  c2-build-fisco-bcos-air: 4a5dff5e9e208a38
+  d1-build-fisco-bcos-air: fb96d4a1ccc21ce2
+  d2-build-fisco-bcos-air: 41cc6dc779e4c452
 consortium:index:PublishedRevision:
   revision-publish: 6cce9760e2fb4bc5
 consortium:index:Revision:
   revision: e755ccbd3587cc54
 docker:index/container:Container:
-  fisco3-prod-auditor0: 94919fb1fdbf1240 spec 847d51d1cf14f418
-  fisco3-prod-auditor1: befaf32118b73c98 spec f25567b223f5761b
-  fisco3-prod-bank0: 9d974358a1a6fe32 spec 498f8b61f3009e82
-  fisco3-prod-bank1: 0731ed92e06013a3 spec 8710645c4d88828b
-  fisco3-prod-exchange0: a505f7a5ba460183 spec 20c0d4e7669a2a5b
-  fisco3-prod-exchange1: 9ec9b70193ea3594 spec 6e65b9ad6d779560
-  fisco3-prod-insurer0: 52272e097e25fbe1 spec c8e8df8289dab928
-  fisco3-prod-insurer1: f5affbfe517915f4 spec 9506f92524a7c918
+  fisco3-prod-auditor0: 2e417a6da3b4e34f spec cbdda06c6d636ff0
+  fisco3-prod-auditor1: f12dbf79fb1e5b64 spec c5717e81267971cc
+  fisco3-prod-bank0: 1b91bea2502ec945 spec 38aa927a7c6249c0
+  fisco3-prod-bank1: 179e31a8070f3631 spec 1eb5501563dc3da0
+  fisco3-prod-exchange0: 9c37626f965f715d spec 6842cf3ad4c68d23
+  fisco3-prod-exchange1: 1052dec69f5e0963 spec d4d53cb7c23f8fb6
+  fisco3-prod-insurer0: 98e13c3f832243f7 spec a9c6dcdded352455
+  fisco3-prod-insurer1: 7017fc37fd398142 spec e78887195a96b643
 docker:index/remoteImage:RemoteImage:
-  fiscobcos-2c188c1b-on-a1: e3231dc58bf93f5e
-  fiscobcos-2c188c1b-on-a2: e3231dc58bf93f5e
-  fiscobcos-2c188c1b-on-b1: e3231dc58bf93f5e
-  fiscobcos-2c188c1b-on-b2: e3231dc58bf93f5e
-  fiscobcos-2c188c1b-on-c1: e3231dc58bf93f5e
-  fiscobcos-2c188c1b-on-c2: e3231dc58bf93f5e
-  fiscobcos-2c188c1b-on-d1: e3231dc58bf93f5e
-  fiscobcos-2c188c1b-on-d2: e3231dc58bf93f5e
+  fisco-bcos-air-c9f58bb3-on-a1: 08e652b10279a3d0
+  fisco-bcos-air-c9f58bb3-on-a2: 08e652b10279a3d0
+  fisco-bcos-air-c9f58bb3-on-b1: 08e652b10279a3d0
+  fisco-bcos-air-c9f58bb3-on-b2: 08e652b10279a3d0
+  fisco-bcos-air-c9f58bb3-on-c1: 08e652b10279a3d0
+  fisco-bcos-air-c9f58bb3-on-c2: 08e652b10279a3d0
+  fisco-bcos-air-c9f58bb3-on-d1: 08e652b10279a3d0
+  fisco-bcos-air-c9f58bb3-on-d2: 08e652b10279a3d0
+  ubuntu-23233ab5-on-a1: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-a2: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-b1: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-b2: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-c1: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-c2: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-d1: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-d2: 44dfdb2821b6fccd
 docker:index/volume:Volume:
   fisco3-prod-auditor0-data: 0b42686cc506bae9
   fisco3-prod-auditor0-log: 4b901f90ba6938d9

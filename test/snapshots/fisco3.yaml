@@ -10,13 +10,13 @@ command:local:Command:
   node3-quorum-check: 9305372923e4fd02
   node4-quorum-check: 7030597b982b2900
 consortium:fisco:ChainRecord:
-  fisco-record: e63c5d98dd741cf7
+  fisco-record: a5a9a2ccda42f722
 consortium:fisco:ConsensusMembership:
-  fisco-membership: 3a275aca6c7213aa
+  fisco-membership: 25c354c0ca874d3c
 consortium:fisco:GenesisRecord:
-  fisco-genesis: 3b86e85ef72252eb
+  fisco-genesis: c80bd4da09404a89
 consortium:gate:Healthy:
-  fisco-healthy: 8a0e69f3e7ab9c20
+  fisco-healthy: 6e5d91f53eaf88a1
 consortium:gate:InSync:
   node0-in-sync: fa8da634627cd161
   node1-in-sync: 5b1a848db3530303
@@ -24,9 +24,9 @@ consortium:gate:InSync:
   node3-in-sync: 6e07636521251f1e
   node4-in-sync: 37a06bdc001449f7
 consortium:gate:Preflight:
-  preflight: a57e19c7d3eb34d3
+  preflight: 317bdfe0ffec2212
 consortium:gate:Ready:
-  fisco-ready: 404befa3ad8c4461
+  fisco-ready: 1b57783721eeb405
 consortium:gate:Registry:
   images-registry-ready: aa36f258cc226894
 consortium:images:Load:
@@ -38,11 +38,11 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 11aac864138ef5e8
 docker:index/container:Container:
-  fisco3-node0: c64cdabae9397570 spec 580afa31016125f6
-  fisco3-node1: 52f50c1542a29945 spec 41f20d5b40e53809
-  fisco3-node2: 7448b2433664a9ca spec 0ce5ea351666b57e
-  fisco3-node3: f9e52f1c0fbfac69 spec 082cc64d979cc0fa
-  fisco3-node4: 9e27f0b2f141616e spec 5d83c7614469a710
+  fisco3-node0: 3112fd5e59de0210 spec e72e6cfe3d387e0a
+  fisco3-node1: f963727c16d5869d spec 5fc3b03a0b8942e4
+  fisco3-node2: 47aeb990e00a2b3d spec aad6f62bba3cafc4
+  fisco3-node3: c62cfe68cc888820 spec 31885cf37e52cdd9
+  fisco3-node4: 32a4ea53fc39336a spec e256b92e04846790
   fisco3-registry: 6d5c2b651900bd52 spec f25544e9c593a1d2
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-air-ee026edd-on-a1: 4ae54f077c4a1cd3

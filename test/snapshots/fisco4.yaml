@@ -15,16 +15,16 @@ consortium:fisco:ConsensusMembership:
 consortium:fisco:GenesisRecord:
   fisco-genesis: 660261cd150f4d73
 consortium:gate:Healthy:
-  fisco-healthy: 340545c592e986de
+  fisco-healthy: c10e14809f4acaa2
 consortium:gate:InSync:
   node0-in-sync: 984fc22bc668efee
   node1-in-sync: 0e0209fb0775fcee
   node2-in-sync: 59cd0e6860a5fdb2
   node3-in-sync: 2cb116b079a72fa8
 consortium:gate:Preflight:
-  preflight: 380eb6d76a304119
+  preflight: 3767f6261d7c58fa
 consortium:gate:Ready:
-  fisco-ready: dd165c5bc846d9c3
+  fisco-ready: ce817db76fa5d310
 consortium:gate:Registry:
   images-registry-ready: f09e5971a8cb820a
 consortium:gate:Service:
@@ -39,10 +39,10 @@ consortium:index:Revision:
   revision: 7803f2a48386436d
 docker:index/container:Container:
   fisco4-fisco-console: 4697966c986621a5 spec 89d0b81baaa9ba1d
-  fisco4-node0: 228e7b3eac31f009 spec 2dfc430f554faf4c
-  fisco4-node1: 50499ab7f123dde1 spec ae2d75ac69f3d5b9
-  fisco4-node2: e9ed754392f7397c spec 09faf9be4b43e900
-  fisco4-node3: b0dd00f38ae41280 spec 430004fa30849459
+  fisco4-node0: 28cad4aa7d0eecc8 spec 1f05c4e845c2d53b
+  fisco4-node1: c6f06f7bd1a96f7b spec 1ec6c4b2b34d0fb2
+  fisco4-node2: a5680c398cb57a86 spec 9e9ca729d2891bf8
+  fisco4-node3: dae7339ab3637375 spec 2d0c17f1af1be5b6
   fisco4-registry: 8ca657a059284bd0 spec 66eeec16fdbbec8b
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-9f6b26a0-on-f1: cf75f76284a271f2

@@ -15,14 +15,14 @@ consortium:fisco:Contracts:
 consortium:fisco:GenesisRecord:
   fisco-genesis: 7921b84404a20f90
 consortium:gate:Healthy:
-  fisco-healthy: b1c52b90cea297e1
+  fisco-healthy: 32e49e1c2ef33dba
 consortium:gate:InSync:
   node0-in-sync: b30a21a2e4106bd0
   node1-in-sync: 7c732b1c7eff0fe7
 consortium:gate:Preflight:
-  preflight: 79e06ce479db1640
+  preflight: bb87e378fe1d14d9
 consortium:gate:Ready:
-  fisco-ready: 1dbe2ba502d83b57
+  fisco-ready: a16fe0b262f97555
 consortium:gate:Registry:
   images-registry-ready: a63d5f2af6cac05d
 consortium:gate:Service:
@@ -70,8 +70,8 @@ docker:index/container:Container:
   wefe-demo-alpha-welab-gateway: cd56732b2804ef4a spec 725c61807a7c0cf3
   wefe-demo-alpha-welab-iam: e828a38c36727aa4 spec 6a6b7b027095fb3d
   wefe-demo-fisco-console: f7e1acac50198e32 spec 650dd8fd23816f6f
-  wefe-demo-node0: f95bb4e556e064ff spec 3b4db9730a2feb10
-  wefe-demo-node1: 2248e1d6ab2a41f6 spec 1c57f309a72fb98b
+  wefe-demo-node0: f1fff828a91d7a58 spec abd1abe257b795e5
+  wefe-demo-node1: bffbb1b2c99bde86 spec faa819e6c6319620
   wefe-demo-registry: a81b4c38770b082e spec eea24d79bc772bc7
   wefe-demo-union-mongo: 282973d915434937 spec f7ff682b46975736
   wefe-demo-union-wefe-blockchain-data-sync: 87fbaf4d2c0c2481 spec c87900188c5e2dbf

@@ -17,7 +17,7 @@ services:
   bank0:
     container: fisco3-prod-bank0
     role: fisco-air-node
-    image: docker.io/fiscoorg/fiscobcos:v3.7.3
+    image: built from https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v3.16.4/fisco-bcos-linux-x86_64.tar.gz (not pinned)
     user: image default
     network: host
     restart: unless-stopped
@@ -51,7 +51,7 @@ services:
       /data/config.genesis: 0644 certificate:fisco/genesis
       /data/config.ini: 0644 sha256:df3227f6254ef9f5e5cbd546a198a2e20a858e23da06a335988ab7e15809591b
       /data/nodes.json: 0644 sha256:20457e086a71d5dcbe19252d245820e76513e25c424ce44d8be1bed29cc0d865
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

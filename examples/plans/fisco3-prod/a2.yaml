@@ -17,7 +17,7 @@ services:
   bank1:
     container: fisco3-prod-bank1
     role: fisco-air-node
-    image: docker.io/fiscoorg/fiscobcos:v3.7.3
+    image: built from https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v3.16.4/fisco-bcos-linux-x86_64.tar.gz (not pinned)
     user: image default
     network: host
     restart: unless-stopped
@@ -51,7 +51,7 @@ services:
       /data/config.genesis: 0644 certificate:fisco/genesis
       /data/config.ini: 0644 sha256:4b79528c6234c5a3cf65ca4267e02f93f96a293950db9251568ce10a266ff35f
       /data/nodes.json: 0644 sha256:dd74c545f6212ac74e71142a7be92053a5bfb06c4bdfd81445687b2226c473e8
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

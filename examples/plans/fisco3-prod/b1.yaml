@@ -17,7 +17,7 @@ services:
   insurer0:
     container: fisco3-prod-insurer0
     role: fisco-air-node
-    image: docker.io/fiscoorg/fiscobcos:v3.7.3
+    image: built from https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v3.16.4/fisco-bcos-linux-x86_64.tar.gz (not pinned)
     user: image default
     network: host
     restart: unless-stopped
@@ -51,7 +51,7 @@ services:
       /data/config.genesis: 0644 certificate:fisco/genesis
       /data/config.ini: 0644 sha256:13b1b2b4d8f01b6b614f53d58deb7f20a179baeb63405dea2e070ccad6e4cd8d
       /data/nodes.json: 0644 sha256:0b880f91aba48893889ee1940421297863c4478f0c3bf14ecf2bfc3dd041d0ae
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

@@ -17,7 +17,7 @@ services:
   exchange0:
     container: fisco3-prod-exchange0
     role: fisco-air-node
-    image: docker.io/fiscoorg/fiscobcos:v3.7.3
+    image: built from https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v3.16.4/fisco-bcos-linux-x86_64.tar.gz (not pinned)
     user: image default
     network: host
     restart: unless-stopped
@@ -51,7 +51,7 @@ services:
       /data/config.genesis: 0644 certificate:fisco/genesis
       /data/config.ini: 0644 sha256:e4a88e142ba7a16b3dc76d097a673ab7fece3d9eb94169f0b398619b15f5b8ef
       /data/nodes.json: 0644 sha256:814e675e76d2bbc72905fe0c09ddcd718e2f69a31557d89c6760a2557c05b186
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

@@ -17,7 +17,7 @@ services:
   auditor0:
     container: fisco3-prod-auditor0
     role: fisco-air-node
-    image: docker.io/fiscoorg/fiscobcos:v3.7.3
+    image: built from https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v3.16.4/fisco-bcos-linux-x86_64.tar.gz (not pinned)
     user: image default
     network: host
     restart: unless-stopped
@@ -51,7 +51,7 @@ services:
       /data/config.genesis: 0644 certificate:fisco/genesis
       /data/config.ini: 0644 sha256:eb0d5b47719a3727e2fb3ed6b63c9768351de7f8a1d6e3237e7a2579cfc5a20f
       /data/nodes.json: 0644 sha256:ac08ce34ba4f8123618661bef2425f7028ffb9ac740578a3ee88684d2523fee8
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

@@ -82,9 +82,9 @@ services:
       /data/conf/ssl.crt: 0644 certificate:fisco/tls/node0/certificate
       /data/conf/ssl.key: 0600 secret:fisco/tls/node0/key
       /data/config.genesis: 0644 certificate:fisco/genesis
-      /data/config.ini: 0644 sha256:891428c5e892e9b74bffe557f539d865cd68083327ffd62a9414b618a0f3f602
+      /data/config.ini: 0644 sha256:34ce7a287ac024589b28cfc328832b9ec1d16ff9184cc75ba8795da3f8a876d0
       /data/nodes.json: 0644 sha256:ac08ce34ba4f8123618661bef2425f7028ffb9ac740578a3ee88684d2523fee8
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

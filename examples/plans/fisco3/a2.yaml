@@ -49,9 +49,9 @@ services:
       /data/conf/ssl.crt: 0644 certificate:fisco/tls/node1/certificate
       /data/conf/ssl.key: 0600 secret:fisco/tls/node1/key
       /data/config.genesis: 0644 certificate:fisco/genesis
-      /data/config.ini: 0644 sha256:f154876870686d3c80b5b6b333bed2cb69261c67933e36eff58d913f6397cc71
+      /data/config.ini: 0644 sha256:654629ba3692e84560dc22f74f9b6df4aceaf967be255d87fc3885477297cdf7
       /data/nodes.json: 0644 sha256:57e0473a8b89ec4779b2e27d05d6f98433db64cebe517cd3c6eae1c47f1e1c43
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

@@ -49,9 +49,9 @@ services:
       /data/conf/ssl.crt: 0644 certificate:fisco/tls/node2/certificate
       /data/conf/ssl.key: 0600 secret:fisco/tls/node2/key
       /data/config.genesis: 0644 certificate:fisco/genesis
-      /data/config.ini: 0644 sha256:0aeec2cd2cf133dd5e839b6245515257e19bac12c8b05484ad14555843d4a8b4
+      /data/config.ini: 0644 sha256:f8e64944397cc2c2dbbfcdabfda5c93f783b6e235163222e2284be7cb4047c30
       /data/nodes.json: 0644 sha256:5d59d7f1dd483dc8163cf89e87eb62a80dd94a17177b5fd91b0a15c4c025dc63
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

@@ -49,9 +49,9 @@ services:
       /data/conf/ssl.crt: 0644 certificate:fisco/tls/node3/certificate
       /data/conf/ssl.key: 0600 secret:fisco/tls/node3/key
       /data/config.genesis: 0644 certificate:fisco/genesis
-      /data/config.ini: 0644 sha256:636d7b3f1ca011fb8943af0d4eb8e7d32d7d2643806003b845bd62835937f489
+      /data/config.ini: 0644 sha256:bd3a1305f81c96b5eb945d001021c6ebd5dac5c106a5034cda60880c6854c766
       /data/nodes.json: 0644 sha256:56aeb311477e3e4dbca363f51bc1546e0ce0db4b1b0f8d1bb6a40bc79f47317f
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco
@@ -92,9 +92,9 @@ services:
       /data/conf/ssl.crt: 0644 certificate:fisco/tls/node4/certificate
       /data/conf/ssl.key: 0600 secret:fisco/tls/node4/key
       /data/config.genesis: 0644 certificate:fisco/genesis
-      /data/config.ini: 0644 sha256:7c763ccb265fab450ba2fed0862172c3555cb1f4ab345c7a43c022e7ad15c827
+      /data/config.ini: 0644 sha256:8d61737d24b250215806c3782fb580c1014bed8c605b7552d04f086e4d328bd2
       /data/nodes.json: 0644 sha256:44c740ef520b2f1ff75f69eb93e616db93c6e9a16f8b3d9a3db00ef92387a6cf
-      /data/run.sh: 0755 sha256:cf3736be3e4fcedd4c595197eeab4723017b60c0001bb8886e5818cc2f42e58b
+      /data/run.sh: 0755 sha256:d6e77a0bf03faa89668a61a7aac7635ff824e5b11cdb09fbf1f29c7bbb6136ed
     gate:
       phase: fisco-node
       quorum: fisco

@@ -87,7 +87,7 @@ services:
       /data/conf/node.key: 0600 secret:fisco/node/node0/key
       /data/conf/node.nodeid: 0644 certificate:fisco/node0/id
       /data/config.ini: 0644 sha256:f81b2bd826cc2cdf1d44de63889e17ce43a620f6ae7ce8a9c04fc9ba22a91071
-      /data/run.sh: 0755 sha256:e7d13dbb3720040a185134d70ec454ef2a95e2b497611bec5bee3e744448c9c8
+      /data/run.sh: 0755 sha256:9370b6cfb7305da8455c00463736e27450381fc1134e35b336eafee3ff79bfab
     gate:
       phase: fisco-node
       quorum: fisco

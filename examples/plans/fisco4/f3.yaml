@@ -54,7 +54,7 @@ services:
       /data/conf/node.key: 0600 secret:fisco/node/node2/key
       /data/conf/node.nodeid: 0644 certificate:fisco/node2/id
       /data/config.ini: 0644 sha256:d761fb28cb37e68a1a359096204bebfa8da767f2d05968fc072c54d0086c328b
-      /data/run.sh: 0755 sha256:e7d13dbb3720040a185134d70ec454ef2a95e2b497611bec5bee3e744448c9c8
+      /data/run.sh: 0755 sha256:9370b6cfb7305da8455c00463736e27450381fc1134e35b336eafee3ff79bfab
     gate:
       phase: fisco-node
       quorum: fisco

@@ -54,7 +54,7 @@ services:
       /data/conf/node.key: 0600 secret:fisco/node/node3/key
       /data/conf/node.nodeid: 0644 certificate:fisco/node3/id
       /data/config.ini: 0644 sha256:6f5b217a255e9e6717007ce42a8a87863084edbcf5023c241765ae240bce26a0
-      /data/run.sh: 0755 sha256:e7d13dbb3720040a185134d70ec454ef2a95e2b497611bec5bee3e744448c9c8
+      /data/run.sh: 0755 sha256:9370b6cfb7305da8455c00463736e27450381fc1134e35b336eafee3ff79bfab
     gate:
       phase: fisco-node
       quorum: fisco

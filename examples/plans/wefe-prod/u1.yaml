@@ -53,7 +53,7 @@ services:
   node0:
     container: wefe-prod-node0
     role: fisco-node
-    image: docker.io/fiscoorg/fiscobcos:v2.9.1
+    image: built from https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v2.9.1/fisco-bcos.tar.gz (not pinned)
     user: image default
     network: host
     restart: unless-stopped
@@ -90,7 +90,7 @@ services:
       /data/conf/node.key: 0600 secret:fisco/node/node0/key
       /data/conf/node.nodeid: 0644 certificate:fisco/node0/id
       /data/config.ini: 0644 sha256:9003cdce6d55930fef64533977eb3ec652a05074b74c82ede5d0a6989f079f46
-      /data/run.sh: 0755 sha256:e7d13dbb3720040a185134d70ec454ef2a95e2b497611bec5bee3e744448c9c8
+      /data/run.sh: 0755 sha256:9370b6cfb7305da8455c00463736e27450381fc1134e35b336eafee3ff79bfab
     gate:
       phase: fisco-node
       quorum: fisco
