@@ -69,7 +69,7 @@ config:
       memory: 128GiB
       disk: 500GiB
 
-  # (*) Servers pull the published images of the nodes and the registry. Pin them by digest before the first pulumi up:
+  # (*) The nodes' release, their base image and the registry's image are downloaded. Pin them before the first pulumi up:
   #   npx consortium images pin --stack wefe-prod
   consortium:images:
     # Docker Hub. Replace it with your mirror, as host[:port][/path].

@@ -52,6 +52,7 @@ const otherReferences = {
   // So do the steps of FISCO BCOS, which runs only on servers.
   "src/actions/fisco/move.ts": 3,
   "src/actions/fisco/prepare.ts": 2,
+  "src/actions/fisco/system-config.ts": 1,
   // And the inputs of other actions that run only on servers.
   "components/fabric/data-directories.ts": 1,
   "components/monitoring/monitoring.ts": 1,

@@ -53,7 +53,9 @@ export async function generateGolden(file: string): Promise<Golden> {
 export async function prepareExample(file: string, archives: string) {
   const { stack, raw, directory } = readStackFile(join(project, file));
   const { settings } = loadStack(raw, { stack, directory });
-  const pulled = (settings ? pulledSources(settings) : []).map(({ name }) => name);
+  const pulled = (settings ? [...pulledSources(settings), ...releaseArchives(settings)] : []).map(
+    ({ name }) => name,
+  );
   for (const note of archived.filter((name) => !pulled.includes(name)))
     await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
   const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);

@@ -1,7 +1,6 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { UsageError } from "../../operations/errors.js";
 import { limits } from "../../runtime/limits.js";
 import { lastLines, tryRun } from "../../runtime/process.js";
 import { currentScope } from "../../runtime/scope.js";
@@ -12,7 +11,7 @@ import { type ReleaseArchive, releaseFileName } from "../../topology/images/buil
 /**
  * Downloads or reads a release archive, and verifies it if it is pinned.
  * @param project the directory to which a path is relative
- * @throws UsageError with the remedy
+ * @throws Error with the remedy
  */
 export async function readRelease(
   { key, location, sha256: pinned }: ReleaseArchive,
@@ -22,16 +21,16 @@ export async function readRelease(
     ? download(location)
     : readFile(resolve(project, location))
   ).catch((error: unknown) => {
-    throw new UsageError(
+    throw new Error(
       `${location} cannot be read: ${messageOf(error)}\nCheck the version and HTTPS_PROXY, or set another URL or a file as releaseArchive (docs/guides/images.md)`,
     );
   });
   if (content[0] !== 0x1f || content[1] !== 0x8b)
-    throw new UsageError(
+    throw new Error(
       `${location} is not a .tar.gz archive. Use the file of the release, without unpacking it`,
     );
   if (pinned !== undefined && sha256(content) !== pinned)
-    throw new UsageError(
+    throw new Error(
       `${location} has the SHA-256 ${sha256(content)}, but the lock file pins ${pinned} for ${key}.\n` +
         `Use the pinned file or, if you trust this one, run npx consortium images pin --update ${key.split(" ")[0]}`,
     );

@@ -94,7 +94,9 @@ export async function pinImages(stack: StackImages, sources: readonly ImageSourc
 export function pinReleases({ directory }: StackImages, archives: ReturnType<typeof releaseArchives>) {
   return Promise.all(
     archives.map(async (archive) => {
-      const content = await readRelease(archive, directory);
+      const content = await readRelease(archive, directory).catch((error: Error) =>
+        Promise.reject(new UsageError(error.message)),
+      );
       return { ...archive, content, sha256: sha256(content) };
     }),
   );
