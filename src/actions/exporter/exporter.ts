@@ -46,11 +46,12 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
 
   const services: Record<string, ExporterReport["services"][string]> = {};
   await Promise.all(
-    config.services.map((service) =>
-      repeat(async () => {
-        services[service.name] = await probe(service, config.server);
-      }),
-    ),
+    config.services.map((service) => {
+      const next = proberOf(service, config.server);
+      return repeat(async () => {
+        services[service.name] = await next();
+      });
+    }),
   );
   const report = async (): Promise<ExporterReport> => ({
     services,
@@ -108,6 +109,16 @@ const direct = {
   searchLog: async () => "",
   auxiliaryContainers: async () => [],
 } satisfies Partial<ServiceHandle> as unknown as ServiceHandle;
+
+/** Returns the function that probes a service at each interval. */
+export function proberOf(service: ProbedService, server: string) {
+  let { whileWaiting } = service;
+  return async () => {
+    const result = await probe(service, server);
+    if (result.passes) whileWaiting = undefined;
+    return whileWaiting ? probe({ ...service, checks: [whileWaiting] }, server) : result;
+  };
+}
 
 async function probe({ name, checks, member }: ProbedService, server: string) {
   const failures = await Promise.all(checks.map((check) => runReadyCheck(direct, check)));

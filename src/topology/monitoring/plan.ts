@@ -210,6 +210,12 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
       ? [{ kind: "http", ...health }]
       : service.ports.slice(0, quorum ? 0 : 1).map((port) => ({ kind: "tcp", ...at(port) }));
   const checks = planned.length > 0 ? planned : fallback;
+  const [first] = service.ports;
+  // On loopback, Docker's proxy accepts connections as long as the container runs.
+  if (first && ready.some(({ kind }) => kind === "manual-step")) {
+    const whileWaiting: ReadyCheck = { kind: "tcp", host: "127.0.0.1", port: first.port };
+    return { service: { name, checks, whileWaiting, ...(metrics && { metrics }) }, files: [] };
+  }
   if (!quorum)
     return checks.length > 0
       ? { service: { name, checks, ...(metrics && { metrics }) }, files: [] }

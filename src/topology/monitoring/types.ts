@@ -42,6 +42,8 @@ export interface ProbedService {
   readonly name: string;
   /** The service is up if these pass. A quorum member must also take part in its quorum. */
   readonly checks: readonly ReadyCheck[];
+  /** Until `checks` first pass, the service is also up if this passes, because it may wait for a manual step. */
+  readonly whileWaiting?: ReadyCheck;
   readonly member?: {
     readonly kind: string;
     readonly id?: number;

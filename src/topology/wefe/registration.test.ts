@@ -19,6 +19,15 @@ test.each([
   },
 );
 
+test("the exporter accepts a gateway that waits for its member", async () => {
+  const { plan } = await planOf(wefeStack({}, { monitoring: { server: "u1", externalPrometheus: true } }));
+  const files = plan.services.find(({ name }) => name === "exporter-m1")?.files ?? [];
+  const [config] = files.flatMap(({ source }) => (source.kind === "text" ? JSON.parse(source.text) : []));
+  expect(config.services.filter((one: object) => "whileWaiting" in one)).toMatchObject([
+    { name: "alpha-wefe-gateway", whileWaiting: { kind: "tcp", host: "127.0.0.1", port: 50051 } },
+  ]);
+});
+
 const failed = "ERROR c.w.w.u.s.l.RegisterNodeInfoListener : registerUnionNode to blockchain failed";
 const exception = "\n\ncom.welab.wefe.common.exception.StatusCodeWithException:";
 
