@@ -97,9 +97,7 @@ describe("the first up", () => {
     ]);
     // What the board does when a user initialises the member. The later tests expect no finding.
     const hex = (text: string) => `0x${Buffer.from(text).toString("hex")}`;
-    await sql(
-      `INSERT INTO wefe_board.global_config VALUES (2, NOW(), ${hex("member_info")}, ${hex("rsa_private_key")}, 0)`,
-    );
+    await sql(`UPDATE wefe_board.global_config SET value = 0 WHERE name = ${hex("rsa_private_key")}`);
   });
 
   test("starts the services in WeFe's documented order", async () => {

@@ -135,7 +135,7 @@ async function check(need: Dependency, properties: Properties): Promise<void> {
     case "membership":
       return withMysql(properties, async (query) => {
         const rows = await query(
-          "SELECT 1 FROM global_config WHERE `group` = 'member_info' AND `name` = 'rsa_private_key'",
+          "SELECT 1 FROM global_config WHERE `group` = 'member_info' AND `name` = 'rsa_private_key' AND `value` IS NOT NULL",
         );
         if (rows.length === 0) throw new Error("no key");
         await requirePage(new URL("service/alive", withSlash(value("wefe.union.base-url"))).href, '"code":0');
@@ -201,9 +201,10 @@ async function runStartupAction(
       if (rows.length > 0) return;
       const id = randomBytes(16).toString("hex");
       await query(
-        "INSERT INTO global_config (id, `group`, `name`, `value`) VALUES (?, 'member_info', 'member_id', ?)",
+        "INSERT INTO global_config (id, `group`, `name`, `value`) VALUES (?, 'member_info', 'member_id', ?), (?, 'member_info', 'rsa_private_key', NULL)",
         randomBytes(16).toString("hex"),
         id,
+        randomBytes(16).toString("hex"),
       );
       log("INFO", `member id ${id} created`);
     });
