@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { UploadText } from "../../src/actions/wefe/upload/specs.js";
 import { asHost } from "../../src/runtime/pod.js";
 import { actionCommand } from "../../src/state/applied.js";
+import { consoleProgram } from "../../src/topology/fisco/plan.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/contracts.js";
@@ -156,6 +157,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         spec: {
           server: asHost(target.server(console.server).forSteps),
           container: console.container,
+          program: consoleProgram(plan.networks.fisco?.groupId),
           contracts: unionContracts,
           version: contractVersion,
         },

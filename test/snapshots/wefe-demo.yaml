@@ -11,7 +11,7 @@ consortium:fisco:ChainRecord:
 consortium:fisco:ConsensusMembership:
   fisco-membership: 92af894ec1a013c6
 consortium:fisco:Contracts:
-  wefe-contracts: 3f2a427e52203566
+  wefe-contracts: 398d13561fc80822
 consortium:fisco:GenesisRecord:
   fisco-genesis: 7921b84404a20f90
 consortium:gate:Healthy:

@@ -20,7 +20,7 @@ consortium:fisco:ChainRecord:
 consortium:fisco:ConsensusMembership:
   fisco-membership: c467c823ac19deab
 consortium:fisco:Contracts:
-  wefe-contracts: 0d7db16f623fee1a
+  wefe-contracts: 1921248a4b074edb
 consortium:fisco:GenesisRecord:
   fisco-genesis: a742fcfe92dd59fe
 consortium:gate:Healthy:

@@ -6,10 +6,9 @@ const line = "-".repeat(93);
 const table = (...rows: (readonly [string, string])[]) =>
   [
     line,
-    "|                   version                   |                   address                   |",
-    ...rows.map(([version, at]) => `|                     ${version}                     | ${at}  |`),
-    line,
+    ...rows.map(([version, at]) => `* contract address: ${at}\n* contract version: ${version}\n${line}`),
   ].join("\n");
+const empty = `${line}\nEmpty set.\n${line}\n`;
 
 test.each([
   { output: table(["1.0", address("a")]), names: [{ version: "1.0", address: address("a") }] },
@@ -20,7 +19,7 @@ test.each([
       { version: "2.0", address: address("b") },
     ],
   },
-  { output: "The contract MemberContract does not exist.\n", names: [] },
+  { output: empty, names: [] },
   { output: "", names: [] },
 ])("the output of queryCNS is parsed as $names", ({ output, names }) => {
   expect(readNames(output)).toEqual(names);
@@ -31,14 +30,13 @@ function chain(registered: Record<string, string>, message = "contract address: 
   const requested: string[] = [];
   const console: ConsoleCommand = async (command, name = "", version = "") => {
     requested.push([command, name, version].join(" ").trim());
-    if (command === "getBlockNumber") return "\n37\n\n";
     if (command === "deployByCNS") {
       if (message.startsWith("contract address"))
         registered[name] = address(String(Object.keys(registered).length));
       return message;
     }
     const found = registered[name];
-    return found ? table(["1.0", found]) : "The contract does not exist.";
+    return found ? table(["1.0", found]) : empty;
   };
   return { asked: requested, console };
 }
@@ -53,8 +51,6 @@ test("missing contracts are deployed once, and existing ones are left unchanged"
   });
   expect(asked).toEqual([
     "queryCNS MemberContract",
-    "queryCNS DataSetContract",
-    "getBlockNumber",
     "queryCNS DataSetContract",
     "deployByCNS DataSetContract 1.0",
     "queryCNS DataSetContract",
@@ -82,7 +78,8 @@ const registered = table(["2.0", address("a")]);
 test.each([
   { what: "the chain is unreachable", answers: [lost, lost], refused: lost },
   { what: "the chain is unreachable without an error message", answers: ["", "null"], refused: "null" },
-  { what: "a node was briefly down", answers: [lost, "37", registered], refused: undefined },
+  { what: "the output has an unknown format", answers: ["| 2.0 |", "| 2.0 |"], refused: "| 2.0 |" },
+  { what: "a node was briefly down", answers: [lost, registered], refused: undefined },
 ])("nothing is deployed when a query fails because $what", async ({ answers, refused }) => {
   const left = [...answers];
   const console: ConsoleCommand = async (command) => {
@@ -92,7 +89,7 @@ test.each([
   const run = deployMissing({ contracts: ["MemberContract"], version: "1.0" }, console);
   if (refused === undefined)
     expect(await run).toEqual({ deployed: [], addresses: { MemberContract: address("a") } });
-  else await expect(run).rejects.toThrow(`The console cannot reach the chain: ${refused}`);
+  else await expect(run).rejects.toThrow(`The console printed: ${refused}`);
 });
 
 test.each([

@@ -11,6 +11,8 @@ export interface FiscoContractsSpec {
   readonly server: Host;
   /** The console's container. */
   readonly container: string;
+  /** The command line that runs one console command in the chain's group. */
+  readonly program: readonly string[];
   /** Names of contracts in the console's `contracts/solidity/`, in deployment order. */
   readonly contracts: readonly string[];
   /** Version under which a missing contract is registered. */
@@ -45,20 +47,12 @@ export async function deployMissing(
   console: ConsoleCommand,
 ): Promise<{ readonly deployed: readonly string[]; readonly addresses: Readonly<Record<string, string>> }> {
   const deployed: string[] = [];
-  let reached = false;
   const addresses: Record<string, string> = {};
   for (const contract of contracts) {
-    let found = readNames(await console("queryCNS", contract));
-    if (found.length === 0) {
-      // An unreachable chain also yields no table, so verify connectivity and then query the name
-      // again. Connectivity is verified only once, because each command starts a new console process.
-      if (!reached) await requireChain(contract, console);
-      reached = true;
-      found = readNames(await console("queryCNS", contract));
-    }
+    let found = await queryNames(contract, console);
     if (found.length === 0) {
       const output = await console("deployByCNS", contract, version);
-      found = readNames(await console("queryCNS", contract));
+      found = await queryNames(contract, console);
       if (found.length === 0)
         throw new Error(`contract ${contract} was not deployed: ${deploymentFailureReason(output)}`);
       logProgress(`${contract} ${version} deployed`);
@@ -70,20 +64,24 @@ export async function deployMissing(
   return { deployed, addresses };
 }
 
-/** Verifies that the console can reach the chain. @throws Error with the console's output */
-async function requireChain(contract: string, console: ConsoleCommand): Promise<void> {
-  const output = await console("getBlockNumber");
-  if (/^\s*\d+\s*$/m.test(output)) return;
+/** Returns a contract's versions. Retries once, in case a node was briefly down. @throws Error with the console's output */
+async function queryNames(contract: string, console: ConsoleCommand): Promise<NamedContract[]> {
+  let output = "";
+  for (const _attempt of [1, 2]) {
+    output = await console("queryCNS", contract);
+    const found = readNames(output);
+    if (found.length > 0 || /^Empty set\.$/m.test(output)) return found;
+  }
   throw new Error(
-    `contract ${contract}: cannot determine whether it exists, so nothing was deployed. The console cannot reach ` +
-      `the chain: ${lastLines(output)}\nRun npx consortium status to find the cause, then run pulumi up again.`,
+    `contract ${contract}: cannot determine whether it exists. The console printed: ${lastLines(output)}\n` +
+      "Run npx consortium status to find the cause, then run pulumi up again.",
   );
 }
 
-/** Parses the rows that `queryCNS` prints: `| version | address |`. Empty for an unregistered name. */
+/** Parses the output of `queryCNS` (console 2.9.2, PrecompiledImpl.java). The table in the console's manual is outdated. */
 export function readNames(output: string): NamedContract[] {
-  return [...output.matchAll(/^\s*\|\s*(\S+)\s*\|\s*(0x[0-9a-fA-F]{40})\s*\|\s*$/gm)].map(
-    ([, version = "", address = ""]) => ({ version, address }),
+  return [...output.matchAll(/^\* contract address: (0x[0-9a-fA-F]{40})\n\* contract version: (.*)$/gm)].map(
+    ([, address = "", version = ""]) => ({ version, address }),
   );
 }
 
@@ -100,10 +98,10 @@ function lastLines(text: string): string {
 
 async function runConsole(
   service: ServiceHandle,
-  { server, container }: FiscoContractsSpec,
+  { server, container, program }: FiscoContractsSpec,
   words: readonly string[],
 ) {
-  const result = await service.run(["./console.sh", ...words], { timeoutSeconds: scaled(300) });
+  const result = await service.run([...program, ...words], { timeoutSeconds: scaled(300) });
   return consoleOutput(`${server.name}: ${container}: ${words.join(" ")}`, result);
 }
 

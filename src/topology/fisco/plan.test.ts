@@ -65,6 +65,11 @@ describe("WeFe's default chain: 2 nodes on one server", () => {
     expect(others(plan)).toEqual(others(wefe));
   });
 
+  test("the console is checked in the chain's group", () => {
+    const { services } = planOf(settingsOf({ ...wefeChain, groupId: 7 }));
+    expect(services.at(-1)?.ready).toMatchObject([{ command: ["./console.sh", "7", "getBlockNumber"] }]);
+  });
+
   test("the console dials its agency's nodes", () => {
     expect(fileOf(wefe, "fisco-console", "/console/conf/config.toml")).toBe(`[cryptoMaterial]
 certPath = "conf"

@@ -161,6 +161,11 @@ const consoleDirectory = "/console";
 /** Keeps the container running and exits on SIGTERM. Without the trap, a shell running as PID 1 ignores SIGTERM. */
 const idleScript = 'trap "exit 0" TERM; while :; do sleep 3600 & wait $!; done';
 
+/** Returns the command line that runs one console command. Without an argument, the console uses group 1. */
+export function consoleProgram(groupId: FiscoPlan["groupId"] = 1): string[] {
+  return ["./console.sh", ...(groupId === 1 ? [] : [String(groupId)])];
+}
+
 /** Plans the console, which connects to its agency's nodes. Users run `./start.sh` in it. */
 function planConsole(
   context: FiscoContext,
@@ -201,7 +206,13 @@ function planConsole(
     limits: limitsOf(context, "fisco-console"),
     stopSeconds: 10,
     // The exit status is the same whether a command succeeds or fails, so the output is matched.
-    ready: [{ kind: "command", command: ["./console.sh", "getBlockNumber"], matches: "^\\d+$" }],
+    ready: [
+      {
+        kind: "command",
+        command: [...consoleProgram(context.fisco.groupId), "getBlockNumber"],
+        matches: "^\\d+$",
+      },
+    ],
     options: { entrypoint: ["/bin/sh", "-c", idleScript], workingDir: consoleDirectory },
   };
 }

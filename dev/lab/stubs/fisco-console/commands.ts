@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { Values } from "../fisco/abi.js";
 import { type ChannelClient, ReceiptTimeout } from "../fisco/channel-client.js";
-import { type CnsEntry, cnsAddress, encodeInsert, nameTaken } from "../fisco/cns.js";
+import { type CnsEntry, cnsAddress, encodeInsert } from "../fisco/cns.js";
 
 /** The context of a console command. */
 export interface ConsoleContext {
@@ -64,7 +64,7 @@ async function deploy(
   const text = readFileSync(file, "utf8");
   if (!new RegExp(`\\bcontract\\s+${name}\\b`).test(text)) return `${name}.sol has no contract ${name}\n`;
   if ((await client.names(name, version)).length > 0)
-    return failure(nameTaken, "The contract name and version already exist");
+    return `The version "${version}" of contract "${name}" already exists!\n`;
   const deployed = await client.send(
     { to: "", data: `0x${Buffer.from(text).toString("hex")}` },
     receiptSeconds,
@@ -91,20 +91,17 @@ function failure(code: number, message: string): string {
 async function query({ client }: ConsoleContext, [given, version]: readonly string[]): Promise<string> {
   if (given === undefined) return "Expected at least 1 argument: contractName\n";
   const entries = await client.names(given.replace(/\.sol$/, ""), version);
-  return entries.length === 0 ? "Empty set.\n" : table(entries);
+  return namesText(entries);
 }
 
 const rule = "-".repeat(93);
 
-/** Renders the upstream console's table: two centred columns of 45 characters. */
-export function table(entries: readonly Pick<CnsEntry, "version" | "address">[]): string {
-  const row = (...cells: readonly string[]) => `|${cells.map(centre).join("|")}|\n`;
-  return `${rule}\n${row("version", "address")}${entries.map((entry) => row(entry.version, entry.address)).join("")}${rule}\n`;
-}
-
-function centre(text: string): string {
-  const left = Math.floor((45 - text.length) / 2);
-  return `${" ".repeat(Math.max(left, 0))}${text}`.padEnd(45);
+/** Renders the output of `queryCNS`. */
+export function namesText(entries: readonly Pick<CnsEntry, "version" | "address">[]): string {
+  const rows = entries.map(
+    ({ address, version }) => `* contract address: ${address}\n* contract version: ${version}`,
+  );
+  return `${rule}\n${rows.join(`\n${rule}\n`) || "Empty set."}\n${rule}\n`;
 }
 
 function list(items: readonly string[]): string {

@@ -8,7 +8,7 @@ import { root } from "../../../../src/cli/checkout.js";
 import { tryRun } from "../../../../src/runtime/process.js";
 import { nodeBundle } from "../../../tools/bundle.js";
 import { type TestChain, writeChain } from "../testing/chain.js";
-import { table } from "./commands.js";
+import { namesText } from "./commands.js";
 import { consoleSettings } from "./settings.js";
 
 const toml = (peer: string) => `[cryptoMaterial]
@@ -40,11 +40,11 @@ test.each([
   expect(() => consoleSettings(toml("10.0.0.1:20200").replace(from, to))).toThrow(message);
 });
 
-test("queryCNS prints its table in the same format as the real console", () => {
-  expect(table([{ version: "1.0", address: "0xf485b9ccfffa668f4d7fac37c81c0cd63408188c" }])).toBe(
+test("queryCNS prints the same format as the real console", () => {
+  expect(namesText([{ version: "1.0", address: "0xf485b9ccfffa668f4d7fac37c81c0cd63408188c" }])).toBe(
     `---------------------------------------------------------------------------------------------
-|                   version                   |                   address                   |
-|                     1.0                     | 0xf485b9ccfffa668f4d7fac37c81c0cd63408188c  |
+* contract address: 0xf485b9ccfffa668f4d7fac37c81c0cd63408188c
+* contract version: 1.0
 ---------------------------------------------------------------------------------------------
 `,
   );
@@ -103,15 +103,15 @@ test("the console reads commands from standard input, deploys a contract to a tw
     /\[group:1\]> transaction hash: 0x[0-9a-f]{64}\ncontract address: 0x[0-9a-f]{40}\n\{\n {4}"code":1,/,
   );
   const address = /contract address: (0x[0-9a-f]{40})/.exec(response)?.[1];
-  const found = await runConsole(["once", "queryCNS", "HelloWorld"]);
-  expect(found.stdout).toContain(`| ${address}  |`);
+  const found = await runConsole(["once", "1", "queryCNS", "HelloWorld"]);
+  expect(found.stdout).toContain(`* contract address: ${address}`);
   const again = await runConsole(["once", "deployByCNS", "HelloWorld", "1.0"]);
-  expect(again.stdout).toContain('"code":-51200');
+  expect(again.stdout).toContain('The version "1.0" of contract "HelloWorld" already exists!');
   const sealers = await runConsole(["once", "getSealerList"]);
   expect(sealers.stdout).toContain(chain.nodes[0]?.id);
   const missing = await runConsole(["once", "deployByCNS", "Other", "1.0"]);
   expect(missing.stdout).toContain("There is no Other.sol in the directory of contracts/solidity");
-  expect((await runConsole(["once", "queryCNS", "Other"])).stdout).toBe("Empty set.\n");
+  expect((await runConsole(["once", "queryCNS", "Other"])).stdout).toContain("-\nEmpty set.\n-");
 }, 90_000);
 
 test("a node exits with 0 on SIGTERM and fails to restart after a genesis change", async () => {

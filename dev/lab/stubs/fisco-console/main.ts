@@ -9,13 +9,13 @@ import { consoleSettings } from "./settings.js";
 const receiptSeconds = Number(process.env.STUB_RECEIPT_SECONDS ?? "60");
 
 /**
- * Console stub. `interactive GROUP` reads commands until EOF; `once COMMAND …` runs one. It always exits with 0, even
- * without a node: upstream's exit status is unknown, so callers must not rely on it.
+ * Console stub. `interactive GROUP` reads commands until EOF; `once [GROUP] COMMAND …` runs one. It always exits with 0, even
+ * without a node, like the real console.
  */
 async function main([mode, ...args]: readonly string[]): Promise<void> {
   const folder = process.cwd();
-  const group = mode === "interactive" ? Number(args[0] ?? "1") : 1;
-  if (!Number.isInteger(group) || group < 1) throw new Error(`start.sh ${args[0]}: not a group`);
+  const group = mode === "interactive" || /^\d+$/.test(args[0] ?? "") ? Number(args.shift() ?? "1") : 1;
+  if (!Number.isInteger(group) || group < 1) throw new Error("the first argument is not a group");
   const location: ConsoleContext = { client: await connect(folder, group), folder, receiptSeconds };
   if (mode === "once") {
     process.stdout.write((await command(location, args.join(" "))) ?? "");
