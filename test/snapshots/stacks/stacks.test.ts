@@ -43,7 +43,12 @@ test.each(schemas)("$file references the schema $schema, which exists", ({ file,
 
 test.each([
   { file: "Pulumi.prod.yaml", hosts: undefined, services: 16, warnings: ["image-unpinned"] },
-  { file: "examples/Pulumi.fisco3-prod.yaml", hosts: undefined, services: 8, warnings: ["image-unpinned"] },
+  {
+    file: "examples/Pulumi.fisco3-prod.yaml",
+    hosts: undefined,
+    services: 8,
+    warnings: ["fisco-missing-fixes", "image-unpinned"],
+  },
   { file: "Pulumi.dev.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "examples/Pulumi.kafka.yaml", hosts: kafkaDemo, services: 17, warnings: [] },
   { file: "test/snapshots/stacks/lab13.yaml", hosts: thirteen, services: 17, warnings: [] },
