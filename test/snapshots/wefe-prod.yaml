@@ -24,16 +24,16 @@ consortium:fisco:Contracts:
 consortium:fisco:GenesisRecord:
   fisco-genesis: a742fcfe92dd59fe
 consortium:gate:Healthy:
-  fisco-healthy: 0ffee29dde3537bf
+  fisco-healthy: a81fd89dbdd44406
 consortium:gate:InSync:
   node0-in-sync: 2d3d2eeb47138b02
   node1-in-sync: 74fdaba35935abf3
   node2-in-sync: 7c896a405cc5924f
   node3-in-sync: a97a4771fc6377ab
 consortium:gate:Preflight:
-  preflight: 2effedc080b43354
+  preflight: b87eea860e60f642
 consortium:gate:Ready:
-  fisco-ready: 972c24bdbac436d5
+  fisco-ready: f5a87eb54d71c4b6
 consortium:gate:Registry:
   images-registry-ready: 9b8be2116a7a74be
 consortium:gate:Service:
@@ -83,6 +83,11 @@ consortium:gate:Service:
   union-wefe-manager-service-ready: 5d64d2ad7c42848d
   union-wefe-manager-website-ready: b290e4f52ad66fa4
   union-wefe-union-service-ready: 19295f8336090ba6
+consortium:images:Build:
+  f1-build-fisco-bcos: 69a87e1442240183
+  f2-build-fisco-bcos: 34383584b2440396
+  f3-build-fisco-bcos: 2f52f02d01cb7397
+  u1-build-fisco-bcos: 32c8a296722367cb
 consortium:images:Push:
   images-push: 6132384fd6303557
 consortium:index:PublishedRevision:
@@ -133,10 +138,10 @@ docker:index/container:Container:
   wefe-prod-gamma-wefe-gateway: f488b41cf47e3d37 spec 8e2b92ecca5600e9
   wefe-prod-gamma-welab-gateway: abeb88382b52406b spec cea73dbb2c8b4f01
   wefe-prod-gamma-welab-iam: d8e1465224a7bb8b spec e86308b7143c1577
-  wefe-prod-node0: 3c9dcaa8afa95082 spec 02fabc001eb49174
-  wefe-prod-node1: 50b023a2449cc9f0 spec 6c2bb3c53930a2f5
-  wefe-prod-node2: 6c78b84a9cb9c904 spec d0b1696fb637ca63
-  wefe-prod-node3: 73f534cd610525d5 spec 7a24949458297f76
+  wefe-prod-node0: eb60c9ff76e21905 spec 6ed4c3a1bfac8407
+  wefe-prod-node1: 67992b7dde82b297 spec 7c4d9983f9942e0d
+  wefe-prod-node2: 1e0d7c052d100c51 spec a94d48b5d7adca4b
+  wefe-prod-node3: 1ac69ac3c776dcbc spec 0d29a5377fd981c4
   wefe-prod-registry: 831d5fb33fbab94c spec cf9072a9cf8f8609
   wefe-prod-union-mongo: 6ec67a676c01b69d spec 6bc1967562ba3705
   wefe-prod-union-wefe-blockchain-data-sync: cfb83c79e4dff214 spec fb89badd5ea68a5d
@@ -152,11 +157,11 @@ docker:index/remoteImage:RemoteImage:
   clickhouse-stand-in-22.8-7cd88acb-on-m1: 91c33fd891793c19
   clickhouse-stand-in-22.8-7cd88acb-on-m2: 91c33fd891793c19
   clickhouse-stand-in-22.8-7cd88acb-on-m3: 91c33fd891793c19
+  fisco-bcos-b3add77a-on-f1: 8e04bd46c8b52b5a
+  fisco-bcos-b3add77a-on-f2: 8e04bd46c8b52b5a
+  fisco-bcos-b3add77a-on-f3: 8e04bd46c8b52b5a
+  fisco-bcos-b3add77a-on-u1: 8e04bd46c8b52b5a
   fisco-console-ccafed54-on-u1: 511b33d6b7606b0e
-  fiscobcos-d603528f-on-f1: 1941d9ffe0a3a04f
-  fiscobcos-d603528f-on-f2: 1941d9ffe0a3a04f
-  fiscobcos-d603528f-on-f3: 1941d9ffe0a3a04f
-  fiscobcos-d603528f-on-u1: 1941d9ffe0a3a04f
   mariadb-10.11-86cd5ef1-on-m1: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m2: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m3: b0062ebb2b651174
@@ -172,6 +177,10 @@ docker:index/remoteImage:RemoteImage:
   redis-7.0-e7c055dc-on-m2: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m3: 9f4a69f1cdb702d6
   registry-e3ef446c-on-u1: 4929ad0dde01a657
+  ubuntu-23233ab5-on-f1: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-f2: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-f3: 44dfdb2821b6fccd
+  ubuntu-23233ab5-on-u1: 44dfdb2821b6fccd
   wefe-blockchain-data-sync-stand-in-3.8.3-47094650-on-u1: 365b8e020ad01481
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m1: b7fbbd1a44ddd636
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m2: b7fbbd1a44ddd636
