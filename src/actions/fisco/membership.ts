@@ -12,7 +12,7 @@ import type { WaitingNode } from "../../topology/fisco/partners/admission.js";
 import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { nextChange, simulateChanges } from "../../topology/fisco/quorum/next-change.js";
 import { isAir } from "../../topology/fisco/release.js";
-import { type ChainIdentity, membershipCall } from "../../topology/fisco/transactions.js";
+import { type Call, type ChainIdentity, membershipCall } from "../../topology/fisco/transactions.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import { isBroken } from "../../topology/quorum/health.js";
 import type { Action } from "../action.js";
@@ -147,7 +147,7 @@ const partnerSyncMs = 30_000;
  */
 export async function applyMembership(
   spec: MembershipSpec,
-  { admin }: MembershipSecrets,
+  secrets: MembershipSecrets,
   runtime: Runtime,
 ): Promise<readonly WaitingNode[]> {
   const quorum = withLeaving(spec);
@@ -176,21 +176,40 @@ export async function applyMembership(
     const text = changeText(next.change);
     // Never repeat a change: a node that misreports the membership could otherwise obtain any number of signatures.
     if (applied.includes(text)) throw new Error(`"${text}" was committed, but the nodes do not report it`);
-    requireLease();
-    const key = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"));
-    const call = membershipCall(spec.chain, next.change);
-    const receipt = await submit(rpcOf(await runtime.to(sender), sender), spec.chain, call, key).catch(
-      (error: unknown) => {
-        throw new Error(
-          `"${text}" was sent to ${sender.name}: ${messageOf(error)}\nNext: run pulumi up again.`,
-        );
-      },
-    );
-    refuseFailure(`"${text}" (node ID ${next.change.id})`, receipt, spec.chain);
-    logProgress(`${text} (block ${receipt.block})`);
+    height = await applyChange(spec.chain, secrets, runtime, sender, {
+      text,
+      subject: `node ID ${next.change.id}`,
+      call: membershipCall(spec.chain, next.change),
+    });
     applied.push(text);
-    height = receipt.block;
   }
+}
+
+/**
+ * Sends one change as the admin account, and logs its `text`. Requires the lease.
+ * @returns the number of its block
+ * @throws Error unless the change was executed
+ */
+export async function applyChange(
+  chain: ChainIdentity,
+  { admin }: MembershipSecrets,
+  runtime: Runtime,
+  sender: GateMember,
+  { text, subject, call }: { readonly text: string; readonly subject?: string; readonly call: Call },
+): Promise<number> {
+  requireLease();
+  const key = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"));
+  const change = `"${text}"${subject ? ` (${subject})` : ""}`;
+  const receipt = await submit(rpcOf(await runtime.to(sender), sender), chain, call, key).catch(
+    (error: unknown) => {
+      throw new Error(
+        `${change} was sent to ${sender.name}: ${messageOf(error)}\nNext: run pulumi up again.`,
+      );
+    },
+  );
+  refuseFailure(change, receipt, chain);
+  logProgress(`${text} (block ${receipt.block})`);
+  return receipt.block;
 }
 
 /** Explanations of result codes (FISCO-BCOS bcos-executor, precompiled/common/Common.h). */

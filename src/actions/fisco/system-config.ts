@@ -5,9 +5,7 @@ import { asHost } from "../../runtime/pod.js";
 import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
 import { lastLines } from "../../runtime/process.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { logProgress } from "../../runtime/scope.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { chainKey } from "../../topology/fisco/keys.js";
 import { nodeProgram } from "../../topology/fisco/node.js";
 import {
   type Consensus,
@@ -26,12 +24,11 @@ import { isOlder, nodeDirectory } from "../../topology/fisco/release.js";
 import { systemConfigCall } from "../../topology/fisco/transactions.js";
 import type { Action } from "../action.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
-import { createUpLease, requireLease, withLease } from "../records/lease.js";
+import { createUpLease, withLease } from "../records/lease.js";
 import { acceptance, acceptedIn } from "../risks.js";
 import type { GateMember } from "../specs.js";
-import { type MembershipSecrets, type MembershipSpec, observeChain, refuseFailure } from "./membership.js";
+import { applyChange, type MembershipSecrets, type MembershipSpec, observeChain } from "./membership.js";
 import { rpcOf } from "./sealer.js";
-import { submit } from "./submit.js";
 
 /** The system settings that a stack manages. */
 export interface SystemConfigSpec extends MembershipSpec {
@@ -40,7 +37,7 @@ export interface SystemConfigSpec extends MembershipSpec {
 
 /** `fisco:SystemConfig`: sends one transaction for each setting that differs, and waits until the sealers report it. */
 export const fiscoSystemConfig: Action<SystemConfigSpec, MembershipSecrets> = {
-  run: (spec, { admin }) =>
+  run: (spec, secrets) =>
     ConnectionPool.during(async (connections) => {
       const runtime = createRuntime(connections);
       if ((await readChanges(spec, runtime)).changes.length === 0) return;
@@ -62,20 +59,12 @@ export const fiscoSystemConfig: Action<SystemConfigSpec, MembershipSecrets> = {
             );
             await requireSupport(spec, sender, to, connections);
           }
-          requireLease();
-          const account = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"));
-          const receipt = await submit(
-            rpcOf(await runtime.to(sender), sender),
-            spec.chain,
-            systemConfigCall(spec.chain, key, to),
-            account,
-          );
-          refuseFailure(`"${settingText(change)}"`, receipt, spec.chain);
+          const call = systemConfigCall(spec.chain, key, to);
+          await applyChange(spec.chain, secrets, runtime, sender, { text: settingText(change), call });
           await pollUntil(new Deadline(agreementSeconds), `${key} to be ${to}`, async () => {
             const left = (await readChanges(spec, runtime)).changes.find((one) => one.key === key);
             return left ? { observed: left.from } : { done: true };
           });
-          logProgress(`${settingText(change)} (block ${receipt.block})`);
         }
       });
     }),

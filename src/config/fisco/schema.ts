@@ -199,7 +199,7 @@ export const fisco = z.strictObject({
     .optional()
     .meta({
       description:
-        "3.x only: the chain's `compatibility_version`. Raising it enables the fixes of a newer release, and is irreversible. Default: unchanged; a new chain starts with its nodes' version, at most 3.16.4.",
+        "3.x only: the chain's `compatibility_version`. Raising it enables the fixes of a newer release, and is irreversible. Default: unchanged; a new chain starts with its nodes' version, at most 3.16.4. Nodes of 3.7.3 use at most 3.7.2.",
       examples: ["3.16.4"],
     }),
   releaseArchive: z

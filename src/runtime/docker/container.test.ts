@@ -59,6 +59,10 @@ test.each([
   { log: [...starts, ...panic], shows: [...starts.slice(-13), panic[0], ""] },
   { log: [...panic, ...starts], shows: [panic[0], ...starts.slice(-15)] },
   { log: starts, shows: starts.slice(-15) },
+  {
+    log: ["warning|10:00|[SYNC] inconsistent state root", ...Array(40).fill("info|10:01|heartbeat")],
+    shows: ["warning|10:00|[SYNC] inconsistent state root", ...Array(3).fill("info|10:01|heartbeat")],
+  },
 ])("a log excerpt shows why the process exited and omits stack traces", ({ log, shows }) => {
   expect(withoutStacks(`${log.join("\n")}\n`).split("\n")).toEqual(shows);
 });

@@ -13,6 +13,9 @@ type DockerApi = Pick<Connection, "connectUnix">;
 /** Number of log lines that a gate shows for a failing service. */
 const logLines = 15;
 
+/** Number of routine lines among them. A node can log hundreds after the line that explains its failure. */
+const routineLines = 3;
+
 /** Number of log lines to read for the excerpt. A Go panic ends with a long stack trace. */
 export const readLines = 400;
 
@@ -124,7 +127,7 @@ export async function lastLogLines(connection: Pick<Connection, "exec">, name: s
 
 /**
  * Returns the last lines of a log without Go stack traces. The last panic message is always included, even if the
- * restarted process has logged many lines since.
+ * restarted process has logged many lines since. Of the lines that start with a level below warning, only the last few are.
  */
 export function withoutStacks(log: string): string {
   const frame = /^\t\S+\.(go|s):\d+/;
@@ -133,7 +136,9 @@ export function withoutStacks(log: string): string {
   const lines = all.filter(
     (line, i) => !frame.test(line) && !frame.test(all[i + 1] ?? "") && !/^goroutine \d+ .*\[/.test(line),
   );
-  const last = lines.slice(-logLines);
+  const last = lines
+    .filter((line, i) => !/^(trace|debug|info)\|/.test(line) || i >= lines.length - routineLines)
+    .slice(-logLines);
   const end = lines.findLast((line) => /^(panic|fatal error): /.test(line));
   return [...(end === undefined || last.includes(end) ? [] : [end]), ...last].join("\n");
 }

@@ -104,6 +104,12 @@ test.each<{ version: string; differences: readonly Difference[] }>([
     version: "3.7.3",
     differences: [
       ...common,
+      [
+        "config.genesis version.compatibility_version",
+        "3.7.3",
+        "3.7.2",
+        "later releases cannot replay a chain that 3.7.3 ran with its own number",
+      ],
       ["config.genesis consensus.epoch_sealer_num", "4", undefined, rpbft],
       ["config.genesis consensus.epoch_block_num", "1000", undefined, rpbft],
     ],
@@ -118,11 +124,12 @@ test.each<{ version: string; differences: readonly Difference[] }>([
 
 // The script of 3.16.4 writes key_page_size=0 and executor.version=1, with which a node cannot continue an older ledger.
 test.each(["3.16.4", "3.17.1"])("%s keeps the storage layout and the executor of 3.7.3", (version) => {
-  expect(ownFiles(version, { compatibilityVersion: "3.7.3" })).toEqual(ownFiles("3.7.3"));
+  expect(ownFiles(version, { compatibilityVersion: "3.7.2" })).toEqual(ownFiles("3.7.3"));
 });
 
 test.each([
   ["3.2.2", undefined, "3.2.0"],
+  ["3.7.3", undefined, "3.7.2"],
   ["3.16.4", undefined, "3.16.4"],
   ["3.17.1", undefined, "3.16.4"],
   ["3.17.1", "3.17.1", "3.16.4"],

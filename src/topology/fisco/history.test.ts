@@ -70,7 +70,7 @@ describe.each<{
   {
     change: "an upgrade",
     nodes: initial,
-    more: { version: "3.7.3", compatibilityVersion: "3.7.3" },
+    more: { version: "3.7.3", compatibilityVersion: "3.7.2" },
     names: [],
   },
 ])("$change", ({ nodes, more, names, moving = [] }) => {

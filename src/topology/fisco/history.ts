@@ -15,7 +15,7 @@ import { free } from "./membership.js";
 import { networkFiles, sealerQuorum } from "./node.js";
 import { chainDigest } from "./partners/files.js";
 import { invitationOf, partnerNodes } from "./partners/plan.js";
-import { isAir, isOlder, newestTested, securityFixes } from "./release.js";
+import { highestCompatibility, isAir, isOlder, newestTested, securityFixes } from "./release.js";
 import type { FiscoNode, FiscoPlan, Invitation, NodeEndpoint, PartnerNode, Standing } from "./types.js";
 
 /** The nodes that a chain has ever had. Each update stores this record in the state before it changes a node. */
@@ -469,14 +469,14 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
     completedUpdate(state) &&
     isOlder(running, fisco.version) &&
     !fisco.invitation &&
-    fisco.systemConfig?.compatibility_version !== fisco.version
+    fisco.systemConfig?.compatibility_version !== highestCompatibility(fisco.version)
   )
     warnings.push({
       path: "fisco.compatibilityVersion",
       rule,
       severity: "warning",
       message: `the upgrade leaves those fixes of ${fisco.version} off that change how transactions are executed`,
-      remedy: "once the new version has run well, raise it; see docs/networks/fisco-3.md",
+      remedy: `once the new version has run well, set it to "${highestCompatibility(fisco.version)}"; see docs/networks/fisco-3.md`,
     });
   return [...findings.map((finding) => ({ ...finding, rule, severity })), ...warnings];
 }

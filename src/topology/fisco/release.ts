@@ -20,9 +20,24 @@ export const securityFixes = [
   { since: "3.17.1", defect: "a malformed signature can abort a node (#5588)" },
 ] as const;
 
-/** Returns the highest `compatibility_version` that a release is known to support (`MAX_VERSION` in its Protocol.h). */
+/** The releases that must not run a chain whose `compatibility_version` is their own number, with the highest safe value. */
+const lowerCompatibility: Readonly<Record<string, string>> = {
+  // `MAX_VERSION` in their Protocol.h.
+  "3.2.1": "3.2.0",
+  "3.2.2": "3.2.0",
+  // At 3.7.3, this release enables six `bugfix_*` flags that later ones enable only at 3.8.0 and 3.9.0 (Features.h). After
+  // an upgrade, a node that starts from block 0 would compute other state roots, and never catch up.
+  "3.7.3": "3.7.2",
+};
+
+/** Returns the highest `compatibility_version` that is known to be safe for a release. */
 export function knownCompatibility(version: string): string {
-  return isOlder(newestTested, version) ? newestTested : version.replace(/^3\.2\.[12]$/, "3.2.0");
+  return isOlder(newestTested, version) ? newestTested : (lowerCompatibility[version] ?? version);
+}
+
+/** Returns the highest `compatibility_version` that a stack may request. That of an untested release is checked on a node. */
+export function highestCompatibility(version: string): string {
+  return lowerCompatibility[version] ?? version;
 }
 
 /** Checks whether a chain runs FISCO BCOS 3.x Air, which differs from 2.9 in its files, keys, RPC and transactions. */

@@ -1,8 +1,10 @@
 import { readFile, rm, rmdir, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { parse } from "yaml";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { ignoringPartners } from "../../../dev/lab/partners/owner.js";
+import { withAccepted } from "../../../src/actions/risks.js";
 import { checkoutPath, root } from "../../../src/cli/checkout.js";
 import { loadPlan, resolveStack } from "../../../src/operations/stack/stack-ref.js";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
@@ -130,6 +132,19 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       await agency.consortium("restart", "node*", "--yes");
       await founder.consortium("restart", "node0", "node1", "--yes");
     },
+    async "the founder raises compatibility_version once the agency has confirmed its version"() {
+      const { partners, version } = Object(
+        parse(await readFile(founder.file, "utf8")).config["consortium:fisco"],
+      );
+      await testEnv.configurePermanently((config) =>
+        Object.assign(config["consortium:fisco"], { compatibilityVersion: version }),
+      );
+      await testEnv.configure((config) => Object.assign(config["consortium:fisco"], { partners }));
+      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), `${founder.name}:partner-version`);
+      const { text } = await withAccepted(founder.name, ["partner-version"], () => testEnv.up());
+      findings.expectOutput(text, `→ ${version} (IRREVERSIBLE) (block`);
+      await agency.consortium("verify", "--write");
+    },
     async "only its owner can replace a file"() {
       for (const [stack, copy] of [
         [founder, imported.request],
@@ -244,13 +259,18 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
 export const fiscoPartners: Scenario = {
   name: "fisco-partners",
   title:
-    "an agency with its own stack joins a FISCO BCOS chain, both owners restart nodes, the founder returns to disk snapshots, and the founder removes it",
+    "an agency with its own stack joins a FISCO BCOS chain, both owners restart nodes, the founder raises the compatibility version, returns to disk snapshots, and removes it",
   holds:
     "no call fails while a quorum runs, the chain does not fork, waiting fails no update, neither stack undoes the other's changes or stops a sealer that the quorum needs, and no owner has the other's keys",
-  starts: "network",
+  starts: "nothing",
   testEnv: "fisco",
   run: (stage) =>
     withSecondStack("faults-shop", "examples/Pulumi.fisco3.yaml", async (agency) => {
+      await stage.testEnv.reset();
+      await stage.testEnv.configurePermanently((config) =>
+        Object.assign(config["consortium:fisco"], { compatibilityVersion: "3.7.2" }),
+      );
+      await stage.testEnv.up();
       const { version } = (await stage.testEnv.chain()).plan;
       await agency.configure((config) => {
         config["consortium:inventory"] = relative(root, inventoryFile);

@@ -2,7 +2,11 @@ import { X509Certificate } from "node:crypto";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { splitAirImage } from "../../../dev/lab/images/fisco-bcos-air/variants.js";
+import { fiscoSystemConfig, type SystemConfigSpec } from "../../../src/actions/fisco/system-config.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
+import { appliedResources } from "../../../src/state/applied.js";
+import { resourcesOf, revealSecrets } from "../../../src/state/export.js";
+import { knownCompatibility } from "../../../src/topology/fisco/release.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { inspectNodeImage } from "../../e2e/support/node-image.js";
 import { connectToChain } from "../../support/load/fisco.js";
@@ -15,6 +19,8 @@ import { initialNodes, labNode, nodeVariant } from "./environment.js";
 import { chainEpisode, keepDown, maxGapSeconds } from "./episode.js";
 
 const allNodes = Object.keys(initialNodes);
+
+const initialCompatibility = async () => knownCompatibility((await labNode()).version);
 
 async function useVariant(variant: Parameters<typeof nodeVariant>[0]): Promise<Edit> {
   const archives = await nodeVariant(variant);
@@ -42,6 +48,47 @@ async function requireSettings(testEnv: TestEnvironment, expected: Readonly<Reco
       }
     }).finally(() => node.close());
 }
+
+/** Runs the action of the deployed system settings with other values, outside Pulumi. */
+async function applySettings(testEnv: TestEnvironment, values: SystemConfigSpec["values"]): Promise<void> {
+  const { stdout } = await testEnv.stack.pulumiUnlogged(
+    ...["stack", "export", "--show-secrets", "--stack", testEnv.stack.name],
+  );
+  const resources = resourcesOf(JSON.parse(stdout));
+  const [applied] = appliedResources<SystemConfigSpec>(resources, "fisco:SystemConfig");
+  if (!applied) throw new Error("the stack manages no system settings");
+  const admin = resources.find(({ urn }) => urn.endsWith("-admin"));
+  await fiscoSystemConfig.run(
+    { ...applied.spec, values },
+    { admin: Object(revealSecrets(admin?.outputs)).hex },
+  );
+}
+
+const settingDrifted = chainEpisode(
+  "a setting that was changed outside the stack is restored",
+  0,
+  async (stage) => {
+    const { testEnv, findings } = stage;
+    await applySettings(testEnv, { tx_count_limit: "77" });
+    const { stdout } = await testEnv.stack.tryConsortium("drift");
+    findings.expectOutput(stdout, "undo the change: pulumi up --refresh");
+    await testEnv.up("--refresh");
+    await requireSettings(testEnv, { tx_count_limit: "2000" });
+    await testEnv.stack.consortium("drift");
+  },
+);
+
+const raiseUnsupported = chainEpisode(
+  "a version that the nodes do not support is not sent",
+  0,
+  async (stage) => {
+    const { testEnv, findings } = stage;
+    const error = await applySettings(testEnv, { compatibility_version: "3.99.0" }).then(String, String);
+    findings.expectOutput(error, "a node does not start with 3.99.0");
+    findings.note(error.split("\n").join(" "));
+    await requireSettings(testEnv, { compatibility_version: await initialCompatibility() });
+  },
+);
 
 function upgradeTo(archive: string): Episode[] {
   async function upgrade({ findings }: ScenarioContext): Promise<Edit> {
@@ -71,7 +118,7 @@ function upgradeTo(archive: string): Episode[] {
     const { testEnv } = stage;
     await testEnv.configurePermanently(await upgrade(stage));
     await testEnv.up("--skip-preview=false");
-    await requireSettings(testEnv, { compatibility_version: (await labNode()).version });
+    await requireSettings(testEnv, { compatibility_version: await initialCompatibility() });
   });
   const downgraded = chainEpisode("a downgrade is refused", 0, async (stage) => {
     const { version } = await labNode();
@@ -92,7 +139,7 @@ function upgradeTo(archive: string): Episode[] {
       await testEnv.configure(raise);
       findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "compatibility_version was not raised");
       await testEnv.stack.consortium("start");
-      await requireSettings(testEnv, { compatibility_version: (await labNode()).version });
+      await requireSettings(testEnv, { compatibility_version: await initialCompatibility() });
     },
   };
   const raised = chainEpisode("compatibility_version is raised, and cannot be lowered", 0, async (stage) => {
@@ -100,7 +147,7 @@ function upgradeTo(archive: string): Episode[] {
     await testEnv.configurePermanently(raise);
     findings.expectOutput((await testEnv.up("--skip-preview=false")).text, "IRREVERSIBLE");
     await requireSettings(testEnv, { compatibility_version: (await testEnv.chain()).plan.version });
-    const { version: compatibilityVersion } = await labNode();
+    const compatibilityVersion = await initialCompatibility();
     await failAndRevert(
       stage,
       (config) => Object.assign(config["consortium:fisco"], { compatibilityVersion }),
@@ -162,6 +209,8 @@ export const fiscoUpgraded: Scenario = episodeScenario(
         }
       },
     ),
+    settingDrifted,
+    raiseUnsupported,
     ...(newer ? upgradeTo(newer) : []),
   ],
 );

@@ -2,9 +2,9 @@ import type { Path } from "../../../config/findings.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
 import {
+  highestCompatibility,
   isAir,
   isOlder,
-  knownCompatibility,
   newestTested,
   securityFixes,
   supportedVersions,
@@ -171,12 +171,14 @@ export const releaseSettings: Rule<FiscoStack> = {
     absent(["fisco", "systemConfig", foreign], fisco.systemConfig?.[foreign]);
     if (air) {
       const { version, compatibilityVersion: desired } = fisco;
-      const highest = isOlder(newestTested, version) ? version : knownCompatibility(version);
+      const highest = highestCompatibility(version);
       if (desired && (isOlder(highest, desired) || isOlder(desired, "3.2.0")))
         reject(
           ["fisco", "compatibilityVersion"],
           desired,
-          `nodes of version ${version} cannot use it`,
+          desired === version
+            ? `on ${version}, this value would stop current or later nodes from executing the chain's blocks`
+            : `nodes of version ${version} cannot use it`,
           `3.2.0 to ${highest}`,
           "correct it, or raise fisco.version",
         );
