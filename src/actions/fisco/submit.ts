@@ -24,9 +24,10 @@ export async function submit(
   const { height } = await node.state();
   const nonce = BigInt(`0x${randomBytes(16).toString("hex")}`);
   const { data, hash } = signTransaction(chain, { ...call, nonce, blockLimit: height + validBlocks }, key);
-  // Without a response, the transaction may still have reached the node.
+  // Without a response, the transaction may still have reached the node. 3.16.4 broadcasts a transaction before it adds it to
+  // its pool, and can then refuse even the first attempt as a duplicate.
   await node.send(data).catch((error: unknown) => {
-    if (error instanceof RpcError) throw error;
+    if (error instanceof RpcError && !error.isDuplicate) throw error;
   });
   return pollUntil(new Deadline(commitSeconds), `the receipt of transaction ${hash}`, () =>
     node.receipt(hash).then((done) => (done ? { done } : { observed: "not committed" }), failedAttempt),

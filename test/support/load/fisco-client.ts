@@ -23,8 +23,6 @@ const maxPending = 20;
 const [outcomeMs, settleMs] = [180_000, 30_000];
 /** The Java SDK's validity of a transaction, in blocks. */
 const validBlocks = 500;
-/** NonceCheckFail, AlreadyInTxPool and TxAlreadyInChain: the node has an earlier attempt. */
-const duplicate = [10_000, 10_004, 10_005];
 
 const acknowledgement = z.object({ blockNumber: z.int(), status: z.int() });
 
@@ -106,8 +104,7 @@ export class FiscoClient implements Application {
             return receipt;
           },
           async (error: unknown) => {
-            const receipt =
-              error instanceof RpcError && duplicate.includes(error.code) && (await node.receipt(hash));
+            const receipt = error instanceof RpcError && error.isDuplicate && (await node.receipt(hash));
             if (!receipt) throw error;
             return receipt;
           },

@@ -13,6 +13,11 @@ export class RpcError extends Error {
     super(`${method}: ${message} (${code})`);
     this.code = code;
   }
+
+  /** True for NonceCheckFail, AlreadyInTxPool and TxAlreadyInChain: the node already has the transaction. */
+  get isDuplicate(): boolean {
+    return [10_000, 10_004, 10_005].includes(this.code);
+  }
 }
 
 /** The outcome of a committed transaction. */
