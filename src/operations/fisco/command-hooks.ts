@@ -111,8 +111,11 @@ export const fiscoCommandHooks: CommandHooks = {
         failedQueries: [{ what: "the chain", reason: "no node responds" }],
         skippedChecks: [],
       };
-    const resource = resourcesOf(state).find((one) => nameIn(one.urn) === applied.name);
-    const unprotect = resource?.protect ? `pulumi state unprotect '${resource.urn}' && ` : "";
+    const undo = (name: string | undefined) => {
+      const resource = resourcesOf(state).find((one) => nameIn(one.urn) === name);
+      const unprotect = resource?.protect ? `pulumi state unprotect '${resource.urn}' && ` : "";
+      return `, or undo the change: ${unprotect}pulumi up --replace '${resource?.urn}'`;
+    };
     const waiting = waitingNodes(resourcesOf(state));
     const drift = nodes
       .filter(({ name }) => !waiting.includes(name))
@@ -122,7 +125,7 @@ export const fiscoCommandHooks: CommandHooks = {
         name: node.name,
         expected: standingText(node),
         found: standingText(standingOf(newest, node.id)),
-        remedy: `set this role in the stack file, or undo the change: ${unprotect}pulumi up --replace '${resource?.urn}'`,
+        remedy: `set this role in the stack file${undo(applied.name)}`,
       }));
     const [system] = appliedResources<SystemConfigSpec>(resourcesOf(state), "fisco:SystemConfig");
     const failedQueries: FailedQuery[] = [];
@@ -137,7 +140,7 @@ export const fiscoCommandHooks: CommandHooks = {
       name,
       expected: system?.spec.values[name] ?? "",
       found,
-      remedy: `set this value in the stack file${name === compatibilityKey ? "" : ", or undo the change: pulumi up --refresh"}`,
+      remedy: `set this value in the stack file${name === compatibilityKey ? "" : undo(system?.name)}`,
     }));
     return {
       drift: [...drift.filter(({ expected, found }) => expected !== found), ...settings],

@@ -71,8 +71,9 @@ const settingDrifted = chainEpisode(
     const { testEnv, findings } = stage;
     await applySettings(testEnv, { tx_count_limit: "77" });
     const { stdout } = await testEnv.stack.tryConsortium("drift");
-    findings.expectOutput(stdout, "undo the change: pulumi up --refresh");
-    await testEnv.up("--refresh");
+    const [, urn = ""] = /undo the change: pulumi up --replace '(.+)'/.exec(stdout) ?? [];
+    findings.expect(urn !== "", `drift has no remedy: ${stdout}`);
+    await testEnv.up("--replace", urn);
     await requireSettings(testEnv, { tx_count_limit: "2000" });
     await testEnv.stack.consortium("drift");
   },
