@@ -44,7 +44,7 @@ async function status(): Promise<StatusReport & { readonly chain?: ChainHealth }
 }
 
 /** Sets node0's entry. Keeping its ledger in its own directory also tests the commands on such a volume. */
-function configure(node0: object = {}, settings: object = { compatibilityVersion: "3.2.0" }): Promise<void> {
+function configure(node0: object = {}, settings: object = { compatibilityVersion: "3.7.2" }): Promise<void> {
   return stack.configure(({ "consortium:fisco": fisco }) => {
     Object.assign(fisco, { version, releaseArchive }, settings);
     Object.assign(fisco.agencies.bank?.nodes ?? {}, {
@@ -154,12 +154,13 @@ test("an update of another node and of the system settings does not undo that re
   await onHost("a1", "mkdir /mnt/disk2/ledgers");
   const { text } = await stack.up();
   expect(text).toContain("tx_count_limit: 1000 → 2000 (block");
-  expect(text).toContain(`compatibility_version: 3.2.0 → ${version} (IRREVERSIBLE) (block`);
+  expect(text).toContain(`compatibility_version: 3.7.2 → ${version} (IRREVERSIBLE) (block`);
   expect(await roles()).toEqual(["sealer", "sealer", "sealer", "sealer", "free"]);
   const { drift } = JSON.parse((await stack.tryConsortium("drift")).stdout) as DriftReport;
   const removed = drift.filter(({ kind }) => kind === "membership" || kind === "setting");
   expect(removed).toMatchObject([{ name: "node4", expected: "observer", found: "free" }]);
   await stack.up("--replace", /--replace '(.+)'/.exec(removed[0]?.remedy ?? "")?.[1] ?? "");
+  expect(await removeObserver("another account"), "permission control after the raise").not.toBe(0);
   expect((await roles()).at(-1)).toBe("observer");
 });
 

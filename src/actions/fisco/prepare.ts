@@ -117,7 +117,7 @@ async function requireVersion(
   if (found === version) return;
   throw new Error(
     `images: on ${server.name}, the image fisco-bcos-air ${found ? `contains FISCO BCOS ${found}` : `cannot run ${nodeBinary} -v (${printed.trim().split("\n").at(-1)})`}, but fisco.version is ${version}. No node was changed.\n` +
-      `Next: use an image of version ${version}, then run pulumi up again.`,
+      `Next: use an image or a release archive of version ${version}, then run pulumi up again. After you replace an archive, first run npx consortium images pin --update fisco-bcos-air`,
   );
 }
 

@@ -288,6 +288,24 @@ test("an upgrade warns that the compatibility version stays", () => {
   ]);
 });
 
+test.each([
+  { genesis: "3.2.0", to: "3.16.4", found: ['error: set it to "3.2.7"'] },
+  { genesis: "3.2.7", to: "3.3.0", found: ['error: set it to "3.2.7"'] },
+  { genesis: "3.2.0", to: undefined, found: ['warning: set it to "3.2.7"'] },
+  { genesis: "3.2.0", to: "3.2.7", found: [] },
+  { genesis: "3.2.0", to: "3.16.4", permissionControl: false, found: [] },
+  { genesis: "3.7.3", to: "3.16.4", found: [] },
+])("an upgrade from $genesis with a raise to $to keeps permission control: $found", (one) => {
+  const { genesis: version, to: compatibilityVersion, permissionControl = true } = one;
+  const genesis = { permissionControl };
+  const { fisco, done } = update([], initial, { version, genesis });
+  const state = [...done, storedAction("fisco:GenesisRecord", { genesisSettings: genesisRecordOf(fisco) })];
+  const { errors } = update(state, initial, { version: "3.16.4", genesis, compatibilityVersion });
+  expect(errors.map(({ severity, remedy = "" }) => `${severity}: ${/set it to ".+"/.exec(remedy)}`)).toEqual(
+    one.found,
+  );
+});
+
 test("outside the trial tier, 3.2.0 is refused only for a new chain", () => {
   const check = (state: readonly StoredResource[]) =>
     unsupportedChanges({ ...created.plan, tier: "economy" }, created.fisco, state);

@@ -68,22 +68,36 @@ export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
   holds:
-    "an update must not create a chain of 3.2.0 to 3.2.6 outside the trial tier, downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, move more than one node or a node that is not deployed, or move or delete a member of another owner's chain",
+    "an update must not create a chain of 3.2.0 to 3.2.6 outside the trial tier, downgrade the nodes, raise `compatibilityVersion` beyond 3.2.7 on a chain that was created with 3.2 and has permission control, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, move more than one node or a node that is not deployed, or move or delete a member of another owner's chain",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
 type State = readonly StoredResource[];
 
+function storedGenesis(state: State): FiscoGenesisSettings | undefined {
+  type Spec = { readonly genesisSettings: FiscoGenesisSettings };
+  return appliedResources<Spec>(state, "fisco:GenesisRecord")[0]?.spec.genesisSettings;
+}
+
+/**
+ * Returns the highest `compatibility_version` of a deployed chain. Only a block 0 of 3.3.0 or later stores
+ * `auth_check_status`. From that version on, 3.16.4 reads a missing value as "off" (LedgerMethods.cpp), and it cannot be set before.
+ */
+function compatibilityLimit({ version, genesis }: FiscoPlan, state: State): string {
+  const highest = highestCompatibility(version);
+  const created = storedGenesis(state)?.version ?? highest;
+  return genesis.permissionControl && isOlder(created, "3.3.0") && isOlder("3.2.7", highest)
+    ? "3.2.7"
+    : highest;
+}
+
 /** Returns the record in a state. If the first update failed before the record, the chain has the nodes of its genesis block. */
 function storedRecord(state: State): ChainRecord | undefined {
   const [record] = appliedResources<ChainRecord>(state, "fisco:ChainRecord");
   if (record) return record.spec;
-  const [genesis] = appliedResources<{ readonly genesisSettings: FiscoGenesisSettings }>(
-    state,
-    "fisco:GenesisRecord",
-  );
+  const genesis = storedGenesis(state);
   if (!genesis) return undefined;
-  const { version, nodes } = genesis.spec.genesisSettings;
+  const { version, nodes } = genesis;
   const recorded = Object.entries(nodes).map(([name, { agency, server, weight = 1 }]) => [
     name,
     { agency, server, joined: 0, changed: 0, role: weight > 0 ? "sealer" : "free", weight },
@@ -366,6 +380,16 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
       allowed: `${running} or later`,
       remedy: `restore version ${running} and its image`,
     });
+  const [limit, desired] = [compatibilityLimit(fisco, state), fisco.systemConfig?.compatibility_version];
+  if (desired && isOlder(limit, desired))
+    findings.push({
+      path: "fisco.compatibilityVersion",
+      message:
+        "on a chain that was created with 3.2, this value disables permission control, so any account could remove the sealers",
+      found: desired,
+      allowed: `up to ${limit}`,
+      remedy: `set it to "${limit}"; a higher value requires a new chain`,
+    });
   const misplaced = completedUpdate(state) && phaseOutOfOrder(fisco.caRotation, appliedRotation(state));
   if (misplaced) findings.push({ path: "fisco.caRotation", ...misplaced, ...phaseValues(fisco.caRotation) });
   for (const { name, agency } of fisco.nodes) {
@@ -469,14 +493,14 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
     completedUpdate(state) &&
     isOlder(running, fisco.version) &&
     !fisco.invitation &&
-    fisco.systemConfig?.compatibility_version !== highestCompatibility(fisco.version)
+    isOlder(desired ?? storedGenesis(state)?.version ?? running, limit)
   )
     warnings.push({
       path: "fisco.compatibilityVersion",
       rule,
       severity: "warning",
       message: `the upgrade leaves those fixes of ${fisco.version} off that change how transactions are executed`,
-      remedy: `once the new version has run well, set it to "${highestCompatibility(fisco.version)}"; see docs/networks/fisco-3.md`,
+      remedy: `once the new version has run well, set it to "${limit}"; see docs/networks/fisco-3.md`,
     });
   return [...findings.map((finding) => ({ ...finding, rule, severity })), ...warnings];
 }

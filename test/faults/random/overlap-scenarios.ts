@@ -222,7 +222,7 @@ const onFisco: Scenario = {
       ],
     };
     await testEnv.reset();
-    await set({ compatibilityVersion: "3.2.0" });
+    await set({ compatibilityVersion: "3.7.2" });
     await testEnv.up();
     await withBackups(stage, async () => {
       await underLoad("overlap-fisco", stage, (load) =>
