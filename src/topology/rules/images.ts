@@ -115,7 +115,7 @@ export const imageUnpinned: Rule<LoadedSettings> = {
     const { file = "the lock file", images } = stack.imageLock ?? {};
     const stale = unpinned.some(({ name }) => images?.has(name));
     const effect =
-      stack.tier === "trial" ? "so servers pull whatever their tags name" : "so pulumi up refuses the stack";
+      stack.tier === "trial" ? "so their content is not verified" : "so pulumi up refuses the stack";
     return at(["images"], {
       message: `${stale ? `images have changed since they were pinned in ${file}` : "images are not pinned by digest"}, ${effect}`,
       found: unpinned

@@ -95,7 +95,10 @@ const reservedKeys: readonly (readonly [RegExp, string])[] = [
     /^executor\.(?!enable_dag|vm_cache_size)|^consensus\.(consensus_|block_tx|leader_|epoch_)/,
     "all nodes must agree on it; see genesis and systemConfig",
   ],
-  [/^log\.(?!flush|format|enable_rate_collector)/, "the stack reads and deletes the log files; use logs"],
+  [
+    /^log\.(?!flush|format|enable_rate_collector)/,
+    "the stack reads and deletes the log files; use fisco.logs",
+  ],
 ];
 
 export const nodeConfigKeys: Rule<FiscoStack> = {
@@ -110,10 +113,10 @@ export const nodeConfigKeys: Rule<FiscoStack> = {
         const [, reason] = reservedKeys.find(([pattern]) => pattern.test(key)) ?? [];
         if (!reason && openSections.includes(key.split(".")[0] ?? "")) return [];
         return at([...path, "nodeConfig", key], {
-          message: reason ? `the key is reserved: ${reason}` : "the section cannot be set",
+          message: reason ? `the key is reserved: ${reason}` : "the section is unknown or reserved",
           found: key,
           allowed: `other keys of ${openSections.join(", ")}`,
-          remedy: "remove it",
+          remedy: reason ? "remove it" : "correct the section, or remove the key",
         });
       }),
     );
@@ -180,7 +183,7 @@ export const releaseSettings: Rule<FiscoStack> = {
             ? `on ${version}, this value would stop current or later nodes from executing the chain's blocks`
             : `nodes of version ${version} cannot use it`,
           `3.2.0 to ${highest}`,
-          "correct it, or raise fisco.version",
+          `set it to "${highest}", or remove it; see docs/networks/fisco-3.md`,
         );
       for (const [path, gas = Infinity] of [
         [["genesis", "gasLimit"], fisco.genesis.gasLimit],
