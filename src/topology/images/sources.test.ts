@@ -119,7 +119,7 @@ test.each([
 });
 
 test.each([
-  { tier: "trial", entry: {}, message: "images are not pinned by digest, so servers pull", blocks: [] },
+  { tier: "trial", entry: {}, message: "by digest, so their content is not verified", blocks: [] },
   { tier: "economy", entry: {}, message: "so pulumi up refuses the stack", blocks: ["error"] },
   {
     tier: "production",
