@@ -46,6 +46,15 @@ export interface NetworkComponent extends pulumi.Resource {
   deployTo(target: DeploymentTarget, around: NetworkInputs): DeployedNetwork;
 }
 
+/** What a network's constructor knows about the update. */
+export interface UpdateInputs {
+  /** The resources in the Pulumi state before this run. */
+  readonly previous: readonly StoredResource[];
+  readonly secrets: SecretEnv;
+  /** Ends the update before the preflight. */
+  readonly refusal?: Error | undefined;
+}
+
 /** The components of a network type. */
 export interface NetworkComponents {
   readonly key: NetworkKey;
@@ -53,12 +62,7 @@ export interface NetworkComponents {
    * Creates the network's component. Returns undefined if the stack has no network of this type.
    * @param parent the common parent of all networks, if any
    */
-  create(
-    plan: Plan,
-    parent: pulumi.Resource | undefined,
-    previous: readonly StoredResource[],
-    secrets: SecretEnv,
-  ): NetworkComponent | undefined;
+  create(plan: Plan, parent: pulumi.Resource | undefined, update: UpdateInputs): NetworkComponent | undefined;
   /**
    * If set, the stack's shared resources are children of this type's component and use its key as their name prefix.
    * The parent and the prefix are both part of those resources' URNs.

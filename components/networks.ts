@@ -43,9 +43,9 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
  * @param parent the common parent of all resources; by default, the root stack resource
  */
 export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
-  const { plan, secrets, previous } = stack;
+  const { plan, secrets, previous, refusal } = stack;
   const networks = kinds.flatMap((kind) => {
-    const network = kind.create(plan, parent, previous, stack.secretEnv ?? new Map());
+    const network = kind.create(plan, parent, { previous, refusal, secrets: stack.secretEnv ?? new Map() });
     return network ? [{ ...kind, network }] : [];
   });
   const holder = networks.find(({ ownsSharedResources }) => ownsSharedResources);
@@ -64,7 +64,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
           format.urn.apply(() => id),
         )
         .apply((known) => {
-          if (stack.refusal) throw stack.refusal;
+          if (refusal) throw refusal;
           return known;
         }),
     revision: (network, checked) => {

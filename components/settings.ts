@@ -92,9 +92,10 @@ export function hideSecretEnv(
     found.set(secretEnvName(path), value);
     return secretPlaceholder;
   }
-  // Rules reject the placeholder. A decrypted proxy command or build argument would reach the state in plain text.
+  // Rules reject the placeholder. A decrypted command or build argument would reach the state in plain text.
   if (written === secretPlaceholder && (path.at(-1) === "proxyCommand" || path.at(-2) === "args"))
     return written;
+  if (path.at(-2) === "signer" && [written].flat().includes(secretPlaceholder)) return written;
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [

@@ -1,6 +1,7 @@
 import { createRequire } from "node:module";
 import { dirname, join, relative, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { checkSigners } from "../src/actions/networks.js";
 import { planUpdate } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
 import type { Finding } from "../src/config/findings.js";
@@ -154,10 +155,11 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const reconciled = checkChanges(settings, plan, previous, new Date());
     throwOnErrors(stack, reconciled.findings);
     warn(reconciled.findings);
+    const signerFailure = await requireSigners(reconciled.plan, previous);
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
-      refusal,
+      refusal: signerFailure ?? refusal,
       settings: comparableSettings(written, shown),
       secrets,
       images,
@@ -175,6 +177,18 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     if (error instanceof StatusError) throw runError(error.message);
     throw error instanceof ConfigurationError ? new SettingsError(error) : error;
   }
+}
+
+/**
+ * Checks the external signers, except in a preview.
+ * @returns the error, if it must wait for revocations that do not need the failed signers
+ * @throws ConfigurationError
+ */
+async function requireSigners(plan: Plan, previous: readonly StoredResource[]): Promise<Error | undefined> {
+  if (pulumi.runtime.isDryRun()) return undefined;
+  const { findings, hasRevocations } = await checkSigners(plan, previous);
+  if (!hasRevocations) throwOnErrors(plan.stack, findings);
+  return findings.length > 0 ? runError(new ConfigurationError(plan.stack, findings).message) : undefined;
 }
 
 /** Logs findings as warnings. */

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { loadStack } from "../src/config/load.js";
-import { enroll } from "../src/topology/fabric/pki/certificate.js";
+import { enroll, signWithKey } from "../src/topology/fabric/pki/certificate.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
@@ -38,7 +38,10 @@ const identity = "Eve@org1.example.com";
 const ca = await testCa();
 const original = await ca.issue(identity);
 const publicKey = openssl("pkey -in own.key -pubout");
-const enrolled = enroll(original.certificate, { attributes: { role: "auditor" }, publicKey }, ca.key);
+const enrolled = signWithKey(
+  enroll(original.certificate, { attributes: { role: "auditor" }, publicKey }),
+  ca.key,
+);
 const revocation = { identity, key: summarize(enrolled).key, date: "2026-01-02T03:04:05Z", serials: [] };
 
 function check(users: readonly object[]) {
@@ -60,7 +63,9 @@ test("a copy has the attributes and the user's key, keeps the subject and validi
     validTo,
     serialNumber: expect.not.stringContaining(serialNumber),
   });
-  expect(enroll(original.certificate, { attributes: { role: "auditor" }, publicKey }, ca.key)).toBe(enrolled);
+  expect(
+    signWithKey(enroll(original.certificate, { attributes: { role: "auditor" }, publicKey }), ca.key),
+  ).toBe(enrolled);
 });
 
 test.each([

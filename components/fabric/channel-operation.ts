@@ -58,5 +58,5 @@ export function channelOperations(channel: string, parent: pulumi.Resource): Cha
 export function adminOf(pki: OrganizationPki) {
   const admin = pki.people.get("Admin");
   if (!admin) throw new Error("a managed organisation must have an admin");
-  return { adminCert: admin.certificatePem, adminKey: admin.keyPem };
+  return { adminCert: admin.certificate, adminKey: admin.key };
 }

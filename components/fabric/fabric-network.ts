@@ -17,17 +17,17 @@ import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
 import { type CaDatabase, issuedIn, type RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import { retiredCertificates } from "../../src/topology/fabric/pki/rotation.js";
+import { signerKeys } from "../../src/topology/fabric/pki/signer-keys.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import { heldMembers } from "../journal.js";
-import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
+import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../network-type.js";
 import { withoutDependency } from "../outputs.js";
-import { onlyAfter } from "../revision.js";
+import { onlyAfter, onlyAfterAll } from "../revision.js";
 import { failRun } from "../run-error.js";
-import type { SecretEnv } from "../service/material.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
@@ -41,6 +41,7 @@ import { migrations, removeSystemChannel } from "./migration.js";
 import { Organization, peerRollout } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
+import type { SignerContext } from "./pki/signer-issuer.js";
 import { FabricRecords } from "./records.js";
 import { caDatabase, publishCrls, publishCrlsBeforePreflight } from "./revocations.js";
 
@@ -64,7 +65,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   constructor(
     name: string,
     plan: PlanWithFabric,
-    { previous, secrets }: { readonly previous: readonly StoredResource[]; readonly secrets: SecretEnv },
+    { previous, secrets, refusal }: UpdateInputs,
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
@@ -74,7 +75,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const issued = issuedIn(previous);
     const retired = retiredCertificates(plan.networks.fabric, issued);
     this.#consenterKeys = planConsenterKeys(plan, previous, retired);
+    const signing: SignerContext = { previous, renews: !refusal, steps: [] };
     const keys = {
+      signing,
       keys: issued.keys,
       tlsKeys: issued.tlsKeys,
       retired: retired.map(({ key }) => key),
@@ -94,7 +97,15 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         organization.name,
         new Organization(
           organization.name,
-          { plan, organization, keep, secrets, previous, ...keys },
+          {
+            plan,
+            organization,
+            keep,
+            secrets,
+            previous,
+            ...keys,
+            signerKeys: signerKeys(plan.networks.fabric, organization, issued),
+          },
           { parent: this },
         ),
       ]),
@@ -103,6 +114,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     this.#caDatabase = caDatabase({ ...issued, retired }, identities, plan.networks.fabric, {
       parent: this,
       protect: keep,
+      // Every change waits for this record, so a signer that fails has changed nothing.
+      dependsOn: onlyAfterAll(signing.steps),
     });
     this.#messaging = messagingPki(plan, keep, this);
     this.#genesis = new GenesisState(

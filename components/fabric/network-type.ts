@@ -5,9 +5,7 @@ import { FabricNetwork } from "./fabric-network.js";
 /** Hyperledger Fabric. */
 export const fabricComponents: NetworkComponents = {
   key: "fabric",
-  create: (plan, parent, previous, secrets) =>
-    hasFabric(plan)
-      ? new FabricNetwork("fabric", plan, { previous, secrets }, parent && { parent })
-      : undefined,
+  create: (plan, parent, update) =>
+    hasFabric(plan) ? new FabricNetwork("fabric", plan, update, parent && { parent }) : undefined,
   ownsSharedResources: true,
 };

@@ -30,7 +30,10 @@ import {
 import type { FabricRecords } from "./records.js";
 
 export interface OrganizationArgs
-  extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned" | "proposing" | "postponed"> {
+  extends Pick<
+    OrganizationPkiArgs,
+    "tlsKeys" | "retired" | "pinned" | "proposing" | "postponed" | "signerKeys" | "signing"
+  > {
   readonly plan: PlanWithFabric;
   readonly organization: PlannedOrganization;
   readonly previous: readonly StoredResource[];
@@ -92,6 +95,9 @@ export class Organization extends pulumi.ComponentResource {
         ),
         pinned: args.pinned,
         proposing: args.proposing,
+        signer: organization.signer,
+        signerKeys: args.signerKeys,
+        signing: args.signing,
       },
       this,
     );

@@ -145,11 +145,4 @@ function endpointsOf(plan: Plan): Record<string, string> {
   );
 }
 
-function userIdentities(pki: OrganizationPki) {
-  return Object.fromEntries(
-    [...pki.people].map(([name, { certificatePem, keyPem }]) => [
-      name,
-      { certificate: certificatePem, key: keyPem },
-    ]),
-  );
-}
+const userIdentities = ({ people }: OrganizationPki) => Object.fromEntries(people);

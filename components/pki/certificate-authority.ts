@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
+import { defined } from "../outputs.js";
 import { runError } from "../run-error.js";
 import { trackedKey } from "../summary.js";
 
@@ -20,6 +21,27 @@ export interface CertificateAuthorityArgs {
   readonly lifetime: Lifetime;
   /** The certificate, its issuers and the secret key of an intermediate CA. Default: a self-signed CA is created. */
   readonly given?: { readonly chain: readonly string[]; readonly key: pulumi.Input<string> } | undefined;
+  /** Set if the key is outside the state. `given.key` is then unused. */
+  readonly external?: ExternalIssuer | undefined;
+}
+
+/** A certificate, PEM, and its expiry date. */
+export type Certificate = Pick<KeyPair, "certificatePem" | "notAfter">;
+
+/** The subject and extensions of a certificate. */
+export type Subject = Omit<LeafArgs, "disposable" | "generation" | "suffix">;
+
+/** Creates the certificates of a CA whose key is outside the state. Each call registers a resource with this name. */
+export interface ExternalIssuer {
+  /** Returns the CA's public key, PEM. */
+  publicKey(resource: string, opts: pulumi.CustomResourceOptions): pulumi.Output<string>;
+  /** Without `issuer`, the certificate is self-signed and never changes. */
+  certify(
+    resource: string,
+    request: Subject &
+      Lifetime & { readonly publicKey: pulumi.Output<string>; readonly issuer?: pulumi.Output<string> },
+    opts: pulumi.CustomResourceOptions,
+  ): Certificate;
 }
 
 /** A certificate and its key. */
@@ -50,7 +72,7 @@ export interface LeafArgs {
   readonly suffix?: string;
 }
 
-/** A CA managed by the stack. Its key is stored in the encrypted state and never sent to a server. */
+/** A CA managed by the stack. Its key is in the encrypted state or in a signer, and is never sent to a server. */
 export class CertificateAuthority extends pulumi.ComponentResource {
   /** The CA certificate (PEM). */
   readonly certificatePem: pulumi.Output<string>;
@@ -58,7 +80,9 @@ export class CertificateAuthority extends pulumi.ComponentResource {
   readonly chainPem: pulumi.Output<string>;
   readonly rootPem: pulumi.Output<string>;
   readonly notAfter: pulumi.Output<string>;
-  readonly #keyPem: pulumi.Output<string>;
+  /** The secret key (PEM), unless a signer has it. */
+  readonly keyPem: pulumi.Output<string> | undefined;
+  readonly #external: ExternalIssuer | undefined;
   readonly #protect: boolean;
   readonly #lifetime: Lifetime;
   /** When the chain of an intermediate CA expires. Otherwise, Infinity. */
@@ -70,11 +94,14 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     this.#expiryMs = Math.min(...(args.given?.chain ?? []).map((pem) => Date.parse(summarize(pem).notAfter)));
     // An expired CA must not replace the certificates that it issued in time.
     this.#lifetime = this.#expiryMs < Date.now() ? { ...args.lifetime, renewBeforeHours: 0 } : args.lifetime;
-    const { keyPem, chain, notAfter } = args.given
-      ? givenCa(args.commonName, args.given)
-      : selfSignedCa(name, args, this);
+    const { keyPem, chain, notAfter } = args.external
+      ? externalCa(name, args, args.external, this)
+      : args.given
+        ? givenCa(args.commonName, args.given)
+        : selfSignedCa(name, args, this);
     const [certificate = "", ...issuers] = chain;
-    this.#keyPem = keyPem;
+    this.keyPem = keyPem;
+    this.#external = args.external;
     this.certificatePem = pulumi.output(certificate);
     this.chainPem = issuers.length > 0 ? pulumi.concat(...chain) : this.certificatePem;
     this.rootPem = pulumi.output(issuers.at(-1) ?? certificate);
@@ -87,27 +114,35 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     new tls.PrivateKey(resource, p256, trackedKey(resource, { parent: this, protect: false }));
   }
 
-  /**
-   * Calls `signer` with the CA's certificate and key (PEM), and returns the signed document as a non-secret output.
-   * @param original a document that `signer` also receives
-   */
-  sign(
-    signer: (ca: { readonly certificate: string; readonly key: string }, original: string) => string,
-    original: pulumi.Input<string> = "",
-  ): pulumi.Output<string> {
-    const inputs = pulumi.all([this.certificatePem, this.#keyPem, original]);
-    return pulumi.unsecret(inputs.apply(([certificate, key, known]) => signer({ certificate, key }, known)));
-  }
-
   /** Issues a certificate. Renewal reuses the key, so that no channel needs an update. */
   issue(name: string, args: LeafArgs): KeyPair {
-    const { generation = 1, suffix = "" } = args;
-    const resource = generation === 1 ? `${name}-key` : `${name}-key-${generation}`;
+    const resource = keyResource(name, args.generation);
     const key = new tls.PrivateKey(
       resource,
       p256,
       trackedKey(resource, { parent: this, protect: this.#protect && !args.disposable }),
     );
+    const certificate = this.keyPem
+      ? this.#signLocally(name, args, key, this.keyPem)
+      : this.certify(name, args, key.publicKeyPem);
+    return { ...certificate, keyPem: key.privateKeyPem, keyPkcs8Pem: key.privateKeyPemPkcs8 };
+  }
+
+  /** Issues a certificate for a public key (PEM). @throws Error unless the CA is external */
+  certify(name: string, args: LeafArgs, publicKey: pulumi.Output<string>): Certificate {
+    const { suffix = "", generation: _generation, disposable: _disposable, ...subject } = args;
+    const request = { ...subject, ...this.#lifetime, publicKey, issuer: this.certificatePem };
+    const issuer = defined(this.#external, `a signer for ${name}`);
+    return this.#rejectLate(args, issuer.certify(`${name}-cert${suffix}`, request, { parent: this }));
+  }
+
+  #signLocally(
+    name: string,
+    args: LeafArgs,
+    key: tls.PrivateKey,
+    caPrivateKeyPem: pulumi.Output<string>,
+  ): Certificate {
+    const { suffix = "" } = args;
     const request = new tls.CertRequest(
       `${name}-request${suffix}`,
       {
@@ -127,34 +162,38 @@ export class CertificateAuthority extends pulumi.ComponentResource {
       {
         certRequestPem: request.certRequestPem,
         caCertPem: this.certificatePem,
-        caPrivateKeyPem: this.#keyPem,
+        caPrivateKeyPem,
         allowedUses: args.profile,
         validityPeriodHours: this.#lifetime.durationHours,
         earlyRenewalHours: this.#lifetime.renewBeforeHours,
       },
       { parent: this },
     );
-    const pem = Number.isInteger(this.#lifetime.durationHours)
+    const certificatePem = Number.isInteger(this.#lifetime.durationHours)
       ? certificate.certPem
       : rejectZeroValidity(certificate);
-    const rejectLate = (known: string) => {
+    return this.#rejectLate(args, { certificatePem, notAfter: certificate.validityEndTime });
+  }
+
+  #rejectLate({ commonName }: LeafArgs, certificate: Certificate): Certificate {
+    if (this.#expiryMs >= Date.now()) return certificate;
+    const certificatePem = certificate.certificatePem.apply((known) => {
       if (Date.parse(summarize(known).notBefore) < this.#expiryMs) return known;
       throw runError(
-        `${args.commonName} cannot get a valid certificate, because its CA has expired. No node was changed`,
+        `${commonName} cannot get a valid certificate, because its CA has expired. No node was changed`,
       );
-    };
-    return {
-      certificatePem: this.#expiryMs < Date.now() ? pem.apply(rejectLate) : pem,
-      keyPem: key.privateKeyPem,
-      keyPkcs8Pem: key.privateKeyPemPkcs8,
-      notAfter: certificate.validityEndTime,
-    };
+    });
+    return { ...certificate, certificatePem };
   }
 }
 
+/** Returns the resource name of a leaf certificate's key. */
+export const keyResource = (name: string, generation = 1) =>
+  generation === 1 ? `${name}-key` : `${name}-key-${generation}`;
+
 /** The key of a CA, and its certificate followed by any issuers. */
 interface CaMaterial {
-  readonly keyPem: pulumi.Output<string>;
+  readonly keyPem?: pulumi.Output<string>;
   readonly chain: readonly pulumi.Input<string>[];
   readonly notAfter: pulumi.Output<string>;
 }
@@ -169,13 +208,33 @@ function selfSignedCa(name: string, args: CertificateAuthorityArgs, parent: pulu
       subject: { commonName: args.commonName, organization: args.organization },
       isCaCertificate: true,
       setSubjectKeyId: true,
-      allowedUses: ["digital_signature", "key_encipherment", "cert_signing", "crl_signing"],
+      allowedUses: caProfile,
       validityPeriodHours: caHours,
       earlyRenewalHours: 0,
     },
     options,
   );
   return { keyPem: key.privateKeyPem, chain: [certificate.certPem], notAfter: certificate.validityEndTime };
+}
+
+function externalCa(
+  name: string,
+  { commonName, organization, protect, given }: CertificateAuthorityArgs,
+  issuer: ExternalIssuer,
+  parent: pulumi.Resource,
+): CaMaterial {
+  const publicKey = issuer.publicKey(`${name}-key`, { parent, protect });
+  if (given) return givenChain(given.chain);
+  const request = {
+    commonName,
+    organization,
+    publicKey,
+    profile: caProfile,
+    durationHours: caHours,
+    renewBeforeHours: 0,
+  };
+  const { certificatePem, notAfter } = issuer.certify(`${name}-cert`, request, { parent, protect });
+  return { chain: [certificatePem], notAfter };
 }
 
 function givenCa(
@@ -192,8 +251,12 @@ function givenCa(
       `the key of ${commonName} is not the unencrypted PEM key of its certificate; set the entry's key again`,
     );
   });
+  return { keyPem, ...givenChain(chain) };
+}
+
+function givenChain(chain: readonly string[]): CaMaterial {
   const [notAfter = ""] = chain.map((pem) => summarize(pem).notAfter).sort();
-  return { keyPem, chain, notAfter: pulumi.output(notAfter) };
+  return { chain, notAfter: pulumi.output(notAfter) };
 }
 
 /** Fails if the official TLS provider rounded a certificate's validity down to zero hours. */
@@ -211,6 +274,8 @@ function rejectZeroValidity({
 
 /** Validity of a CA's certificate: 15 years, as in Fabric CA. */
 const caHours = 131_400;
+
+const caProfile = ["digital_signature", "key_encipherment", "cert_signing", "crl_signing"];
 
 /**
  * Key usages by certificate type. Identities have no extended key usage, because Fabric's MSP uses Go's default

@@ -228,7 +228,7 @@ async function writeAdmin(folder: string, stack: LabStack, plan: Plan): Promise<
     };
     for (const [name, content] of Object.entries(files)) {
       await mkdir(join(folder, mspId, name, ".."), { recursive: true });
-      await writeFile(join(folder, mspId, name), content, { mode: 0o600 });
+      await writeFile(join(folder, mspId, name), String(content), { mode: 0o600 });
     }
   }
   const at = (node: { readonly address: string; readonly port: number } | undefined) => {

@@ -1,3 +1,5 @@
+import type { Finding } from "../config/findings.js";
+import type { StoredResource } from "../state/stored-resource.js";
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
@@ -5,6 +7,14 @@ import type { Actions } from "./action.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";
+
+/** The result of checking a stack's external signers. */
+export interface SignerCheck {
+  /** One error for each signer that failed. */
+  readonly findings: readonly Finding[];
+  /** Whether there may be revocations that can be published without these signers. */
+  readonly hasRevocations: boolean;
+}
 
 /** The actions and checks of a network type. */
 export interface NetworkActions {
@@ -19,6 +29,8 @@ export interface NetworkActions {
   checkStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Like {@link checkStart}, but it may change servers, so it does not run in a dry run. */
   prepareStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
+  /** Checks that the external signers can sign what an update of this state needs. Undefined if there are none. */
+  checkSigners?(plan: Plan, state: readonly StoredResource[]): Promise<SignerCheck | undefined>;
   /** Default readiness checks by role, for services outside a quorum that have no checks in the plan. */
   readonly checks?: Readonly<Record<string, (service: PlannedService) => readonly ReadyCheck[]>>;
 }

@@ -1,9 +1,10 @@
+import type { StoredResource } from "../state/stored-resource.js";
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
 import { fabricActions } from "./fabric/index.js";
 import { fiscoActions } from "./fisco/index.js";
-import type { NetworkActions } from "./network-type.js";
+import type { NetworkActions, SignerCheck } from "./network-type.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";
@@ -43,4 +44,13 @@ export async function prepareStart(
   recorded: HeightsByService = {},
 ): Promise<void> {
   for (const kind of kinds) await kind.prepareStart?.(plan, services, recorded);
+}
+
+/** Runs {@link NetworkActions.checkSigners} of every network type. */
+export async function checkSigners(plan: Plan, state: readonly StoredResource[]): Promise<SignerCheck> {
+  const all = await Promise.all(kinds.map((kind) => kind.checkSigners?.(plan, state)));
+  return {
+    findings: all.flatMap((one) => one?.findings ?? []),
+    hasRevocations: all.some((one) => one?.hasRevocations),
+  };
 }

@@ -11,15 +11,10 @@ import { readRecordScript } from "../actions/records/server-record.js";
 import type { StackInput } from "../config/schema.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import { journalWith, storedCommand } from "../state/testing.js";
-import {
-  channelRoot,
-  configSignature,
-  configUpdate,
-  genesisBlock,
-  signedUpdate,
-} from "../topology/fabric/blocks/index.js";
+import { channelRoot, configUpdate, genesisBlock, signedUpdate } from "../topology/fabric/blocks/index.js";
 import { bundleText, invitationText } from "../topology/fabric/blocks/testing/bundles.js";
 import { organization, origin, raftChannel } from "../topology/fabric/blocks/testing/network.js";
+import { signUpdate } from "../topology/fabric/blocks/testing/signed.js";
 import * as fabricRecords from "../topology/fabric/history/records.js";
 import { connectionProfile } from "../topology/fabric/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
@@ -379,7 +374,7 @@ function exchangeFiles(state: "signed" | "unsigned"): void {
   stubs.block = genesisBlock(lenient, origin);
   const update = configUpdate("mychannel", channelRoot(lenient), channelRoot(channel));
   assert(update);
-  const signatures = state === "signed" ? [configSignature(update, admin, origin.nonce)] : [];
+  const signatures = state === "signed" ? [signUpdate(update, admin, origin.nonce)] : [];
   writeFileSync(join(folder, "update.pb"), signedUpdate(update, signatures, origin));
   writeFileSync(join(folder, "bundle.json"), bundleText(own, { msp_id: "PartnerMSP" }));
   writeFileSync(join(folder, "invitation.json"), invitationText({ ...channel, channel: "trade" }));

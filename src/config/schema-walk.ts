@@ -16,8 +16,8 @@ export interface FieldMeta {
   readonly pattern?: string;
   /** The value must not be shown. */
   readonly secret?: boolean;
-  /** The value is the path of a file that a backup saves. */
-  readonly projectFile?: true;
+  /** The value is the path of a file that a backup saves. `program`: only the first word of a command, as `./PATH`. */
+  readonly projectFile?: true | "program";
   /** The value is a secret that bypasses the plan, like the secret values in `env`. */
   readonly material?: true;
 }

@@ -69,6 +69,8 @@ export interface Procedure<Facts = never> extends Assessment, Pick<Change, "conf
     /** The entries of other operations that return when it is removed. */
     readonly resumes?: readonly JournalEntry[] | undefined;
   };
+  /** The state whose keys the phases sign with. Default: the current one if a phase has `update`, or else none. */
+  readonly signsWith?: StateExport;
   /** The kinds of entry that it removes: with its first entry, or else after its last phase. */
   readonly ends?: readonly string[];
   /** The command to run if the cause of a failure cannot be fixed. */

@@ -1,6 +1,7 @@
 /** Runs an operation: plan, confirm, take the lease, plan again, and journal each phase before it starts. */
 
 import { isDeepStrictEqual } from "node:util";
+import { checkSigners } from "../actions/networks.js";
 import { readJournal, replicaLocation, writeReplicas } from "../actions/records/journal.js";
 import { requireLease } from "../actions/records/lease.js";
 import { LeaseError } from "../actions/records/record-store.js";
@@ -11,7 +12,7 @@ import { scaled } from "../runtime/limits.js";
 import { logProgress } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { StateExport } from "../state/export.js";
-import { resourcesOf } from "../state/export.js";
+import { resourcesOf, storedResources } from "../state/export.js";
 import { entryOf, isAmong, journalIn, withJournal } from "../state/journal.js";
 import { StatusError } from "../state/records.js";
 import type { UnfinishedWork } from "../topology/status/report.js";
@@ -181,6 +182,12 @@ async function assess<Args, Facts>(
     (await observed.state).deployment?.pending_operations?.length
   )
     refusals.push({ message: new StateLockedError().message, next: cliCommand(stackRef, "repair") });
+  const keys =
+    isProcedure(planned) && (planned.signsWith ?? (planned.phases.some(({ update }) => update) && state));
+  if (keys)
+    for (const { path, message, remedy } of (await checkSigners(context.plan, storedResources(keys)))
+      .findings)
+      refusals.push({ message: `${path}: ${message}; ${remedy}` });
   const open = refusals.filter((one) => !isAccepted(one));
   return {
     request,

@@ -18,10 +18,10 @@ export type State = readonly {
 export class StatusError extends Error {}
 
 /** The record of the state's format. Raise the number with every change that makes older states unreadable. */
-export const formatRecord = { name: "status-format", input: { format: 4 } } as const;
+export const formatRecord = { name: "status-format", input: { format: 5 } } as const;
 
 /** The last commit that handles each earlier format. Format 0 has no {@link formatRecord}. */
-const lastCommits = ["3b87ab20", "cbb5acf8", "ee88d609", "7c58baf0"];
+const lastCommits = ["3b87ab20", "cbb5acf8", "ee88d609", "7c58baf0", "6194277d"];
 
 /** The records of one kind of subject. */
 export interface RecordKind<Value> {

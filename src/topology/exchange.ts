@@ -1,8 +1,10 @@
 /** The format of the public files that the owners of a network exchange. Their content is untrusted. */
+
 import { type KeyLike, sign, verify } from "node:crypto";
 import { z } from "zod";
 import { networkAddress } from "../config/server-schema.js";
 import { sha256 } from "./formats/sha256.js";
+import type { Unsigned } from "./formats/unsigned.js";
 
 /** The size limit of an exchanged file. A configuration block with 100 organisations has about 1 MiB. */
 export const maxExchangedBytes = 8 * 1024 ** 2;
@@ -38,11 +40,28 @@ export function seal<Content extends object>(
   now: Date,
   key?: KeyLike,
 ): Sealed<Content> {
+  const file = unsignedFile(kind, content, now);
+  return file.withSignature(key ? sign("sha256", file.content, key) : Buffer.of());
+}
+
+/** Returns the file of {@link seal} before its signature. An empty signature is omitted. */
+export function unsignedFile<Content extends object>(
+  kind: string,
+  content: Content,
+  now: Date,
+): Unsigned<Sealed<Content>> {
   const expires = new Date(now.getTime() + validDays * 86_400_000).toISOString();
   const fields = { format: 1, kind, created: now.toISOString(), expires, ...content } as const;
-  const signature = key && sign("sha256", Buffer.from(JSON.stringify(fields)), key).toString("base64");
-  const signed = { ...fields, ...(signature && { signature }) };
-  return { ...signed, fingerprint: sha256(JSON.stringify(signed)) };
+  return {
+    content: Buffer.from(JSON.stringify(fields)),
+    withSignature(bytes) {
+      const signed = {
+        ...fields,
+        ...(bytes.length > 0 && { signature: Buffer.from(bytes).toString("base64") }),
+      };
+      return { ...signed, fingerprint: sha256(JSON.stringify(signed)) };
+    },
+  };
 }
 
 /** Checks whether a file is signed by this public key or PEM certificate. */

@@ -6,7 +6,6 @@ import { ordererConnections } from "../../src/operations/fabric/orderer-connecti
 import {
   type ChannelConfig,
   configOf,
-  configSignature,
   configUpdate,
   readBlock,
   readChannelConfig,
@@ -14,6 +13,7 @@ import {
   updateEnvelope,
 } from "../../src/topology/fabric/blocks/index.js";
 import type { Edit } from "../../src/topology/fabric/blocks/testing/edits.js";
+import { signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
@@ -89,7 +89,7 @@ export async function updateChannelManually(testEnv: TestEnvironment, edit: Edit
     edit(to);
     const update = configUpdate("mychannel", root, to);
     if (!update) return;
-    const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
+    const signatures = admins.map((admin) => signUpdate(update, admin, randomBytes(24)));
     const refused = await client.update("mychannel", updateEnvelope(update, signatures));
     if (refused) throw new Error(refused.info);
   });

@@ -1,11 +1,11 @@
 /** What one server can make a stack believe about a channel. The stack has Org1; partners run the orderers. */
+
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { configEnvelope } from "../../src/topology/fabric/blocks/envelope.js";
 import { applyUpdate } from "../../src/topology/fabric/blocks/history.js";
 import {
   configOf,
-  configSignature,
   configUpdate,
   updateEnvelope,
   verifySuccessor,
@@ -20,6 +20,7 @@ import {
   setPolicy,
 } from "../../src/topology/fabric/blocks/testing/hostile.js";
 import { origin } from "../../src/topology/fabric/blocks/testing/network.js";
+import { signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
 import { firstBlock, ordererOrg, type org1, partner } from "./support/channels.js";
 
 type Update = readonly [Edit, ...Pick<typeof org1, "admin">[]];
@@ -33,7 +34,7 @@ function verify(updates: readonly Update[]): string {
     const update = configUpdate("trade", root, to) ?? expect.unreachable();
     const envelope = updateEnvelope(
       update,
-      signers.map(({ admin }) => configSignature(update, admin, randomBytes(24))),
+      signers.map(({ admin }) => signUpdate(update, admin, randomBytes(24))),
     );
     const block = forged(trusted, (content) => {
       content.getConfig()?.setSequence(config.getSequence() + 1);

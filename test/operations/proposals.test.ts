@@ -10,7 +10,6 @@ import {
 } from "../../src/topology/fabric/blocks/changes/proposal.js";
 import {
   configOf,
-  configSignature,
   configUpdate,
   type SigningIdentity,
   updateEnvelope,
@@ -19,6 +18,7 @@ import { consensusTypeIn, setConsensusType } from "../../src/topology/fabric/blo
 import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
 import { type Edit, editMsp, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
 import { field, setPolicy, setValue } from "../../src/topology/fabric/blocks/testing/hostile.js";
+import { signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
 import { administrators, FakeChannels, firstBlock, ordererOrg, org1, partner } from "./support/channels.js";
 import { FakeStack } from "./support/stack.js";
 
@@ -44,7 +44,7 @@ function proposalOf(edit: Edit, signers: readonly SigningIdentity[], channel = "
   edit(to);
   const update = configUpdate(channel, channels.root(channel), to);
   if (!update) throw new Error("the edit changes nothing");
-  const signatures = signers.map((one) => configSignature(update, one, randomBytes(24)));
+  const signatures = signers.map((one) => signUpdate(update, one, randomBytes(24)));
   return updateProposal(updateEnvelope(update, signatures));
 }
 

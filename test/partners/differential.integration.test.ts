@@ -1,4 +1,5 @@
 /** Compares how the stack reads an organisation's group with Fabric's Go packages. DIFFERENTIAL_CASES=N tries N new changes. */
+
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
@@ -15,12 +16,10 @@ import {
   authorizeUpdate,
   channelRoot,
   configOf,
-  configSignature,
   configUpdate,
   readChannelConfig,
   type SigningIdentity,
   settingsOf,
-  signContent,
   updateEnvelope,
   verifySuccessor,
 } from "../../src/topology/fabric/blocks/index.js";
@@ -32,6 +31,7 @@ import { asPartner } from "../../src/topology/fabric/blocks/testing/bundles.js";
 import { groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
 import { type GroupEdit, setPolicy } from "../../src/topology/fabric/blocks/testing/hostile.js";
 import { origin } from "../../src/topology/fabric/blocks/testing/network.js";
+import { signatureBy, signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
 import { outdatedParts } from "../../src/topology/fabric/bundle.js";
 import { configDrift } from "../../src/topology/fabric/drift/configuration.js";
 import { undeclaredIn } from "../../src/topology/fabric/proposal-review.js";
@@ -76,7 +76,7 @@ function signatureOf(update: common.ConfigUpdate, signer: SigningIdentity, pem: 
   const creator = encode(msp.SerializedIdentity, { mspid: signer.mspId, idBytes: Buffer.from(pem) });
   const signatureHeader = encode(common.SignatureHeader, { creator, nonce: randomBytes(24) });
   const low = p256.Signature.fromBytes(
-    signContent(Buffer.concat([signatureHeader, update.serializeBinary()]), signer),
+    signatureBy(Buffer.concat([signatureHeader, update.serializeBinary()]), signer),
     "der",
   );
   const signature = (s === "low" ? low : new p256.Signature(low.r, p256.CURVE.n - low.s)).toBytes("der");
@@ -150,7 +150,7 @@ test("a group's owner sees every change, its partners are blocked by none, and s
         const decision = authorizeUpdate(channel, root, to ?? root, { admins });
         if ("refused" in decision) throw new Error(decision.refused);
         expect(decision.needsOthers).toBeUndefined();
-        const own = decision.signers.map((one) => configSignature(decision.update, one, randomBytes(24)));
+        const own = decision.signers.map((one) => signUpdate(decision.update, one, randomBytes(24)));
         expect((await applyInFabric(config, updateEnvelope(decision.update, own))).error).toBeUndefined();
       }
 

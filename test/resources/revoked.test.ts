@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import { issueCrl } from "../../src/topology/fabric/pki/crl.js";
+import { issueCrl } from "../../src/topology/fabric/blocks/testing/signed.js";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import { stored, testCa } from "../support/test-ca.js";
 import { maskSecrets, type Registration, revealed, runProgram } from "./program.js";

@@ -1,22 +1,27 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
-import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import type { Revocation, SignerSettings } from "../../../src/config/fabric/certificates.js";
 import { type CaGenerations, caLabel } from "../../../src/topology/ca-rotation.js";
 import { certificateNames } from "../../../src/topology/fabric/certificate-names.js";
 import { material } from "../../../src/topology/fabric/material.js";
-import { enroll } from "../../../src/topology/fabric/pki/certificate.js";
-import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
-import { type IdentityKey, latestKey } from "../../../src/topology/fabric/pki/issued.js";
+import { monitorUser } from "../../../src/topology/fabric/organizations.js";
+import { enroll, signWithKey } from "../../../src/topology/fabric/pki/certificate.js";
+import { crlOf } from "../../../src/topology/fabric/pki/crl.js";
+import { type IdentityKey, nextGeneration } from "../../../src/topology/fabric/pki/issued.js";
 import { hasRevokedKey } from "../../../src/topology/fabric/pki/revocation.js";
-import type { Enrollment } from "../../../src/topology/fabric/types.js";
+import type { SignerKey } from "../../../src/topology/fabric/pki/signer-keys.js";
+import type { Enrollment, PrivateKey } from "../../../src/topology/fabric/types.js";
+import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
+import { defined } from "../../outputs.js";
 import {
   CertificateAuthority,
   type CertificateAuthorityArgs,
-  type KeyPair,
+  keyResource,
   profiles,
 } from "../../pki/certificate-authority.js";
 import type { PublicBundle } from "./public-bundle.js";
+import { type SignerContext, SignerIssuer } from "./signer-issuer.js";
 
 /** A node that needs an identity and a TLS key pair. */
 export interface NodeIdentity {
@@ -60,6 +65,17 @@ export interface OrganizationPkiArgs {
   readonly pinned: ReadonlyMap<string, number>;
   /** The pinned node whose next TLS key is created already, so that other owners can approve it. */
   readonly proposing?: string | undefined;
+  readonly signer: SignerSettings | undefined;
+  /** The keys that are in the signer. */
+  readonly signerKeys: readonly SignerKey[];
+  readonly signing: SignerContext;
+}
+
+/** A user or an admin. */
+interface Person {
+  readonly certificate: pulumi.Output<string>;
+  /** Secret. */
+  readonly key: pulumi.Output<PrivateKey>;
 }
 
 /** The identity CA, TLS CA and issued certificates of an organisation whose keys this stack holds. */
@@ -69,12 +85,12 @@ export interface OrganizationPki extends PublicBundle {
   /** Certificates and keys, indexed by the names by which the plan refers to them. Keys are secret. */
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
   /** User identities by name: `Admin`, `User1`. */
-  readonly people: ReadonlyMap<string, KeyPair>;
+  readonly people: ReadonlyMap<string, Person>;
   /** The certificates of the users that hold their own key, by name. They are not in `people`. */
   readonly requested: Readonly<Record<string, pulumi.Output<string>>>;
   /** The certificates of its nodes, admin and users, PEM. */
   readonly identities: readonly pulumi.Output<string>[];
-  /** Returns CRLs that list these keys, one from each trusted CA. */
+  /** Returns CRLs that list these keys, one from each trusted CA. May call the signer, so not for previews. */
   crlsOf(revoked: readonly Revocation[]): pulumi.Output<string>[];
   /** A certificate for the next TLS key of the `proposing` node, if it is one of this organisation. */
   readonly proposedCertificate: pulumi.Output<string> | undefined;
@@ -89,6 +105,20 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   const { organization, mspId, domain, protect, lifetime, cas } = args;
   const found = new Map<string, pulumi.Output<string>>();
   const expiry = new Map<string, pulumi.Output<string>>();
+  const externalKey = (name: string) => ({ organization, signer: args.signer, name });
+  const issuerOf = (name: string) => new SignerIssuer(externalKey(name), args.signing);
+  const isExternal = (name: string) => args.signerKeys.some((one) => one.name === name);
+  const labels = new Map<CertificateAuthority, string>();
+  /** Signs what the TLS provider cannot. @param name of the stored signature, if a signer creates it */
+  const sign = (
+    by: CertificateAuthority,
+    name: string | undefined,
+    document: pulumi.OutputInstance<Unsigned<string>>,
+  ) => {
+    const [{ keyPem }, label = ""] = [by, labels.get(by)];
+    if (!keyPem) return issuerOf(label).sign(name && `${organization}-${label}-${name}`, by, document);
+    return pulumi.unsecret(keyPem.apply((key) => document.apply((one) => signWithKey(one, key))));
+  };
   const createCas = (kind: "ca" | "tlsca" | "adminca") => {
     const create = (generation: number) => {
       const label = caLabel(kind, generation);
@@ -100,9 +130,11 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
         protect: protect && generation >= cas.issuing,
         lifetime,
         given: args.given.get(commonName),
+        external: isExternal(label) ? issuerOf(label) : undefined,
       };
       const created = new CertificateAuthority(`${organization}-${label}`, settings, { parent });
       expiry.set(settings.given ? `${commonName} intermediate` : commonName, created.notAfter);
+      labels.set(created, label);
       return created;
     };
     const [issuing, other] = [create(cas.issuing), cas.other === undefined ? undefined : create(cas.other)];
@@ -116,18 +148,21 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   found.set(material.ca(organization), ca.rootPem);
   found.set(material.tlsCa(organization), tlsCaBundle);
   if (otherCa) found.set(material.otherCa(organization), otherCa.rootPem);
-  const users = new Map<string, KeyPair>();
+  const users = new Map<string, Person>();
   const requested: Record<string, pulumi.Output<string>> = {};
   const identities: pulumi.Output<string>[] = [];
 
   const replaced = [...args.revoked.flatMap(({ key, tlsKey }) => [key, tlsKey ?? key]), ...args.retired];
-  const generationIn = (keys: readonly IdentityKey[], identity: string) => {
-    const { generation = 1, fingerprint = "" } = latestKey({ keys }, identity) ?? {};
-    return replaced.includes(fingerprint) ? generation + 1 : generation;
-  };
+  const generationIn = (keys: readonly IdentityKey[], identity: string) =>
+    nextGeneration(keys, identity, replaced);
   const generationOf = (identity: string) => generationIn(args.keys, identity);
-  for (const { identity, generation, resource } of args.keys)
-    if (generation < generationOf(identity)) ca.retire(resource);
+  const admin = args.signerKeys.find(({ kind }) => kind === "admin");
+  for (const { identity, generation, resource, isExternal: inSigner } of args.keys) {
+    if (generation === generationOf(identity)) continue;
+    if (inSigner) issuerOf(caLabel("admin", generation)).publicKey(resource, { parent: ca, protect: false });
+    // Once a move to the signer is complete, the state keeps no admin key.
+    else if (identity !== admin?.commonName || otherCa || !admin.fingerprint) ca.retire(resource);
+  }
   const operator = `${organization}-operator`;
   const tlsGenerations = new Map(
     [...args.nodes.map(({ name }) => name), operator].map((name) => [
@@ -144,12 +179,27 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     )
       tlsCa.retire(resource);
   // Both CAs of a rotation list all serial numbers. Each number was issued by only one of them.
-  const crlsOf = (revoked: readonly Revocation[]) =>
-    revoked.length > 0
-      ? [ca, otherCa].flatMap((one) => one?.sign((signer) => issueCrl(signer, revoked)) ?? [])
-      : [];
-  const [crl, otherCrl] = crlsOf(args.revoked);
-  const published = crlsOf(args.revoked.filter((one) => !args.postponed.includes(one)));
+  const crls = new Map<string, pulumi.Output<string>[]>([["[]", []]]);
+  const crlsOf = (revoked: readonly Revocation[], name?: string) => {
+    const signed =
+      crls.get(JSON.stringify(revoked)) ??
+      [ca, otherCa].flatMap((one) =>
+        one
+          ? sign(
+              one,
+              name,
+              one.certificatePem.apply((pem) => crlOf(pem, revoked)),
+            )
+          : [],
+      );
+    crls.set(JSON.stringify(revoked), signed);
+    return signed;
+  };
+  const [crl, otherCrl] = crlsOf(args.revoked, "crl");
+  const published = crlsOf(
+    args.revoked.filter((one) => !args.postponed.includes(one)),
+    "partial-crl",
+  );
   if (crl) found.set(material.crl(organization), crl);
   if (otherCrl) found.set(material.otherCrl(organization), otherCrl);
 
@@ -182,24 +232,46 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     expiry.set(`${node.name} identity`, identity.notAfter);
     expiry.set(`${node.name} tls`, server.notAfter);
   }
-  for (const person of ["Admin", ...args.users]) {
-    const identity = ca.issue(`${person}@${domain}`, {
-      commonName: `${person}@${domain}`,
-      organization: domain,
-      organizationalUnit: person === "Admin" ? "admin" : "client",
-      profile: profiles.identity,
-      generation: generationOf(`${person}@${domain}`),
-    });
+  const leafOf = (person: string) => ({
+    commonName: `${person}@${domain}`,
+    organization: domain,
+    organizationalUnit: person === "Admin" ? "admin" : "client",
+    profile: profiles.identity,
+    generation: generationOf(`${person}@${domain}`),
+  });
+  for (const person of [...(admin ? [] : ["Admin"]), ...args.users]) {
+    const identity = ca.issue(`${person}@${domain}`, leafOf(person));
     identities.push(identity.certificatePem);
     const enrollment = Object.hasOwn(args.enrollments, person) ? args.enrollments[person] : undefined;
     if (hasRevokedKey(enrollment, args.revoked)) continue;
-    const certificatePem = enrollment
-      ? ca.sign(({ key }, original) => enroll(original, enrollment, key), identity.certificatePem)
+    const certificate = enrollment
+      ? sign(
+          ca,
+          `${person}-enrollment`,
+          identity.certificatePem.apply((pem) => enroll(pem, enrollment)),
+        )
       : identity.certificatePem;
-    if (enrollment) identities.push(certificatePem);
-    if (enrollment?.publicKey === undefined) users.set(person, { ...identity, certificatePem });
-    else requested[person] = certificatePem;
+    if (enrollment) identities.push(certificate);
+    if (enrollment?.publicKey === undefined) users.set(person, { certificate, key: identity.keyPem });
+    else requested[person] = certificate;
     expiry.set(`${person}@${domain}`, identity.notAfter);
+  }
+  if (admin) {
+    const { name, commonName } = admin;
+    const publicKey = issuerOf(name).publicKey(keyResource(commonName, generationOf(commonName)), {
+      parent: ca,
+      protect,
+    });
+    const { certificatePem, notAfter } = ca.certify(commonName, leafOf("Admin"), publicKey);
+    const key = pulumi.output(defined(users.get(monitorUser), `${monitorUser}@${domain}`)).apply(
+      (one): PrivateKey => ({
+        ...externalKey(name),
+        monitor: { certificate: one.certificate, privateKey: String(one.key) },
+      }),
+    );
+    users.set("Admin", { certificate: certificatePem, key });
+    identities.push(certificatePem);
+    expiry.set(commonName, notAfter);
   }
 
   let ordererAdmin: pulumi.Output<TlsClient> | undefined;
@@ -245,5 +317,5 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
 export function adminOf({ mspId, people }: OrganizationPki) {
   const admin = people.get("Admin");
   if (!admin) throw new Error(`${mspId} has no admin`);
-  return { mspId, certificate: admin.certificatePem, privateKey: admin.keyPem };
+  return { mspId, certificate: admin.certificate, privateKey: admin.key };
 }

@@ -1,3 +1,5 @@
+import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import { organizationsOf } from "../../topology/fabric/pki/rotation.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import type { NetworkActions } from "../network-type.js";
 import { couchdbChecks } from "./probes/couchdb-checks.js";
@@ -33,6 +35,13 @@ export const fabricActions = {
     "read-discovery": async () => (await import("./probes/discovery.js")).readDiscovery,
     "await-discovery": async () => (await import("./probes/discovery.js")).awaitDiscovery,
     "gate:SmokeTest": async () => (await import("./chaincode/smoke.js")).smoke,
+    "signer:Key": async () => (await import("./signer.js")).recordKey,
+    "signer:Certificate": async () => (await import("./signer.js")).issueCertificate,
+    "signer:Signature": async () => (await import("./signer.js")).signDocument,
+  },
+  async checkSigners({ networks: { fabric } }, state) {
+    if (!fabric || organizationsOf(fabric).every(({ signer }) => !signer)) return undefined;
+    return (await import("./signer.js")).checkSigners(fabric, issuedIn(state));
   },
   async checkStart(plan, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);

@@ -3,8 +3,10 @@ import { common, gateway, google, orderer } from "@hyperledger/fabric-protos";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
 import { limits } from "../../runtime/limits.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { lastConfigIn, type SigningIdentity, signedEnvelope } from "../../topology/fabric/blocks/index.js";
+import { lastConfigIn, ordererEnvelope, type SigningIdentity } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
+import { readAs, signAs } from "./identity.js";
+import { asSignerError, SignerError } from "./signer.js";
 import type { ConfigureChannelSecrets, DialledOrderer, Relays } from "./specs.js";
 
 /** The reason why an orderer delivered no block or rejected a message. */
@@ -33,7 +35,15 @@ export class OrdererClient {
   }
 
   /** Fetches a block by number. */
-  async block(channel: string, which: number | "newest"): Promise<Uint8Array | OrdererRefusal> {
+  block(channel: string, which: number | "newest"): Promise<Uint8Array | OrdererRefusal> {
+    return readAs(
+      this.#identity,
+      (reader) => this.#deliver(channel, which, reader),
+      (response) => "status" in response && response.status === "FORBIDDEN",
+    );
+  }
+
+  async #deliver(channel: string, which: number | "newest", reader: SigningIdentity) {
     const at = new orderer.SeekPosition();
     if (which === "newest") at.setNewest(new orderer.SeekNewest());
     else {
@@ -48,7 +58,7 @@ export class OrdererClient {
     // A peer's response has the same encoding as an orderer's.
     const reply = await this.#call(
       this.orderer.isRelay ? "/protos.Deliver/Deliver" : "/orderer.AtomicBroadcast/Deliver",
-      signedEnvelope("DELIVER_SEEK_INFO", channel, origin(), this.#identity, seek),
+      await signAs(reader, ordererEnvelope("DELIVER_SEEK_INFO", channel, origin(), reader, seek)),
       limits.blockSeconds,
     );
     const first = orderer.DeliverResponse.deserializeBinary(reply);
@@ -56,9 +66,28 @@ export class OrdererClient {
     return block ? block.serializeBinary() : refusal(first.getStatus(), "");
   }
 
-  /** Sends a channel configuration update. @returns the rejection, or undefined if accepted (but not yet applied) */
-  update(channel: string, update: common.ConfigUpdateEnvelope): Promise<OrdererRefusal | undefined> {
-    return this.broadcast(signedEnvelope("CONFIG_UPDATE", channel, origin(), this.#identity, update));
+  /**
+   * Sends a channel configuration update.
+   * @param substitutes the senders to try if this identity's signer fails
+   * @returns the rejection, or undefined if accepted (but not yet applied)
+   * @throws SignerError
+   */
+  async update(
+    channel: string,
+    update: common.ConfigUpdateEnvelope,
+    substitutes: readonly SigningIdentity[] = [],
+  ): Promise<OrdererRefusal | undefined> {
+    let failure: SignerError | undefined;
+    for (const sender of [
+      this.#identity,
+      ...substitutes.filter(({ mspId }) => mspId !== this.#identity.mspId),
+    ]) {
+      const unsigned = ordererEnvelope("CONFIG_UPDATE", channel, origin(), sender, update);
+      const envelope = await signAs(sender, unsigned).catch(asSignerError);
+      if (!(envelope instanceof SignerError)) return this.broadcast(envelope);
+      failure ??= envelope;
+    }
+    throw failure;
   }
 
   /** Submits a signed envelope for ordering. @returns the rejection, or undefined if accepted (but not yet ordered) */

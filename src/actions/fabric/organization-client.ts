@@ -16,7 +16,6 @@ import {
   type Proposal,
   proposalOf,
   type SigningIdentity,
-  signContent,
   transactionOf,
   unexpectedLifecycleWrites,
   updateEnvelope,
@@ -27,6 +26,7 @@ import type { Action } from "../action.js";
 import { ChannelReader, type ChannelTrust } from "./channel/channel-reader.js";
 import { sendToAnyOrderer } from "./channel/through-orderers.js";
 import { classify, type Failure } from "./failures.js";
+import { readAs, signAs } from "./identity.js";
 import { gatewayCauses, OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { AdminContext, FabricNode, Secrets } from "./specs.js";
 import type { Target } from "./targets.js";
@@ -102,14 +102,13 @@ export class OrganizationClient {
     return platformOf(this.adminContext.server).logHint(this.adminContext.stack, node);
   }
 
-  /** Evaluates a chaincode call once on this peer. Submits no transaction. */
-  async query(
-    target: Target,
-    call: ChaincodeCall,
-    seconds: number = callSeconds,
-  ): Promise<ChaincodeResponse> {
-    const { response, refused } = await this.#endorse(target, this.#propose(call), seconds);
-    return refused ?? { payload: Buffer.from(response.getResponse()?.getPayload_asU8() ?? []) };
+  /** Evaluates a chaincode call once on this peer. Submits no transaction. @throws SignerError for `needsCaller` */
+  query(target: Target, call: ChaincodeCall, seconds: number = callSeconds): Promise<ChaincodeResponse> {
+    const evaluate = async (identity: SigningIdentity): Promise<ChaincodeResponse> => {
+      const { response, refused } = await this.#endorse(target, await this.#propose(call, identity), seconds);
+      return refused ?? { payload: Buffer.from(response.getResponse()?.getPayload_asU8() ?? []) };
+    };
+    return call.needsCaller ? evaluate(this.#identity) : readAs(this.#identity, evaluate, isDenied);
   }
 
   /** Evaluates a chaincode call, retrying while the peer is unreachable. */
@@ -127,7 +126,7 @@ export class OrganizationClient {
    * @returns the failure, if any
    */
   async order(endorsers: readonly Target[], call: ChaincodeCall): Promise<RequestFailure | undefined> {
-    const proposal = this.#propose(call);
+    const proposal = await this.#propose(call, this.#identity);
     const endorsed = await Promise.all(endorsers.map((one) => this.#endorse(one, proposal, callSeconds)));
     const responses: peer.ProposalResponse[] = [];
     for (const [index, { response, refused }] of endorsed.entries()) {
@@ -140,8 +139,8 @@ export class OrganizationClient {
         );
       responses.push(response);
     }
-    const transaction = transactionOf(proposal, responses, this.#identity);
-    if (!transaction) return { failure: "conflict", reason: "the peers' results differ" };
+    const transaction = await this.#transaction(proposal, responses);
+    if ("failure" in transaction) return transaction;
     const sent = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>
       orderer.broadcast(transaction),
     );
@@ -175,7 +174,7 @@ export class OrganizationClient {
     call: ChaincodeCall,
     endorsing: readonly string[],
   ): Promise<Submitted | RequestFailure> {
-    const proposal = this.#propose(call);
+    const proposal = await this.#propose(call, this.#identity);
     const { transactionId } = proposal;
     const request = encode(gateway.EndorseRequest, {
       transactionId,
@@ -199,7 +198,8 @@ export class OrganizationClient {
         `${call.function} of ${call.chaincode} writes to the ledger, so it was not submitted`,
         "use a read-only function as the chaincode's `check`",
       );
-    const transaction = transactionOf(proposal, responses, this.#identity) ?? new Uint8Array();
+    const transaction = await this.#transaction(proposal, responses);
+    if ("failure" in transaction) return transaction;
     const unknown = (error: unknown): RequestFailure => ({
       failure: "unknown-outcome",
       reason: `the transaction may still be committed (${shortReason(error)}). Before you repeat it, run: npx consortium tx ${transactionId}`,
@@ -216,7 +216,8 @@ export class OrganizationClient {
 
   /** Signs and sends a channel update. @returns the orderers' rejection, or undefined when one accepted it */
   async change(channel: string, update: common.ConfigUpdate): Promise<RequestFailure | undefined> {
-    const envelope = updateEnvelope(update, [configSignature(update, this.#identity, randomBytes(24))]);
+    const signature = await signAs(this.#identity, configSignature(update, this.#identity, randomBytes(24)));
+    const envelope = updateEnvelope(update, [signature]);
     return this.#send(channel, `change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
   }
 
@@ -248,8 +249,18 @@ export class OrganizationClient {
     });
   }
 
-  #propose(call: ChaincodeCall) {
-    return proposalOf(call, this.#identity, { timestamp: new Date(), nonce: randomBytes(24) });
+  #propose(call: ChaincodeCall, identity: SigningIdentity): Promise<Proposal> {
+    return signAs(identity, proposalOf(call, identity, { timestamp: new Date(), nonce: randomBytes(24) }));
+  }
+
+  async #transaction(
+    proposal: Proposal,
+    responses: readonly peer.ProposalResponse[],
+  ): Promise<Uint8Array | RequestFailure> {
+    const unsigned = transactionOf(proposal, responses);
+    return unsigned
+      ? signAs(this.#identity, unsigned)
+      : { failure: "conflict", reason: "the peers' results differ" };
   }
 
   async #endorse(target: Target, { signed }: Proposal, seconds: number): Promise<Endorsed> {
@@ -288,11 +299,12 @@ export class OrganizationClient {
     request.setTransactionId(transactionId);
     request.setIdentity(creatorOf(this.#identity));
     const bytes = request.serializeBinary();
-    const envelope = new gateway.SignedCommitStatusRequest();
-    envelope.setRequest(bytes);
-    envelope.setSignature(signContent(bytes, this.#identity));
+    const envelope = await signAs(this.#identity, {
+      content: bytes,
+      withSignature: (signature) => encode(gateway.SignedCommitStatusRequest, { request: bytes, signature }),
+    });
     const method = "/gateway.Gateway/CommitStatus";
-    const response = await this.#callPeer(target, method, envelope.serializeBinary(), blockSeconds);
+    const response = await this.#callPeer(target, method, envelope, blockSeconds);
     const known = gateway.CommitStatusResponse.deserializeBinary(response);
     return { status: validationName(known.getResult()), block: known.getBlockNumber() };
   }
@@ -350,6 +362,12 @@ function failureOf(error: unknown): RequestFailure {
   const answered = error instanceof GrpcError && error.status !== unavailable;
   return { failure: answered ? classify(reason) : "unreachable", reason };
 }
+
+/** Matches a rejected identity and a failed ACL (core/endorser/msgvalidation.go, core/aclmgmt). */
+const isDenied = (response: ChaincodeResponse) =>
+  "failure" in response &&
+  response.failure === "other" &&
+  /access denied|failed evaluating policy/i.test(response.reason);
 
 type Endorsed =
   | { readonly response: peer.ProposalResponse; readonly refused?: undefined }

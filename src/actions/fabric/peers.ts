@@ -6,13 +6,27 @@ import type { ChaincodeResponse, OrganizationClient } from "./organization-clien
 import type { Call } from "./specs.js";
 import type { Target } from "./targets.js";
 
+/** The queries that a peer allows only to its own admins (core/aclmgmt/defaultaclprovider.go). */
+const adminOnly = [
+  "JoinChain",
+  "InstallChaincode",
+  "QueryInstalledChaincodes",
+  "QueryApprovedChaincodeDefinition",
+];
+
 /** Builds a call to a system chaincode. Without a channel, the call applies to the peer itself. */
 export const systemCall = (
   chaincode: "cscc" | "qscc" | "_lifecycle",
   name: string,
   args: ChaincodeCall["args"],
   channel = "",
-): ChaincodeCall => ({ channel, chaincode, function: name, args });
+): ChaincodeCall => ({
+  channel,
+  chaincode,
+  function: name,
+  args,
+  ...(adminOnly.includes(name) && { needsCaller: true }),
+});
 
 /** Returns the payload of a response. @throws Error when the call was rejected */
 export function payloadOf(

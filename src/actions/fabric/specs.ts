@@ -18,7 +18,7 @@ import type { FabricGenesisSettings } from "../../topology/fabric/history/genesi
 import type { AnchorRevisions, Managed } from "../../topology/fabric/managed.js";
 import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
-import type { Invitation, MessagingCluster } from "../../topology/fabric/types.js";
+import type { Invitation, MessagingCluster, PrivateKey } from "../../topology/fabric/types.js";
 import type { Transition } from "../../topology/genesis-settings.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";
@@ -34,10 +34,10 @@ export interface FabricNode {
   readonly server: string;
 }
 
-/** The certificate and private key (PEM) of the identity that performs the operation. */
+/** The certificate (PEM) and private key of the identity that performs the operation. */
 export interface Secrets {
   readonly adminCert: string;
-  readonly adminKey: string;
+  readonly adminKey: PrivateKey;
 }
 
 /** The organisation for which an operation runs, and the server through which it connects to peers and orderers. */
@@ -350,7 +350,7 @@ export interface OperatedOrganization {
   readonly server: HostOrPod;
   readonly peers: readonly FabricNode[];
   /** Identities by name: `Admin`, `User1`. */
-  readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: string }>>;
+  readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: PrivateKey }>>;
   /** The certificates of the users that hold their own key. */
   readonly requested?: Readonly<Record<string, string>>;
 }

@@ -65,7 +65,9 @@ export const clientCaFiles: PackageReader = {
     const intermediateCas: Record<string, IntermediateCa> = {};
     const organizations = fabric ? everyOrganization(fabric) : [];
     const domains = organizations.map(({ domain }) => domain);
-    for (const [entry, { certificateFile }] of Object.entries(fabric?.intermediateCas ?? {})) {
+    for (const [entry, { certificateFile, key: privateKey }] of Object.entries(
+      fabric?.intermediateCas ?? {},
+    )) {
       const text = await readFile(resolve(directory, certificateFile), "utf8").catch(() => undefined);
       try {
         if (text === undefined) throw new InvalidFile("the file cannot be read");
@@ -82,7 +84,7 @@ export const clientCaFiles: PackageReader = {
           throw new InvalidFile(
             `${shared.name} is also in the clientCas of ${owner}, which must have another root`,
           );
-        intermediateCas[name] = { entry, chain };
+        intermediateCas[name] = { entry, chain, ...(privateKey === undefined && { isExternal: true }) };
       } catch (error) {
         findings.push({
           path: formatPath(["fabric", "intermediateCas", entry, "certificateFile"]),

@@ -5,13 +5,12 @@ import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { UsageError } from "../../operations/errors.js";
 import { runPulumi } from "../../operations/stack/pulumi.js";
-import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
-import { nameIn, resourcesOf, revealSecrets } from "../../state/export.js";
-import { caLabel } from "../../topology/ca-rotation.js";
-import { enroll } from "../../topology/fabric/pki/certificate.js";
+import { exportState, loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { nameIn, resourcesOf, storedResources } from "../../state/export.js";
+import { certificateIn } from "../../state/pki.js";
+import { enroll, hasContent } from "../../topology/fabric/pki/certificate.js";
 import { type Issued, isPkiResource, issuedIn } from "../../topology/fabric/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/pki/revocation.js";
-import { casOf } from "../../topology/fabric/pki/rotation.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";
 import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
 
@@ -42,32 +41,16 @@ export async function readInventory(
     throw new UsageError(
       `stack ${stackRef.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/rotation.md`,
     );
-  const args = ["stack", "export", "--show-secrets", "--non-interactive"];
-  const state = resourcesOf(JSON.parse(await runPulumi(args, { ...stackRef, timeoutSeconds: 120 })))
-    .filter((one) => one.delete !== true)
-    .map((one) => ({
-      ...one,
-      name: nameIn(one.urn),
-      outputs: revealSecrets(one.outputs ?? {}) as Record<string, unknown>,
-    }));
+  const exported = await exportState(stackRef);
+  const state = storedResources(exported);
   const issued = issuedIn(state);
-  const current = new Map(
-    state
-      .filter(isPkiResource)
-      .flatMap(({ name, outputs: { certPem } }) =>
-        typeof certPem === "string" ? [[name, certPem] as const] : [],
-      ),
-  );
   // A user with attributes or a CSR has a copy of the certificate in the resource.
-  const inUse = (resource: string, pem: string) => {
-    const [, user = "", domain] = /^(.+)@(.+)-cert$/.exec(resource) ?? [];
-    const organization = fabric.organizations.find((one) => one.domain === domain);
-    const enrollment = organization?.enrollments?.[user];
-    const owner = organization?.name ?? "";
-    const ca = `${owner}-${caLabel("ca", casOf(issued, owner).issuing)}-key`;
-    const caKey = state.find(({ name }) => name === ca)?.outputs.privateKeyPem;
-    const copy = enrollment && typeof caKey === "string" ? enroll(pem, enrollment, caKey) : pem;
-    return issued.certificates.includes(copy) ? copy : pem;
+  const inUse = (pem: string) => {
+    const [user = "", domain] = summarize(pem).name.split("@");
+    const { enrollments = {} } = fabric.organizations.find((one) => one.domain === domain) ?? {};
+    const enrollment = Object.hasOwn(enrollments, user) && enrollments[user];
+    const copy = enrollment && enroll(pem, enrollment);
+    return (copy && issued.certificates.find((one) => hasContent(one, copy))) || pem;
   };
   const identityCas = new Map(
     issued.otherCertificates
@@ -93,11 +76,16 @@ export async function readInventory(
   return {
     fabric,
     issued,
-    current: [...current].map(([name, pem]) => summarize(inUse(name, pem))),
+    current: state
+      .filter(isPkiResource)
+      .flatMap((one) => certificateIn(one) ?? [])
+      .map((pem) => summarize(inUse(pem))),
     identities: [...new Map(identities.map((one) => [one.serial, one])).values()].filter(({ name }) =>
       organizationOf(fabric, name),
     ),
-    created: new Map(state.map(({ name, created }) => [name, created])),
+    created: new Map(
+      resourcesOf(exported).flatMap((one) => (one.delete ? [] : [[nameIn(one.urn), one.created]])),
+    ),
   };
 }
 

@@ -191,7 +191,7 @@ Exit status:
   async run({ stackRef, options }, chaincode: string, name: string, args: readonly string[]) {
     const { caller, subject, call } = await prepareCall(stackRef, options, chaincode, name, args);
     return asCaller(caller, async (client, target) => {
-      const response = await client.query(target, call);
+      const response = await client.query(target, { ...call, needsCaller: true });
       if ("failure" in response) return failed(subject, response);
       const { report, text: printed } = resultOf(response.payload);
       return { report: { ...subject, peer: target.node.name, ...report }, text: printed };

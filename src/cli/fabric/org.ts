@@ -19,7 +19,7 @@ import {
 import { exportState, loadPlanAndSettings, type StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
 import { outputsOf } from "../../state/export.js";
-import { InvalidFileError, requireUnexpired, seal } from "../../topology/exchange.js";
+import { InvalidFileError, requireUnexpired, seal, unsignedFile } from "../../topology/exchange.js";
 import type { PublicOrganization } from "../../topology/fabric/blocks/index.js";
 import type { Bundle } from "../../topology/fabric/bundle.js";
 import { endpointText, listedEndpoints, parseEndpoint } from "../../topology/fabric/endpoints.js";
@@ -190,7 +190,10 @@ admission; afterwards, only the partner changes them. Import a bundle again when
       identities: { Admin },
       ...found
     } = selectNamed(all, "deployed organisation", name);
+    if (!Admin) throw new Error(`${name} has no admin`);
+    const admin = { mspId: found.mspId, certificate: Admin.certificate, privateKey: Admin.key };
     const deployed: PublicOrganization = found;
+    const { signAs } = await import("../../actions/fabric/identity.js");
     const { bundleFieldsOf, bundleKind } = await import("../../topology/fabric/bundle.js");
     const { mspConfig, readMsp } = await import("../../topology/fabric/blocks/msp.js");
     const { warnings, ...nodes } = await publishedNodes(stackRef, plan, [name]);
@@ -199,7 +202,7 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     const bundle: Bundle = {
       name,
       ...fields,
-      signer: Admin && btoa(Admin.certificate),
+      signer: btoa(Admin.certificate),
       anchors: anchors.map(endpointText),
       ...nodes,
     };
@@ -212,7 +215,7 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     const { change, ...outcome } = exportOutcome(
       `the bundle of ${name}`,
       out,
-      seal(bundleKind, bundle, new Date(), Admin?.key),
+      await signAs(admin, unsignedFile(bundleKind, bundle, new Date())),
     );
     const files = Object.entries(mspDirectories).flatMap(([field, directory]) =>
       fields[field as keyof typeof mspDirectories].map(

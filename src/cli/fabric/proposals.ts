@@ -10,6 +10,7 @@ import {
   withStoredSignatures,
   writeProposal,
 } from "../../actions/fabric/channel/proposals.js";
+import { signAs } from "../../actions/fabric/identity.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { probeTls } from "../../actions/tls-over.js";
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
@@ -218,7 +219,9 @@ function signed(
   const apply = async () => {
     const { envelope } = proposal;
     for (const admin of admins)
-      envelope.addSignatures(configSignature(envelope.getConfigUpdate_asU8(), admin, randomBytes(24)));
+      envelope.addSignatures(
+        await signAs(admin, configSignature(envelope.getConfigUpdate_asU8(), admin, randomBytes(24))),
+      );
     writeProposal(report.file, proposal);
     const { to: _, ...now } = { ...report, ...reviewProposal(proposal, root) };
     const next = !now.maySuffice

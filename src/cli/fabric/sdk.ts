@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import type { Operations } from "../../actions/fabric/specs.js";
 import { UsageError } from "../../operations/errors.js";
-import { readOperations } from "../../operations/fabric/operations.js";
+import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
 import { readOutput } from "../../operations/stack/stack-ref.js";
 import type { ConnectionProfile } from "../../topology/fabric/profile.js";
 import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-bundle.js";
@@ -66,5 +66,12 @@ export function applicationOf(
   const chaincodes = Object.fromEntries(
     channels.map((channel) => [channel.name, channel.chaincodes.map((one) => one.name)]),
   );
-  return { user: found[0], ...found[1], profile, caCertificate, chaincodes };
+  return {
+    user: found[0],
+    ...found[1],
+    key: exportableKey(found[1].key),
+    profile,
+    caCertificate,
+    chaincodes,
+  };
 }

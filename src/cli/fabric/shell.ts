@@ -12,7 +12,7 @@ import { serverOf } from "../../actions/gates/member.js";
 import { type TlsClient, tlsOver } from "../../actions/tls-over.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
-import { readOperations } from "../../operations/fabric/operations.js";
+import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
 import { loadPlan } from "../../operations/stack/stack-ref.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
@@ -126,12 +126,9 @@ function selectSession(plan: Plan, operations: Operations, name: string, options
     orderer?.owner === name && options.user === "Admin"
       ? ordering.find((one) => one.name === name)?.client
       : undefined;
+  const user = selectNamed(users, `identity with a key in ${name} named`, options.user);
   return {
-    identity: {
-      mspId,
-      caCertificate,
-      ...selectNamed(users, `identity with a key in ${name} named`, options.user),
-    },
+    identity: { mspId, caCertificate, ...user, key: exportableKey(user.key) },
     peer: peer && forward(peer),
     endorsers: organizations
       .flatMap((one) =>

@@ -31,13 +31,45 @@ export const intermediateCa = z.strictObject({
   key: z
     .string()
     .refine((text) => text === secretPlaceholder, "a Pulumi secret")
+    .optional()
     .meta({
       secret: true,
       material: true,
-      description: "The CA's P-256 private key, as unencrypted PEM in a Pulumi secret.",
+      description:
+        "The CA's P-256 private key, as unencrypted PEM in a Pulumi secret. Omit it if the organisation's `signer` has the key.",
       remedy: "run pulumi config set --secret --path consortium:fabric.intermediateCas.NAME.key <FILE",
     }),
 });
+
+/** A command that signs with an organisation's CA and admin keys. */
+export const signer = z
+  .strictObject({
+    command: z
+      .array(
+        z
+          .string()
+          .min(1)
+          .refine((text) => text !== secretPlaceholder, "plain text; pass credentials in the environment")
+          .meta({ projectFile: "program" }),
+      )
+      .min(1)
+      .meta({
+        description:
+          "The program and its arguments. It runs in the project directory, without a shell, with `public KEY` or `sign KEY` appended.",
+        examples: [["./vault.sh", "transit", "org1"]],
+      }),
+    timeout: milliseconds
+      .refine((time) => time >= 1000 && time <= 300_000, "1s to 5m")
+      .prefault("20s")
+      .meta({ description: "Time limit of one call.", examples: ["1m"] }),
+  })
+  .optional()
+  .meta({
+    description:
+      "External signer for the CA and admin keys. A deployed organisation moves to it by a CA rotation. Default: the keys are in the Pulumi state.",
+  });
+
+export type SignerSettings = NonNullable<z.output<typeof signer>>;
 
 const fingerprint = z.string().regex(/^sha256:[0-9a-f]{64}$/, "sha256: and 64 hexadecimal digits");
 const exampleFingerprint = `sha256:${"0123456789abcdef".repeat(4)}`;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { bytes, domain, milliseconds, name } from "../server-schema.js";
+import { signer } from "./certificates.js";
 import { channelPattern, mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.js";
 import { sizeLimits } from "./size-limits.js";
 
@@ -49,6 +50,7 @@ const organization = z
       description: "Domain of the orderers. The host name of orderer0 is orderer0.<domain>.",
       examples: ["example.com"],
     }),
+    signer,
   })
   .meta({ description: "The organisation that runs the orderers." });
 

@@ -3,7 +3,7 @@ import { caRotation } from "../ca-rotation.js";
 import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
 import { domain, fingerprintOf, name, networkAddress, port, sha256Hex } from "../server-schema.js";
-import { certificates, intermediateCa, revocation } from "./certificates.js";
+import { certificates, intermediateCa, revocation, signer } from "./certificates.js";
 import { channelPattern, mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
 
@@ -135,6 +135,7 @@ const organization = z.strictObject({
   stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
     description: "State database of the peers. After a change, each peer rebuilds its state from its blocks.",
   }),
+  signer,
   users: z.array(user).prefault(["User1"]).meta({
     description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
   }),

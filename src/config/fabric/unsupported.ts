@@ -47,9 +47,9 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
       "remove the key; the stack issues these certificates. To place its CA under your root, set `intermediateCas`. To trust your CA for clients, set `clientCas`",
   },
   {
-    feature: "keys in a hardware security module",
+    feature: "node keys in a hardware security module",
     paths: [`${organization}.hsm|pkcs11|bccsp`, `${organization}.peers|orderers.*.hsm|pkcs11|bccsp`],
-    remedy: "remove the key; private keys are kept in the encrypted Pulumi state",
+    remedy: "remove the key. For the CA and admin keys, set `signer` (docs/guides/signer.md)",
   },
   {
     feature: "naming a chaincode's language",

@@ -94,7 +94,9 @@ function referencedFiles(settings: LoadedSettings): string[] {
     if (typeof value === "object" && value !== null)
       return Object.entries(value).flatMap(([key, inner]) => visit(inner, [...path, key]));
     const field = typeof value === "string" ? schemaAt(stackSchema, path, settings) : undefined;
-    return field && metaOf(field).projectFile ? [String(value)] : [];
+    const kind = field && metaOf(field).projectFile;
+    const isSaved = kind === "program" ? path.at(-1) === "0" && String(value).startsWith("./") : kind;
+    return isSaved ? [String(value)] : [];
   };
   return visit(settings, []);
 }

@@ -211,6 +211,7 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
       lease: reachableQuorums,
       journal: { command: `restore ${manifest.id}${partnerHeightArgs(partnerHeight)}`, facts },
       ends: superseded,
+      signsWith: start,
       phases,
       // A server may have been exchanged.
       resumeAt:
@@ -329,6 +330,7 @@ async function rollback(
     lease: reachableQuorums,
     journal: { command: `restore ${facts.backup} --abandon`, facts, resumes: facts.resumes },
     ends: superseded,
+    signsWith: start,
     phases: [
       ...clearingPhases(request, target, facts, start, () => start),
       {

@@ -24,7 +24,7 @@ import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
 import { issuedIn, pendingRevocations } from "../../topology/fabric/pki/issued.js";
-import { pendingRotations } from "../../topology/fabric/pki/rotation.js";
+import { organizationsOf, pendingRotations } from "../../topology/fabric/pki/rotation.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -35,7 +35,7 @@ import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
 import { blockIn } from "./blocks.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
-import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
+import { hasFabricOperations, readOperations, type StackOperations, withCurrentKeys } from "./operations.js";
 
 /** Fabric's hooks for the generic commands. */
 export const fabricCommandHooks: CommandHooks = {
@@ -133,7 +133,8 @@ export const fabricCommandHooks: CommandHooks = {
     }
     // Loaded on demand, so that a stack without channels does not load Fabric's protobuf modules.
     const { detectChannelDrift } = await import("./drift.js");
-    return detectChannelDrift(operations, state, desiredChannels(state), running);
+    const current = withCurrentKeys(operations, state, fabric ? organizationsOf(fabric) : []);
+    return detectChannelDrift(current, state, desiredChannels(state), running);
   },
 };
 

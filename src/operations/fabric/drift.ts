@@ -15,7 +15,7 @@ import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
 import { firstLine } from "../text/lines.js";
 
 /** Channel drift, and the organisations or channels that could not be queried. */
-type ChainDrift = Omit<NetworkDrift, "skippedChecks">;
+type ChainDrift = Omit<NetworkDrift, "skippedChecks"> & Partial<NetworkDrift>;
 
 /** Compares the channels' configurations, members and chaincodes with the last applied ones. */
 export async function detectChannelDrift(
@@ -35,7 +35,7 @@ export async function detectChannelDrift(
   return {
     drift: found.flatMap((one) => one.drift),
     failedQueries: [...found.flatMap((one) => one.failedQueries), ...unjoined],
-    skippedChecks: [],
+    skippedChecks: found.flatMap((one) => one.skippedChecks ?? []),
   };
 }
 
@@ -73,7 +73,14 @@ async function chainDrift(
     );
     return channelDrift(channel, Object.fromEntries(observed));
   });
-  return { drift, failedQueries };
+  const skipped = Object.entries(byOrganization).flatMap(([organization, observed]) =>
+    Object.values(observed)
+      .flatMap(({ peers }) => Object.values(peers))
+      .flatMap(({ packages }) =>
+        "unknown" in packages ? `chaincode packages of ${organization}, because ${packages.unknown}` : [],
+      ),
+  );
+  return { drift, failedQueries, skippedChecks: [...new Set(skipped)] };
 }
 
 /** Returns the last applied configuration of each channel. */

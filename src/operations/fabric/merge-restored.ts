@@ -38,6 +38,7 @@ export function withLaterUserKeys(saved: StateExport, current: StateExport): Sta
 export function removedCas(saved: StateExport, current: StateExport): string[] {
   const urns = new Set(resourcesOf(current).map(({ urn }) => urn));
   return resourcesOf(saved)
-    .filter(({ urn, inputs }) => inputs?.isCaCertificate === true && !urns.has(urn))
+    .filter(({ inputs }) => inputs?.isCaCertificate || Object(inputs?.spec).profile?.includes("cert_signing"))
+    .filter(({ urn }) => !urns.has(urn))
     .map(({ urn }) => nameIn(urn).replace(/-cert$/, ""));
 }

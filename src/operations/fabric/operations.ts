@@ -1,7 +1,15 @@
 import type { Operations } from "../../actions/fabric/specs.js";
 import type { StateExport } from "../../state/export.js";
-import { nameIn, resourcesOf, revealSecrets, storedResources } from "../../state/export.js";
-import { issuedIn, pendingRevocations } from "../../topology/fabric/pki/issued.js";
+import { revealSecrets, storedResources } from "../../state/export.js";
+import { certificateIn } from "../../state/pki.js";
+import { caLabel } from "../../topology/ca-rotation.js";
+import {
+  everyOrganization,
+  monitorUser,
+  type WrittenOrganization,
+} from "../../topology/fabric/organizations.js";
+import { issuedIn, latestKey, pendingRevocations } from "../../topology/fabric/pki/issued.js";
+import type { PrivateKey } from "../../topology/fabric/types.js";
 import { summarize } from "../../topology/formats/certificate-summary.js";
 import { UsageError } from "../errors.js";
 import { readSettings } from "../stack/project.js";
@@ -19,28 +27,61 @@ import {
  */
 export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): Promise<Operations> {
   // The output has the servers with the logins of the last update.
-  loadWithLogins(stackRef, readSettings(stackRef.file).raw);
+  const { fabric } = loadWithLogins(stackRef, readSettings(stackRef.file).raw).loaded.settings ?? {};
   const shared = stackRef.state ? stackRef : withSharedState(stackRef);
   const operations = requireFabricOperations(await readOutput(shared, "operations", timeoutSeconds));
-  return withCurrentAdmins(operations, await exportState(shared).catch(() => ({})));
+  return withCurrentKeys(
+    operations,
+    await exportState(shared).catch(() => ({})),
+    fabric ? everyOrganization(fabric) : [],
+  );
 }
 
-/** Replaces revoked admins. An update that fails after it has published their revocation leaves the outputs as they were. */
-function withCurrentAdmins(operations: Operations, state: StateExport): Operations {
-  const pending = pendingRevocations(issuedIn(storedResources(state))).filter(({ identity }) =>
-    identity.startsWith("Admin@"),
+/**
+ * Returns the output with the signers of the local stack file, and with the next keys of the stack's own identities that
+ * are revoked. An update that fails after it has published their revocation leaves the outputs as they were.
+ */
+export function withCurrentKeys(
+  operations: Operations,
+  state: StateExport,
+  local: readonly Pick<WrittenOrganization, "name" | "signer">[],
+): Operations {
+  const resources = storedResources(state);
+  const issued = issuedIn(resources);
+  const pending = pendingRevocations(issued).filter(({ identity }) =>
+    ["Admin", monitorUser].includes(identity.split("@")[0] ?? ""),
   );
-  if (pending.length === 0) return operations;
-  const stored = (name: string) =>
-    resourcesOf(state).find(({ urn, delete: isOld }) => nameIn(urn) === name && !isOld);
-  const replaced = new Map<unknown, unknown>();
-  for (const { certificate, privateKey } of operations.administrators.admins) {
-    const { name, key } = summarize(certificate);
-    const next = revealSecrets(stored(`${name}-request`)?.inputs?.privateKeyPem);
-    if (next && pending.some((one) => one.key === key))
-      replaced.set(certificate, stored(`${name}-cert`)?.outputs?.certPem).set(privateKey, next);
-  }
-  return JSON.parse(JSON.stringify(operations), (_name, value) => replaced.get(value) ?? value);
+  const current = (certificate: string, stored: PrivateKey): readonly [string, unknown] => {
+    const key =
+      typeof stored === "string"
+        ? stored
+        : { ...stored, signer: local.find(({ name }) => name === stored.organization)?.signer };
+    const revoked = pending.find((one) => one.key === summarize(certificate).key);
+    const next = revoked && latestKey(issued, revoked.identity);
+    if (!next) return [certificate, key];
+    const reissued = resources
+      .flatMap((one) => (one.name === `${next.identity}-cert` && certificateIn(one)) || [])
+      .find((pem) => summarize(pem).key === next.fingerprint);
+    const nextKey =
+      typeof key === "string"
+        ? revealSecrets(resources.find(({ name }) => name === next.resource)?.outputs.privateKeyPem)
+        : { ...key, name: caLabel("admin", next.generation) };
+    return reissued && nextKey ? [reissued, nextKey] : [certificate, key];
+  };
+  return JSON.parse(JSON.stringify(operations), (_name, value) => {
+    const field = ["key", "privateKey"].find((name) => value?.[name]);
+    if (!field || typeof value.certificate !== "string") return value;
+    const [certificate, key] = current(value.certificate, value[field]);
+    return { ...value, certificate, [field]: key };
+  });
+}
+
+/** Returns a key for a file. @throws UsageError if it is in a signer */
+export function exportableKey(key: PrivateKey): string {
+  if (typeof key === "string") return key;
+  throw new UsageError(
+    `the admin key of ${key.organization} is in its signer and cannot be exported. Select a client with --user. To act as the admin, use pulumi up, npx consortium proposal sign or npx consortium chaincode invoke --user Admin`,
+  );
 }
 
 /** The `operations` output of any stack. The Fabric fields are present only if it has a Fabric network. */

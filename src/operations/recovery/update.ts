@@ -103,7 +103,7 @@ interface Preview {
 
 /** Matches the volumes, what a job in them needs, and the resources whose outputs the program cannot run without. */
 const prerequisite =
-  /(:Volume|:PersistentVolumeClaim|Preflight|index:\w*Revision|:RandomPassword|:RandomBytes)::|consortium:(server:Server|kubernetes:Namespace)|[$:]tls:index|:Build::.*-build$/;
+  /(:Volume|:PersistentVolumeClaim|Preflight|index:\w*Revision|:RandomPassword|:RandomBytes)::|consortium:(signer:|server:Server|kubernetes:Namespace)|[$:]tls:index|:Build::.*-build$/;
 
 /** Returns the URNs to create or update so that the volumes exist. Nothing is deleted, and no node is among them. */
 export function volumeTargets(steps: NonNullable<Preview["steps"]>): string[] {

@@ -19,7 +19,7 @@ import { brokerRules } from "./ordering/kafka/broker-rules.js";
 import { exporterClient } from "./ordering/kafka/messaging.js";
 import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
-import { everyOrderer, everyOrganization } from "./organizations.js";
+import { everyOrderer, everyOrganization, monitorUser } from "./organizations.js";
 import { issuedIn } from "./pki/issued.js";
 import { checkIntermediateCas, reconcileRevocations } from "./pki/revocation.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
@@ -158,10 +158,11 @@ function nameSpaces(fabric: FabricSettings): Named[][] {
       path: ["fabric", base, own, ...(base === "ordering" ? ["name"] : [])],
     })),
     named(["fabric", "channels"], fabric.channels),
-    ...organizations.flatMap(({ nodes, users, path }) => [
+    ...organizations.flatMap(({ nodes, users, path, signer }) => [
       nodes.map((node) => ({ name: node.name, path: ["fabric", ...node.path] })),
       [
         { name: "Admin", path: [] },
+        ...(signer ? [{ name: monitorUser, path: [] }] : []),
         ...users.map((user, index) => ({ name: user, path: ["fabric", ...path, "users", index] })),
       ],
     ]),

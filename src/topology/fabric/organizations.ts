@@ -1,3 +1,4 @@
+import type { SignerSettings } from "../../config/fabric/certificates.js";
 import type { FabricSettings } from "../../config/fabric/schema.js";
 import type { Path } from "../../config/findings.js";
 import { defaultMspId, sortedEntries } from "../names.js";
@@ -31,7 +32,11 @@ export interface WrittenOrganization {
   readonly nodes: readonly WrittenNode[];
   /** Client identities besides Admin. */
   readonly users: readonly string[];
+  readonly signer?: SignerSettings | undefined;
 }
+
+/** The client identity with which the stack reads for an organisation that has a signer. Its key is in the state. */
+export const monitorUser = "Monitor";
 
 /** Returns all organisations: first the orderer-only one, if any, then the others by name. */
 export function everyOrganization({ ordering, organizations }: FabricSettings): WrittenOrganization[] {
@@ -60,6 +65,7 @@ export function everyOrganization({ ordering, organizations }: FabricSettings): 
           ...nodes("peer", [...path, "peers"], settings.peers),
         ],
         users: settings.users.map((user) => user.name),
+        signer: settings.signer,
       };
     }),
   ];

@@ -17,7 +17,7 @@ import type { Consensus } from "./ordering/consensus.js";
 import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
 import { usesBrokers } from "./ordering/traits.js";
-import { everyOrganization } from "./organizations.js";
+import { everyOrganization, monitorUser } from "./organizations.js";
 import { planPartners } from "./partners.js";
 import { type PeerMember, placePeers, planPeer, withPaused } from "./peer.js";
 import { domainOf } from "./pki/issued.js";
@@ -32,7 +32,7 @@ function planOrganizations(
   orderers: readonly OrdererMember[],
   peers: readonly PeerOnServer[],
 ): PlannedOrganization[] {
-  return everyOrganization(context.fabric).map(({ name, mspId, domain, users }) => {
+  return everyOrganization(context.fabric).map(({ name, mspId, domain, users, signer }) => {
     const own = peers.filter((peer) => peer.organization === name);
     const clientCas = new Map(Object.entries(context.packages.clientCas ?? {})).get(name);
     const given = Object.entries(context.packages.intermediateCas ?? {}).filter(
@@ -45,7 +45,8 @@ function planOrganizations(
       anchors: own.filter((peer) => peer.anchor).map((peer) => peer.published),
       peers: own.map((peer) => peer.name),
       orderers: orderers.filter(({ owner }) => owner === name).map((orderer) => orderer.name),
-      users,
+      users: signer ? [...users, monitorUser] : users,
+      ...(signer && { signer }),
       ...enrollmentsOf(context, name),
       ...(clientCas ? { clientCas } : {}),
       ...(given.length > 0 ? { intermediateCas: Object.fromEntries(given) } : {}),

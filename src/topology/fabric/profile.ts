@@ -1,7 +1,7 @@
 import type { PlannedService } from "../model/service.js";
 import { parseEndpoint } from "./endpoints.js";
 import { foreignMembers } from "./partners.js";
-import type { PlannedOrganization, PlanWithFabric } from "./types.js";
+import type { PlannedOrganization, PlanWithFabric, PrivateKey } from "./types.js";
 
 /** Client timeouts in seconds, as in the SDKs' sample profiles. */
 const timeout = { peer: { endorser: "300" }, orderer: "300" };
@@ -137,17 +137,22 @@ export function withExternalEndpoints(
 /** Certificate and key of an identity, PEM. */
 export interface ProfileIdentity {
   readonly certificate: string;
-  readonly key: string;
+  readonly key: PrivateKey;
 }
 
 /** Adds the organisation's identities to a profile. The result is secret. */
 export function privateProfile(
   profile: ConnectionProfile,
-  identities: Readonly<Record<string, ProfileIdentity>>,
+  all: Readonly<Record<string, ProfileIdentity>>,
 ): ConnectionProfile {
   const name = profile.client.organization;
   const organization = profile.organizations[name];
   if (!organization) throw new Error(`the profile ${profile.name} has no entry for organisation ${name}`);
+  const identities = Object.fromEntries(
+    Object.entries(all).flatMap(([user, { certificate, key }]) =>
+      typeof key === "string" ? [[user, { certificate, key }]] : [],
+    ),
+  );
   const { Admin: admin } = identities;
   return {
     ...profile,

@@ -4,6 +4,7 @@ import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.
 /** One identity of an organisation, with its connection details. `key` is empty if the user holds its own. */
 export interface Application extends ProfileIdentity {
   readonly user: string;
+  readonly key: string;
   /** The organisation's profile, without keys. */
   readonly profile: ConnectionProfile;
   /** Certificate of the organisation's identity CA, PEM. */

@@ -1,5 +1,5 @@
 import type { CaRotation } from "../../config/ca-rotation.js";
-import type { Revocation } from "../../config/fabric/certificates.js";
+import type { Revocation, SignerSettings } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
 import type { CollectionSettings } from "../../config/fabric/schema.js";
 import type { SignatureTree } from "../availability/policy.js";
@@ -75,7 +75,22 @@ export interface PlannedOrganization {
   readonly clientCas?: ClientCas;
   /** Its identity CAs under the user's root, by common name. Absent if there are none. */
   readonly intermediateCas?: Readonly<Record<string, IntermediateCa>>;
+  readonly signer?: SignerSettings;
 }
+
+/** A private key in an organisation's external signer. */
+export interface ExternalKey {
+  readonly organization: string;
+  /** Undefined if the local stack file has none. */
+  readonly signer: SignerSettings | undefined;
+  /** E.g. `ca`, `tlsca-2` or `admin`. */
+  readonly name: string;
+}
+
+/** An identity's P-256 key: PEM, or an admin's key in a signer, with the client identity that reads instead of it. */
+export type PrivateKey =
+  | string
+  | (ExternalKey & { readonly monitor: { readonly certificate: string; readonly privateKey: string } });
 
 /** An identity CA whose certificate and key the user provides. */
 export interface IntermediateCa {
@@ -83,6 +98,8 @@ export interface IntermediateCa {
   readonly entry: string;
   /** Its certificate, and those of its issuers up to the root. PEM. */
   readonly chain: readonly string[];
+  /** Set if the entry has no key, because the organisation's signer has it. */
+  readonly isExternal?: true;
 }
 
 /** What a user's certificate holds in addition to its name. */

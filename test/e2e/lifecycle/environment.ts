@@ -1,4 +1,5 @@
 /** The hosts, the services on this machine and the user's project. Nothing is deployed yet. */
+
 import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
@@ -10,6 +11,7 @@ import { ensureImages } from "../../../dev/lab/images/build.js";
 import type { Inventory } from "../../../dev/lab/inventory.js";
 import { currentLab } from "../../../dev/lab/lab.js";
 import { privateAddressOf } from "../../../dev/lab/subnet.js";
+import { condaFolder } from "../../../dev/tools/conda.js";
 import { serverIdentity } from "../../../src/actions/images/testing/certificates.js";
 import type { Mirror } from "../../../src/actions/images/testing/mirror.js";
 import { cachePath } from "../../../src/cli/checkout.js";
@@ -18,6 +20,7 @@ import { setAlertmanagerConfig } from "../../faults/scenarios/monitoring-steps.j
 import { artifactDirectory, TestEnvironment } from "../../faults/test-environment.js";
 import { type AlertReceiver, startAlertReceiver } from "../../support/alert-receiver.js";
 import { type BackupServer, startBackupServer } from "../../support/backup-server.js";
+import { startVault, type Vault } from "../../support/signers.js";
 import daemon from "../daemon-defaults.json" with { type: "json" };
 import { InstalledStack, PackageUser } from "../support/installed-package.js";
 import { startLabMirror } from "../support/mirror.js";
@@ -43,6 +46,8 @@ export interface Environment {
   readonly mirror: Mirror;
   readonly backend: BackupServer;
   readonly receiver: AlertReceiver;
+  /** Has the CA and admin keys of Org5. */
+  readonly vault: Vault;
 }
 
 /** Creates the hosts that do not exist. */
@@ -97,6 +102,12 @@ export async function createEnvironment(defer: (cleanUp: () => unknown) => void)
   defer(() => receiver.close());
   const user = await PackageUser.create();
   defer(() => rm(user.home, { recursive: true, force: true }));
+  const vault = await startVault();
+  defer(() => vault.close());
+  await vault.createKeys("org5", "ca", "tlsca", "admin");
+  await copyFile(join(condaFolder("vault"), "bin/vault"), join(user.home, "bin/vault"));
+  await writeFile(join(user.home, ".vault-token"), vault.env.VAULT_TOKEN ?? "");
+  Object.assign(process.env, vault.env);
 
   await user.shell(".", "mkdir network && cd network && npm init -y && npm install ../first.tgz");
   // The test of the component deploys the stack file that this command generates.
@@ -104,6 +115,7 @@ export async function createEnvironment(defer: (cleanUp: () => unknown) => void)
     "network",
     `npx consortium init --servers ${address} --scan --user deploy --key-file ~/.ssh/id_ed25519 --organizations Bank --mirror ${mirror.address} --mirror-ca ${mirror.caFile} --chaincode-image ${mirror.address}/mycc:1.0`,
   );
+  await user.shell("network", "cp node_modules/consortium/assets/signers/vault.sh .");
   await user.shell("network", "mkdir archives && : >Pulumi.lifecycle.yaml");
   await writeFile(
     join(user.home, "network/Pulumi.lifecycle.yaml"),
@@ -132,5 +144,5 @@ export async function createEnvironment(defer: (cleanUp: () => unknown) => void)
     Object.assign(config, { "consortium:backup": backup, "consortium:images": images }),
   );
   await stack.consortium("images", "pin");
-  return { testEnv, stack, user, inventory, mirror, backend, receiver };
+  return { testEnv, stack, user, inventory, mirror, backend, receiver, vault };
 }

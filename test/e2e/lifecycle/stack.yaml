@@ -26,6 +26,7 @@ config:
         peers: {peer0: s3}
         anchors: [peer0]
         users: [User1, Eve]
+        signer: {command: [./vault.sh, transit, org5], timeout: 1m}
         stateDatabase: couchdb
     channels:
       mychannel:

@@ -11,10 +11,11 @@ import { root } from "../../../src/cli/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
 import { type Configuration, type Invocation, LabStack, type Program } from "./stack.js";
 
-/** The system's programs on the user's PATH. The second line is what the scripts of the fallback providers run. */
+/** The system's programs on the user's PATH. The second line is what the scripts of the fallback providers run, the third the signer. */
 const programs = [
   ...["node", "npm", "npx", "ssh", "ssh-keyscan", "sh", "bash", "cat", "sleep"],
   ...["cut", "id", "mkdir", "mv", "rm", "setsid"],
+  ...["cp", "jq", "openssl"],
 ];
 
 /** The user `nobody`. Its home directory has `first.tgz`, and `second.tgz`, which differs only in its version. */
@@ -62,7 +63,7 @@ export class PackageUser {
   /** Returns the command line that runs a program as this user. It does not fork, so a signal reaches the program. */
   commandLine(...argv: readonly string[]): Invocation["argv"] {
     const inherited = Object.entries(process.env).filter(([name]) =>
-      /proxy|^npm_config_cafile$|CERT|^(GOGC|NODE_OPTIONS|NODE_COMPILE_CACHE|PULUMI_SKIP_CHECKPOINTS)$|^CONSORTIUM_(ACCEPT|TIMEOUT_FACTOR)$/i.test(
+      /proxy|^npm_config_cafile$|CERT|^(GOGC|NODE_OPTIONS|NODE_COMPILE_CACHE|PULUMI_SKIP_CHECKPOINTS|VAULT_ADDR|VAULT_MAX_RETRIES)$|^CONSORTIUM_(ACCEPT|TIMEOUT_FACTOR)$/i.test(
         name,
       ),
     );

@@ -1,4 +1,5 @@
 /** Reads and changes the channel `trade` without any of a stack's checks. */
+
 import { randomBytes } from "node:crypto";
 import { OrdererClient } from "../../../src/actions/fabric/orderer-client.js";
 import type { DialledOrderer, Operations } from "../../../src/actions/fabric/specs.js";
@@ -6,13 +7,13 @@ import { direct } from "../../../src/actions/fabric/testing/loopback-orderers.js
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import {
   configOf,
-  configSignature,
   configUpdate,
   type SigningIdentity,
   updateEnvelope,
 } from "../../../src/topology/fabric/blocks/index.js";
 import type { Edit } from "../../../src/topology/fabric/blocks/testing/edits.js";
 import { unverifiableSignature } from "../../../src/topology/fabric/blocks/testing/hostile.js";
+import { signUpdate } from "../../../src/topology/fabric/blocks/testing/signed.js";
 
 /** Returns an organisation with one of its users. */
 export function memberIn({ organizations }: Operations, name: string, user = "Admin") {
@@ -51,7 +52,7 @@ export class ManualClient {
     edit(to);
     const update = configUpdate("trade", root, to);
     if (!update) throw new Error("the edit changes nothing");
-    return updateEnvelope(update, [configSignature(update, this.#identity, randomBytes(24))]);
+    return updateEnvelope(update, [signUpdate(update, this.#identity, randomBytes(24))]);
   }
 
   /** Submits an edit with only this identity's signature, and waits for its block. */

@@ -4,7 +4,7 @@ import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import { nameIn, revealSecrets, type StateExport } from "../../../src/state/export.js";
 import { editMsp } from "../../../src/topology/fabric/blocks/testing/edits.js";
-import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
+import { issueCrl } from "../../../src/topology/fabric/blocks/testing/signed.js";
 import type { Configuration } from "../../e2e/support/stack.js";
 import type { UserCredentials } from "../../support/load/gateway-peer.js";
 import { type Load, retryUntil } from "../../support/load/load.js";

@@ -22,7 +22,7 @@ export function userOf({ organizations }: Operations, organization: string, user
   const found = organizations.find(({ name }) => name === organization);
   const identity = found?.identities[user];
   if (!found || !identity) throw new Error(`${organization} has no user ${user}`);
-  return { mspId: found.mspId, ...identity };
+  return { mspId: found.mspId, ...identity, key: String(identity.key) };
 }
 
 /** Reads a block from every peer. @returns `hash HASH` or the error, by peer */

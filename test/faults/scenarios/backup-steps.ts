@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { copyFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -15,6 +15,7 @@ import { cachePath, root } from "../../../src/cli/checkout.js";
 import type { ListedBackup, Manifest } from "../../../src/operations/backup/catalog.js";
 import { run } from "../../../src/runtime/process.js";
 import { stagingDirectory, volumeDirectory } from "../../../src/runtime/volume-directory.js";
+import type { StateExport } from "../../../src/state/export.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
@@ -178,7 +179,10 @@ export async function checkProjectFiles(
     );
     findings.expect(!leaked, `${basename(path)} contains a secret`);
   }
+  const files = await readdir(join(target, "files", project));
+  const state = JSON.parse(await readFile(join(target, "state.json"), "utf8")) as StateExport;
   await rm(target, { recursive: true });
+  return { files, state };
 }
 
 /** Damages the repository outside the backup. The restore must say so before it advises to delete any data. */

@@ -1,11 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
-import {
-  configOf,
-  configSignature,
-  configUpdate,
-  updateEnvelope,
-} from "../../../src/topology/fabric/blocks/index.js";
+import { configOf, configUpdate, updateEnvelope } from "../../../src/topology/fabric/blocks/index.js";
+import { signUpdate } from "../../../src/topology/fabric/blocks/testing/signed.js";
 import { applyChange, consenterAdded, peerAdded } from "../changes.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import { findOrdererLeader, queryEachOrderer, requireBlock } from "../orderers.js";
@@ -27,7 +23,7 @@ const withoutBlockValidation: Episode = {
   async run({ testEnv, findings }) {
     const responses = await queryEachOrderer(testEnv, async (client, admins) => {
       const update = removeLastConsenter(requireBlock(await client.configBlock("mychannel")));
-      const signatures = admins.map((admin) => configSignature(update, admin, randomBytes(24)));
+      const signatures = admins.map((admin) => signUpdate(update, admin, randomBytes(24)));
       return (await client.update("mychannel", updateEnvelope(update, signatures)))?.info ?? "";
     });
     for (const response of new Set(responses.values())) {

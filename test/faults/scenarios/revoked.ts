@@ -2,6 +2,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import { nameIn, revealSecrets, type StateExport } from "../../../src/state/export.js";
+import { certificateIn, publicKeyIn } from "../../../src/state/pki.js";
+import { fingerprintOf, summarize } from "../../../src/topology/formats/certificate-summary.js";
 import { changedContainers } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
 import { type Edit, organizationOf } from "../edits.js";
@@ -118,13 +120,16 @@ export type Credentials = UserCredentials & { readonly name: string };
 export async function steal({ stack }: TestEnvironment, names: readonly string[]): Promise<Credentials[]> {
   const { stdout } = await stack.pulumiUnlogged("stack", "export", "--show-secrets", "--stack", stack.name);
   const resources = (JSON.parse(stdout) as StateExport).deployment?.resources ?? [];
-  const find = (name: string) => resources.find(({ urn }) => nameIn(urn) === name);
-  return names.map((name) => ({
-    name,
-    mspId: "Org5MSP",
-    certificate: String(find(`${name}-cert`)?.outputs?.certPem),
-    key: String(revealSecrets(find(`${name}-request`)?.inputs?.privateKeyPem)),
-  }));
+  return names.map((name) => {
+    const certificate = String(
+      certificateIn(resources.find(({ urn }) => nameIn(urn) === `${name}-cert`) ?? {}),
+    );
+    const key = resources.find((one) => {
+      const publicKey = publicKeyIn(one);
+      return publicKey && fingerprintOf(publicKey) === summarize(certificate).key;
+    });
+    return { name, mspId: "Org5MSP", certificate, key: String(revealSecrets(key?.outputs?.privateKeyPem)) };
+  });
 }
 
 /** Queries every peer on each channel. With `localMsp`, also queries Org5's peers without a channel. */

@@ -80,7 +80,9 @@ export class FabricTarget implements LoadTarget {
   #connect({ name, mspId, identities }: OperatedOrganization, peers: readonly PeerEndpoint[]): GatewayPeer[] {
     const identity = identities[userName];
     if (!identity) throw new Error(`${name} has no ${userName}`);
-    const connections = peers.map((node) => new GatewayPeer(node, { mspId, ...identity }));
+    const connections = peers.map(
+      (node) => new GatewayPeer(node, { mspId, ...identity, key: String(identity.key) }),
+    );
     this.#connections.push(...connections);
     return connections;
   }

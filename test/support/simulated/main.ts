@@ -41,7 +41,7 @@ export function stubActions(actions: Record<string, () => Promise<Action<Spec>>>
         appendFileSync("steps.jsonl", `${JSON.stringify(run)}\n`);
         if (name === process.env.FAILING_STEP) throw new Error("simulated failure");
         if (name === process.env.HANGING_STEP) await new Promise(() => {});
-        return offline.includes(name)
+        return offline.includes(name) || name.startsWith("signer:")
           ? (await load()).run(spec, secrets, previous)
           : (results[name]?.(spec) ?? {});
       },

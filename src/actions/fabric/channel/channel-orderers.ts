@@ -15,6 +15,7 @@ import {
   configSignature,
   consensusTypeIn,
   consentersOf,
+  creatorOf,
   crlsSignedBy,
   type Genesis,
   membershipIn,
@@ -28,6 +29,7 @@ import { refersTo } from "../../../topology/fabric/endpoints.js";
 import { channelHeight, membershipObstacles } from "../../../topology/fabric/ordering/membership-change.js";
 import { isByzantine } from "../../../topology/fabric/ordering/traits.js";
 import type { Refusal } from "../chaincode/actions.js";
+import { signAs } from "../identity.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
 import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "../specs.js";
 import { ChannelReader, trustOf } from "./channel-reader.js";
@@ -39,7 +41,7 @@ import {
   withStoredSignatures,
   writeProposal,
 } from "./proposals.js";
-import { isTransientRejection } from "./through-orderers.js";
+import { isTransientRejection, unreachableOrderer } from "./through-orderers.js";
 
 /** How long to wait for an accepted update to appear in a block before resending it to the next orderer. */
 const resendMs = 5000;
@@ -256,7 +258,9 @@ export class ChannelOrderers {
     if (change.leaving) this.reader.requireProven(decidesConsentersOf(present, change.leaving));
     const { update, signers, needsOthers } = this.authorize(present, change);
     await this.#untilCaughtUp(present, change);
-    const signatures = signers.map((admin) => configSignature(update, admin, randomBytes(24)));
+    const signatures = await Promise.all(
+      signers.map((admin) => signAs(admin, configSignature(update, admin, randomBytes(24)))),
+    );
     let proposal = updateProposal(updateEnvelope(update, signatures));
     if (needsOthers) {
       const file = proposalFile(this.#proposals, proposal);
@@ -283,7 +287,12 @@ export class ChannelOrderers {
       this.#secrets,
       this.#runtime,
     );
-    const send = (client: OrdererClient) => client.update(this.#channel, envelope);
+    // One organisation's revocation must not depend on the signer of another.
+    const headers = envelope.getSignaturesList().map((one) => Buffer.from(one.getSignatureHeader_asU8()));
+    const signers = this.#secrets.admins.filter((admin) =>
+      headers.some((one) => one.includes(Buffer.from(creatorOf(admin)))),
+    );
+    const send = (client: OrdererClient) => client.update(this.#channel, envelope, signers);
     const root = config.getChannelGroup();
     const responses = new Map<OrdererClient, string>();
     const refusing = new Set<OrdererClient>();
@@ -298,10 +307,7 @@ export class ChannelOrderers {
       }
       const client = clients[turn++ % clients.length];
       if (!client) throw new Error(`${this.#channel} has no orderer`);
-      const refusal = await send(client).catch((error: unknown) => ({
-        status: "SERVICE_UNAVAILABLE",
-        info: shortReason(error),
-      }));
+      const refusal = await send(client).catch(unreachableOrderer);
       // "Currently at version" means that a concurrent update was applied first. The caller rereads the configuration.
       if (!refusal || /currently at version/.test(refusal.info)) {
         responses.set(client, "accepted, but not in a block yet");

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { readProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
 import { channelRoot } from "../../../topology/fabric/blocks/channel-groups.js";
 import { bytesOf } from "../../../topology/fabric/blocks/group.js";
-import { configSignature, mspsOf, readBlock, settingsOf } from "../../../topology/fabric/blocks/index.js";
+import { mspsOf, readBlock, settingsOf } from "../../../topology/fabric/blocks/index.js";
 import { policyOf } from "../../../topology/fabric/blocks/policy/policies.js";
 import { asPartner } from "../../../topology/fabric/blocks/testing/bundles.js";
 import { editMsp, groupAt } from "../../../topology/fabric/blocks/testing/edits.js";
@@ -16,6 +16,7 @@ import {
   setPolicy,
   unverifiableSignature,
 } from "../../../topology/fabric/blocks/testing/hostile.js";
+import { signUpdate } from "../../../topology/fabric/blocks/testing/signed.js";
 import { LoopbackOrderers } from "../testing/loopback-orderers.js";
 import { TestChannel } from "../testing/test-channel.js";
 import { writeProposal } from "./proposals.js";
@@ -39,7 +40,7 @@ function sign(channel: TestChannel, name: "Org1" | "Org2" | "Org3"): void {
   for (const file of channel.applied?.proposals ?? []) {
     const proposal = readProposal(readFileSync(file));
     proposal.envelope.addSignatures(
-      configSignature(proposal.update, network.identity(name, "Admin"), randomBytes(24)),
+      signUpdate(proposal.update, network.identity(name, "Admin"), randomBytes(24)),
     );
     writeProposal(file, proposal);
   }

@@ -4,7 +4,7 @@ import type { Runtime } from "../../../runtime/runtime.js";
 import { genesisBlock, readBlock } from "../../../topology/fabric/blocks/index.js";
 import { editMsp, forged } from "../../../topology/fabric/blocks/testing/edits.js";
 import { organization, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import { issueCrl } from "../../../topology/fabric/pki/crl.js";
+import { issueCrl } from "../../../topology/fabric/blocks/testing/signed.js";
 import { OrdererClient } from "../orderer-client.js";
 import type { ChannelOrderer, ConfigureChannelSecrets } from "../specs.js";
 import { ChannelOrderers } from "./channel-orderers.js";

@@ -24,6 +24,7 @@ import { waitForHealth } from "../../gates/wait-for-health.js";
 import type { WatchedQuorum } from "../../specs.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
 import { ordererProbe } from "../probes/ledger.js";
+import { SignerError } from "../signer.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "../specs.js";
 import { ChannelOrderers, ForbiddenError } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
@@ -108,22 +109,25 @@ export const publishCrlsFirst: Action<
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
       const errors: Record<string, string> = {};
-      const publish = async (channel: string) => {
-        const orderers = await orderersOf(channel, spec, secrets, runtime);
-        for (;;) {
-          const { config, root } = configOf(await orderers.configBlock());
-          const to = withCrls(root, spec.organizations);
-          // The channel may have the same serial numbers in other CRLs.
-          if (!to || spec.organizations.every(({ mspId }) => serialsIn(root, mspId) === serialsIn(to, mspId)))
-            return;
-          await orderers.change(config, { what: "CRLs change", to });
+      const publish = async (channel: string, organizations: readonly PublicOrganization[]) => {
+        try {
+          const orderers = await orderersOf(channel, spec, secrets, runtime);
+          for (;;) {
+            const { config, root } = configOf(await orderers.configBlock());
+            const to = withCrls(root, organizations);
+            // The channel may have the same serial numbers in other CRLs.
+            if (!to || organizations.every(({ mspId }) => serialsIn(root, mspId) === serialsIn(to, mspId)))
+              return;
+            await orderers.change(config, { what: "CRLs change", to });
+          }
+        } catch (error) {
+          // The other organisations do not need the signer that failed.
+          if (error instanceof SignerError && organizations.length > 1)
+            for (const one of organizations) await publish(channel, [one]);
+          else errors[channel] = messageOf(error);
         }
       };
-      await inParallel(4, Object.keys(spec.genesisHashes), (channel) =>
-        publish(channel).catch((error: unknown) => {
-          errors[channel] = messageOf(error);
-        }),
-      );
+      await inParallel(4, Object.keys(spec.genesisHashes), (channel) => publish(channel, spec.organizations));
       return errors;
     }, failFast),
 };

@@ -4,6 +4,7 @@ import { asUser } from "../as-user.js";
 import { listInstalledPackages } from "../chaincode/install.js";
 import { queryCommitted } from "../chaincode/lifecycle.js";
 import { joinedChannels, queryEachPeer } from "../peers.js";
+import { asSignerError } from "../signer.js";
 import type { OperatedOrganization, Operations } from "../specs.js";
 import { targetsIn } from "../targets.js";
 
@@ -31,7 +32,9 @@ export function readChannels(
   return asUser({ operations, deadlineSeconds: 60, user: "Admin" }, organization, async (client) => {
     const facts = await queryEachPeer(targets, async (target) => ({
       joined: await joinedChannels(client, target),
-      packages: await listInstalledPackages(client, target),
+      packages: await listInstalledPackages(client, target).catch((error: unknown) => ({
+        unknown: asSignerError(error).problem,
+      })),
     }));
     const observed = channels.map(async ({ name, chaincodes }) => {
       const { genesisHash } = operations.channels.find((one) => one.name === name) ?? {};

@@ -1,6 +1,7 @@
 import { shortReason } from "../../../runtime/exchange.js";
 import { type Attempt, type Deadline, pollUntil } from "../../../runtime/poll.js";
 import type { OrdererClient, OrdererRefusal } from "../orderer-client.js";
+import { SignerError } from "../signer.js";
 
 /**
  * Sends a request to each orderer in turn until one accepts it. A rejection is returned only after all were tried,
@@ -24,10 +25,7 @@ export function sendToAnyOrderer(
       if (!client) throw new Error(`there is no orderer to ${what}`);
       turn += 1;
       const { name } = client.orderer;
-      const response = await send(client).catch((error: unknown) => ({
-        status: "SERVICE_UNAVAILABLE",
-        info: shortReason(error),
-      }));
+      const response = await send(client).catch(unreachableOrderer);
       if (!response) return { done: undefined };
       if (!isTransientRejection(response))
         refused ??= { refusal: response, lastTurn: turn + orderers.length - 1 };
@@ -39,6 +37,12 @@ export function sendToAnyOrderer(
         : { observed: `${name}: ${response.info || response.status}${remedy}` };
     },
   );
+}
+
+/** Converts a failed call to a transient rejection. @throws SignerError, because another orderer cannot help */
+export function unreachableOrderer(error: unknown): OrdererRefusal {
+  if (error instanceof SignerError) throw error;
+  return { status: "SERVICE_UNAVAILABLE", info: shortReason(error) };
 }
 
 const quorumLoss = "configuration will result in quorum loss";

@@ -20,6 +20,7 @@ import type { Action } from "../../action.js";
 import { gateMember, serverOf } from "../../gates/member.js";
 import { waitOrExplain } from "../../gates/wait-or-explain.js";
 import type { GateMember } from "../../specs.js";
+import { readerOf } from "../identity.js";
 
 /** A peer that is restarted, and all peers that share a channel with it. */
 export interface DiscoverySpec {
@@ -59,13 +60,14 @@ export async function readListings(
   const read = async (peer: DiscoverySpec["peers"][number]) => {
     const admin = admins.find(({ mspId }) => mspId === peer.mspId);
     if (!admin) return [];
+    const reader = readerOf(admin);
     const payload = encode(discovery.Request, {
-      authentication: create(discovery.AuthInfo, { clientIdentity: creatorOf(admin) }),
+      authentication: create(discovery.AuthInfo, { clientIdentity: creatorOf(reader) }),
       queriesList: peer.channels.map((channel) =>
         create(discovery.Query, { channel, peerQuery: new discovery.PeerMembershipQuery() }),
       ),
     });
-    const request = encode(discovery.SignedRequest, { payload, signature: signContent(payload, admin) });
+    const request = encode(discovery.SignedRequest, { payload, signature: signContent(payload, reader) });
     const stream = await (await runtime.to(peer)).dial(peer.server.address, peer.port);
     const response = await grpcCall(
       stream,

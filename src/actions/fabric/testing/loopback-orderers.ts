@@ -169,7 +169,7 @@ export class LoopbackOrderers {
       "ca.pem": this.organization(organization).caCertificate,
       "ca.key": this.#read(organization, "ca/priv_sk"),
       "own.pem": certificate,
-      "own.key": privateKey,
+      "own.key": String(privateKey),
       index: "",
       "ca.cnf": [
         "[ca]\ndefault_ca=own\n[req]\ndistinguished_name=any",

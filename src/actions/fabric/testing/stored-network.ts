@@ -8,8 +8,9 @@ import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
 import type { OpenVolume, ServiceVolume } from "../../../runtime/volume.js";
 import { headerBytes } from "../../../topology/fabric/blocks/block.js";
 import { type Genesis, genesisBlock } from "../../../topology/fabric/blocks/index.js";
-import { headerOf, signContent, signedEnvelope } from "../../../topology/fabric/blocks/policy/signature.js";
+import { headerOf, ordererEnvelope, signContent } from "../../../topology/fabric/blocks/policy/signature.js";
 import { bftChannel, genesis, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+import { signLocally } from "../../../topology/fabric/blocks/testing/signed.js";
 import { sha256 } from "../../../topology/formats/sha256.js";
 
 const newKey = () => generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
@@ -44,7 +45,10 @@ export function extended(
 ): common.Block[] {
   if (count === 0) return [...chain];
   const content = { serializeBinary: () => randomBytes(bytes) };
-  const transaction = signedEnvelope("CONFIG_UPDATE", "mychannel", origin, signers.peer, content);
+  const transaction = signLocally(
+    signers.peer,
+    ordererEnvelope("CONFIG_UPDATE", "mychannel", origin, signers.peer, content),
+  );
   const [block, header, data] = [new common.Block(), new common.BlockHeader(), new common.BlockData()];
   header.setNumber(chain.length);
   header.setDataHash(Buffer.from(sha256(transaction), "hex"));

@@ -3,18 +3,17 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import {
   configOf,
-  configSignature,
   configUpdate,
   type Genesis,
   genesisBlock,
   proposalOf,
   readBlock,
   type SigningIdentity,
-  signContent,
   updateEnvelope,
 } from "../../../topology/fabric/blocks/index.js";
 import type { Edit } from "../../../topology/fabric/blocks/testing/edits.js";
 import { origin } from "../../../topology/fabric/blocks/testing/network.js";
+import { signatureBy, signLocally, signUpdate } from "../../../topology/fabric/blocks/testing/signed.js";
 import type { Applied, Managed } from "../../../topology/fabric/managed.js";
 import { updateChannel } from "../channel/configure-channel.js";
 import { mergeManaged } from "../channel/managed.js";
@@ -105,13 +104,16 @@ export class TestChannel {
   async order(bytes: number): Promise<void> {
     const user = this.#network.identity("Org1", "User1");
     const call = { channel: this.name, chaincode: "any", function: "any", args: [] };
-    const { proposal } = proposalOf(call, user, { timestamp: new Date(), nonce: randomBytes(24) });
+    const { proposal } = signLocally(
+      user,
+      proposalOf(call, user, { timestamp: new Date(), nonce: randomBytes(24) }),
+    );
     const payload = new common.Payload();
     payload.setHeader(common.Header.deserializeBinary(proposal.getHeader_asU8()));
     payload.setData(new Uint8Array(bytes));
     const envelope = new common.Envelope();
     envelope.setPayload(payload.serializeBinary());
-    envelope.setSignature(signContent(envelope.getPayload_asU8(), user));
+    envelope.setSignature(signatureBy(envelope.getPayload_asU8(), user));
     const refused = await this.client().broadcast(envelope.serializeBinary());
     if (refused) throw new Error(refused.info);
   }
@@ -149,7 +151,7 @@ export class TestChannel {
     if (!update) throw new Error("the edit changes nothing");
     return updateEnvelope(
       update,
-      signers.map((signer) => configSignature(update, signer, randomBytes(24))),
+      signers.map((signer) => signUpdate(update, signer, randomBytes(24))),
     );
   }
 }

@@ -69,6 +69,7 @@ export const migrateOperation: Operation<
         ...(phases.includes("restore") ? await restoreObstacles(migration) : []),
       ],
       ...(phases.length === 0 && { confirm: false }),
+      signsWith: state,
       auditName: command,
       audit: { direction, phases },
       lease: { services: plan.services, others: "none" },

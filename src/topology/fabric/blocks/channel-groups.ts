@@ -160,7 +160,7 @@ function ordererGroup(version: FabricVersion, ordering: Ordering): common.Config
 
 /**
  * The roles that may sign blocks. Fabric's samples allow every member of the ordering organisation. That is safe on
- * Kafka, where this organisation has no clients. With other consensus types it may have clients, which must not sign.
+ * Kafka, where this organisation has no applications. With other consensus types it may have some, which must not sign.
  */
 const blocksSignedBy = {
   kafka: ["member"],

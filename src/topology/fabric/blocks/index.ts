@@ -36,9 +36,9 @@ export {
 export {
   configSignature,
   creatorOf,
+  ordererEnvelope,
   type SigningIdentity,
   signContent,
-  signedEnvelope,
   signedUpdate,
   updateEnvelope,
 } from "./policy/signature.js";

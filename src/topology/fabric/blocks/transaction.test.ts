@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
 import { describeBlock } from "./describe.js";
 import { create, encode } from "./message.js";
+import { signLocally } from "./testing/signed.js";
 import { proposalOf, transactionOf, unexpectedLifecycleWrites } from "./transaction.js";
 
 const key = generateKeyPairSync("ec", { namedCurve: "P-256" });
@@ -23,8 +24,15 @@ function endorsement(result: string): peer.ProposalResponse {
   return response;
 }
 
+const propose = (...args: Parameters<typeof proposalOf>) => signLocally(identity, proposalOf(...args));
+
+function transact(...args: Parameters<typeof transactionOf>) {
+  const unsigned = transactionOf(...args);
+  return unsigned && signLocally(identity, unsigned);
+}
+
 test("a proposal is signed, and its transaction id is the hash of nonce and creator", () => {
-  const { transactionId, signed } = proposalOf(call, identity, origin);
+  const { transactionId, signed } = propose(call, identity, origin);
   const sent = peer.SignedProposal.deserializeBinary(signed);
   const header = common.Header.deserializeBinary(
     peer.Proposal.deserializeBinary(sent.getProposalBytes_asU8()).getHeader_asU8(),
@@ -40,18 +48,14 @@ test("a proposal is signed, and its transaction id is the hash of nonce and crea
 });
 
 test("transient data is in the proposal, but not in the transaction", () => {
-  const proposal = proposalOf(
-    { ...call, transient: { price: Buffer.from("confidential") } },
-    identity,
-    origin,
-  );
-  const transaction = Buffer.from(transactionOf(proposal, [endorsement("same")], identity) ?? []);
+  const proposal = propose({ ...call, transient: { price: Buffer.from("confidential") } }, identity, origin);
+  const transaction = Buffer.from(transact(proposal, [endorsement("same")]) ?? []);
   expect(Buffer.from(proposal.signed).includes("confidential")).toBe(true);
   expect([transaction.includes("invoke"), transaction.includes("confidential")]).toEqual([true, false]);
 });
 
 test("a block with a malformed transaction is described, with each validation code", () => {
-  const valid = transactionOf(proposalOf(call, identity, origin), [endorsement("")], identity) ?? Buffer.of();
+  const valid = transact(propose(call, identity, origin), [endorsement("")]) ?? Buffer.of();
   const block = encode(common.Block, {
     header: create(common.BlockHeader, { number: 4 }),
     data: create(common.BlockData, { dataList: [valid, Buffer.of(10, 200, 1)] }),
@@ -70,8 +74,8 @@ test("a block with a malformed transaction is described, with each validation co
 });
 
 test("a transaction contains the common result and all endorsements", () => {
-  const proposal = proposalOf(call, identity, origin);
-  const envelope = transactionOf(proposal, [endorsement("same"), endorsement("same")], identity);
+  const proposal = propose(call, identity, origin);
+  const envelope = transact(proposal, [endorsement("same"), endorsement("same")]);
   const payload = common.Payload.deserializeBinary(
     common.Envelope.deserializeBinary(envelope ?? Buffer.of()).getPayload_asU8(),
   );
@@ -82,8 +86,8 @@ test("a transaction contains the common result and all endorsements", () => {
 });
 
 test("no transaction is built if the endorsers return different results", () => {
-  const proposal = proposalOf(call, identity, origin);
-  expect(transactionOf(proposal, [endorsement("one"), endorsement("other")], identity)).toBeUndefined();
+  const proposal = propose(call, identity, origin);
+  expect(transact(proposal, [endorsement("one"), endorsement("other")])).toBeUndefined();
 });
 
 test.each([

@@ -1,8 +1,10 @@
 import { createHash } from "node:crypto";
 import { common, ledger, peer } from "@hyperledger/fabric-protos";
+import type { Unsigned } from "../../formats/unsigned.js";
 import { type Origin, timestampOf } from "./envelope.js";
 import { create, encode } from "./message.js";
-import { headerOf, type SigningIdentity, signContent } from "./policy/signature.js";
+import type { Identity } from "./policy/identity.js";
+import { envelopeOf, headerOf } from "./policy/signature.js";
 
 /** An invocation of a user chaincode or a system chaincode such as `qscc`. */
 export interface ChaincodeCall {
@@ -15,6 +17,8 @@ export interface ChaincodeCall {
   readonly isInit?: true;
   /** Set if the call must not be submitted when it would write. */
   readonly readOnly?: true;
+  /** Set if a client identity cannot send this query instead of the admin. */
+  readonly needsCaller?: true;
   /** Input that the endorsers receive, but that is not part of the transaction. */
   readonly transient?: Readonly<Record<string, Uint8Array>>;
 }
@@ -28,12 +32,12 @@ export interface Proposal {
   readonly signed: Uint8Array;
 }
 
-/** Builds a signed proposal for a call. @param origin the timestamp and a nonce of 24 random bytes */
+/** Builds a proposal for a call. @param origin the timestamp and a nonce of 24 random bytes */
 export function proposalOf(
   call: ChaincodeCall,
-  identity: SigningIdentity,
+  identity: Identity,
   { timestamp, nonce }: Origin & { readonly nonce: Uint8Array },
-): Proposal {
+): Unsigned<Proposal> {
   const signature = headerOf(identity, nonce);
   const transactionId = createHash("sha256").update(nonce).update(signature.getCreator_asU8()).digest("hex");
   const chaincodeId = create(peer.ChaincodeID, { name: call.chaincode });
@@ -47,11 +51,14 @@ export function proposalOf(
   const header = encode(common.Header, { channelHeader, signatureHeader: signature.serializeBinary() });
   const proposal = create(peer.Proposal, { header, payload: payloadOf(call, chaincodeId) });
   const proposalBytes = proposal.serializeBinary();
-  const signed = encode(peer.SignedProposal, {
-    proposalBytes,
-    signature: signContent(proposalBytes, identity),
-  });
-  return { transactionId, proposal, signed };
+  return {
+    content: proposalBytes,
+    withSignature: (bytes) => ({
+      transactionId,
+      proposal,
+      signed: encode(peer.SignedProposal, { proposalBytes, signature: bytes }),
+    }),
+  };
 }
 
 function payloadOf(call: ChaincodeCall, chaincodeId: peer.ChaincodeID): Uint8Array {
@@ -136,8 +143,7 @@ export function endorsementsIn(prepared: common.Envelope) {
 export function transactionOf(
   { proposal }: Proposal,
   endorsements: readonly peer.ProposalResponse[],
-  identity: SigningIdentity,
-): Uint8Array | undefined {
+): Unsigned<Uint8Array> | undefined {
   const results = endorsements.map((one) => Buffer.from(one.getPayload_asU8()));
   const [result] = results;
   if (!result || !results.every((one) => one.equals(result))) return undefined;
@@ -158,5 +164,5 @@ export function transactionOf(
     header,
     data: encode(peer.Transaction, { actionsList: [action] }),
   });
-  return encode(common.Envelope, { payload, signature: signContent(payload, identity) });
+  return envelopeOf(payload);
 }

@@ -53,7 +53,8 @@ export interface ObservedChannel {
 
 export interface ObservedPeer {
   readonly joined: boolean;
-  readonly packages: readonly string[];
+  /** Only an admin may list them, so they are unknown while its signer is unavailable. */
+  readonly packages: readonly string[] | { readonly unknown: string };
   /** Committed definitions by chaincode. */
   readonly definitions: Readonly<Record<string, Definition>>;
 }
@@ -117,7 +118,7 @@ function peerDrift(
         found,
         remedy,
       });
-    if (!observed.packages.includes(packageId))
+    if (!("unknown" in observed.packages) && !observed.packages.includes(packageId))
       report(
         `installed ${shortId(packageId)}`,
         `installed ${list(observed.packages.map(shortId))}`,

@@ -1,27 +1,17 @@
-import { X509Certificate } from "node:crypto";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import type { Revocation } from "../../../config/fabric/certificates.js";
-import { ecdsaWithSha256, extension, signatureOf } from "./certificate.js";
+import type { Unsigned } from "../../formats/unsigned.js";
+import { authorityKeyId, contentOf, ecdsaWithSha256, extension } from "./certificate.js";
 
 /**
- * Returns a CRL in PEM. The same input gives the same bytes (RFC 6979), so a second `pulumi up` changes nothing.
- * @param ca certificate and P-256 private key, PEM
+ * Builds a CRL in PEM. The same input gives the same content, so a second `pulumi up` changes nothing.
+ * @param ca the CA's certificate, PEM
  * @param revoked at least one entry
  * @throws Error when the CA's certificate has no Subject Key Identifier
  */
-export function issueCrl(
-  ca: { readonly certificate: string; readonly key: string },
-  revoked: readonly Revocation[],
-): string {
-  const { subject, validity, extensions } = AsnConvert.parse(
-    new X509Certificate(ca.certificate).raw,
-    x509.Certificate,
-  ).tbsCertificate;
-  // With a CRL that has no Authority Key Identifier, Fabric rejects every identity of the organisation.
-  const keyId = extensions?.find(({ extnID }) => extnID === x509.id_ce_subjectKeyIdentifier);
-  if (!keyId) throw new Error("the CA's certificate has no Subject Key Identifier");
-  const keyIdentifier = AsnConvert.parse(keyId.extnValue, x509.KeyIdentifier);
+export function crlOf(ca: string, revoked: readonly Revocation[]): Unsigned<string> {
+  const issuer = contentOf(ca);
   const revokedCertificates = revoked.flatMap(({ serials, date }) =>
     serials.map(
       (serial) =>
@@ -34,24 +24,30 @@ export function issueCrl(
   const tbsCertList = new x509.TBSCertList({
     version: x509.Version.v2,
     signature: ecdsaWithSha256,
-    issuer: subject,
+    issuer: issuer.subject,
     thisUpdate: time(Math.max(...revoked.map(({ date }) => Date.parse(date)))),
-    nextUpdate: validity.notAfter,
+    nextUpdate: issuer.validity.notAfter,
     revokedCertificates,
     crlExtensions: [
-      extension(x509.id_ce_authorityKeyIdentifier, new x509.AuthorityKeyIdentifier({ keyIdentifier })),
+      // Without it, Fabric rejects every identity of the organisation.
+      authorityKeyId(issuer),
       extension(x509.id_ce_cRLNumber, new x509.CRLNumber(revokedCertificates.length)),
     ],
   });
-  const crl = new x509.CertificateList({
-    tbsCertList,
-    signatureAlgorithm: ecdsaWithSha256,
-    signature: signatureOf(tbsCertList, ca.key),
-  });
-  const lines = Buffer.from(AsnConvert.serialize(crl))
-    .toString("base64")
-    .replace(/.{1,64}/g, "$&\n");
-  return `-----BEGIN X509 CRL-----\n${lines}-----END X509 CRL-----\n`;
+  return {
+    content: new Uint8Array(AsnConvert.serialize(tbsCertList)),
+    withSignature(signature) {
+      const crl = new x509.CertificateList({
+        tbsCertList,
+        signatureAlgorithm: ecdsaWithSha256,
+        signature: Uint8Array.from(signature).buffer,
+      });
+      const lines = Buffer.from(AsnConvert.serialize(crl))
+        .toString("base64")
+        .replace(/.{1,64}/g, "$&\n");
+      return `-----BEGIN X509 CRL-----\n${lines}-----END X509 CRL-----\n`;
+    },
+  };
 }
 
 function time(milliseconds: number): x509.Time {

@@ -1,6 +1,7 @@
 import type { CaRotation } from "../../../config/ca-rotation.js";
 import type { Revocation } from "../../../config/fabric/certificates.js";
 import { appliedResources } from "../../../state/applied.js";
+import { certificateIn, publicKeyIn } from "../../../state/pki.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import { type CertificateSummary, fingerprintOf } from "../../formats/certificate-summary.js";
 
@@ -35,7 +36,7 @@ export interface RetiredCertificate extends CertificateSummary {
   readonly date: string;
 }
 
-/** A private key of an identity in the state. */
+/** A key of an identity in the state. */
 export interface IdentityKey {
   readonly identity: string;
   /** Logical name of its resource. */
@@ -44,6 +45,8 @@ export interface IdentityKey {
   readonly generation: number;
   /** `sha256:` and the hash of the public key. */
   readonly fingerprint: string;
+  /** Set if a signer has the private key. */
+  readonly isExternal?: true;
 }
 
 /** The identities in a state. */
@@ -51,6 +54,8 @@ export interface Issued extends CaDatabase {
   readonly keys: readonly IdentityKey[];
   /** The TLS keys of nodes, and of the clients of the orderers' admin ports. */
   readonly tlsKeys: readonly IdentityKey[];
+  /** The keys of CAs. An intermediate CA is among them only if a signer has its key. Default: none. */
+  readonly caKeys?: readonly IdentityKey[];
   /** The current certificates of CAs and of these TLS keys, PEM. */
   readonly otherCertificates: readonly string[];
   /** The phases that have reached every node and channel, by organisation. */
@@ -73,19 +78,22 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
   const certificates = new Set(recorded?.certificates);
   const keys: IdentityKey[] = [];
   const tlsKeys: IdentityKey[] = [];
+  const caKeys: IdentityKey[] = [];
   const otherCertificates: string[] = [];
-  for (const { name, urn, outputs } of state.filter(isPkiResource)) {
+  for (const resource of state.filter(isPkiResource)) {
+    const { name, urn } = resource;
     const [, user, node, tls, ca, kind, generation = 1] = pkiResourceName.exec(name) ?? [];
     const signer = user ?? node;
     if (signer === undefined && !urn.includes("consortium:fabric:Organization$")) continue;
-    if (kind === "cert" && signer !== undefined) certificates.add(String(outputs.certPem));
-    else if (kind === "cert") otherCertificates.push(String(outputs.certPem));
-    else if (kind === "key" && ca === undefined)
-      (signer === undefined ? tlsKeys : keys).push({
-        identity: signer ?? tls?.replace(/-tls$/, "") ?? "",
+    if (kind === "cert" && signer !== undefined) certificates.add(String(certificateIn(resource)));
+    else if (kind === "cert") otherCertificates.push(String(certificateIn(resource)));
+    else if (kind === "key")
+      (signer ? keys : tls ? tlsKeys : caKeys).push({
+        identity: signer ?? ca ?? tls?.replace(/-tls$/, "") ?? "",
         resource: name,
         generation: Number(generation),
-        fingerprint: fingerprintOf(String(outputs.publicKeyPem)),
+        fingerprint: fingerprintOf(String(publicKeyIn(resource))),
+        ...(urn.includes("$consortium:signer:") && { isExternal: true }),
       });
   }
   const published = appliedResources<{ serials: string[] } & Pick<CaDatabase, "caRotations">>(
@@ -98,6 +106,7 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
     revoked: recorded?.revoked ?? [],
     keys,
     tlsKeys,
+    caKeys,
     otherCertificates,
     knownKeys: keyGenerations(state, "known"),
     appliedRotations: published[0]?.spec.caRotations ?? {},
@@ -110,12 +119,18 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
 
 /** Checks whether a resource is a key, request or certificate of one of the stack's CAs. */
 export function isPkiResource({ urn }: StoredResource): boolean {
-  return urn.includes("consortium:pki:Authority$tls:");
+  return /consortium:pki:Authority\$(tls|consortium:signer):/.test(urn);
 }
 
 /** Returns the newest key of an identity. */
 export function latestKey({ keys }: Pick<Issued, "keys">, identity: string): IdentityKey | undefined {
   return keys.filter((key) => key.identity === identity).sort((a, b) => b.generation - a.generation)[0];
+}
+
+/** Returns the generation of an identity's key after an update. @param replaced the revoked and retired keys */
+export function nextGeneration(keys: Issued["keys"], identity: string, replaced: readonly string[]): number {
+  const { generation = 1, fingerprint = "" } = latestKey({ keys }, identity) ?? {};
+  return replaced.includes(fingerprint) ? generation + 1 : generation;
 }
 
 /** Returns the organisation's domain in `User1@org1.example.com` or `peer0.org1.example.com`. */

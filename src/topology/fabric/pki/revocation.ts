@@ -11,6 +11,7 @@ import { attributesIn } from "./certificate.js";
 import { clientCaRules, withRecordedCrls } from "./client-cas.js";
 import { domainOf, type Issued, latestKey } from "./issued.js";
 import { casOf, intermediateCaKept, retiredCertificates, rotationRules, trustedChains } from "./rotation.js";
+import { signerRules } from "./signer-keys.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
@@ -313,6 +314,7 @@ const rules: readonly Rule<Subject>[] = [
   revokedConsenter,
   ...clientCaRules,
   ...rotationRules,
+  ...signerRules,
 ];
 
 /** Rules that compare the stack file with the certificates in the state. */

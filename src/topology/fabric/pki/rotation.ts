@@ -39,7 +39,8 @@ export function casOf({ caRotations }: Pick<Issued, "caRotations">, organization
   return caGenerations(rotationOf(caRotations, organization));
 }
 
-const organizationsOf = ({ organizations, ordering }: FabricPlan) => [
+/** Returns each organisation of the stack once. */
+export const organizationsOf = ({ organizations, ordering }: FabricPlan) => [
   ...new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one])).values(),
 ];
 

@@ -8,7 +8,7 @@ import { certificateNames } from "../certificate-names.js";
 import { endpointText } from "../endpoints.js";
 import { clustersOf } from "../ordering/clusters.js";
 import { operator } from "../ordering/kafka/messaging.js";
-import { everyOrganization, type WrittenOrganization } from "../organizations.js";
+import { everyOrganization, monitorUser, type WrittenOrganization } from "../organizations.js";
 import { hasFabric, type PlanWithFabric } from "../types.js";
 
 /** Longest common name of a certificate (RFC 5280, ub-common-name). */
@@ -22,9 +22,9 @@ export const nameLength: Rule<FabricSettings> = {
     "a name including its domain must not exceed 64 characters, the limit for a certificate's common name",
   source: "RFC 5280, ub-common-name",
   check(fabric, at) {
-    const names = everyOrganization(fabric).flatMap(({ domain, path, nodes, users }): Named[] => [
+    const names = everyOrganization(fabric).flatMap(({ domain, path, nodes, users, signer }): Named[] => [
       // The longest name that every organisation needs.
-      { name: `Admin@${domain}`, path: [...path, "domain"] },
+      { name: `${signer ? monitorUser : "Admin"}@${domain}`, path: [...path, "domain"] },
       ...nodes.map((node) => ({ name: nodeName(node.name, domain), path: node.path })),
       ...users.map((user, index) => ({ name: `${user}@${domain}`, path: [...path, "users", index] })),
     ]);

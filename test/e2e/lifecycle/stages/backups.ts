@@ -1,22 +1,50 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect } from "vitest";
+import { versionOf } from "../../../../src/state/export.js";
 import type { StatusReport } from "../../../../src/topology/status/report.js";
 import { interruptCommand } from "../../../faults/interrupt.js";
 import { backUp, checkProjectFiles } from "../../../faults/scenarios/backup-steps.js";
+import { keysInState } from "../../../support/signers.js";
 import { onHost } from "../../support/hosts.js";
-import { killAtOneOf, type Stage } from "../stage.js";
+import { killAtOneOf, type Stage, type StageContext, status } from "../stage.js";
 
-/** The first attempt is killed while a peer is stopped. */
+/** Vault is sealed throughout. The first attempt is killed while a peer is stopped. */
 export const backup: Stage = {
   name: "backup",
-  async run(context) {
-    const { stack, backend, history } = context;
-    const { begun, manifest } = await backUp(context, backend, /^peer0.*: restarting/);
-    expect(manifest.blocks.map(({ ledger }) => ledger).sort()).toEqual(["mychannel", "trade"]);
-    await checkProjectFiles(context, backend, manifest);
-    history.backup = { begun, stackFile: await readFile(stack.file, "utf8") };
-  },
+  run: (context) =>
+    context.vault.whileSealed(async () => {
+      const { stack, backend, history } = context;
+      await checkWithoutSigner(context);
+      const { begun, manifest } = await backUp(context, backend, /^peer0.*: restarting/);
+      expect(manifest.blocks.map(({ ledger }) => ledger).sort()).toEqual(["mychannel", "trade"]);
+      const { files, state } = await checkProjectFiles(context, backend, manifest);
+      expect(files).toContain("vault.sh");
+      const { stdout } = await stack.pulumiUnlogged(
+        "stack",
+        "export",
+        "--show-secrets",
+        "--stack",
+        stack.name,
+      );
+      expect(versionOf(state)).toBe(versionOf(JSON.parse(stdout)));
+      expect(keysInState(stdout, "org5.example.com")).toEqual([]);
+      history.backup = { begun, stackFile: await readFile(stack.file, "utf8") };
+    }),
 };
+
+/** An update is refused with one error, and the commands that only read still work. */
+async function checkWithoutSigner({ testEnv, stack }: StageContext): Promise<void> {
+  const refusal = await testEnv.pulumiError("up", "--yes", "--skip-preview");
+  expect(refusal).toMatch(/Org5\.signer: .*Vault is sealed/);
+  expect(await stack.consortium("drift")).toMatchObject({
+    drift: [],
+    skippedChecks: expect.arrayContaining([
+      expect.stringMatching(/^chaincode packages of Org5, .*Vault is sealed/),
+    ]),
+  });
+  expect(JSON.stringify(await status({ stack }))).not.toContain("signer");
+  expect(JSON.stringify(await stack.consortium("certs", "list"))).toContain("ca-2.org5.example.com");
+}
 
 /** The restore in place is refused, killed once and resumed. */
 export const restore: Stage = {

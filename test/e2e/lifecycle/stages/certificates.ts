@@ -44,7 +44,8 @@ function caRotationPhase(phase: string, update: Stage["run"]): Stage {
 }
 
 export const caRotation: readonly Stage[] = [
-  caRotationPhase("trust", async ({ testEnv, history }) => {
+  caRotationPhase("trust", async ({ testEnv, history, vault }) => {
+    await vault.createKeys("org5", "ca-2", "tlsca-2", "admin-2");
     history.retired = await steal(testEnv, ["User1@org5.example.com"]);
     await testEnv.up();
   }),

@@ -1,11 +1,12 @@
 import { expect } from "vitest";
+import { sha256 } from "../../../../src/topology/formats/sha256.js";
 import { onHost, onHosts } from "../../support/hosts.js";
 import { callWithBundle } from "../../support/sdk.js";
 import { type Stage, status } from "../stage.js";
 
 export const deployment: Stage = {
   name: "first update",
-  async run({ stack, user, inventory }) {
+  async run({ stack, user, inventory, vault }) {
     const engines = await onHosts("docker info --format '{{.ServerVersion}} {{.DriverStatus}}'", [
       "s1",
       "s3",
@@ -15,6 +16,9 @@ export const deployment: Stage = {
     expect(engines.s3).not.toContain("io.containerd.snapshotter");
 
     await stack.up("--suppress-outputs");
+    expect(await vault.signedDuring(() => stack.up("--expect-no-changes"))).toEqual(
+      Array(3).fill(sha256("consortium signer check")),
+    );
     const led = { active: 3, size: 3, leader: expect.any(String) };
     expect((await status({ stack })).raft).toMatchObject({
       orderers: 3,

@@ -14,7 +14,7 @@ export const leaderRemoved: Stage = {
   run: (context) =>
     withDashboard(context.stack, async (page) => {
       const { testEnv } = context;
-      await browseLedger(context, page);
+      await context.vault.whileSealed(() => browseLedger(context, page));
       const leader = (await status(context)).raft?.channels.mychannel?.leader ?? "";
       const before = await testEnv.containers();
       const { host, id } = before[leader] ?? expect.unreachable("the channel has no leader");
@@ -75,6 +75,12 @@ export const serverLost: Stage = {
     expect(await testEnv.pulumiError("up", "--yes", "--skip-preview")).toContain(
       `npx consortium replace ${orderer}`,
     );
+    expect(
+      await context.vault.whileSealed(() => stack.tryConsortium("replace", orderer, "--yes")),
+    ).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/nothing was changed.*Vault is sealed/s),
+    });
     expect(await stack.consortium("replace", orderer, "--yes")).toMatchObject({ refused: [], done: true });
     const voting = { active: 3, size: 3 };
     expect((await status(context)).raft?.channels).toMatchObject({ mychannel: voting, trade: voting });

@@ -4,7 +4,8 @@ import { describe, expect, test } from "vitest";
 import { issue } from "../../../../../dev/lab/stubs/testing/certificates.js";
 import { signedByPeer } from "../testing/fabric-tools.js";
 import { origin } from "../testing/network.js";
-import { configSignature, type SigningIdentity, signedUpdate } from "./signature.js";
+import { signUpdate } from "../testing/signed.js";
+import { type SigningIdentity, signedUpdate } from "./signature.js";
 
 const update = new common.ConfigUpdate();
 update.setChannelId("mychannel");
@@ -38,7 +39,7 @@ function valid(signature: common.ConfigSignature, signedBytes: Uint8Array): bool
 test("signatures are valid and have a low S for any key", () => {
   for (let key = 0; key < 20; key += 1) {
     const identity = identityOn("P-256", key % 2 === 0 ? "pkcs8" : "sec1");
-    expect(valid(configSignature(update, identity, origin.nonce), update.serializeBinary())).toBe(true);
+    expect(valid(signUpdate(update, identity, origin.nonce), update.serializeBinary())).toBe(true);
   }
 });
 
@@ -55,12 +56,12 @@ test.each([
     message: "certificate of Org1MSP's signer: expected one PEM certificate, found 0",
   },
 ])("signing with $wrong is rejected", ({ identity, message }) => {
-  expect(() => configSignature(update, identity, origin.nonce)).toThrow(message);
+  expect(() => signUpdate(update, identity, origin.nonce)).toThrow(message);
 });
 
 describe("compared with Fabric's tools", () => {
   test("the peer CLI appends its signature and signs the same bytes for the same identity", () => {
-    const ours = configSignature(update, identityOn("P-256"), origin.nonce);
+    const ours = signUpdate(update, identityOn("P-256"), origin.nonce);
     const { admin, signed } = signedByPeer("Org1MSP", signedUpdate(update, [ours], origin));
     const payload = common.Payload.deserializeBinary(
       common.Envelope.deserializeBinary(signed).getPayload_asU8(),
@@ -72,7 +73,7 @@ describe("compared with Fabric's tools", () => {
     expect(theirs && valid(theirs, content.getConfigUpdate_asU8())).toBe(true);
 
     const { nonce, creator } = headerOf(theirs);
-    expect(headerOf(configSignature(update, admin, Buffer.from(nonce, "base64")))).toEqual({
+    expect(headerOf(signUpdate(update, admin, Buffer.from(nonce, "base64")))).toEqual({
       nonce,
       creator,
     });

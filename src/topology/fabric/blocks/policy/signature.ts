@@ -1,56 +1,62 @@
 import { createPrivateKey, type KeyObject, sign, X509Certificate } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
+import type { Unsigned } from "../../../formats/unsigned.js";
+import type { PrivateKey } from "../../types.js";
 import { configEnvelope, type Origin, payloadOf } from "../envelope.js";
 import { create, encode, type Message } from "../message.js";
 import { pemBytes } from "../msp.js";
+import type { Identity } from "./identity.js";
 
 /** An identity that can sign for an organisation, e.g. its administrator. */
-export interface SigningIdentity {
+export interface SigningIdentity<Key = PrivateKey> {
   readonly mspId: string;
   /** Certificate issued by the organisation's identity CA, PEM. */
   readonly certificate: string;
-  /** Its private key on the curve P-256, PEM (SEC 1 or PKCS#8). */
-  readonly privateKey: string;
+  readonly privateKey: Key;
 }
 
 /**
- * Signs an update with an identity. The same arguments give the same bytes.
+ * Builds an identity's signature of an update.
  * @param update an update, or the bytes of one that another tool has encoded
  * @param nonce 24 random bytes.
- * @throws Error if the key does not match the certificate or is not on P-256
  */
 export function configSignature(
   update: common.ConfigUpdate | Uint8Array,
-  identity: SigningIdentity,
+  identity: Identity,
   nonce: Uint8Array,
-): common.ConfigSignature {
+): Unsigned<common.ConfigSignature> {
   const signatureHeader = headerOf(identity, nonce).serializeBinary();
   const bytes = update instanceof Uint8Array ? update : update.serializeBinary();
-  const signature = signContent(Buffer.concat([signatureHeader, bytes]), identity);
-  return create(common.ConfigSignature, { signatureHeader, signature });
+  return {
+    content: Buffer.concat([signatureHeader, bytes]),
+    withSignature: (signature) => create(common.ConfigSignature, { signatureHeader, signature }),
+  };
 }
 
-/** Builds a signed envelope for an orderer. @param origin time and 24 random bytes */
-export function signedEnvelope(
+/** Builds an envelope for an orderer. @param origin time and 24 random bytes */
+export function ordererEnvelope(
   type: "CONFIG_UPDATE" | "DELIVER_SEEK_INFO",
   channel: string,
-  origin: Origin & { readonly nonce: Uint8Array },
-  identity: SigningIdentity,
+  { timestamp, nonce }: Origin & { readonly nonce: Uint8Array },
+  identity: Identity,
   data: Message,
-): Uint8Array {
-  const { timestamp, nonce } = origin;
-  const payload = payloadOf(type, channel, { timestamp }, headerOf(identity, nonce), data);
-  return encode(common.Envelope, { payload, signature: signContent(payload, identity) });
+): Unsigned<Uint8Array> {
+  return envelopeOf(payloadOf(type, channel, { timestamp }, headerOf(identity, nonce), data));
+}
+
+/** Wraps a serialised payload in an envelope. */
+export function envelopeOf(payload: Uint8Array): Unsigned<Uint8Array> {
+  return { content: payload, withSignature: (signature) => encode(common.Envelope, { payload, signature }) };
 }
 
 /** Builds the signature header that identifies a message's creator. @param nonce 24 random bytes */
-export function headerOf(identity: SigningIdentity, nonce: Uint8Array): common.SignatureHeader {
+export function headerOf(identity: Identity, nonce: Uint8Array): common.SignatureHeader {
   return create(common.SignatureHeader, { creator: creatorOf(identity), nonce });
 }
 
 /** Serialises an identity as a message creator. */
-export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
+export function creatorOf({ mspId, certificate }: Identity): Uint8Array {
   const idBytes = pemBytes(certificate, `certificate of ${mspId}'s signer`);
   return encode(msp.SerializedIdentity, { mspid: mspId, idBytes });
 }
@@ -59,7 +65,7 @@ export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
  * Signs content with an identity. Of the two valid signatures, Fabric accepts only the one with the lower S.
  * @throws Error if the key does not match the certificate or is not on P-256
  */
-export function signContent(content: Uint8Array, identity: SigningIdentity): Uint8Array {
+export function signContent(content: Uint8Array, identity: SigningIdentity<string>): Uint8Array {
   // Sign with node:crypto, because the curve library would rebuild its precomputed tables in every step process.
   return p256.Signature.fromBytes(sign("sha256", content, keyOf(identity)), "der")
     .normalizeS()
@@ -92,7 +98,7 @@ export function signedUpdate(
   return configEnvelope("CONFIG_UPDATE", update.getChannelId(), { timestamp }, content).serializeBinary();
 }
 
-function keyOf({ mspId, certificate, privateKey }: SigningIdentity): KeyObject {
+function keyOf({ mspId, certificate, privateKey }: SigningIdentity<string>): KeyObject {
   const key = createPrivateKey(privateKey);
   if (key.asymmetricKeyDetails?.namedCurve !== "prime256v1")
     throw new Error(`the key of ${mspId}'s signer is not on the curve P-256`);

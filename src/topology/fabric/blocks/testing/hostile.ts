@@ -1,4 +1,5 @@
 /** Changes that an organisation's admin can make to its group, or that a channel's creator can make before the admission. */
+
 import { createHash, X509Certificate } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
@@ -6,10 +7,11 @@ import { AsnConvert } from "@peculiar/asn1-schema";
 import { Certificate } from "@peculiar/asn1-x509";
 import protobuf from "google-protobuf";
 import { bytesOf } from "../group.js";
-import { type SigningIdentity, signContent } from "../index.js";
+import type { SigningIdentity } from "../index.js";
 import { create, encode } from "../message.js";
 import { readMsp, wrapMsp } from "../msp.js";
 import { signatureEnvelope, signaturePolicy } from "../policy/policies.js";
+import { signatureBy } from "./signed.js";
 
 /** Changes an organisation's group in place. */
 export type GroupEdit = (group: common.ConfigGroup) => unknown;
@@ -109,6 +111,6 @@ export function unverifiableSignature(update: Uint8Array, signer: SigningIdentit
   const idBytes = Buffer.from(`-----BEGIN X-----\n*\n-----END X-----\n${signer.certificate}`);
   const creator = encode(msp.SerializedIdentity, { mspid: signer.mspId, idBytes });
   const signatureHeader = encode(common.SignatureHeader, { creator });
-  const signature = signContent(Buffer.concat([signatureHeader, update]), signer);
+  const signature = signatureBy(Buffer.concat([signatureHeader, update]), signer);
   return create(common.ConfigSignature, { signatureHeader, signature });
 }

@@ -1,0 +1,95 @@
+import { isDeepStrictEqual } from "node:util";
+import * as pulumi from "@pulumi/pulumi";
+import type { SpecOf } from "../../../src/actions/registry.js";
+import type { State } from "../../../src/state/records.js";
+import type { ExternalKey } from "../../../src/topology/fabric/types.js";
+import { summarize } from "../../../src/topology/formats/certificate-summary.js";
+import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
+import { ActionResource, lastRun, requiredResult, runAction, runsOnce } from "../../action.js";
+import type { CertificateAuthority, ExternalIssuer } from "../../pki/certificate-authority.js";
+
+/** What the signers of one run share. */
+export interface SignerContext {
+  readonly previous: State;
+  /** False if the update ends before its preflight. It must then get there without a signer that is down. */
+  readonly renews: boolean;
+  /** Receives the resources that call a signer. */
+  readonly steps: ActionResource[];
+}
+
+/**
+ * One key of an external signer. It gives another signature for the same content each time, so each result is a resource,
+ * and is reused until its content changes. A preview therefore never signs.
+ */
+export class SignerIssuer implements ExternalIssuer {
+  readonly #key: ExternalKey;
+  readonly #context: SignerContext;
+
+  constructor(key: ExternalKey, context: SignerContext) {
+    this.#key = key;
+    this.#context = context;
+  }
+
+  publicKey(resource: string, opts: pulumi.CustomResourceOptions): pulumi.Output<string> {
+    const step = new ActionResource(
+      resource,
+      { action: "signer:Key", spec: { key: this.#key } },
+      { ...opts, ...runsOnce },
+    );
+    this.#context.steps.push(step);
+    return requiredResult(step).apply(({ publicKeyPem }) => publicKeyPem);
+  }
+
+  certify(...[resource, { renewBeforeHours, ...request }, opts]: Parameters<ExternalIssuer["certify"]>) {
+    const action = "signer:Certificate";
+    const last = lastRun(this.#context.previous, action, resource);
+    const { serial, notAfter = "" } = last ? summarize(last.result.certPem) : {};
+    const isDue = this.#context.renews && Date.parse(notAfter) - renewBeforeHours * 3_600_000 <= Date.now();
+    const renews = isDue ? serial : last?.spec.renews;
+    const spec = pulumi
+      .output(request)
+      .apply((known) => this.#spec<SpecOf<typeof action>>({ ...known, renews }, last?.spec));
+    const step = new ActionResource(
+      resource,
+      { action, spec },
+      { ...opts, ...(!request.issuer && runsOnce) },
+    );
+    this.#context.steps.push(step);
+    const certificatePem = requiredResult(step).apply(({ certPem }) => certPem);
+    return {
+      certificatePem,
+      notAfter: certificatePem.apply((pem) => summarize(pem).notAfter.replace(".000", "")),
+    };
+  }
+
+  /** Signs a CRL or a copy of a certificate. @param resource undefined to sign now, and store nothing */
+  sign(
+    resource: string | undefined,
+    ca: CertificateAuthority,
+    document: pulumi.OutputInstance<Unsigned<string>>,
+  ): pulumi.Output<string> {
+    const action = "signer:Signature";
+    const last = resource ? lastRun(this.#context.previous, action, resource) : undefined;
+    const spec = pulumi
+      .all([ca.certificatePem, document.apply(({ content }) => Buffer.from(content).toString("base64"))])
+      .apply(([issuer, content]) => this.#spec<SpecOf<typeof action>>({ issuer, content }, last?.spec));
+    const step =
+      resource && new ActionResource(resource, { action, spec }, { parent: ca, hideDiffs: ["spec"] });
+    if (step) this.#context.steps.push(step);
+    const result: pulumi.OutputInstance<{ signature: string }> = step
+      ? requiredResult(step)
+      : spec.apply((known) => runAction({ action, spec: known }));
+    return result.apply(({ signature }) =>
+      document.apply((one) => one.withSignature(Buffer.from(signature, "base64"))),
+    );
+  }
+
+  /** Keeps the last spec if only the signer's settings differ, because a new signature would restart the nodes. */
+  #spec<Spec extends { readonly key: ExternalKey }>(
+    content: Omit<Spec, "key">,
+    last: Spec | undefined,
+  ): Spec {
+    const withKey = (key: ExternalKey): Spec => JSON.parse(JSON.stringify({ ...content, key }));
+    return last && isDeepStrictEqual(withKey(last.key), last) ? last : withKey(this.#key);
+  }
+}

@@ -1,0 +1,295 @@
+/** The shipped signers on the real Vault and SoftHSM, and the real engine and program on simulated hosts. */
+import { generateKeyPairSync, verify, X509Certificate } from "node:crypto";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { p256 } from "@noble/curves/nist.js";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { checkSigners, recordKey, signExternally } from "../src/actions/fabric/signer.js";
+import type { Revocation } from "../src/config/fabric/certificates.js";
+import { readOperations } from "../src/operations/fabric/operations.js";
+import { storedResources } from "../src/state/export.js";
+import { appliedSettings } from "../src/state/settings.js";
+import { attributesIn, contentOf } from "../src/topology/fabric/pki/certificate.js";
+import { type Issued, issuedIn } from "../src/topology/fabric/pki/issued.js";
+import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
+import type { PlanWithFabric } from "../src/topology/fabric/types.js";
+import { summarize } from "../src/topology/formats/certificate-summary.js";
+import { createSoftHsm, type KeyStore, keysInState, startVault, type Vault } from "./support/signers.js";
+import { generatedNetwork } from "./support/simulated/network.js";
+import { SimulatedStack } from "./support/simulated/stack.js";
+
+vi.setConfig({ testTimeout: 300_000, hookTimeout: 600_000 });
+
+let vault: Vault;
+let hsm: KeyStore;
+let stack: SimulatedStack;
+let plan: PlanWithFabric;
+let issued: Issued;
+let exported: string;
+
+/** Org0 uses SoftHSM from the start, and Org1 moves to Vault. */
+const settings = generatedNetwork({ servers: 5, organizations: 2, channels: 1 });
+const { fabric } = settings;
+const { Org0 = {}, Org1 = {} } = fabric.organizations;
+const date = "2026-01-01T00:00:00Z";
+
+async function readState(): Promise<void> {
+  exported = await stack.pulumi("stack", "export", "--show-secrets");
+  const state = storedResources(JSON.parse(exported));
+  issued = issuedIn(state);
+  plan = appliedSettings<PlanWithFabric>(state)?.plan ?? expect.unreachable();
+}
+
+async function up(): Promise<string[]> {
+  await stack.configure(settings);
+  const { steps } = await stack.up();
+  await readState();
+  return steps
+    .map(({ name }) => name)
+    .filter((name) => name.startsWith("signer:"))
+    .sort();
+}
+
+const certificatesOf = (name: string) =>
+  [...issued.certificates, ...issued.otherCertificates].filter((pem) => summarize(pem).name === name);
+
+function revocationOf(identity: string): Revocation {
+  const { key, serial } = summarize(certificatesOf(identity)[0] ?? "");
+  return { identity, key, date, serials: [serial] };
+}
+
+/** Returns the plan with another signer for one organisation. */
+function withSigner(name: string, command: string[] | undefined, timeout = 60_000) {
+  const organizations = plan.networks.fabric.organizations.map(({ signer: _, ...one }) => ({
+    ...one,
+    ...(one.name === name && command && { signer: { command, timeout } }),
+  }));
+  return { ...plan.networks.fabric, organizations: organizations.filter((one) => one.name === name) };
+}
+
+beforeAll(async () => {
+  [vault, hsm] = await Promise.all([startVault(), createSoftHsm()]);
+  await hsm.createKeys("Org0", "ca", "tlsca", "admin");
+  await vault.createKeys("Org1", "ca", "tlsca", "admin", "ca-2", "tlsca-2", "admin-2");
+  stack = await SimulatedStack.create("signer", { PULUMI_SKIP_CHECKPOINTS: "true" });
+  for (const [name, value] of Object.entries({ ...stack.env, ...vault.env, ...hsm.env }))
+    vi.stubEnv(name, value);
+  Object.assign(Org0, {
+    signer: hsm.signerFor("Org0"),
+    users: [{ name: "Ann", attributes: { role: "auditor" } }],
+  });
+  Object.assign(settings, { data: "keep" });
+  Object.assign(fabric.channels.ch0 ?? {}, { chaincodes: {} });
+  await up();
+});
+
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await Promise.all([vault.close(), hsm.close()]);
+});
+
+test("a new organisation has no CA or admin key in the state", () => {
+  expect(keysInState(exported, "org0.example.com")).toEqual([]);
+  expect(keysInState(exported, "org1.example.com")).toEqual([
+    "Admin@org1.example.com",
+    "ca.org1.example.com",
+    "tlsca.org1.example.com",
+  ]);
+  expect(certificatesOf("Ann@org0.example.com").map(attributesIn)).toContainEqual({ role: "auditor" });
+});
+
+test.each(["ca.", "tlsca.", "Admin@", "peer0."])(
+  "the certificates of %sDOMAIN are like those of the TLS provider",
+  (name) => {
+    const [external, local] = ["org0", "org1"].map((organization) =>
+      certificatesOf(`${name}${organization}.example.com`).map((pem) => {
+        const certificate = new X509Certificate(pem);
+        const ca = new X509Certificate(certificatesOf(summarize(pem).issuer)[0] ?? "");
+        expect(certificate.checkIssued(ca) && certificate.verify(ca.publicKey)).toBe(true);
+        const isUnique = (id: string) => ["2.5.29.14", "2.5.29.17", "2.5.29.35"].includes(id);
+        return {
+          names: `${certificate.subject} ${certificate.subjectAltName}`.replace(/\d+/g, "N"),
+          validityMs: Date.parse(certificate.validTo) - Date.parse(certificate.validFrom),
+          extensions: Array.from(contentOf(pem).extensions ?? [], ({ extnID, critical, extnValue }) => [
+            extnID,
+            critical,
+            isUnique(extnID) || Buffer.from(extnValue.buffer).toString("hex"),
+          ]),
+        };
+      }),
+    );
+    expect(external).not.toEqual([]);
+    expect(external).toEqual(local);
+  },
+);
+
+test("every signature has the lower S", async () => {
+  const key = { organization: "Org0", name: "admin", signer: { ...hsm.signerFor("Org0"), timeout: 60_000 } };
+  const { publicKeyPem } = await recordKey.run({ key }, {});
+  const content = Buffer.from("content");
+  for (const signature of await Promise.all(
+    Array.from({ length: 20 }, () => signExternally(key, publicKeyPem, content)),
+  )) {
+    expect(p256.Signature.fromBytes(signature, "der").hasHighS()).toBe(false);
+    expect(verify("sha256", content, publicKeyPem, signature)).toBe(true);
+  }
+});
+
+describe("one error for a signer that", () => {
+  const real = () => hsm.signerFor("Org0").command;
+  const script = (text: string) => () => ["sh", "-c", text.replaceAll("REAL", real().join(" ")), "sh"];
+  const onSign = (text: string) => script(`if [ $1 = sign ]; then ${text}; else REAL "$@"; fi`);
+
+  test.each([
+    { fault: "is missing", command: () => ["./nothing"], error: "cannot be started (./nothing: ENOENT)" },
+    {
+      fault: "is slow",
+      command: script("trap '' TERM; sleep 5; :"),
+      timeout: 1000,
+      error: 'did not answer "public admin" within 1s',
+    },
+    {
+      fault: "has a wrong PIN",
+      command: () => ["env", "PKCS11_PIN=0000", ...real()],
+      error: "CKR_PIN_INCORRECT",
+    },
+    {
+      fault: "has another key",
+      command: () => vault.signerFor("Org1").command,
+      error: "but the key of Admin@org0.example.com is",
+    },
+    {
+      fault: "signs with another key",
+      command: onSign("REAL sign ca"),
+      error: "does not match the public key of admin",
+    },
+    { fault: "prints base64", command: onSign('REAL "$@" | base64'), error: "that are not a DER signature" },
+    { fault: "prints nothing", command: () => ["true"], error: "printed no P-256 public key" },
+  ])("$fault", async ({ command, timeout, error }) => {
+    expect((await checkSigners(withSigner("Org0", command(), timeout), issued)).findings).toMatchObject([
+      { path: "fabric.organizations.Org0.signer", message: expect.stringContaining(error) },
+    ]);
+  });
+
+  test.each([
+    {
+      fault: "may not sign",
+      command: () => ["env", `VAULT_TOKEN=${vault.readOnlyToken}`, ...vault.signerFor("Org1").command],
+      error: /"sign admin".*permission denied/,
+    },
+    {
+      fault: "ignores the key's name",
+      command: script("REAL $1 ca"),
+      error: "has the key of Admin@org1.example.com as ca",
+    },
+  ])("$fault, before the first update", async ({ command, error }) => {
+    const { findings } = await checkSigners(withSigner("Org1", command()), issuedIn([]));
+    expect(findings).toMatchObject([{ message: expect.stringMatching(error) }]);
+  });
+
+  test("prints a private key, which is not shown", async () => {
+    const file = join(stack.folder, "key.pem");
+    await writeFile(
+      file,
+      generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ type: "pkcs8", format: "pem" }),
+    );
+    const { findings } = await checkSigners(withSigner("Org0", script(`cat ${file}`)()), issued);
+    expect(findings).toMatchObject([{ message: "the signer printed no P-256 public key in PEM for admin" }]);
+  });
+
+  test("offers a revoked key as the next one", async () => {
+    const revoked = [revocationOf("Admin@org0.example.com")];
+    const { findings } = await checkSigners(
+      { ...withSigner("Org0", script("REAL $1 admin")()), revoked },
+      issued,
+    );
+    expect(findings).toMatchObject([{ message: "the signer has a revoked or retired key as admin-2" }]);
+  });
+});
+
+test.each([
+  { edit: "a removed signer", name: "Org0", command: undefined, rule: "signer-required" },
+  { edit: "a signer without a rotation", name: "Org1", command: ["sign"], rule: "signer-unused" },
+])("$edit is reported offline", ({ name, command, rule }) => {
+  const { findings } = reconcileRevocations(
+    { ...plan, networks: { fabric: withSigner(name, command) } },
+    issued,
+  );
+  expect(findings).toMatchObject([{ rule, path: `fabric.organizations.${name}.signer` }]);
+});
+
+test("a revoked admin needs its next key; commands use it even if the update then fails", async () => {
+  Object.assign(fabric, {
+    revoked: ["Admin", "Monitor"].map((user) => revocationOf(`${user}@org0.example.com`)),
+  });
+  await expect(up()).rejects.toThrow("check that the key admin-2 exists");
+  await hsm.createKeys("Org0", "admin-2");
+  vi.stubEnv("FAILING_STEP", "index:Revision");
+  await expect(up().finally(() => vi.stubEnv("FAILING_STEP", ""))).rejects.toThrow("simulated failure");
+  await readState();
+  const { folder } = stack;
+  const { organizations } = await readOperations({
+    stack: "sim",
+    label: "sim",
+    folder,
+    file: join(folder, "Pulumi.sim.yaml"),
+  });
+  const { Admin, Monitor } = organizations[0]?.identities ?? {};
+  expect(Admin?.key).toMatchObject({ name: "admin-2", monitor: { privateKey: Monitor?.key } });
+  expect([Admin, Monitor].map((one) => summarize(one?.certificate ?? "").key).sort()).toEqual(
+    issued.keys.flatMap(({ generation, fingerprint }) => (generation === 2 ? fingerprint : [])).sort(),
+  );
+});
+
+test("a failed signer does not delay another organisation's revocation, even if its renewals are due", async () => {
+  const edited = structuredClone(settings);
+  Object.assign(edited.fabric, {
+    revoked: [revocationOf("User1@org1.example.com")],
+    certificates: { renewBefore: "31535999s" },
+  });
+  Object.assign(edited.fabric.organizations.Org0 ?? {}, { signer: { command: ["false"] } });
+  await stack.configure({ ...edited, tier: "trial" });
+  await expect(stack.up("--suppress-outputs")).rejects.toThrow(
+    /has the revocations of .*User1@org1.*Org0.signer: the signer failed/s,
+  );
+  expect(await stack.pulumi("stack", "output")).toContain("operations");
+});
+
+test("an organisation moves to Vault by a CA rotation; another command signs nothing again", async () => {
+  Object.assign(Org0, { signer: { command: ["env", ...hsm.signerFor("Org0").command] } });
+  Object.assign(Org1, { signer: vault.signerFor("Org1") });
+  const apply = (phase: string) => {
+    Object.assign(fabric, { caRotations: { Org1: { generation: 2, phase, date } } });
+    return up();
+  };
+  // Two CAs and the CRL of one.
+  expect((await apply("trust")).map((name) => name.slice(7))).toEqual([
+    "Certificate",
+    "Certificate",
+    "Key",
+    "Key",
+    "Signature",
+  ]);
+  await vault.write("transit/keys/Org1-ca-2/rotate");
+  await apply("reissue");
+  expect(await apply("complete")).toEqual([]);
+  expect(keysInState(exported, "org1.example.com")).toEqual([]);
+});
+
+test("a renewal keeps the keys, and its preview calls no signer", async () => {
+  const before = issued;
+  Object.assign(settings, { tier: "trial" });
+  Object.assign(fabric, { certificates: { renewBefore: "31535999s" } });
+  await up();
+  expect(new Set(issued.keys)).toEqual(new Set(before.keys));
+  const renewed = issued.certificates
+    .filter((pem) => !before.certificates.includes(pem))
+    .map((pem) => summarize(pem).name);
+  expect(
+    renewed
+      .filter((name) => name.includes("org0"))
+      .map((name) => name.split(/[@.]/)[0])
+      .sort(),
+  ).toEqual(["Admin", "Ann", "Ann", "Monitor", "peer0"]);
+  expect(await vault.signedDuring(() => stack.pulumi("preview"))).toEqual([]);
+});
