@@ -10,7 +10,7 @@ test.each([
   { what: "an empty state", state: [] },
   { what: "a first update that was killed before its preflight", state: [step("genesis")] },
   { what: "a user's own command", state: [{ outputs: { create: "make preflight" } }] },
-  { what: "the current format", state: [step("revision"), stash("::status-format", { format: 4 })] },
+  { what: "the current format", state: [step("revision"), stash("::status-format", { format: 5 })] },
 ])("$what is accepted", ({ state }) => {
   expect(() => requireFormat(state, "the state")).not.toThrow();
 });
@@ -18,7 +18,7 @@ test.each([
 test.each([
   { state: [step("revision")], reason: "Use commit 3b87ab20" },
   { state: [{ outputs: { create: "node steps/run.mjs preflight" } }], reason: "Use commit 3b87ab20" },
-  { state: [stash("::status-format", { format: 5 })], reason: "the state has format 5" },
+  { state: [stash("::status-format", { format: 6 })], reason: "the state has format 6" },
   { state: [stash("::status-format", { format: 1 })], reason: "Use commit cbb5acf8" },
 ])("another format is refused: $reason", ({ state, reason }) => {
   expect(() => requireFormat(state, "the state")).toThrow(reason);

@@ -92,9 +92,15 @@ async function checkShell({ stack }: StageContext, number: number): Promise<void
   const inShell = async (script: string, ...args: string[]) =>
     (await stack.consortiumRaw("shell", ...stack.stackOptions, ...args, "--", "sh", "-c", script)).stdout;
   const file = join(stack.temporary, "block");
-  await inShell(`peer channel fetch ${number} ${file} -c mychannel`, "Org5");
+  await inShell(`peer channel fetch ${number} ${file} -c mychannel`, "Org5", "--user", "User1");
   const block = await readFile(file);
   expect([block.includes("notes"), block.includes("confidential")]).toEqual([true, false]);
+  expect(
+    await stack.tryConsortium("sdk", "Org5", "--user", "Admin", "--out", file.concat("-admin")),
+  ).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("the admin key of Org5 is in its signer"),
+  });
   const listed = await inShell(
     "osnadmin channel list $OSNADMIN_FLAGS",
     "OrdererOrg",
