@@ -9,7 +9,12 @@ import type { Revocation } from "../src/config/fabric/certificates.js";
 import { readOperations } from "../src/operations/fabric/operations.js";
 import { storedResources } from "../src/state/export.js";
 import { appliedSettings } from "../src/state/settings.js";
-import { attributesIn, contentOf } from "../src/topology/fabric/pki/certificate.js";
+import {
+  attributesIn,
+  certificateFor,
+  contentOf,
+  signWithKey,
+} from "../src/topology/fabric/pki/certificate.js";
 import { type Issued, issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import type { PlanWithFabric } from "../src/topology/fabric/types.js";
@@ -27,7 +32,7 @@ let plan: PlanWithFabric;
 let issued: Issued;
 let exported: string;
 
-/** Org0 uses SoftHSM from the start, and Org1 moves to Vault. */
+/** Org0 and the orderers use SoftHSM from the start, the latter under their own root, and Org1 moves to Vault. */
 const settings = generatedNetwork({ servers: 5, organizations: 2, channels: 1 });
 const { fabric } = settings;
 const { Org0 = {}, Org1 = {} } = fabric.organizations;
@@ -67,6 +72,27 @@ function withSigner(name: string, command: string[] | undefined, timeout = 60_00
   return { ...plan.networks.fabric, organizations: organizations.filter((one) => one.name === name) };
 }
 
+const newKey = () =>
+  String(
+    generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ type: "pkcs8", format: "pem" }),
+  );
+
+/** Certifies the orderers' key `ca` by a new root. @returns the chain */
+async function ownChain(): Promise<string> {
+  const key = {
+    organization: "Orderers",
+    name: "ca",
+    signer: { ...hsm.signerFor("Orderers"), timeout: 60_000 },
+  };
+  const { publicKeyPem } = await recordKey.run({ key }, {});
+  const rootKey = newKey();
+  const validity = { notBefore: new Date(date), notAfter: new Date("2045-01-01") };
+  const certify = (subject: { commonName: string; publicKey: string; issuer?: string }) =>
+    signWithKey(certificateFor({ ...subject, profile: ["cert_signing", "crl_signing"] }, validity), rootKey);
+  const root = certify({ commonName: "root", publicKey: rootKey });
+  return certify({ commonName: "ca.example.com", publicKey: publicKeyPem, issuer: root }) + root;
+}
+
 beforeAll(async () => {
   [vault, hsm] = await Promise.all([startVault(), createSoftHsm()]);
   await hsm.createKeys("Org0", "ca", "tlsca", "admin");
@@ -78,6 +104,10 @@ beforeAll(async () => {
     signer: hsm.signerFor("Org0"),
     users: [{ name: "Ann", attributes: { role: "auditor" } }],
   });
+  await hsm.createKeys("Orderers", "ca", "tlsca", "adminca", "admin");
+  await writeFile(join(stack.folder, "ca.pem"), await ownChain());
+  Object.assign(fabric.ordering.organization, { signer: hsm.signerFor("Orderers") });
+  Object.assign(fabric, { intermediateCas: { orderers: { certificateFile: "ca.pem" } } });
   Object.assign(settings, { data: "keep" });
   Object.assign(fabric.channels.ch0 ?? {}, { chaincodes: {} });
   await up();
@@ -90,6 +120,9 @@ afterAll(async () => {
 
 test("a new organisation has no CA or admin key in the state", () => {
   expect(keysInState(exported, "org0.example.com")).toEqual([]);
+  expect(keysInState(exported, "example.com")).toEqual([]);
+  const { publicKey } = new X509Certificate(issued.intermediateCas?.["ca.example.com"]?.[0] ?? "");
+  expect(new X509Certificate(certificatesOf("Admin@example.com")[0] ?? "").verify(publicKey)).toBe(true);
   expect(keysInState(exported, "org1.example.com")).toEqual([
     "Admin@org1.example.com",
     "ca.org1.example.com",
@@ -189,10 +222,7 @@ describe("one error for a signer that", () => {
 
   test("prints a private key, which is not shown", async () => {
     const file = join(stack.folder, "key.pem");
-    await writeFile(
-      file,
-      generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ type: "pkcs8", format: "pem" }),
-    );
+    await writeFile(file, newKey());
     const { findings } = await checkSigners(withSigner("Org0", script(`cat ${file}`)()), issued);
     expect(findings).toMatchObject([{ message: "the signer printed no P-256 public key in PEM for admin" }]);
   });

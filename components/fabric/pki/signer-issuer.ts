@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { SpecOf } from "../../../src/actions/registry.js";
 import type { State } from "../../../src/state/records.js";
-import type { ExternalKey } from "../../../src/topology/fabric/types.js";
+import type { ExternalKey } from "../../../src/topology/fabric/pki/private-key.js";
 import { summarize } from "../../../src/topology/formats/certificate-summary.js";
 import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
 import { ActionResource, lastRun, requiredResult, runAction, runsOnce } from "../../action.js";

@@ -1,4 +1,5 @@
 /** Calls an organisation's external signer, and verifies each answer. The protocol is in docs/guides/signer.md. */
+
 import { execFile } from "node:child_process";
 import { createHash, createPublicKey, verify } from "node:crypto";
 import { p256 } from "@noble/curves/nist.js";
@@ -8,6 +9,7 @@ import { sanitize } from "../../runtime/sanitize.js";
 import { inProject } from "../../runtime/ssh/local.js";
 import { type CertificateRequest, certificateFor } from "../../topology/fabric/pki/certificate.js";
 import { domainOf, type Issued, pendingRevocations } from "../../topology/fabric/pki/issued.js";
+import type { ExternalKey } from "../../topology/fabric/pki/private-key.js";
 import { organizationsOf } from "../../topology/fabric/pki/rotation.js";
 import {
   replacedKeys,
@@ -15,7 +17,7 @@ import {
   signerKeys,
   signerPath,
 } from "../../topology/fabric/pki/signer-keys.js";
-import type { ExternalKey, FabricPlan, PlannedOrganization } from "../../topology/fabric/types.js";
+import type { FabricPlan, PlannedOrganization } from "../../topology/fabric/types.js";
 import { fingerprintOf, summarize } from "../../topology/formats/certificate-summary.js";
 import { goDuration } from "../../topology/formats/go-duration.js";
 import type { Action } from "../action.js";
@@ -144,7 +146,7 @@ export const recordKey: Action<
   run: async ({ key }) => ({ publicKeyPem: await readPublicKey(key) }),
 };
 
-interface CertificateSpec extends CertificateRequest {
+export interface CertificateSpec extends CertificateRequest {
   readonly key: ExternalKey;
   readonly durationHours: number;
   /** The serial number of the last certificate that was due for renewal. */

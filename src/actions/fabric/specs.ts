@@ -18,7 +18,8 @@ import type { FabricGenesisSettings } from "../../topology/fabric/history/genesi
 import type { AnchorRevisions, Managed } from "../../topology/fabric/managed.js";
 import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
-import type { Invitation, MessagingCluster, PrivateKey } from "../../topology/fabric/types.js";
+import type { PrivateKey } from "../../topology/fabric/pki/private-key.js";
+import type { Invitation, MessagingCluster } from "../../topology/fabric/types.js";
 import type { Transition } from "../../topology/genesis-settings.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";

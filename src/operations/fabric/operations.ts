@@ -9,7 +9,7 @@ import {
   type WrittenOrganization,
 } from "../../topology/fabric/organizations.js";
 import { issuedIn, latestKey, pendingRevocations } from "../../topology/fabric/pki/issued.js";
-import type { PrivateKey } from "../../topology/fabric/types.js";
+import type { PrivateKey } from "../../topology/fabric/pki/private-key.js";
 import { summarize } from "../../topology/formats/certificate-summary.js";
 import { UsageError } from "../errors.js";
 import { readSettings } from "../stack/project.js";

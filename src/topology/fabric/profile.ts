@@ -1,7 +1,8 @@
 import type { PlannedService } from "../model/service.js";
 import { parseEndpoint } from "./endpoints.js";
 import { foreignMembers } from "./partners.js";
-import type { PlannedOrganization, PlanWithFabric, PrivateKey } from "./types.js";
+import type { PrivateKey } from "./pki/private-key.js";
+import type { PlannedOrganization, PlanWithFabric } from "./types.js";
 
 /** Client timeouts in seconds, as in the SDKs' sample profiles. */
 const timeout = { peer: { endorser: "300" }, orderer: "300" };

@@ -55,6 +55,7 @@ test("exactly these warnings can be accepted", () => {
     "reference-unused",
     "registry-unused",
     "shared-server",
+    "signer-unused",
     "single-zone",
     "state-database-mixed",
     "wefe-contract-import",

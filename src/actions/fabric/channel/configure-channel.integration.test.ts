@@ -88,6 +88,20 @@ describe("against real orderers", () => {
     ]);
   });
 
+  test("a revocation does not need the signer of the ordering organisation", async () => {
+    const channel = await created();
+    const spec = { channel: channel.name, orderers: network.orderers.slice(0, 1), deadlineSeconds: 50 };
+    const { certificate, privateKey } = network.identity("Orderer", "orderer0");
+    const key = { organization: "Orderer", name: "admin", signer: { command: ["false"], timeout: 10_000 } };
+    const sender = {
+      ...network.secrets.sender,
+      privateKey: { ...key, monitor: { certificate, privateKey: String(privateKey) } },
+    };
+    const secrets = { ...network.secrets, sender, admins: [sender, org1("Admin")] };
+    await addCrls(new ChannelOrderers(spec, secrets, direct), revoking("User1").organizations);
+    expect(await channel.canRead(org1("User1"))).toBe(false);
+  });
+
   test("an update carries only the signatures that it needs", async () => {
     const channel = await created();
     const batch = channel.batch({ timeoutMs: 500 });

@@ -2,7 +2,7 @@ import { createPrivateKey, type KeyObject, sign, X509Certificate } from "node:cr
 import { common, msp } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
 import type { Unsigned } from "../../../formats/unsigned.js";
-import type { PrivateKey } from "../../types.js";
+import type { PrivateKey } from "../../pki/private-key.js";
 import { configEnvelope, type Origin, payloadOf } from "../envelope.js";
 import { create, encode, type Message } from "../message.js";
 import { pemBytes } from "../msp.js";
