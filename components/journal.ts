@@ -6,6 +6,7 @@ import { hasRunner, publishUpdate } from "../src/actions/running-update.js";
 import { networkIdIn } from "../src/state/applied.js";
 import type { Journal, UpdateMode } from "../src/state/journal.js";
 import {
+  blockingUpdate,
   isAmong,
   journalIn,
   journalType,
@@ -40,11 +41,7 @@ export function obeyJournal(stack: string, previous: State): pulumi.RunError | u
   if (network && pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun()) publishUpdate(network, mode);
   const accepted = acceptedIn(stack);
   if (!mode && accepted.length > 0) void pulumi.log.warn(`${acceptVariable} accepts ${accepted.join(", ")}`);
-  // A deletion may need an update to recreate a node. That update ignores the channel, and refuses to add it back.
-  const blocking = unfinished.filter(
-    ({ kind }) =>
-      kind !== "channel delete" && (kind !== "migrate" || !accepted.includes("unfinished-operation")),
-  );
+  const blocking = blockingUpdate(journalIn(previous), accepted);
   if (mode || !blocking[0]) return undefined;
   const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}`;
   if (pulumi.runtime.isDryRun()) return void pulumi.log.warn(text);

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { readBundled } from "../src/cli/checkout.js";
 import { journalIn } from "../src/state/journal.js";
 import { formatRecord } from "../src/state/records.js";
 import { referencesByName } from "../src/topology/images/catalogue.js";
@@ -80,7 +81,8 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
         },
         opts,
       );
-      summarize({ plan, settings: stack.settings, previous, isRecorded }, opts);
+      const exporter = plan.monitoring && readBundled("exporter.mjs");
+      summarize({ ...stack, hasLogin: stack.login !== undefined, exporter, isRecorded }, opts);
       return published;
     },
   };

@@ -38,6 +38,8 @@ export interface CheckedStack {
   /** Passwords from vendor packages, by their names in the plan. */
   readonly secrets: PackageSecrets;
   readonly images: readonly ResolvedImage[];
+  /** The checksums of the sources that the stack builds, by image name. */
+  readonly sources: Readonly<Record<string, string>>;
   /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
   /** The deployment record that this run writes to the state. */
@@ -141,11 +143,8 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     requireFormat(previous, `the state of stack ${stack}`);
     if (pulumi.runtime.hasEngine()) requirePackage();
     const refusal = obeyJournal(stack, previous);
-    const { plan, settings, written, secrets, images, imageIds, packages, warnings } = await planUpdate(
-      loaded,
-      process.cwd(),
-      previous,
-    );
+    const { plan, settings, written, secrets, images, imageIds, sources, packages, warnings } =
+      await planUpdate(loaded, process.cwd(), previous);
     warn(warnings);
     if (plan.servers.length > 0) await refuseOldOpenSsh();
     const identities = plannedIdentities(settings, plan);
@@ -163,6 +162,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
       settings: comparableSettings(written, shown),
       secrets,
       images,
+      sources,
       previous,
       record: {
         digest,

@@ -2,21 +2,18 @@
 
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
-import { hasOwnParent } from "../src/state/component.js";
 import { appliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
-import type { Plan } from "../src/topology/model/plan.js";
-import { changedSettingLines } from "../src/topology/summary/settings.js";
-import { type Changes, summaryText } from "../src/topology/summary/text.js";
+import type { Transaction } from "../src/topology/network-type.js";
+import { compareUpdate, fingerprintsOf, type Update } from "../src/topology/summary/compare.js";
+import { storedKeys } from "../src/topology/summary/material.js";
+import { summaryText } from "../src/topology/summary/text.js";
 import { currentMode } from "./journal.js";
 
 /** The changes of this run. One record is enough, because a program deploys only one consortium. */
 export const changes = {
   created: new Set<string>(),
   restarted: new Map<string, readonly string[]>(),
-  removed: [] as Changes["removed"][number][],
-  ledger: new Map<string, readonly string[]>(),
-  signers: new Set<string>(),
+  transactions: [] as Transaction[],
 };
 
 /** Adds the changes that transactions make to a subject such as `channel mychannel`, and the identities that sign them. */
@@ -25,9 +22,7 @@ export function reportTransactions(
   lines: readonly string[],
   signers: readonly string[],
 ): void {
-  if (lines.length === 0) return;
-  changes.ledger.set(subject, [...(changes.ledger.get(subject) ?? []), ...lines]);
-  for (const signer of signers) changes.signers.add(signer);
+  changes.transactions.push({ subject, lines, signers });
 }
 
 /** The program's private keys by resource name, and whether this run creates them. */
@@ -46,9 +41,6 @@ export function trackedKey(name: string, opts: pulumi.CustomResourceOptions): pu
   };
 }
 
-/** Name of a random value that is not a key. */
-export const secretEnvSalt = "secret-env-salt";
-
 /** Stores the settings and the plan, for the next summary and for commands. */
 class SettingsRecord extends pulumi.ComponentResource {
   constructor(gzip: pulumi.Output<string>, opts: pulumi.ComponentResourceOptions) {
@@ -57,43 +49,35 @@ class SettingsRecord extends pulumi.ComponentResource {
   }
 }
 
-export interface SummaryArgs {
-  readonly plan: Plan;
-  /** The result of `comparableSettings`. */
-  readonly settings: unknown;
-  readonly previous: readonly StoredResource[];
+export interface SummaryArgs extends Update {
   /** Resolves after the preflight has passed. False if `--target` excludes the update's revision. */
   readonly isRecorded: pulumi.Output<boolean>;
 }
 
 /** Stores the settings, and schedules the summary. */
 export function summarize(
-  { plan, settings, previous, isRecorded }: SummaryArgs,
+  { isRecorded, ...update }: SummaryArgs,
   opts: pulumi.ComponentResourceOptions,
 ): void {
+  const { plan, settings, previous } = update;
   const stored = appliedSettings(previous);
   let isPartial = false;
   const gzip = isRecorded.apply((recorded) => {
     isPartial = !recorded;
-    const applied = recorded ? { settings, plan } : stored;
+    const applied = recorded ? { settings, plan, fingerprints: fingerprintsOf(update) } : stored;
     return applied ? settingsOutput(applied) : "";
   });
   new SettingsRecord(gzip, opts);
   if (!pulumi.runtime.hasEngine() || currentMode()?.scope === "volumes") return;
+  const compared = compareUpdate(update, new Date());
   // The event loop is empty only after every resource was registered and its hooks have run.
   process.once("beforeExit", () => {
-    const deletedKeys = previous
-      .filter(({ type, urn }) => /:(PrivateKey|RandomBytes)$/.test(type) && hasOwnParent({ urn }))
-      .map(({ name }) => name)
-      .filter((name) => keys.get(name) !== false && name !== secretEnvSalt);
-    const edited = stored ? changedSettingLines(stored.settings, settings) : [];
-    const text = summaryText(plan, {
-      ...changes,
-      isPartial,
-      previous,
-      settings: edited,
-      deletedKeys: deletedKeys.sort(),
-    });
+    // Only the engine knows about changed secrets, a refresh and `--replace`.
+    const restarted = new Map(
+      [...changes.restarted].map(([name, reasons]) => [name, compared.restarted.get(name) ?? reasons]),
+    );
+    const deletedKeys = storedKeys(previous).filter((name) => keys.get(name) !== false);
+    const text = summaryText(plan, { ...compared, ...changes, isPartial, restarted, deletedKeys });
     if (text !== undefined) void pulumi.log.info(sanitizeLines(text));
   });
 }

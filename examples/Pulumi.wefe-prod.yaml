@@ -91,7 +91,7 @@ config:
     console: { server: u1, agency: union }
 
   consortium:wefe:
-    # (*) The vendor's package and image archives, which you provide. This example and examples/plans/wefe-prod use the lab's
+    # (*) The vendor's package and image archives, which you provide. This example uses the lab's
     # fixture (npm run lab -- wefe-package). Pin the files you reviewed with a checksum file in sha256sum format, or
     # with a `sha256` beside each `path`. To print the checksums in both forms, run:
     #   npx consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --images vendor/x86_64/allImages.tar

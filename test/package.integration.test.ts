@@ -128,7 +128,7 @@ describe("for a network that is a component of the user's program", () => {
   test("commands read the settings from the program, also in a subdirectory", () => {
     write(program("trial"));
     expect(run("platform/docs", cli, "firewall")).toEqual(succeeds("9092"));
-    expect(run("platform", cli, "plan")).toEqual(succeeds("plans/ledger"));
+    expect(run("platform", cli, "render", "role:kafka")).toEqual(succeeds("container: ledger-kafka"));
   });
 
   test("validate reports the program's invalid settings", () => {

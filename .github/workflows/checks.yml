@@ -22,8 +22,6 @@ jobs:
       - uses: ./.github/actions/setup
       - name: lint, types and unit tests
         run: npm test
-      - name: rendered plans
-        run: ./consortium plan --check
       - name: integration tests, some of which need root
         run: sudo -EH env "PATH=$PATH" npx vitest run --project integration
   lifecycle:

@@ -11,6 +11,7 @@ import type { PlannedBridge } from "../../src/topology/model/server.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
 import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
+import { changesSubnet } from "../../src/topology/summary/workloads.js";
 import { ActionResource } from "../action.js";
 import type {
   DeploymentTarget,
@@ -28,7 +29,7 @@ import type { DescribeMember, Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import { stopMemberHooks, withSidecarLabels } from "../quorum/sidecar.js";
 import { onlyAfterAll } from "../revision.js";
-import { bridge, changesSubnet } from "../server/bridge.js";
+import { bridge } from "../server/bridge.js";
 import { type RegistryLogin, Server } from "../server/server.js";
 import { teardown } from "../server/teardown.js";
 import { reportContainers } from "../service/changes.js";

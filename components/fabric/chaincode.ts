@@ -1,16 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { CommitSpec, SharedDefinition } from "../../src/actions/fabric/specs.js";
+import type { SharedDefinition } from "../../src/actions/fabric/specs.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
-import {
-  definitionChanges,
-  desiredDefinition,
-  type WrittenDefinition,
-  withSequence,
-} from "../../src/topology/fabric/chaincode/definition.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { Inputs } from "../action.js";
 import { type ActionResource, lastRun, reportWaiting } from "../action.js";
-import { reportTransactions } from "../summary.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
 import type { FabricRecords } from "./records.js";
@@ -76,7 +69,6 @@ export function commitChaincode(
   const firstOrganization = shared?.committer ?? organizations[0];
   const id = `${channel}-${name}${chaincode.isNext ? ".next" : ""}`;
   if (!firstOrganization) throw new Error(`channel ${channel} has no organisation`);
-  const subject = `chaincode ${name} on ${channel}`;
   const approvals = organizations.map((member) => {
     const peers = member.peers.map(fabricNode);
     const [peer] = peers;
@@ -94,9 +86,6 @@ export function commitChaincode(
       [member.running.healthGate],
     );
     const approval = `${id}-approve-${member.organization.name}`;
-    const approved = lastRun(previous, "fabric:ChaincodeApproval", approval)?.spec.packageId;
-    if (approved !== chaincode.packageId)
-      reportTransactions(subject, [`${approved ? "a new" : "the"} package is approved`], [member.pki.mspId]);
     return asAdmin(
       approval,
       "fabric:ChaincodeApproval",
@@ -129,11 +118,9 @@ export function commitChaincode(
       .all(approvals.map(({ result }) => result.apply((one) => one?.sequence ?? 1)))
       .apply((sequences) => Math.max(...sequences));
   const before = lastRun(previous, "fabric:ChaincodeDefinition", `${id}-commit`)?.spec.chaincode;
-  const report = (lines: readonly string[]) =>
-    reportTransactions(
-      subject,
-      lines,
-      organizations.map(({ pki }) => pki.mspId),
+  if (before && !shared && init && !before.init)
+    void pulumi.log.warn(
+      `fabric.channels.${channel}.chaincodes.${name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${name} ${init.function}`,
     );
   const committed = asAdmin(
     `${id}-commit`,
@@ -145,10 +132,7 @@ export function commitChaincode(
       ...(shared && { shared: shared.role, genesisHash: shared.genesisHash }),
     },
     shared ? approvals : [...approvals, records.sequence({ channel, ...chaincode }, approvals)],
-    before && !shared ? { beforeUpdate: [definitionPreview(channel, before, definition, report)] } : {},
   );
-  // The state does not say which definition is committed, because other owners commit too.
-  if (shared && before && written) report(definitionChanges(before, { ...definition, sequence: written }));
   if (shared) reportWaiting(`channel ${channel}`, committed.result);
   return { approvals, committed, sequence };
 }
@@ -156,25 +140,4 @@ export function commitChaincode(
 /** Returns the connection details of an organisation's peers. */
 export function peersOf({ pki, peers }: ChannelMember) {
   return { mspId: pki.mspId, tlsCaCertificate: pki.tlsCaBundle, peers: peers.map(fabricNode) };
-}
-
-/** Returns a hook that previews changes to a chaincode definition. */
-function definitionPreview(
-  channel: string,
-  before: CommitSpec["chaincode"],
-  written: WrittenDefinition,
-  report: (lines: readonly string[]) => void,
-): pulumi.ResourceHook {
-  return new pulumi.ResourceHook(
-    `${channel}-${written.name}-definition`,
-    async () => {
-      const now = withSequence(written, desiredDefinition(before));
-      if (now.init && !before.init)
-        await pulumi.log.warn(
-          `fabric.channels.${channel}.chaincodes.${now.name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${now.name} ${now.init.function}`,
-        );
-      report(definitionChanges(before, now));
-    },
-    { onDryRun: true },
-  );
 }

@@ -7,9 +7,10 @@ import { genesisHashIn, recordedGenesisHash } from "../../src/topology/fabric/hi
 import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
+import { channelHistory } from "../../src/topology/fabric/summary/transactions.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Inputs } from "../action.js";
-import { ActionResource, lastRun, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
+import { ActionResource, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { defined } from "../outputs.js";
 import { channelPreview } from "./channel-preview.js";
@@ -81,7 +82,7 @@ export function channelConfiguration(
       ({ name, partners }) => name !== channel && partners?.some((one) => planned?.partners?.includes(one)),
     )
     .map(({ name }) => name);
-  const history = earlierUpdates(args);
+  const history = channelHistory(ordering.previous, channel);
   const { version } = plan.networks.fabric;
   const hooks = channelPreview({
     channel,
@@ -200,14 +201,6 @@ function nodeIdentities({ planned, pki }: Organization) {
     mspId: pki.mspId,
     certificate: defined(pki.material.get(material.certificate(node)), `the certificate of ${node}`),
   }));
-}
-
-/** Reads the channel's update history from the state. */
-function earlierUpdates({ channel, ordering: { previous } }: ChannelConfigurationArgs) {
-  const config = lastRun(previous, "fabric:ChannelConfig", `${channel}-config`);
-  const managed = lastRun(previous, "fabric:ManagedSettings", `${channel}-managed`);
-  const revisions = managed?.result.revisions ?? {};
-  return config && { desired: config.spec.desired, applied: config.result, revisions };
 }
 
 /** Returns the orderers and the peers of the channel's organisations. */

@@ -34,7 +34,6 @@ export type ChannelOperation = <Type extends ResourceType>(
   by: ChannelOrganization,
   spec: Inputs<Omit<SpecOf<Type>, "adminContext" | "channel">>,
   dependsOn: readonly pulumi.Resource[],
-  hooks?: pulumi.ResourceHookBinding,
 ) => ActionResource<Type>;
 
 /**
@@ -42,7 +41,7 @@ export type ChannelOperation = <Type extends ResourceType>(
  * organisation.
  */
 export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
-  return (name, action, { pki, adminContext, isAbsent }, spec, dependsOn, hooks) =>
+  return (name, action, { pki, adminContext, isAbsent }, spec, dependsOn) =>
     new ActionResource(
       name,
       {
@@ -50,7 +49,7 @@ export function channelOperations(channel: string, parent: pulumi.Resource): Cha
         spec: { adminContext, channel, ...spec, isAbsent },
         secrets: adminOf(pki),
       } as unknown as ActionArgs<typeof action>,
-      { parent, dependsOn: [...dependsOn], ...(hooks ? { hooks } : {}) },
+      { parent, dependsOn: [...dependsOn] },
     );
 }
 

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import { type Genesis, unknownCertificate } from "../../src/topology/fabric/blocks/index.js";
 import { type ChannelHistory, previewUpdate } from "../../src/topology/fabric/history/channel-changes.js";
+import { firstUpdateText } from "../../src/topology/fabric/summary/transactions.js";
 import { reportTransactions } from "../summary.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {
@@ -35,11 +36,12 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
   const reset = async () => {
     await changes();
     if (await args.isNew) return;
-    const line = history
-      ? "all managed settings are reset to the values in the stack file, including any that were changed manually"
-      : "created, or reset to the values in the stack file, including any that were changed manually";
-    const joined = "joined; the stack manages only its own organisations in it";
-    reportTransactions(subject, [(known() as Genesis).invited ? joined : line], []);
+    const desired = known() as Genesis;
+    const line =
+      history && !desired.invited
+        ? "all managed settings are reset to the values in the stack file, including any that were changed manually"
+        : firstUpdateText(desired);
+    reportTransactions(subject, [line], []);
   };
   return {
     beforeCreate: [new pulumi.ResourceHook(`${channel}-reset`, reset, { onDryRun: true })],

@@ -1,19 +1,22 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { AnchorsSpec } from "../../src/actions/fabric/specs.js";
-import { type AnchorRevisions, nextAnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { isShared, sharesOrdering } from "../../src/topology/fabric/partners.js";
+import {
+  anchorRevisions,
+  anchorsOf,
+  memberTransactions,
+} from "../../src/topology/fabric/summary/transactions.js";
 import type { PlannedChaincode, PlannedChannel, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { byName } from "../../src/topology/names.js";
 import { ActionResource, lastRun } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";
 import { serviceReady } from "../service/ready.js";
-import { reportTransactions } from "../summary.js";
+import { changes } from "../summary.js";
 import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.js";
 import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
 import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
-import { endpointOf, fabricNode } from "./locations.js";
+import { fabricNode } from "./locations.js";
 import type { Organization } from "./organization.js";
 import type { FabricRecords } from "./records.js";
 
@@ -89,7 +92,8 @@ export class Channel extends pulumi.ComponentResource {
         join(one, { genesisHash: hash, invitation: { genesisBlock, height, block } }, []),
       );
     const sharing = sharesOrdering(channel) ? [args.records.sharing(name)] : [];
-    const revisions = anchorRevisions(name, args);
+    const revisions = anchorRevisions(plan, channel, previous);
+    changes.transactions.push(...memberTransactions(plan, channel, previous));
     const { configured, genesisHash } = channelConfiguration(
       {
         ...args,
@@ -119,19 +123,10 @@ export class Channel extends pulumi.ComponentResource {
     // Every anchor step updates the same channel configuration, so they run one after the other.
     let last: pulumi.Resource = configured;
     for (const member of members) {
-      const anchors = anchorsOf(plan, member);
+      const anchors = anchorsOf(plan, channel, member.organization);
       if (anchors.length === 0) continue;
       const named = `${name}-anchors-${member.organization.name}`;
-      const before = lastRun(previous, "fabric:AnchorPeers", named)?.spec;
       const revision = revisions[member.organization.name]?.revision;
-      if (before && (before.revision ?? 0) !== revision)
-        reportTransactions(
-          `channel ${name}`,
-          [
-            `Application/${member.pki.mspId}/AnchorPeers: ${addressList(before.anchors)} → ${addressList(anchors)}`,
-          ],
-          [member.pki.mspId],
-        );
       last = new ActionResource(
         named,
         {
@@ -248,30 +243,4 @@ function chaincodeContainers(
       }
       return { owner, ready };
     });
-}
-
-/** Returns the organisation's anchor peers that join the channel. */
-function anchorsOf(
-  { networks: { fabric } }: ChannelArgs["plan"],
-  { organization, peers }: ChannelOrganization,
-) {
-  const joining = peers.map((peer) => fabric.external?.[peer.name] ?? endpointOf(peer, "grpc"));
-  return organization.anchors.filter(({ host, port }) =>
-    joining.some((peer) => peer.host === host && peer.port === port),
-  );
-}
-
-const addressList = (anchors: AnchorsSpec["anchors"]) =>
-  anchors.map(({ host, port }) => `${host}:${port}`).join(", ");
-
-function anchorRevisions(
-  channel: string,
-  { plan, organizations, ordering: { previous } }: ChannelArgs,
-): AnchorRevisions {
-  return nextAnchorRevisions(
-    lastRun(previous, "fabric:ManagedSettings", `${channel}-managed`)?.spec.anchors ?? {},
-    Object.fromEntries(
-      organizations.map((one) => [one.organization.name, addressList(anchorsOf(plan, one))]),
-    ),
-  );
 }

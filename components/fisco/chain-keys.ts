@@ -2,14 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
 import type { StoredResource } from "../../src/state/stored-resource.js";
-import { caGenerations } from "../../src/topology/ca-rotation.js";
 import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
-import {
-  certificateId,
-  holderOf,
-  type PlannedKey,
-  planKeys,
-} from "../../src/topology/fisco/certificates/planned.js";
+import { certificateId, keyResources, planKeys } from "../../src/topology/fisco/certificates/planned.js";
 import { keyPem, nodeId } from "../../src/topology/fisco/keys.js";
 import { planMaterial } from "../../src/topology/fisco/material.js";
 import { isAir } from "../../src/topology/fisco/release.js";
@@ -35,11 +29,6 @@ interface Admin {
   readonly key: pulumi.Output<string>;
 }
 
-const keyTypes: Readonly<Record<string, PlannedKey["key"]>> = {
-  "random:index/randomBytes:RandomBytes": "secp256k1",
-  "tls:index/privateKey:PrivateKey": "rsa-2048",
-};
-
 /**
  * The keys from which a chain's crypto material is derived. CA keys never leave the encrypted state. The keys of removed
  * nodes and agencies, and rotated node keys, are retained, so that a removal can be completed or reverted after a failure.
@@ -61,34 +50,10 @@ export class ChainKeys extends pulumi.ComponentResource {
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:fisco:ChainKeys", name, {}, opts);
-    const { issuing, other } = caGenerations(plan.caRotation);
-    const stored = previous.flatMap(({ name: resource, type, outputs }) => {
-      const [, generation = 1, kind, owner = ""] =
-        new RegExp(`^${name}-(?:(\\d+)-)?(node|agency)-(.+)$`).exec(resource) ?? [];
-      const key = keyTypes[type];
-      return kind && key && (kind === "node" || Number(generation) === issuing)
-        ? [{ id: `${kind}/${owner}`, key, permanent: true, owner, hex: String(outputs.hex) }]
-        : [];
-    });
-    // A rotated key is another resource, whose name ends in its generation.
-    const current = (id: string) => {
-      const generation = plan.rotatedKeys?.[holderOf(id) ?? ""];
-      return generation === undefined ? id : `${id}@${generation}`;
-    };
-    const planned = planKeys(plan).map((key) => ({ ...key, id: current(key.id) }));
-    const keys = new Map<string, PlannedKey>([...stored, ...planned].map((key) => [key.id, key]));
-    // Each rotation has its own RSA keys. The secp256k1 keys of 3.x are node IDs and an account, which stay.
-    const resourceOf = ({ id, key }: PlannedKey) => {
-      const [generation, own] =
-        id === certificateId.otherChain ? [other, certificateId.chain] : [issuing, id];
-      const prefix = key === "rsa-2048" && generation !== 1 ? `${name}-${generation}` : name;
-      return `${prefix}-${own.replaceAll("/", "-")}`;
-    };
+    const { all, stored, planned, current } = keyResources(name, plan, previous);
     this.#plan = plan;
     const sources = new Map(
-      [...keys.values()].map((one) => {
-        const { id, key, permanent } = one;
-        const resource = resourceOf(one);
+      all.map(({ id, key, permanent, resource }) => {
         // The phase after `trust` deletes the agencies' CAs.
         const isReplaced =
           plan.caRotation?.phase === "trust" && key === "rsa-2048" && id !== certificateId.chain;

@@ -1,9 +1,6 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { objectName, specAnnotation } from "../../src/runtime/kubernetes/names.js";
-import { appliedResources } from "../../src/state/applied.js";
-import { hasOwnParent } from "../../src/state/component.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import { envKey, fileKey } from "../../src/topology/kubernetes/containers.js";
 import { claimLabels } from "../../src/topology/kubernetes/objects.js";
@@ -11,6 +8,7 @@ import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
+import type { StoredWorkload } from "../../src/topology/summary/workloads.js";
 import { heldMembers } from "../journal.js";
 import { withoutDependency } from "../outputs.js";
 import { type Material, requireMaterial, secretEnvDigest } from "../service/material.js";
@@ -29,8 +27,8 @@ export interface PodContext {
   readonly secretEnv: Material;
   /** The image pull Secret, if any. */
   readonly login: readonly pulumi.Resource[];
-  /** The result of {@link storedWorkloads}. */
-  readonly stored: ReadonlyMap<string, string>;
+  /** The workloads in the state, by pod name. */
+  readonly stored: ReadonlyMap<string, StoredWorkload>;
 }
 
 /** A pod whose PersistentVolumeClaims are registered, but whose workload and other objects are not yet. */
@@ -40,31 +38,6 @@ export interface DescribedPod {
   readonly hash: pulumi.Output<string>;
   /** Creates the pod's NetworkPolicy, Service and Secret after `after`. @returns the dependencies of the workload */
   createDependencies(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
-}
-
-/** Returns the hash of each workload's pod by name, and reports the workloads that the plan no longer has. */
-export function storedWorkloads(
-  plan: ClusterPlan,
-  previous: readonly StoredResource[],
-): PodContext["stored"] {
-  const workloads = previous.filter(
-    ({ type, urn }) => /:(StatefulSet|Deployment)$/.test(type) && hasOwnParent({ urn }),
-  );
-  for (const { name, type } of workloads)
-    if (plan.cluster.pods.every((pod) => pod.name !== name))
-      changes.removed.push({ name, hasData: type.endsWith(":StatefulSet") });
-  // The pod of a StatefulSet is replaced by a later step, which may have failed.
-  const replaced = appliedResources<{ readonly pod: { readonly name: string }; readonly spec: string }>(
-    previous,
-    "kubernetes:PodRevision",
-  );
-  return new Map([
-    ...workloads.map(
-      ({ name, outputs }) =>
-        [name, String(Object(outputs.spec).template?.metadata?.annotations?.[specAnnotation])] as const,
-    ),
-    ...replaced.map(({ spec }) => [spec.pod.name, spec.spec] as const),
-  ]);
 }
 
 /** Describes a pod. @param options resource options of its PersistentVolumeClaims */
@@ -122,7 +95,7 @@ export function describePod(
       ),
   );
   void withoutDependency(hash).then((known) => {
-    const running = stored.get(pod.name);
+    const running = stored.get(pod.name)?.spec;
     if (running === undefined) for (const { name } of services) changes.created.add(name);
     else if (running !== known && !heldMembers().includes(pod.main.name))
       changes.restarted.set(pod.main.name, []);

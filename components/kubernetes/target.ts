@@ -24,6 +24,7 @@ import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { TlsFiles } from "../../src/topology/monitoring/types.js";
+import { storedWorkloads } from "../../src/topology/summary/workloads.js";
 import { ActionResource } from "../action.js";
 import type {
   DeploymentTarget,
@@ -42,7 +43,7 @@ import type { RegistryLogin } from "../server/server.js";
 import { silenceHooks } from "../service/silence.js";
 import { changes } from "../summary.js";
 import { Namespace, notAwaited } from "./namespace.js";
-import { describePod, type PodContext, storedWorkloads } from "./pod.js";
+import { describePod, type PodContext } from "./pod.js";
 
 /** The deployment target for a Kubernetes namespace. It needs no Kubernetes operator and defines no CRDs. */
 export class KubernetesTarget implements DeploymentTarget {
@@ -102,7 +103,7 @@ export class KubernetesTarget implements DeploymentTarget {
       namespace,
       images,
       secretEnv,
-      stored: storedWorkloads(plan, stack.previous),
+      stored: storedWorkloads(stack.previous),
       login: stack.login ? [pullSecret(stack.login, namespace)] : [],
     };
     const exposed = podsOf(plan).flatMap((pod) => {

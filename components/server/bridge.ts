@@ -1,19 +1,11 @@
 import * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
 import { gatewayOf } from "../../src/topology/formats/ipv4.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
+import { bridgeResource } from "../../src/topology/summary/workloads.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "./server.js";
-
-const resourceName = ({ name, server }: PlannedBridge) => `${name}-on-${server}`;
-
-/** Checks whether the state has this Docker network with a different subnet. */
-export function changesSubnet(planned: PlannedBridge, state: readonly StoredResource[]): boolean {
-  const stored = state.find(({ name }) => name === resourceName(planned));
-  return stored !== undefined && !JSON.stringify(stored.outputs).includes(`"${planned.subnet}"`);
-}
 
 /**
  * Creates a Docker bridge network on one server. Its settings are immutable, and Docker cannot remove a network that is
@@ -26,7 +18,7 @@ export function bridge(
   opts: Pick<pulumi.CustomResourceOptions, "dependsOn">,
 ): docker.Network {
   return new docker.Network(
-    resourceName(planned),
+    bridgeResource(planned),
     {
       name: planned.name,
       driver: "bridge",

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
-import { labelKey } from "../../src/runtime/stored-names.js";
 import { hasOwnParent } from "../../src/state/component.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { Plan } from "../../src/topology/model/plan.js";
@@ -15,7 +14,7 @@ let own: readonly pulumi.ResourceHook[] = [];
 const described = new Map<string, object>();
 
 /**
- * Reports the containers that an update creates, replaces or removes to the summary, and announces each replacement to
+ * Reports the containers that an update creates or replaces to the summary, and announces each replacement to
  * monitoring. The values of a container's
  * settings are never reported, because they may be secrets.
  */
@@ -26,12 +25,6 @@ export function reportContainers(plan: Plan, previous: readonly StoredResource[]
       .map(({ name, outputs }) => [name, outputs]),
   );
   const planned = new Map(plan.services.map(({ container, name }) => [container, name]));
-  for (const [container, { labels = [], volumes = [] }] of stored) {
-    if (planned.has(container)) continue;
-    const label = (labels as Fields[]).find((one) => one.label === labelKey.service);
-    const hasData = (volumes as Fields[]).some(({ volumeName }) => volumeName);
-    changes.removed.push({ name: String(label?.value ?? container), hasData });
-  }
   const report = async ({ name: container }: pulumi.ResourceHookArgs) => {
     const [name = container, before] = [planned.get(container), stored.get(container)];
     if (!before) return void changes.created.add(name);

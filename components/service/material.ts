@@ -3,7 +3,7 @@ import * as random from "@pulumi/random";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { secretEnvPrefix } from "../../src/topology/overrides.js";
-import { secretEnvSalt as saltName } from "../summary.js";
+import { secretEnvSalt as saltName } from "../../src/topology/summary/material.js";
 
 /** Certificates, keys and genesis blocks, indexed by the names by which the plan refers to them. */
 export type Material = ReadonlyMap<string, pulumi.Output<string>>;

@@ -8,11 +8,11 @@ import { stackFileJsonSchema } from "../../src/config/json-schema.js";
 import { configurationReference } from "../../src/config/reference.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { wefeTierTable } from "../../src/config/wefe/tier-table.js";
-import { code, markdownTable } from "../../src/topology/plan-text/markdown.js";
 import { ruleGroups } from "../../src/topology/rules/index.js";
 import { rulesReference } from "../../src/topology/rules/reference.js";
 import { alarms } from "../../src/topology/status/evaluate.js";
 import { composeKeysReference } from "../../src/topology/wefe/package/compose/reference.js";
+import { code, markdownTable } from "./markdown.js";
 
 /** Returns the expected content of the generated files, by path relative to the project. */
 export function generatedFiles(): Readonly<Record<string, string>> {

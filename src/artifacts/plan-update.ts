@@ -1,9 +1,12 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Finding } from "../config/findings.js";
 import { type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
+import { appliedSpecs } from "../state/applied.js";
+import { appliedSettings } from "../state/settings.js";
 import type { StoredResource } from "../state/stored-resource.js";
-import type { Packages } from "../topology/context.js";
-import { networkHistory } from "../topology/deployed.js";
+import type { PackageDepth, Packages } from "../topology/context.js";
+import { type DeploymentRecord, networkHistory } from "../topology/deployed.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
@@ -26,30 +29,35 @@ import { type ImageIds, readImageIds } from "./images/ids.js";
 /**
  * Plans an update as `pulumi up` does: with the vendor packages, the image archives and the network's history.
  * @param directory the base of relative paths
+ * @param archives with `where present`, an image without its archive counts as the deployed one, and is listed as `missing`
  * @throws ConfigurationError
  */
 export async function planUpdate(
   loaded: LoadedStack,
   directory: string,
   previous: readonly StoredResource[],
+  archives: "required" | "where present" = "required",
 ) {
   const { stack } = loaded;
   const sources = await readImageIds(loaded, directory);
-  const checked = await checkWithPackages(loaded, directory, "package and images", {
-    imageIds: sources.ids,
-    ...networkHistory(previous),
-  });
+  const isExcused = ({ rule }: Finding) =>
+    archives === "where present" && /^(image|package)-missing$/.test(rule);
+  const imageIds = { ...(archives === "where present" && assumedIds(sources, previous)), ...sources.ids };
+  const check = (depth: PackageDepth) =>
+    checkWithPackages(loaded, directory, depth, { imageIds, ...networkHistory(previous) });
+  const complete = await check("package and images");
+  const checked = complete.findings.some(isExcused) ? await check("package") : complete;
   const { valid, findings, packages } = checked;
   throwOnErrors(stack, findings);
   if (!valid) throw new Error("validation returned neither a plan nor an error finding");
   const { plan, secrets, settings } = valid;
   const written = loaded.settings ?? settings;
   throwOnErrors(stack, [
-    ...sources.findings,
+    ...sources.findings.filter((one) => !isExcused(one)),
     ...lockFindings(written),
     ...replacedArchives(ignoredArchives(written, directory)),
   ]);
-  const { images: resolved, findings: imageFindings } = await loadImageCatalogue(
+  const { images: resolved, findings: ofCatalogue } = await loadImageCatalogue(
     settings,
     plan,
     packages,
@@ -57,6 +65,7 @@ export async function planUpdate(
     directory,
   );
   const images = withoutLockedTags(resolved, written);
+  const imageFindings = ofCatalogue.filter((one) => !isExcused(one));
   throwOnErrors(stack, imageFindings);
   return {
     plan,
@@ -64,10 +73,29 @@ export async function planUpdate(
     written,
     secrets,
     images,
-    imageIds: sources.ids,
+    imageIds,
+    sources: sources.checksums,
+    missing: [...new Set(plan.services.map(({ image }) => image))].filter((name) =>
+      images.every((one) => one.name !== name),
+    ),
     packages,
     warnings: [...findings, ...imageFindings],
   };
+}
+
+/** Returns the deployed IDs of the images that cannot be read. An edited source gets another ID, as it would in an update. */
+function assumedIds(
+  { unreadable, checksums }: ImageIds,
+  previous: readonly StoredResource[],
+): Record<string, string> {
+  const [last] = appliedSpecs<DeploymentRecord>(previous, "index:Revision");
+  const deployed = appliedSettings(previous)?.fingerprints?.sources;
+  return Object.fromEntries(
+    unreadable.flatMap((name) => {
+      const id = checksums[name] === deployed?.[name] ? last?.imageIds[name] : checksums[name];
+      return id === undefined ? [] : [[name, id]];
+    }),
+  );
 }
 
 async function loadImageCatalogue(

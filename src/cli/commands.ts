@@ -19,6 +19,7 @@ import { org } from "./commands/org.js";
 import { plan } from "./commands/plan.js";
 import { ps } from "./commands/ps.js";
 import { purge } from "./commands/purge.js";
+import { render } from "./commands/render.js";
 import { repair } from "./commands/repair.js";
 import { replace } from "./commands/replace.js";
 import { restart } from "./commands/restart.js";
@@ -36,7 +37,7 @@ import { authoringCommands, clientCommands, networkChangeCommands, partnerComman
 
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
-  Configure: [init, ...authoringCommands, certs, validate, check, plan, firewall],
+  Configure: [init, ...authoringCommands, certs, validate, check, plan, render, firewall],
   Inspect: [status, dashboard, ps, logs, stats, images, drift, events, monitoring],
   Connect: [verify, block, tx, ...clientCommands, sdk, exec],
   "Work with other owners": [org, ...partnerCommands],

@@ -44,7 +44,7 @@ test("a command with --json prints stack file errors as validate does", () => {
   const { stdout: findings } = run("validate", bad, "--json");
   expect(JSON.parse(findings)).toContainEqual(expect.objectContaining({ path: "dta", rule: "unknown-key" }));
   for (const args of [
-    ["plan", bad, "--json"],
+    ["plan", "--stack", "bad", "--file", bad, "--json"],
     ["firewall", "--file", bad, "--format", "json"],
   ])
     expect(run(...args)).toEqual({
@@ -77,7 +77,10 @@ test.each([
 const production = join(project, "Pulumi.prod.yaml");
 
 test.each([
-  { line: `./consortium plan ${production} --out consortium`, message: "a part of the path is a file" },
+  {
+    line: `./consortium firewall --file ${production} --format ufw --out consortium/rules`,
+    message: "a part of the path is a file",
+  },
   {
     line: `./consortium firewall --file ${production} --format ufw --out consortium`,
     message: "consortium: a file with this name exists",

@@ -224,9 +224,9 @@ const commands = new Map(
   ),
 );
 
-/** Read-only commands. `plan` and `firewall --out` write only their generated files. */
+/** Read-only commands. `firewall --out` writes only its generated files. */
 const readOnly =
-  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,dashboard,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down,proposal list,proposal show".split(
+  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,render,firewall,status,dashboard,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down,proposal list,proposal show".split(
     ",",
   );
 

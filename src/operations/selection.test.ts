@@ -90,7 +90,7 @@ test("the ordering service belongs to the ordering organisation", () => {
 
 test("an agency's services are selected by its name", () => {
   const { stack, directory, raw } = readStackFile(join(project, "examples/Pulumi.fisco4.yaml"));
-  const inventory = join("plans", "fisco4.inventory.yaml");
+  const inventory = "../test/snapshots/inventories/fisco4.yaml";
   const { settings } = loadStack({ ...raw, inventory }, { stack, directory });
   if (!settings) throw new Error("no settings");
   const chain = planNetwork(settings, { stack });

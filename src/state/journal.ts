@@ -129,3 +129,12 @@ export const whileServing = [
   "restore:delete-previous",
   "restore:rotate-keys",
 ];
+
+/** Returns the unfinished operations during which a plain `pulumi up` is refused. @param accepted IDs of risks */
+export function blockingUpdate(journal: Journal, accepted: readonly string[]) {
+  // A deletion may need an update to recreate a node. That update ignores the channel, and refuses to add it back.
+  return unfinishedIn(journal).filter(
+    ({ kind }) =>
+      kind !== "channel delete" && (kind !== "migrate" || !accepted.includes("unfinished-operation")),
+  );
+}

@@ -10,6 +10,26 @@ export interface AppliedSettings<Plan> {
   readonly settings: unknown;
   /** The settings alone do not determine it, because it also depends on sources, packages and partners' files. */
   readonly plan: Plan;
+  readonly fingerprints?: Fingerprints;
+}
+
+/** Digests of public values, by name. */
+export type Digests = Readonly<Record<string, string>>;
+
+/** What the next summary compares, in addition to the settings. */
+export interface Fingerprints {
+  /** The sources that the stack builds, by image name. */
+  readonly sources: Digests;
+  /** The key, issuer, names and lifetime of each certificate, by resource name. */
+  readonly certificates: Digests;
+  readonly services: Readonly<Record<string, ServiceFingerprint>>;
+}
+
+interface ServiceFingerprint {
+  /** The planned parts, such as `variable NAME` or `file PATH`. */
+  readonly parts: Digests;
+  /** What the update had to replace. While the workload still has this `spec`, the update has not reached it. */
+  readonly running?: { readonly spec: string; readonly parts: Digests };
 }
 
 /** Returns the record's outputs. They are compressed, because each checkpoint writes them. */

@@ -6,4 +6,10 @@ export interface StoredResource {
   /** Logical name: the last part of the URN. */
   readonly name: string;
   readonly outputs: Readonly<Record<string, unknown>>;
+  /** Only an export has the following fields; see `StateResource`. */
+  readonly created?: string;
+  readonly modified?: string;
+  readonly protect?: boolean;
+  readonly taint?: boolean;
+  readonly pendingReplacement?: boolean;
 }

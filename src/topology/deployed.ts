@@ -8,7 +8,7 @@ import { channelBeingDeleted, restoreIn } from "../state/journal.js";
 import type { State } from "../state/records.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";
-import type { Transition } from "./genesis-settings.js";
+import { currentGenesisSettings, type Transition } from "./genesis-settings.js";
 import {
   type Identity,
   identityChanges,
@@ -67,6 +67,26 @@ export function checkChanges(
 
 /** Returns errors for the genesis settings that differ from a state's. Only the transitions in that state count. */
 export function genesisConflicts(plan: Plan, state: State): Finding[] {
+  return genesisHistories(plan, state)
+    .flatMap(({ genesis, history, desired }) => genesis.compare(history, desired))
+    .filter(({ severity }) => severity === "error");
+}
+
+/** Like {@link genesisConflicts}, but also counts the migrations that the next update records. */
+export function genesisRefusals(plan: Plan, state: State): Finding[] {
+  return genesisHistories(plan, state)
+    .flatMap(({ genesis, history, desired }) => {
+      const { transitions = [], findings = [] } =
+        genesis.pendingTransitions?.(currentGenesisSettings(history), desired, state) ?? {};
+      return [
+        ...findings,
+        ...genesis.compare({ ...history, transitions: [...history.transitions, ...transitions] }, desired),
+      ];
+    })
+    .filter(({ severity }) => severity === "error");
+}
+
+function genesisHistories(plan: Plan, state: State) {
   return networkTypes.flatMap(({ key, genesis }) => {
     const own = state.filter(({ urn }) => urn?.includes(`consortium:${key}:Genesis$`));
     const [first, ...later] = own
@@ -83,7 +103,7 @@ export function genesisConflicts(plan: Plan, state: State): Finding[] {
       initialValues: first.spec.genesisSettings,
       transitions: later.map(({ result }) => result),
     };
-    return genesis.compare(history, desired).filter(({ severity }) => severity === "error");
+    return { genesis, history, desired };
   });
 }
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Finding } from "../config/findings.js";
+import type { State } from "../state/records.js";
 import type { Plan } from "./model/plan.js";
 
 /** A change to the genesis settings after bootstrap, as printed by the step that applied it. */
@@ -29,13 +30,11 @@ export interface GenesisRules<Values extends Wanted, Wanted = Values> {
   of(plan: Plan): Wanted | undefined;
   /** Returns a finding for each difference between the desired and recorded settings that cannot be applied. */
   compare(recorded: GenesisHistory<Values>, desired: Wanted): Finding[];
-  /**
-   * Returns the transitions that lead to the desired settings, with a warning about each. Used without the state, where
-   * it is unknown whether they were performed.
-   */
-  assumeTransitions?(
+  /** Returns the transitions that lead to the desired settings, and an error for each that was not performed. */
+  pendingTransitions?(
     recorded: Values,
     desired: Wanted,
+    state: State,
   ): { readonly transitions: readonly Transition<Values>[]; readonly findings: readonly Finding[] };
 }
 

@@ -11,11 +11,12 @@ import type { Identity, PlannedIdentity } from "./identities.js";
 import type { VendorArchive } from "./images/archive-image.js";
 import type { Channel } from "./model/channel.js";
 import type { Lifetime } from "./model/lifetime.js";
+import type { MaterialSources } from "./model/material.js";
 import type { Networks, Plan, PlannedPartner } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { RoleTraits } from "./model/role-traits.js";
 import type { PlannedBridge } from "./model/server.js";
-import type { Limits, PlannedService } from "./model/service.js";
+import type { Limits, PlannedFile, PlannedService } from "./model/service.js";
 import type { TlsFiles } from "./monitoring/types.js";
 import type { Override } from "./overrides.js";
 import type { PackageSecrets } from "./package-secrets.js";
@@ -106,8 +107,6 @@ export interface NetworkType {
   readonly genesis?: GenesisRules<unknown>;
   /** Returns the identities that cannot be renamed or moved after deployment. */
   identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
-  /** Returns the ledgers and smart contracts, which cannot be renamed once they exist. `refusals` enforces this. */
-  ledgerIdentities?(plan: Plan): readonly PlannedIdentity[];
   /** Returns the planning inputs that depend on earlier deployments. Its planner finds them in `packages`. */
   history?(state: readonly Partial<StoredResource>[]): Packages;
   /** Returns the identities whose keys are stored in a state. */
@@ -142,8 +141,44 @@ export interface NetworkType {
   lifetime?(plan: Plan): Lifetime | undefined;
   /** Returns the instructions for renewing a certificate. Undefined for another network's certificate. */
   renewal?(certificate: string): string | undefined;
-  /** Returns this network's sections of the plan overview page. */
-  text(plan: Plan): NetworkText | undefined;
+  /** Describes its keys and certificates after an update, so that the summary needs no secret. */
+  materialSources?(plan: Plan, state: readonly StoredResource[]): MaterialSources | undefined;
+  /** Returns its part of the summary of `consortium plan`. The state has no secrets. */
+  predict?(plan: Plan, state: readonly StoredResource[], update: ComparedUpdate): Prediction | undefined;
+  /** Returns the generated files that a service mounts from its server, and the values changed in the vendor's files there. */
+  uploads?(
+    plan: Plan,
+    service: PlannedService,
+  ):
+    | {
+        readonly files: readonly (Omit<PlannedFile, "mode"> & { readonly mode: string })[];
+        readonly changedValues: readonly object[];
+      }
+    | undefined;
+}
+
+/** The changes that transactions make to a subject such as `channel mychannel`, and the identities that sign them. */
+export interface Transaction {
+  readonly subject: string;
+  readonly lines: readonly string[];
+  readonly signers: readonly string[];
+}
+
+/** What an update does to certificates and services. */
+export interface ComparedUpdate {
+  /** The PEM of each certificate that stays as it is, by resource name. */
+  readonly kept: ReadonlyMap<string, string>;
+  /** Names of the new services. */
+  readonly created: ReadonlySet<string>;
+}
+
+/** What an update will do to a network. */
+export interface Prediction {
+  readonly transactions?: readonly Transaction[];
+  /** Names of the resources that it deletes and that may be protected, apart from keys and volumes. */
+  readonly deleted?: readonly string[];
+  /** One line for each change that depends on a secret or on the live network. */
+  readonly unknown?: readonly string[];
 }
 
 /** What the applications of one network type depend on. An empty state selects the planned policies. */
@@ -182,13 +217,4 @@ export interface OwnNeeds {
   readonly covers: readonly string[];
   /** Default Docker data-root. */
   readonly dataRoot: string;
-}
-
-/** The type-specific content of the network page. */
-export interface NetworkText {
-  /** Network type and version, e.g. `Fabric 2.5`. */
-  readonly title: string;
-  readonly sections: readonly (readonly [title: string, text: string])[];
-  /** Steps that follow the start of its services, one paragraph each. */
-  readonly afterPhases: readonly string[];
 }

@@ -1,10 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { planReports } from "../../src/cli/commands/plan.js";
 import { validateFile } from "../../src/cli/commands/validate.js";
 import { spawnCli, writeStackFile } from "../../src/cli/testing.js";
+import { planReport } from "../../src/operations/inspect/plan.js";
 import { canaryOf, newCanaryValue } from "./canary.js";
 
 /* No offline command prints a plaintext password from the stack file, whether or not it is in the right field. */
@@ -33,12 +33,9 @@ function plant(credentials: unknown): void {
 
 const shows = (text: string) => words.some((word) => text.includes(word));
 
-test("plan, validate and firewall show no password", async () => {
+test("render, validate and firewall show no password", async () => {
   plant({ ...login, password: value });
-  const called = [
-    spawnCli(["plan", file, "--out", join(folder, "plans")], {}),
-    spawnCli(["firewall", "--file", file], {}),
-  ];
+  const called = [spawnCli(["render", "--file", file], {}), spawnCli(["firewall", "--file", file], {})];
   for (const { printed, ended } of called) {
     expect(await ended).toBe(0);
     expect(printed.stdout).not.toBe("");
@@ -48,11 +45,6 @@ test("plan, validate and firewall show no password", async () => {
     const { status, output } = await validateFile(file, form);
     expect([form, status, output === "", shows(output)]).toEqual([form, 0, false, false]);
   }
-  const plans = readdirSync(join(folder, "plans/dev")).map((name) =>
-    readFileSync(join(folder, "plans/dev", name), "utf8"),
-  );
-  expect(plans).toHaveLength(4);
-  expect(plans.filter(shows)).toEqual([]);
 }, 120_000);
 
 test.each([
@@ -72,7 +64,7 @@ test.each([
     ]);
   }
   // `plan`, `preview` and `up` fail with this error.
-  const refused = await planReports([file], {}).catch(String);
+  const refused = await planReport({ stack: "dev", label: "dev", file, folder }, new Date()).catch(String);
   expect(refused).toContain("images.credentials");
   expect(refused).not.toContain(value);
 });

@@ -7,7 +7,7 @@ import { stackSchema } from "../../src/config/schema.js";
 import { checkStack } from "../../src/topology/check.js";
 import { serverDrift } from "../../src/topology/drift/compare.js";
 import { desiredByPlan } from "../../src/topology/drift/from-plan.js";
-import { planFiles } from "../../src/topology/plan-text/plan-text.js";
+import { renderServices } from "../../src/topology/render.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { withSecrets } from "./secret-fields.js";
 
@@ -53,9 +53,7 @@ describe.each([
     const { valid, findings } = check(raw);
     if (!valid) throw new Error(new ConfigurationError(file, findings).message);
     const { plan, settings } = valid;
-    expect(
-      found(JSON.stringify([plan, planFiles({ plan, images: settings.images, files: [file] })])),
-    ).toEqual([]);
+    expect(found(JSON.stringify([plan, renderServices(plan, settings.images, plan.services)]))).toEqual([]);
     const nothing = {
       containers: {},
       files: {},

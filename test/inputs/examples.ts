@@ -16,10 +16,10 @@ const committed = ["", "examples", "test/snapshots/stacks"].flatMap((folder) =>
   readdirSync(join(project, folder))
     .filter((name) => (!folder.startsWith("test") ? /^Pulumi\..+\.yaml$/ : /(?<!^bad)\.yaml$/).test(name))
     .flatMap((name): { readonly stack: string; readonly raw: Raw }[] => {
-      const { stack, raw, directory } = readStackFile(join(project, folder, name));
+      const { stack, raw } = readStackFile(join(project, folder, name));
       const { inventory, ...rest } = raw;
       if (inventory === undefined) return [{ stack, raw }];
-      const file = join(directory, "plans", `${stack}.inventory.yaml`);
+      const file = join(import.meta.dirname, "../snapshots/inventories", `${stack}.yaml`);
       return existsSync(file)
         ? [{ stack, raw: { ...rest, servers: parse(readFileSync(file, "utf8")) } }]
         : [];

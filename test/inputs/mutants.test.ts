@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { valueAt } from "../../src/config/errors/issues.js";
 import { hasErrors } from "../../src/config/findings.js";
 import { firewallsOf } from "../../src/topology/firewall/openings.js";
-import { planFiles } from "../../src/topology/plan-text/plan-text.js";
+import { renderServices } from "../../src/topology/render.js";
 import { applyRemedy, examples, moved, pathsIn, type Raw, validate, withValue } from "./examples.js";
 
 /** A fixed seed keeps the test deterministic. Use other seeds to find more bugs. */
@@ -51,7 +51,7 @@ test("a mutated example is either fully planned or rejected with a path and a re
       for (const { remedy, message } of findings) expect([remedy, message]).not.toContain("");
       expect(findings.filter(({ remedy }) => /^report this as a bug/.test(remedy))).toEqual([]);
       if (!valid) return;
-      planFiles({ plan: valid.plan, images: valid.settings.images, files: ["stack.yaml"] });
+      renderServices(valid.plan, valid.settings.images, valid.plan.services);
       firewallsOf(valid.plan, { operator: [], clients: [] });
     }),
     { seed, numRuns: 600 },

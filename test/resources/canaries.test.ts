@@ -4,7 +4,7 @@ import { loadStack } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
 import * as settings from "../../src/state/settings.js";
 import { checkStack } from "../../src/topology/check.js";
-import { planFiles } from "../../src/topology/plan-text/plan-text.js";
+import { renderServices } from "../../src/topology/render.js";
 import type { ReferenceStack } from "../../src/topology/testing/stack.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { withSecrets } from "../canary/secret-fields.js";
@@ -176,11 +176,11 @@ describe("no secret appears", () => {
     for (const { inputs: _inputs, ...rest } of all) expect(found(rest)).toEqual([]);
   });
 
-  test("in the plan files", () => {
+  test("in the rendered files", () => {
     const { valid } = checkStack(loadStack({ ...stack }, { stack: "test", directory: "." }));
     if (!valid) throw new Error("the stack must be valid");
-    const files = planFiles({ plan: valid.plan, images: valid.settings.images, files: ["Pulumi.test.yaml"] });
-    expect(Object.keys(files)).toHaveLength(14);
+    const files = renderServices(valid.plan, valid.settings.images, valid.plan.services);
+    expect(files).toContain("fromState: peer0.org1.example.com/tls/key");
     expect(found(files)).toEqual([]);
   });
 });

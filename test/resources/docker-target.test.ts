@@ -29,7 +29,7 @@ beforeAll(async () => {
           secrets: new Map(),
           images: Object.values(imageOf).map(image),
           previous: [],
-          settings: {},
+          settings: {}, sources: {},
           record: { digest: "", identities: [], imageIds: {} },
         },
         secretEnv: new Map(),

@@ -1,6 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
 import { planNetwork } from "../../src/topology/plan.js";
-import { gateOf } from "../../src/topology/plan-text/gates.js";
 import { settingsOf, withCouchdb } from "../../src/topology/testing/stack.js";
 import { isComponent, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
@@ -22,7 +21,13 @@ const findResource = (name: string) => {
 test.each(plan.services.map((service) => [service.name, service] as const))(
   "%s has the dependencies and the readiness gate that its plan specifies",
   (_name, service) => {
-    const { after, proof, quorum } = gateOf(plan, service);
+    const quorum = plan.quorums.find(({ members }) =>
+      members.some(({ name }) => name === service.name),
+    )?.name;
+    const after = (service.after ?? []).map(
+      (name) => `${name}-${plan.quorums.some((one) => one.name === name) ? "healthy" : "ready"}`,
+    );
+    const proof = `${service.name}-${quorum ? "in-sync" : "ready"}`;
     const container = findResource(service.container);
     if (quorum !== undefined) expect(container.dependsOn).toContain(`${quorum}-ready`);
     const waitsFor = [container, ...(quorum === undefined ? [] : [findResource(`${quorum}-ready`)])];

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { generateGolden } from "./golden.js";
 import { expectPins } from "./pins.js";
 
-test("Pulumi.dev.yaml matches plans/dev/resources.md and test/snapshots/dev.yaml", async () => {
+test("Pulumi.dev.yaml matches its resource list and test/snapshots/dev.yaml", async () => {
   const { resources, pins } = await generateGolden("Pulumi.dev.yaml");
-  await expect(resources).toMatchFileSnapshot("../../plans/dev/resources.md");
+  await expect(resources).toMatchFileSnapshot("../snapshots/resources/dev.md");
   expectPins("test/snapshots/dev.yaml", pins);
 }, 120_000);

@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
+import { expect, vi } from "vitest";
 import { stringify } from "yaml";
 import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
@@ -10,7 +11,9 @@ import { loadStack, readStackFile } from "../../src/config/load.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import { digestOf } from "../../src/topology/images/manifest.js";
 import { pulledSources, releaseArchives } from "../../src/topology/images/sources.js";
+import type { MaterialSources } from "../../src/topology/model/material.js";
 import { byName } from "../../src/topology/names.js";
+import * as material from "../../src/topology/summary/material.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, runProgram } from "./program.js";
 
@@ -31,7 +34,7 @@ const archived = [
 
 /** Snapshots of the resources that the program registers for a stack file. */
 export interface Golden {
-  /** The human-readable `plans/<stack>/resources.md`. */
+  /** Their parents, protection and dependencies, stored in `test/snapshots/resources/<stack>.md`. */
   readonly resources: string;
   /** The hashes of the resource inputs, stored in `test/snapshots/<stack>.yaml`. */
   readonly pins: string;
@@ -42,11 +45,23 @@ export async function generateGolden(file: string): Promise<Golden> {
   const archives = mkdtempSync(join(tmpdir(), "archives-"));
   try {
     const { stack, raw, paths } = await prepareExample(file, archives);
+    const described = vi.spyOn(material, "materialSources");
     const registered = await runProgram(stack, raw);
+    expectDescribed(described.mock.results[0]?.value, registered);
     return { resources: renderResourcePage(stack, file, registered), pins: pinsOf(registered, paths) };
   } finally {
     rmSync(archives, { recursive: true });
   }
+}
+
+/** `consortium plan` would report a key that it does not know as deleted, and miss the renewal of such a certificate. */
+function expectDescribed({ keys, certificates }: MaterialSources, registered: readonly Registration[]): void {
+  const named = (pattern: RegExp) =>
+    new Set(registered.filter(({ type }) => pattern.test(type)).map(({ name }) => name));
+  expect(new Set([...keys, ...certificates.map(({ key }) => key)])).toEqual(
+    named(/:(PrivateKey|RandomBytes)$/),
+  );
+  expect(new Set(certificates.map(({ resource }) => resource))).toEqual(named(/SignedCert$/));
 }
 
 /** Writes the files that a stack file needs to a directory. `paths` are the names of that directory, for `pinsOf`. */
@@ -59,12 +74,7 @@ export async function prepareExample(file: string, archives: string) {
   for (const note of archived.filter((name) => !pulled.includes(name)))
     await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
   const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
-  const files = withFiles(
-    relative(project, join(directory, "plans", `${stack}.inventory.yaml`)),
-    raw,
-    archives,
-    vendorPackage,
-  );
+  const files = withFiles(`test/snapshots/inventories/${stack}.yaml`, raw, archives, vendorPackage);
   const paths = [relative(project, archives), archives];
   return { stack, raw: withLock(stack, files, join(archives, "images.lock")), paths };
 }

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test, vi } from "vitest";
 import { createNetworks } from "../../components/networks.js";
 import * as settings from "../../src/state/settings.js";
 import type { Plan } from "../../src/topology/model/plan.js";
-import { planFiles } from "../../src/topology/plan-text/plan-text.js";
+import { renderServices } from "../../src/topology/render.js";
 import { planOf, settingsOf, wefeStack } from "../../src/topology/wefe/testing/stack.js";
 import type { VendorPackage } from "../../src/topology/wefe/types.js";
 import { fullDriftReport } from "../canary/full-drift.js";
@@ -68,7 +68,7 @@ beforeAll(async () => {
   all = await underMocks("prod", async () => {
     const created = createNetworks({
       previous: [],
-      settings: {},
+      settings: {}, sources: {},
       record: { digest: "", identities: [], imageIds: {} },
       plan,
       images,
@@ -119,13 +119,11 @@ describe("a package password reaches its resource marked as secret", () => {
 describe("no package password appears", () => {
   test("in the plan", () => expect(found(plan)).toEqual([]));
 
-  test("in the plan files", () => {
-    const files = planFiles({ plan, images: settingsOf(stack).images, files: ["Pulumi.prod.yaml"] });
+  test("in the rendered files", () => {
+    const files = renderServices(plan, settingsOf(stack).images, plan.services);
     expect(found(files)).toEqual([]);
-    expect(files["m1.yaml"]).toContain(
-      "MYSQL_ROOT_PASSWORD: secret:wefe/alpha-mysql/env/MYSQL_ROOT_PASSWORD",
-    );
-    expect(files["m1.yaml"]).toContain("CMD-SHELL mysqladmin ping -uroot -p*** every 10s");
+    expect(files).toContain("MYSQL_ROOT_PASSWORD: wefe/alpha-mysql/env/MYSQL_ROOT_PASSWORD");
+    expect(files).toContain("mysqladmin ping -uroot -p***");
   });
 
   test("in a plain property of any resource", () => {

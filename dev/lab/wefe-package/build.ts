@@ -41,7 +41,7 @@ const checksums = cachePath("wefe-package", "SHA256SUMS");
  * Builds the deployment tar and its checksum file, which are enough to compute a plan. {@link ensureWefePackage} also
  * builds the images. Returns true if the checksum file had to be written.
  */
-export async function ensureDeployTar(): Promise<boolean> {
+async function ensureDeployTar(): Promise<boolean> {
   await mkdir(dirname(deploy), { recursive: true });
   const tar = await deployTar();
   const sha256 = createHash("sha256").update(tar).digest("hex");

@@ -13,14 +13,13 @@ import { findArchives } from "./find.js";
 /** The builds of a stack by image name, and findings for those whose inputs cannot be read. */
 export interface ReadBuilds {
   readonly builds: Readonly<Record<string, ResolvedBuild>>;
+  /** The checksums of the sources, including those whose base image is missing. */
+  readonly checksums: Readonly<Record<string, string>>;
   readonly findings: readonly Finding[];
 }
 
 /** Reads and identifies the source of each image that the stack builds. @param project the project directory */
-export async function readBuilds(
-  settings: LoadedSettings,
-  project: string,
-): Promise<ReadBuilds & { readonly checksums: Readonly<Record<string, string>> }> {
+export async function readBuilds(settings: LoadedSettings, project: string): Promise<ReadBuilds> {
   const checksums: Record<string, string> = {};
   const builds: Record<string, ResolvedBuild> = {};
   const findings = new Map<string, Finding>();

@@ -104,7 +104,7 @@ export async function selectFirewalls(
 ): Promise<ServerFirewall[]> {
   const plan = requireServerTarget(
     await loadPlan(stackRef),
-    "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run npx consortium plan",
+    "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run npx consortium render",
   );
   const patterns = server.map((glob) => `server:${glob}`);
   const names = new Set(selectServices(plan, patterns).map((service) => service.server));

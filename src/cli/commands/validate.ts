@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { checkWithPackages } from "../../artifacts/check.js";
 import {
   countFindings,
@@ -15,14 +14,12 @@ import { joinLines } from "../../operations/text/lines.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import type { CheckedStack } from "../../topology/check.js";
 import type { CliCommand } from "../command.js";
-import { compareWithPlan, substituteInventory } from "../stack-file/committed-plan.js";
 
 const details = `
 The command does not contact any server, read secrets or run Pulumi. If the stack file references a vendor package,
 the package must be on this machine. Its image archives are not read until you run pulumi preview or pulumi up.
 
-If plans/<stack>/ exists (see npx consortium plan), the command also reports the changes to genesis settings, names and
-endpoints that a network deployed from that plan would refuse.
+To also find the changes that the deployed network refuses, run npx consortium plan.
 
 All errors and warnings are reported together, each with its path, actual value, allowed values and remedy. A rule
 that depends on an invalid value is skipped until you correct the value. Warnings do not fail validation.
@@ -56,33 +53,13 @@ export async function validateFile(file: string, format: "text" | "json"): Promi
 }
 
 async function check(file: string): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
-  const stackFile = readSettings(file);
-  const { stack, directory, raw, findings } = stackFile;
+  const { stack, directory, raw, findings } = readSettings(file);
   const unreadable = findings.some(({ rule }) => rule === "file");
   if (Object.keys(raw).length === 0)
     return { checked: { findings, valid: undefined }, readable: !unreadable };
-  const checkWith = (overrides: object) => {
-    const loaded = loadStack({ ...raw, ...overrides }, { stack, directory });
-    return checkWithPackages(
-      { ...loaded, findings: [...findings, ...loaded.findings] },
-      directory,
-      "package",
-    );
-  };
-  const checked = await checkWith({});
-  // The committed plan was rendered with the substitute inventory, if there is one.
-  const substitute = substituteInventory(stackFile);
-  const { valid } = substitute.inventory === undefined ? checked : await checkWith(substitute);
-  const folder = join("plans", stack);
-  const conflicts = valid ? compareWithPlan(join(directory, folder), valid, { folder, file }) : [];
-  const all = [
-    ...checked.findings,
-    ...conflicts.filter(({ rule }) => !valid?.settings.accept.includes(rule)),
-  ];
-  return {
-    checked: { ...checked, findings: all, valid: hasErrors(all) ? undefined : checked.valid },
-    readable: true,
-  };
+  const loaded = loadStack(raw, { stack, directory });
+  const all = { ...loaded, findings: [...findings, ...loaded.findings] };
+  return { checked: await checkWithPackages(all, directory, "package"), readable: true };
 }
 
 function validationText(file: string, { findings, valid, partial }: CheckedStack): string {

@@ -16,7 +16,7 @@ import { desiredByPlan } from "../../topology/drift/from-plan.js";
 import { firewallsOf } from "../../topology/firewall/openings.js";
 import { settingsOf } from "../../topology/fisco/testing/chain.js";
 import { planNetwork } from "../../topology/plan.js";
-import { serverFile } from "../../topology/plan-text/server-file.js";
+import { renderServices } from "../../topology/render.js";
 import { wavesOf } from "../../topology/waves.js";
 
 /* The generic commands on a 3.x chain whose observer has its ledger on another disk. */
@@ -54,9 +54,9 @@ test("status measures, and replace deletes, the volume on the other disk", () =>
   expect(gateMember(observer, serverOf(plan, observer)).volumes).toEqual([expect.stringMatching(ledger)]);
 });
 
-test("the plan shows the directory of a volume", () => {
-  expect(serverFile({ plan, images: settings.images, files: [] }, server)).toMatch(
-    new RegExp(`/data/data, stored in /mnt/disk2/${ledger.source}`),
+test("render shows the directory of a volume", () => {
+  expect(renderServices(plan, settings.images, plan.services)).toMatch(
+    new RegExp(`directory: /mnt/disk2/${ledger.source}`),
   );
 });
 

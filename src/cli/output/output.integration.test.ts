@@ -56,12 +56,6 @@ test.each([
   { what: "an invalid file as JSON", args: ["validate", bad, "--json"], onFull: "1", onClosed: "1" },
   { what: "a valid file", args: ["validate", valid], onFull: "2", onClosed: "0" },
   { what: "a valid file as JSON", args: ["validate", valid, "--json"], onFull: "2", onClosed: "0" },
-  {
-    what: "a plan that differs",
-    args: ["plan", valid, "--check", "--out", "none"],
-    onFull: "1",
-    onClosed: "1",
-  },
 ])(
   "the command for $what exits with $onFull on a full disk and with $onClosed on a closed pipe",
   async ({ args, onFull, onClosed }) => {
@@ -77,8 +71,8 @@ test.each([
 
 test("a closed stderr does not change the exit status", async () => {
   const ended = await Promise.all([
-    call(bothClosed, ["plan", bad]),
-    call(bothClosed, ["plan", "none.yaml"]),
+    call(bothClosed, ["plan", "--stack", "bad", "--file", bad]),
+    call(bothClosed, ["plan", "--stack", "bad", "--file", "none.yaml"]),
     call(bothClosed, ["validate", valid]),
   ]);
   expect(ended.map(({ status }) => status)).toEqual(["1", "2", "0"]);

@@ -226,8 +226,7 @@ test.each([
         created: new Set(),
         removed: [],
         deletedKeys: [],
-        ledger: new Map(),
-        signers: new Set(),
+        transactions: [],
       },
       restarted: new Map(letters.map((one) => [peer(one), []])),
     });

@@ -8,7 +8,7 @@ import { chaincodeImages } from "./chaincode/chaincode-build.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode/chaincode-port.js";
 import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./history/endpoint-history.js";
 import { fabricGenesisSettings } from "./history/genesis-settings.js";
-import { channelIdentities, fabricIdentities, storedOrganizations } from "./history/identities.js";
+import { fabricIdentities, storedOrganizations } from "./history/identities.js";
 import { channelIdentityErrors, checkFormerChannels, droppedPartners } from "./history/known-channels.js";
 import { unsupportedMoves } from "./history/moves.js";
 import { channelPeersIn, deletedChannelsIn, readFabricStatus } from "./history/records.js";
@@ -28,7 +28,8 @@ import { ordererRules, peerRules } from "./quorums/ledgers.js";
 import { fabricRoles } from "./roles.js";
 import { fabricRules } from "./rules/index.js";
 import { fabricStatus } from "./status/status.js";
-import { fabricText } from "./text.js";
+import { fabricSources } from "./summary/material.js";
+import { predictFabric } from "./summary/predict.js";
 import { hasFabric } from "./types.js";
 import { publishedImage } from "./versions.js";
 
@@ -79,7 +80,6 @@ export const fabricNetworkType: NetworkType = {
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
   genesis: fabricGenesisSettings,
   identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
-  ledgerIdentities: ({ networks: { fabric } }) => channelIdentities(fabric?.channels ?? []),
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
   history: (state) => ({
@@ -122,7 +122,8 @@ export const fabricNetworkType: NetworkType = {
     certificate.endsWith(" intermediate")
       ? "add a new CA to fabric.intermediateCas, then run npx consortium certs rotate-ca; see docs/guides/certificates.md"
       : undefined,
-  text: ({ networks: { fabric } }) => fabric && fabricText(fabric),
+  materialSources: (plan, state) => (hasFabric(plan) ? fabricSources(plan, state) : undefined),
+  predict: (plan, state, update) => (hasFabric(plan) ? predictFabric(plan, state, update) : undefined),
 };
 
 /** Returns the images that a Fabric network needs. */

@@ -1,20 +1,18 @@
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { memberIdentity, type PlannedIdentity } from "../identities.js";
 import type { Plan } from "../model/plan.js";
-import type { NetworkText, NetworkType } from "../network-type.js";
+import type { NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
-import { markdownTable } from "../plan-text/markdown.js";
 import { referenced, runRules } from "../rules/rule.js";
 import { groupedBy } from "../services-on.js";
 import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
 import { fiscoChangeRule, unsupportedChanges, withHistory } from "./history.js";
 import { nodeImages } from "./image.js";
 import { certificateIdIn, certificateName } from "./material.js";
-import { standingText } from "./membership.js";
 import { sealerQuorum } from "./node.js";
 import { refusedFiles } from "./partners/changes.js";
 import { pending } from "./partners/files.js";
-import { isShared, partnerFileRule, partnerNodes, partnerWeightRule } from "./partners/plan.js";
+import { isShared, partnerFileRule, partnerWeightRule } from "./partners/plan.js";
 import { duplicateNodes, placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
 import { sealerRules } from "./quorum/sealer.js";
@@ -23,7 +21,7 @@ import { fiscoRoles } from "./roles.js";
 import { fiscoStackRules } from "./rules/index.js";
 import type { FiscoStack } from "./rules/subject.js";
 import { fiscoStatus } from "./status/status.js";
-import type { FiscoPlan } from "./types.js";
+import { fiscoSources, predictFisco } from "./summary.js";
 
 /** The FISCO BCOS network type. */
 export const fiscoNetworkType: NetworkType = {
@@ -126,7 +124,8 @@ export const fiscoNetworkType: NetworkType = {
     certificate.startsWith("fisco ")
       ? "raise fisco.certificates.validityDays, then run pulumi up"
       : undefined,
-  text: ({ networks: { fisco } }) => fisco && fiscoText(fisco),
+  materialSources: ({ networks: { fisco } }, state) => fisco && fiscoSources(fisco, state),
+  predict: ({ networks: { fisco } }, state) => fisco && predictFisco(fisco, state),
 };
 
 /** Returns the identities of a chain's agencies and nodes. */
@@ -162,71 +161,4 @@ function fiscoIdentities(plan: Plan): PlannedIdentity[] {
       }),
     ),
   ]);
-}
-
-/** Describes a chain: its agencies, nodes, fault tolerance and genesis settings. */
-function fiscoText(fisco: FiscoPlan): NetworkText {
-  return {
-    title: `FISCO BCOS ${fisco.version}`,
-    sections: [
-      ["Nodes", nodes(fisco)],
-      ...(fisco.partners ? [["Partners", partners(fisco)] as const] : []),
-      ["Chain", fisco.invitation ? "The founder's invitation has the chain's settings." : chain(fisco)],
-    ],
-    afterPhases: [],
-  };
-}
-
-function nodes({ nodes: all }: FiscoPlan): string {
-  return markdownTable(
-    ["node", "agency", "role", "server", "p2p", "SDK", "RPC", "dials"],
-    all.map((node) => [
-      ...[node.name, node.agency, standingText(node), node.server],
-      `${node.address}:${node.p2pPort}`,
-      `${node.address}:${node.channelPort}`,
-      `${node.rpcAddress}:${node.rpcPort}`,
-      node.dials.join(", "),
-    ]),
-  );
-}
-
-function partners(fisco: FiscoPlan): string {
-  return markdownTable(
-    ["node", "role", "p2p", "ID"],
-    partnerNodes(fisco).map((node) => [
-      node.name,
-      standingText(node),
-      `${node.address}:${node.p2pPort}`,
-      node.id,
-    ]),
-  );
-}
-
-function chain({
-  systemConfig = {},
-  tolerance,
-  chainId,
-  groupId,
-  genesis,
-  sdkCertificate,
-  validityDays,
-}: FiscoPlan): string {
-  const { sealers, weight, mayFail, needed } = tolerance;
-  const weighted = weight === sealers ? "" : ` with a total weight of ${weight}`;
-  return markdownTable(
-    ["", ""],
-    [
-      ["sealers", `${sealers}${weighted}, of which ${mayFail} may fail: ${needed} must agree on a block`],
-      ["chain, group (frozen)", `${chainId}, ${groupId}`],
-      ["transactions per block, at genesis", `at most ${genesis.maxTransactions}`],
-      ["gas per transaction, at genesis", `at most ${genesis.gasLimit}`],
-      ["consensus timeout (frozen)", `${genesis.timeoutMs / 1000} s`],
-      ...(genesis.permissionControl === undefined
-        ? []
-        : [["permission control (frozen)", genesis.permissionControl ? "on" : "off"]]),
-      ...Object.entries(systemConfig),
-      ["SDK certificates", sdkCertificate],
-      ["certificate validity", `${validityDays} days`],
-    ],
-  );
 }

@@ -30,7 +30,6 @@ export function planRegistry(context: StackBase): PlannedService | undefined {
     container: containerOf(context, name),
     role: registryRole,
     phase: registryPhase,
-    proof: "images-registry-ready",
     server: settings.server,
     image: "registry",
     command: ["serve", `${directory}/config.yml`],

@@ -1,6 +1,5 @@
 import type { ImageSettings } from "../../config/schema.js";
 import type { ResolvedImage } from "../images/catalogue.js";
-import { imageText } from "../plan-text/server-file.js";
 import type { PodImage } from "./containers.js";
 import type { PodImages } from "./workloads.js";
 
@@ -29,7 +28,9 @@ export function configuredPodImages(images: ImageSettings): PodImages {
     login: images.credentials !== undefined,
     of: ({ image }) =>
       podImage(
-        imageText(images, image),
+        image.includes("@sha256:")
+          ? image
+          : (images.references[image] ?? `${images.archives ?? "archives"}/${image}.tar`),
         image.includes("/") || images.references[image] ? "registry" : "archive",
       ),
   };

@@ -207,8 +207,6 @@ export interface PlannedService {
   readonly ignoredLedger?: string;
   /** Quorums, services or network steps that must be ready before it starts, by name. */
   readonly after?: readonly string[];
-  /** The name of the gate that verifies the service. Default: `<name>-in-sync` or `<name>-ready`. */
-  readonly proof?: string;
   /** Its role, e.g. `kafka`. The network type defines the role's traits. */
   readonly role: string;
   /** Services of one phase may start together; the next phase starts when all of them are ready. */
@@ -219,7 +217,7 @@ export interface PlannedService {
   readonly image: string;
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Entries of the Java properties file among its `files`. The rendered plan lists them for review. */
+  /** Entries of the Java properties file among its `files`. */
   readonly properties?: Readonly<Record<string, string>>;
   /** Host entries for the names that it connects to: name → address. */
   readonly hosts: Readonly<Record<string, string>>;

@@ -13,7 +13,12 @@ function onBoth(file: string) {
   const { registry: _, ...images } = raw.images as Record<string, unknown>;
   const checked = (written: Record<string, unknown>) => checkStack(loadStack(written, { stack, directory }));
   return {
-    servers: checked({ ...raw, ...(inventory ? { inventory: `plans/${stack}.inventory.yaml` } : {}) }),
+    servers: checked({
+      ...raw,
+      ...(inventory
+        ? { inventory: `${import.meta.dirname}/../../../test/snapshots/inventories/${stack}.yaml` }
+        : {}),
+    }),
     cluster: checked({ ...rest, images, cluster: { context: "any", namespace: "ledger" } }),
   };
 }

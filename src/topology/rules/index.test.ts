@@ -44,7 +44,6 @@ test("exactly these warnings can be accepted", () => {
     "kafka-heap",
     "kafka-plaintext",
     "load-balancer-open",
-    "migration-required",
     "orderer-single",
     "orderer-zones",
     "overlay-missing",

@@ -6,7 +6,7 @@ const plan = fabricPlanOf(withCouchdb(referenceStack()), "prod");
 const names = plan.services.map(({ name }) => name);
 const none: Changes = {
   ...{ settings: [], removed: [], deletedKeys: [] },
-  ...{ created: new Set(), restarted: new Map(), ledger: new Map(), signers: new Set() },
+  ...{ created: new Set(), restarted: new Map(), transactions: [] },
 };
 const linesOf = (changes: Partial<Changes>) => summaryText(plan, { ...none, ...changes })?.split("\n");
 const restarting = (...services: string[]) => ({ restarted: new Map(services.map((name) => [name, []])) });
@@ -44,8 +44,12 @@ test.each([
 });
 
 test("a change of several channels is listed once, with its signers", () => {
-  const ledger = new Map(["channel b", "channel a"].map((subject) => [subject, ["timeout: 2s → 1s"]]));
-  expect(linesOf({ ledger, signers: new Set(["OrdererMSP"]) })).toEqual([
+  const transactions = ["channel b", "channel a"].map((subject) => ({
+    subject,
+    lines: ["timeout: 2s → 1s"],
+    signers: ["OrdererMSP"],
+  }));
+  expect(linesOf({ transactions })).toEqual([
     "Summary of changes",
     "  ledger   channel a, channel b: timeout: 2s → 1s",
     "  outage   none",

@@ -1,3 +1,4 @@
+import { sanitize } from "../../runtime/sanitize.js";
 import type { StoredResource } from "../../state/stored-resource.js";
 import { channelsOf } from "../availability/channels.js";
 import { outagesOfStopping } from "../availability/evaluate.js";
@@ -5,6 +6,7 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
 import { monitoringRoles } from "../monitoring/roles.js";
+import type { Transaction } from "../network-type.js";
 import { networkTypes, quorumRulesOf } from "../networks.js";
 import { unavoidableOutage } from "../quorum/may-restart.js";
 
@@ -23,16 +25,21 @@ export interface Changes {
   readonly removed: readonly { readonly name: string; readonly hasData: boolean }[];
   /** Resource names of the private keys that are deleted from the state. */
   readonly deletedKeys: readonly string[];
-  /** The changes that transactions make, by subject, e.g. `channel mychannel`. */
-  readonly ledger: ReadonlyMap<string, readonly string[]>;
-  /** The identities whose keys sign these transactions. */
-  readonly signers: ReadonlySet<string>;
+  readonly transactions: readonly Transaction[];
+  /** One line for each source whose checksum has changed. */
+  readonly sources?: readonly string[];
+  /** Names of the certificates that are due for renewal. */
+  readonly renewed?: readonly string[];
+  /** One line for each possible further change. */
+  readonly unknown?: readonly string[];
 }
 
 const title = "Summary of changes";
 const labels = [
   "note",
   "setting",
+  "source",
+  "renew",
   "create",
   "restart",
   "remove",
@@ -40,8 +47,11 @@ const labels = [
   "outage",
   "data",
   "signers",
+  "unknown",
 ] as const;
-type Label = (typeof labels)[number];
+
+/** The lines of a summary, by label. */
+export type SummaryRows = Partial<Record<(typeof labels)[number], readonly string[]>>;
 
 /** Longer lists end with the number of omitted items. `pulumi preview` lists every resource. */
 const [mostNames, mostLines] = [8, 20];
@@ -61,37 +71,60 @@ function grouped<T>(items: Iterable<T>, keyOf: (item: T) => string): [string, T[
 
 /** Renders the summary of an update. Returns undefined if nothing changes that it would name. */
 export function summaryText(plan: Plan, changes: Changes): string | undefined {
-  const { settings, created, restarted, removed, deletedKeys, ledger, signers } = changes;
+  const rows = summaryRows(plan, changes);
+  return rows && renderSummary(rows);
+}
+
+/** Returns the lines of {@link summaryText}. */
+export function summaryRows(plan: Plan, changes: Changes): SummaryRows | undefined {
+  const {
+    settings,
+    created,
+    restarted,
+    removed,
+    deletedKeys,
+    sources = [],
+    renewed = [],
+    unknown = [],
+  } = changes;
+  const transactions = changes.transactions.filter(({ lines }) => lines.length > 0);
+  const signers = transactions.flatMap((one) => one.signers).sort();
   const added = plan.services.filter(({ name }) => created.has(name));
   const isNew = added.length === plan.services.length;
   // A new network has no earlier settings or ledger to compare with.
   if (isNew && removed.length === 0)
-    return render({
+    return {
       create: [
         grouped(added, ({ role }) => role)
           .map(([role, all]) => `${all.length} ${role}`)
           .join(", "),
       ],
-    });
+    };
   const lines = {
     setting: shortened(settings, mostLines),
+    source: sources,
+    renew: renewed.length > 0 ? [list(renewed)] : [],
     create: added.length > 0 ? [list(added.map(({ name }) => name))] : [],
     restart: restartLines(plan, restarted),
     remove: removed.length > 0 ? [list(removed.map(({ name }) => name).sort())] : [],
-    ledger: ledgerLines(ledger),
+    ledger: ledgerLines(transactions),
   };
   if (Object.values(lines).flat().length + deletedKeys.length === 0) return undefined;
-  return render({
+  const outages = outageLines(plan, changes);
+  return {
     ...lines,
     note: changes.isPartial ? ["this run has --target, and applies only some of these changes"] : [],
-    outage: outageLines(plan, changes),
+    outage: outages.length > 0 ? outages : [unknown.length > 0 ? "depends on what is unknown" : "none"],
     data: [dataText(changes)],
-    signers: signers.size > 0 ? [list([...signers].sort(), Infinity)] : [],
-  });
+    signers: signers.length > 0 ? [list(signers, Infinity)] : [],
+  };
 }
 
-function render(lines: Partial<Record<Label, readonly string[]>>): string {
-  const rows = labels.flatMap((label) => (lines[label] ?? []).map((line) => `  ${label.padEnd(7)}  ${line}`));
+/** Renders the title and one row for each line. */
+export function renderSummary(lines: SummaryRows): string {
+  const rows = labels.flatMap((label) =>
+    (lines[label] ?? []).map((line) => `  ${label.padEnd(7)}  ${sanitize(line)}`),
+  );
   return [title, ...rows].join("\n");
 }
 
@@ -130,10 +163,12 @@ function restartLines(plan: Plan, restarted: Changes["restarted"]): string[] {
 }
 
 /** Lists a change that several subjects share only once. */
-function ledgerLines(ledger: Changes["ledger"]): string[] {
-  const subjects = [...ledger].sort(([one], [other]) => (one < other ? -1 : 1));
-  const changes = subjects.flatMap(([subject, lines]) =>
-    shortened([...new Set(lines)], mostLines).map((line) => ({ subject, line })),
+function ledgerLines(transactions: readonly Transaction[]): string[] {
+  const subjects = grouped(transactions, ({ subject }) => subject).sort(([one], [other]) =>
+    one < other ? -1 : 1,
+  );
+  const changes = subjects.flatMap(([subject, all]) =>
+    shortened([...new Set(all.flatMap(({ lines }) => lines))], mostLines).map((line) => ({ subject, line })),
   );
   return grouped(changes, ({ line }) => line).map(
     ([line, all]) =>
@@ -178,12 +213,11 @@ function outageLines(plan: Plan, { restarted, previous = [] }: Changes): readonl
       ? `${channel.title} is unavailable during the restart of ${list(needed.map(({ name }) => name))}`
       : [];
   });
-  const lines = [
+  return [
     ...new Set(networkTypes.flatMap(({ availability }) => availability?.removals?.(plan, previous) ?? [])),
     ...ofChannels,
     [...named, ...(elects ? ["a short pause if the leader restarts"] : [])].join("; "),
   ].filter(Boolean);
-  return lines.length > 0 ? lines : ["none"];
 }
 
 function dataText({ removed, deletedKeys }: Changes): string {

@@ -22,7 +22,6 @@ import { wefePlanner } from "./plan.js";
 import { registeredTwice } from "./registration.js";
 import { wefeStackRules } from "./rules/index.js";
 import type { WefeStack } from "./rules/subject.js";
-import { wefeText } from "./text.js";
 
 /**
  * The roles of a federation. Services connect to WeFe's own host names, which resolve to servers. The planner creates a
@@ -131,7 +130,23 @@ export const wefeNetworkType: NetworkType = {
     const flow = wefe?.members.some((member) => member.server === server);
     return { vendorPackage: "wefe", ...(flow ? { wefeFlow: true } : {}) };
   },
-  text: ({ networks: { wefe }, services }) => wefe && wefeText(wefe, services),
+  predict({ networks: { wefe } }, state) {
+    const deployed = appliedSettings<Plan>(state)?.plan.networks.wefe?.package.sha256;
+    const isNew = wefe && deployed && deployed !== wefe.package.sha256;
+    return {
+      unknown: isNew ? ["whether the new package has other passwords, which restarts their services"] : [],
+    };
+  },
+  uploads({ networks: { wefe } }, { server, binds = [] }) {
+    const placement = wefe?.placements.find((one) => one.server === server);
+    if (!wefe || !placement || binds.length === 0) return undefined;
+    return {
+      files: placement.texts
+        .map((one) => ({ ...one, path: `${placement.root}/${one.path}` }))
+        .filter(({ path }) => binds.some(({ from }) => `${path}/`.startsWith(`${from}/`))),
+      changedValues: wefe.changes.filter((one) => one.server === server),
+    };
+  },
 };
 
 /** Returns the identity of the union service, which finds its record in MongoDB by the ID of its chain node. */

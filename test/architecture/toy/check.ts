@@ -7,7 +7,6 @@ import { checkStack } from "../../../src/topology/check.js";
 import { flowsOutput } from "../../../src/topology/flows.js";
 import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { quorumRulesOf } from "../../../src/topology/networks.js";
-import { networkPage } from "../../../src/topology/plan-text/network-page.js";
 import { ruleGroups } from "../../../src/topology/rules/index.js";
 import { wavesOf } from "../../../src/topology/waves.js";
 import { runProgram } from "../../resources/program.js";
@@ -33,7 +32,6 @@ process.stdout.write(
     needs: plan.servers.map(({ needs }) => needs.memoryMiB),
     flows: flowsOutput(plan.flows).map(({ service, to, from }) => `${from.join(" ")} → ${to} ${service}`),
     waves: wavesOf(plan, plan.services).map(({ phase }) => phase),
-    page: networkPage({ plan, files: ["Pulumi.toys.yaml"] } as never).includes("## Toys\n\none, two"),
     quorum: quorumRulesOf("toy").members,
     asked: await (await loadQuorumProbe("toy")).query({} as never, {} as never),
     step: await (await loadAction("toy:Greeting")).run({ name: "toys" }, {}),

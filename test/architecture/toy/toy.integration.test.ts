@@ -49,7 +49,7 @@ test("a new network type needs only its own modules and a few lines in five regi
   });
 });
 
-test("every layer supports the new network type: rules, plan, sizes, flows, start order, plan page, quorums, steps and components", () => {
+test("every layer supports the new network type: rules, plan, sizes, flows, start order, quorums, steps and components", () => {
   const output = execFileSync(process.execPath, ["--import", "tsx", "test/architecture/toy/check.ts"], {
     cwd: copy,
     encoding: "utf8",
@@ -61,7 +61,6 @@ test("every layer supports the new network type: rules, plan, sizes, flows, star
     needs: [64, 64],
     flows: ["b clients → a one client", "a clients → b two client"],
     waves: ["toy"],
-    page: true,
     quorum: "toys",
     asked: { count: 1 },
     step: { greeted: "toys" },

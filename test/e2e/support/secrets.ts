@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { identityFile, inventoryFile } from "../../../dev/lab/lab.js";
+import { identityFile } from "../../../dev/lab/lab.js";
 import { referenceHostNames } from "../../../dev/lab/names.js";
 import { passphraseFile, pulumiHome, stateFolder } from "../../../dev/tools/environment.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
@@ -112,14 +112,13 @@ async function writeEvidence(
     string,
     () => Promise<{ readonly stdout: string; readonly stderr: string }>,
   ])[] = [
-    ...["status", "ps", "stats", "check", "drift", "events"].map(
+    ...["status", "ps", "stats", "check", "drift", "events", "plan"].map(
       (command) => [`npx consortium ${command} --json`, () => stack.tryConsortium(command)] as const,
     ),
     ["npx consortium logs --json", () => stack.tryConsortium("logs", "--tail", "500")],
     [
-      "npx consortium plan",
-      () =>
-        stack.consortiumRaw("plan", stack.file, "--inventory", inventoryFile, "--out", join(folder, "plans")),
+      "npx consortium render",
+      () => stack.consortiumRaw("render", "--stack", stack.name, "--file", stack.file),
     ],
     ["pulumi stack output", () => stack.pulumi("stack", "output", "--json", "--stack", stack.name)],
     [
@@ -139,7 +138,6 @@ async function writeEvidence(
     await writeFile(file, stdout === "" ? "" : `${stdout}${stderr}`);
     return searchStep(`printed: ${location}`, here, [file]);
   });
-  steps.push(searchStep("plan files of the stack", here, [join(folder, "plans")]));
   await mkdir(join(folder, "processes"));
   for (const machine of [here, ...referenceHostNames]) {
     const file = join(folder, "processes", machine);

@@ -99,6 +99,13 @@ export class SimulatedStack {
     return stdout + stderr;
   }
 
+  /** Runs `consortium plan` without the passphrase and the SSH agent. */
+  plan(...args: string[]): Promise<ProcessResult> {
+    const unset = ["PULUMI_CONFIG_PASSPHRASE", "PULUMI_CONFIG_PASSPHRASE_FILE", "SSH_AUTH_SOCK"];
+    const command = [checkoutPath("consortium"), "plan", "--stack", "sim", ...args];
+    return this.run(["env", ...unset.flatMap((name) => ["-u", name]), ...command]);
+  }
+
   /** Runs `pulumi up`, and returns its output and the steps that ran. @throws Error if it fails */
   async up(...args: string[]): Promise<{ readonly text: string; readonly steps: readonly StepRun[] }> {
     const log = join(this.folder, "steps.jsonl");

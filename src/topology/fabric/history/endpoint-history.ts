@@ -177,6 +177,5 @@ const inherited: Finding = {
   message: "the channels list orderers by IP address, so the addresses of their servers cannot change",
   found: "nothing",
   allowed: "names or addresses",
-  remedy:
-    "set `names` to switch, or `addresses` to keep them; until then, npx consortium plan shows names (docs/guides/addresses.md)",
+  remedy: "set `names` to switch, or `addresses` to keep them (docs/guides/addresses.md)",
 };

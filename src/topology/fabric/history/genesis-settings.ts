@@ -1,4 +1,5 @@
 import type { Finding, RuleDescription } from "../../../config/findings.js";
+import { entryOf, journalIn } from "../../../state/journal.js";
 import { currentGenesisSettings, type GenesisRules } from "../../genesis-settings.js";
 import { kafkaToRaft, raftToBft } from "../migration/transition.js";
 import { hasSystemChannel } from "../ordering/traits.js";
@@ -13,13 +14,12 @@ export const genesisSettingsRule = {
   source: "project rule: the genesis block, ids and ledgers are created once",
 } as const satisfies RuleDescription;
 
-/** Without the state, a migrated network cannot be told from one whose stack file was only edited. */
+/** Reported by `consortium plan`. In an update, a gate checks the same. */
 export const migrationRequiredRule = {
   id: "migration-required",
-  severity: "warning",
-  holds:
-    "a network should be migrated before its stack file gets another consensus type than its committed plan",
-  source: "project rule: `pulumi up` verifies the migration, but `validate` cannot",
+  severity: "error",
+  holds: "a network must be migrated before it is updated with another consensus type",
+  source: "project rule: the channels record their consensus type",
 } as const satisfies RuleDescription;
 
 /** A type of network member, and the changes allowed while the network runs. */
@@ -176,20 +176,22 @@ export function compareGenesisSettings(
 export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
   of: (plan) => (hasFabric(plan) ? genesisSettingsOf(plan) : undefined),
   compare: (recorded, desired) => compareGenesisSettings(currentGenesisSettings(recorded), desired),
-  assumeTransitions(initialValues, desired) {
+  pendingTransitions(initialValues, desired, state) {
     const toRaft = kafkaToRaft(initialValues, desired, "");
     const toBft = raftToBft({ ...initialValues, ...toRaft?.to }, desired, "");
     const transitions = [toRaft, toBft].filter((one) => one !== undefined);
-    const commands = [toRaft && "npx consortium migrate raft", toBft && "npx consortium migrate bft"];
-    const warning: Finding = {
-      path: "fabric.ordering.type",
-      rule: migrationRequiredRule.id,
-      severity: migrationRequiredRule.severity,
-      message:
-        "the consensus type differs from the committed plan; pulumi up accepts this only after a migration",
-      found: desired.consensus ?? "kafka",
-      remedy: `make sure that ${commands.filter(Boolean).join(" and then ")} has finished (docs/guides/migrate-raft.md), then run npx consortium plan`,
-    };
-    return { transitions, findings: transitions.length > 0 ? [warning] : [] };
+    const last = entryOf<{ readonly direction: string }>(journalIn(state), "migrate");
+    const findings = [...(toRaft ? ["raft"] : []), ...(toBft ? ["bft"] : [])]
+      .filter((type) => last?.phase !== "done" || last.facts.direction !== `to ${type}`)
+      .map((type) => ({
+        path: "fabric.ordering.type",
+        rule: migrationRequiredRule.id,
+        severity: migrationRequiredRule.severity,
+        message: "the network has not been migrated to this consensus type",
+        found: desired.consensus ?? "kafka",
+        allowed: initialValues.consensus ?? "kafka",
+        remedy: `restore the type, and run npx consortium migrate ${type} (docs/guides/migrate-raft.md)`,
+      }));
+    return { transitions, findings };
   },
 };

@@ -128,7 +128,7 @@ export function channelRenames(channels: readonly PlannedChannel[], status: Fabr
 }
 
 /** Returns the identities of channels and their chaincodes. */
-export function channelIdentities(channels: readonly PlannedChannel[]): PlannedIdentity[] {
+function channelIdentities(channels: readonly PlannedChannel[]): PlannedIdentity[] {
   return channels.flatMap(({ name: channel, chaincodes }) => [
     {
       ...channelIdentity(channel),

@@ -1,3 +1,4 @@
+import type { StoredResource } from "../../../state/stored-resource.js";
 import { caGenerations, caLabel } from "../../ca-rotation.js";
 import { isAir } from "../release.js";
 import type { FiscoPlan, PlannedFiscoCertificate, SubjectName } from "../types.js";
@@ -100,6 +101,47 @@ export function planKeys(
   return [...chain.certificates, ...uncertified.map((id) => ({ id, key: "secp256k1" as const }))].map(
     ({ id, key }) => ({ id, key, permanent: permanent.includes(id) }),
   );
+}
+
+const keyTypes: Readonly<Record<string, PlannedKey["key"]>> = {
+  "random:index/randomBytes:RandomBytes": "secp256k1",
+  "tls:index/privateKey:PrivateKey": "rsa-2048",
+};
+
+/**
+ * Lists a chain's keys after an update with their resource names: the `planned` ones, and the `stored` ones of removed
+ * nodes and agencies. `current` maps a key's ID to that of its latest generation.
+ * @param name the prefix of the resource names
+ */
+export function keyResources(name: string, plan: FiscoPlan, previous: readonly StoredResource[]) {
+  const { issuing, other } = caGenerations(plan.caRotation);
+  const stored = previous.flatMap(({ name: resource, type, outputs }) => {
+    const [, generation = 1, kind, owner = ""] =
+      new RegExp(`^${name}-(?:(\\d+)-)?(node|agency)-(.+)$`).exec(resource) ?? [];
+    const key = keyTypes[type];
+    return kind && key && (kind === "node" || Number(generation) === issuing)
+      ? [{ id: `${kind}/${owner}`, key, permanent: true, owner, hex: String(outputs.hex) }]
+      : [];
+  });
+  // A rotated key is another resource, whose name ends in its generation.
+  const current = (id: string) => {
+    const generation = plan.rotatedKeys?.[holderOf(id) ?? ""];
+    return generation === undefined ? id : `${id}@${generation}`;
+  };
+  const planned = planKeys(plan).map((key) => ({ ...key, id: current(key.id) }));
+  const keys = new Map<string, PlannedKey>([...stored, ...planned].map((key) => [key.id, key]));
+  // Each rotation has its own RSA keys. The secp256k1 keys of 3.x are node IDs and an account, which stay.
+  const resourceOf = ({ id, key }: PlannedKey) => {
+    const [generation, own] = id === certificateId.otherChain ? [other, certificateId.chain] : [issuing, id];
+    const prefix = key === "rsa-2048" && generation !== 1 ? `${name}-${generation}` : name;
+    return `${prefix}-${own.replaceAll("/", "-")}`;
+  };
+  return {
+    all: [...keys.values()].map((one) => ({ ...one, resource: resourceOf(one) })),
+    stored,
+    planned,
+    current,
+  };
 }
 
 function planChannelCertificates(agency: string, nodes: readonly string[]): PlannedFiscoCertificate[] {

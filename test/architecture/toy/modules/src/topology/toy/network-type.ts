@@ -65,8 +65,6 @@ export const toyKind: NetworkType = {
   },
   phases: ["toy"],
   quorums: [toyRules],
-  text: ({ networks: { toy } }) =>
-    toy && { title: "Toys", sections: [["Toys", toy.members.join(", ")]], afterPhases: [] },
 };
 
 function planToys(context: StackContext, { members }: ToySettings): NetworkPart {

@@ -1,0 +1,88 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { acceptedIn } from "../../actions/risks.js";
+import { checkWithPackages } from "../../artifacts/check.js";
+import { readers } from "../../artifacts/networks.js";
+import { planUpdate } from "../../artifacts/plan-update.js";
+import { readBundled } from "../../cli/checkout.js";
+import { type Finding, hasErrors } from "../../config/findings.js";
+import { ConfigurationError } from "../../config/load.js";
+import { revealSecrets, storedResources } from "../../state/export.js";
+import { blockingUpdate, journalIn, unfinishedText } from "../../state/journal.js";
+import { appliedSettings } from "../../state/settings.js";
+import type { StoredResource } from "../../state/stored-resource.js";
+import { checkChanges, genesisRefusals } from "../../topology/deployed.js";
+import { predictChanges } from "../../topology/summary/predict.js";
+import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
+import { type SummaryRows, summaryRows } from "../../topology/summary/text.js";
+import { readSettings } from "../stack/project.js";
+import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
+
+/** What the next `pulumi up` will do. */
+export interface PlanReport {
+  readonly summary: SummaryRows;
+  /** The warnings, and the errors with which it will be refused. */
+  readonly findings: readonly Finding[];
+}
+
+const live = "the live network: drift, and whether the preflight and the quorum checks pass";
+
+/**
+ * Compares the working tree with the state, whose secrets stay encrypted. Contacts only the backend.
+ * @throws ConfigurationError if the stack file is invalid; UsageError if the state cannot be read
+ */
+export async function planReport(stackRef: StackRef, now: Date): Promise<PlanReport> {
+  const { raw, findings: ofFile } = readSettings(stackRef.file);
+  const { loaded: parsed, directory } = loadWithLogins(stackRef, raw);
+  const loaded = { ...parsed, findings: [...ofFile, ...parsed.findings] };
+  if (!loaded.settings || hasErrors(loaded.findings))
+    throw new ConfigurationError(
+      stackRef.label,
+      (await checkWithPackages(loaded, directory, "package")).findings,
+    );
+  const state = await exportState(stackRef);
+  const previous = revealSecrets(storedResources(state)) as StoredResource[];
+  const [settings, applied] = [comparableSettings(loaded.settings, raw), appliedSettings(previous)];
+  const findings = blockingUpdate(journalIn(previous), acceptedIn(stackRef.label)).map(
+    (entry): Finding => ({
+      path: "",
+      rule: "unfinished-operation",
+      severity: "error",
+      message: `pulumi up changes no service, because ${unfinishedText(entry)}`,
+      remedy: "finish the operation first",
+    }),
+  );
+  const unknown = state.deployment?.pending_operations?.length
+    ? ["the result of an update that is running or was interrupted"]
+    : [];
+  const onlySettings = (reason: string) => {
+    const setting = applied ? changedSettingLines(applied.settings, settings) : [];
+    return { summary: { setting, unknown: [`all other changes, because ${reason}`] }, findings };
+  };
+
+  const absent = readers
+    .flatMap((one) => (loaded.settings && one.path(loaded.settings)) ?? [])
+    .find((path) => !existsSync(resolve(directory, path)));
+  if (absent !== undefined) return onlySettings(`the package ${absent} is not on this machine`);
+  const planned = await planUpdate(loaded, directory, previous, "where present");
+  const { plan, findings: refusals } = checkChanges(planned.settings, planned.plan, previous, now);
+  const conflicts = hasErrors(refusals) ? refusals : [...refusals, ...genesisRefusals(plan, previous)];
+  findings.push(...planned.warnings, ...conflicts);
+  if (hasErrors(conflicts)) return onlySettings("the update is refused");
+  if (planned.missing.length > 0)
+    unknown.push(
+      `whether these images have changed, because their archives are not on this machine: ${planned.missing.join(", ")}`,
+    );
+
+  const hasLogin = planned.settings.images.credentials !== undefined;
+  const exporter = plan.monitoring && readBundled("exporter.mjs");
+  const { changes, findings: ofProtected } = predictChanges(
+    { ...planned, plan, settings, hasLogin, exporter, previous },
+    now,
+  );
+  unknown.push(...(changes.unknown ?? []));
+  return {
+    summary: { ...summaryRows(plan, { ...changes, unknown }), unknown: [...unknown, live] },
+    findings: [...findings, ...ofProtected],
+  };
+}

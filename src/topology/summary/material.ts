@@ -1,0 +1,66 @@
+import { localAddress } from "../../runtime/host.js";
+import { hasOwnParent } from "../../state/component.js";
+import type { StoredResource } from "../../state/stored-resource.js";
+import { registryMaterial } from "../images/registry.js";
+import { certificateSource, type MaterialSources, mergeSources } from "../model/material.js";
+import type { Plan } from "../model/plan.js";
+import { monitoringMaterial } from "../monitoring/plan.js";
+import { byName } from "../names.js";
+import { leafLifetime, networkTypes } from "../networks.js";
+
+/** Name of a random value that is not a key. */
+export const secretEnvSalt = "secret-env-salt";
+
+/** Returns the resource names of the private keys in a state, sorted. */
+export function storedKeys(state: readonly StoredResource[]): string[] {
+  return state
+    .filter((one) => /:(PrivateKey|RandomBytes)$/.test(one.type) && hasOwnParent(one))
+    .map(({ name }) => name)
+    .filter((name) => name !== secretEnvSalt)
+    .sort();
+}
+
+/**
+ * Describes all keys, certificates and material after an update. The snapshot tests compare the result with the
+ * resources that the program registers.
+ * @param exporter the script of the exporters, if the stack has monitoring
+ */
+export function materialSources(
+  plan: Plan,
+  state: readonly StoredResource[],
+  exporter: string | undefined,
+): MaterialSources {
+  const networks = mergeSources(networkTypes.flatMap((kind) => kind.materialSources?.(plan, state) ?? []));
+  const lifetime = leafLifetime(plan);
+  const ofRegistry = plan.services
+    .filter(({ role }) => role === "registry")
+    .map(({ ports }) => {
+      const leaf = certificateSource("registry-tls", { from: ports[0]?.address, lifetime });
+      const material = { [registryMaterial.certificate]: { certificates: [leaf] } };
+      return { keys: [], certificates: [certificateSource("registry-ca"), leaf], material };
+    });
+  if (!plan.monitoring) return mergeSources([networks, ...ofRegistry]);
+  const holders = [{ name: "client", ports: [] }, ...plan.services.filter(({ role }) => role === "exporter")];
+  const leaves = mergeSources(
+    holders.map(({ name, ports }) => {
+      const from = [...new Set(ports.flatMap((port) => [port.address, localAddress(port)]))];
+      const certificates = [certificateSource(`monitoring-${name}`, { from, lifetime })];
+      return {
+        keys: [],
+        certificates,
+        material: { [monitoringMaterial.tls(name).certificate]: { certificates } },
+      };
+    }),
+  );
+  const material = {
+    [monitoringMaterial.script]: { from: exporter },
+    [monitoringMaterial.certificates]: {
+      from: [networks.expiry, lifetime],
+      certificates: [...networks.certificates, ...leaves.certificates].sort((a, b) =>
+        byName(a.resource, b.resource),
+      ),
+    },
+  };
+  const own = { keys: [], certificates: [certificateSource("monitoring-ca")], material };
+  return mergeSources([networks, ...ofRegistry, leaves, own]);
+}

@@ -1,0 +1,61 @@
+import { secretPlaceholder } from "../../config/errors/redact.js";
+import { type Finding, formatPath, type Path } from "../../config/findings.js";
+import { appliedSettings } from "../../state/settings.js";
+import { networkTypes } from "../networks.js";
+import { compareUpdate, type Update } from "./compare.js";
+import type { Changes } from "./text.js";
+import { removedVolumes } from "./workloads.js";
+
+/**
+ * Returns the changes that `pulumi up` will report, from a state whose secrets are encrypted.
+ * @returns also an error if Pulumi will refuse to delete protected resources
+ */
+export function predictChanges(
+  update: Update,
+  now: Date,
+): { readonly changes: Changes; readonly findings: Finding[] } {
+  const { plan, previous } = update;
+  const { kept, ...compared } = compareUpdate(update, now);
+  const networks = networkTypes.flatMap(
+    (kind) => kind.predict?.(plan, previous, { ...compared, kept }) ?? [],
+  );
+  const recorded = appliedSettings(previous)?.fingerprints?.services ?? {};
+  const deployed = plan.services.map(({ name }) => name).filter((name) => !compared.created.has(name));
+  const unrecorded = deployed.filter((name) => !Object.hasOwn(recorded, name));
+  const secrets = deployed.length > 0 ? secretPaths(update.settings, []) : [];
+  const tainted = previous.filter(({ taint }) => taint).map(({ name }) => name);
+  const line = (text: string, names: readonly string[]) =>
+    names.length > 0 ? [`${text}: ${names.join(", ")}`] : [];
+  const unknown = [
+    ...line("whether these secrets have changed, which restarts any service that uses them", secrets),
+    ...line("whether these services restart, because the last update did not plan them", unrecorded),
+    ...line("the effects of replacing these tainted resources", tainted),
+    ...networks.flatMap((one) => one.unknown ?? []),
+  ];
+  const deleted = new Set([
+    ...compared.deletedKeys,
+    ...removedVolumes(plan, previous),
+    ...networks.flatMap((one) => one.deleted ?? []),
+  ]);
+  const refused = previous
+    .filter(({ name, protect }) => protect && deleted.has(name))
+    .map(({ name }) => name);
+  const refusal: Finding = {
+    path: "data",
+    rule: "protected",
+    severity: "error",
+    message: "the update deletes resources that `data: keep` protects",
+    found: refused.sort().join(", "),
+    remedy: "restore the entries, or run pulumi state unprotect for each resource (docs/guides/changes.md)",
+  };
+  return {
+    changes: { ...compared, unknown, transactions: networks.flatMap((one) => one.transactions ?? []) },
+    findings: refused.length > 0 ? [refusal] : [],
+  };
+}
+
+function secretPaths(value: unknown, path: Path): string[] {
+  if (value === secretPlaceholder) return [formatPath(path)];
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([key, one]) => secretPaths(one, [...path, key]));
+}
