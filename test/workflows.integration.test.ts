@@ -79,6 +79,7 @@ test("each action is pinned to the same commit everywhere", () => {
     "actions/checkout",
     "actions/setup-go",
     "actions/setup-node",
+    "actions/upload-artifact",
     "pulumi/actions",
   ]);
 });
@@ -102,7 +103,7 @@ test.each(workflows)("%s has only read access to the repository by default", (na
   expect(read(name).permissions).toEqual({ contents: "read" });
 });
 
-test("only the jobs that write the preview comment and the drift issue have write permissions", () => {
+test("only the jobs that write the preview comment and the drift issue, or start the daily jobs, have write permissions", () => {
   const granted = workflows.flatMap((name) =>
     Object.entries(read(name).jobs).flatMap(([id, { permissions }]) =>
       Object.entries(permissions ?? {})
@@ -113,6 +114,7 @@ test("only the jobs that write the preview comment and the drift issue have writ
   expect(granted.sort()).toEqual([
     "drift.yml drift: issues write",
     "preview.yml preview: pull-requests write",
+    "schedule.yml start: actions write",
   ]);
 });
 
@@ -141,22 +143,67 @@ test("a job with an SSH key runs in the environment that requires approval, or i
   ]);
 });
 
-test("pull request code gets only the secrets of the stacks in PREVIEWS", () => {
-  const given = workflows
-    .filter((name) => "pull_request" in read(name).on)
-    .flatMap((name) => Object.entries(read(name).jobs).map(([id, one]) => ({ id: `${name} ${id}`, one })))
-    .filter(({ one }) => JSON.stringify(one).includes("secrets."))
-    .map(({ id, one }) => `${id}: ${one.environment}, ${one.strategy?.matrix.stack}`);
-  expect(given).toEqual([
-    "preview.yml preview: ${{ matrix.stack }}-preview, ${{ fromJSON(vars.PREVIEWS || '[\"none\"]') }}",
+const jobs = workflows.flatMap((name) =>
+  Object.entries(read(name).jobs).map(([id, one]) => {
+    const secrets = new Set(JSON.stringify(one).match(/(?<=secrets\.)\w+/g));
+    return { id: `${name} ${id}`, one, secrets: [...secrets].sort() };
+  }),
+);
+
+test("code that is not approved gets only the backend's reader, and another runner", () => {
+  const unapproved = jobs.filter(
+    ({ one }) =>
+      !/^\$\{\{ \w+\.stack \}\}$/.test(one.environment ?? "") &&
+      !String(one.if).endsWith("&& github.ref == 'refs/heads/approved'"),
+  );
+  const reader = [
+    "${{ matrix.stack }}-plan",
+    "AWS_ACCESS_KEY_ID",
+    "AWS_SECRET_ACCESS_KEY",
+    "PULUMI_ACCESS_TOKEN",
+  ];
+  expect(
+    unapproved
+      .filter(({ one, secrets }) => one.environment ?? secrets[0])
+      .map(({ id, one, secrets }) => [id, one.environment, ...secrets]),
+  ).toEqual([
+    ["preview.yml preview", ...reader],
+    ["up.yml preview", ...reader],
   ]);
+  expect(unapproved.filter(({ one }) => String(one["runs-on"]).includes("vars.RUNNER"))).toEqual([]);
 });
 
-test("no workflow except preview.yml uses a preview environment", () => {
-  const others = workflows
-    .filter((name) => name !== "preview.yml")
-    .flatMap((name) => Object.values(read(name).jobs).map(({ environment }) => environment ?? ""));
-  expect(others.filter((environment) => environment.endsWith("-preview"))).toEqual([]);
+test("no cache carries files from one job to another", () => {
+  expect(
+    files.filter((file) => file.startsWith("assets") && / cache:|actions\/cache/.test(textOf(file))),
+  ).toEqual([]);
+});
+
+test.each(["VAULT_TOKEN", "APPROVAL_TOKEN"])("only the update gets %s", (secret) => {
+  expect(jobs.filter(({ secrets }) => secrets.includes(secret)).map(({ id }) => id)).toEqual(["up.yml up"]);
+});
+
+test("the guide allows each action that is not GitHub's", () => {
+  const used = files.flatMap((file) => textOf(file).match(/(?<=uses: )(?!\.\/|actions\/)[^@]+/g) ?? []);
+  expect(used).not.toEqual([]);
+  for (const action of used) expect(textOf("docs/guides/environments.md")).toContain(`${action}@*`);
+});
+
+test.each([
+  { token: "", branches: "" },
+  { token: "secret", branches: "approved" },
+])("the update moves the branch approved only with the token: '$token'", async ({ token, branches }) => {
+  const steps = read("up.yml").jobs.up?.steps as { name?: string; run: string }[];
+  const { run = "false" } = steps.find(({ name }) => name === "move the branch approved") ?? {};
+  const script = `git init -q --bare origin; git clone -q origin clone; cd clone
+    git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a
+    bash -ec "$STEP"; git -C ../origin branch`;
+  const cwd = mkdtempSync(join(repository, "git-"));
+  const { code, stdout } = await tryRun(["bash", "-ec", script], {
+    cwd,
+    env: { STEP: run, APPROVAL_TOKEN: token },
+  });
+  expect([code, stdout.trim()]).toEqual([0, branches]);
 });
 
 test("workflow commands are disabled while Pulumi prints server output", () => {

@@ -42,14 +42,14 @@ function file(name: string, text: string): string {
 
 test("a preview outside a pull request goes to the run's summary, with secrets redacted there and in the log", () => {
   const summary = file("summary.md", "");
-  const printed = file("preview.txt", "wrong passphrase hunter22\nResources:\n    + 3 to create\n");
+  const printed = file("preview.txt", "wrong passphrase hunter22\n  create   3 peer\n");
   const { status, stdout } = run(["preview", "--stack", "prod", "--status", "0", "--output", printed], {
     GITHUB_STEP_SUMMARY: summary,
     PULUMI_CONFIG_PASSPHRASE: "hunter22",
   });
   expect([status, stdout.split("\n")[0]]).toEqual([0, "wrong passphrase [redacted]"]);
   const text = readFileSync(summary, "utf8");
-  expect(text).toContain("### Preview of `prod`: + 3 to create");
+  expect(text).toContain("create   3 peer");
   expect(text).not.toContain("hunter22");
 });
 

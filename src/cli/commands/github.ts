@@ -38,7 +38,7 @@ Examples:
 ${reportExits}`,
   needs: "nothing",
   configure: (command) =>
-    addCapturedOptions(command, "pulumi preview").option(
+    addCapturedOptions(command, "consortium plan").option(
       "--pull-request <number>",
       "pull request to comment on (default: write the job summary)",
       wholeNumber,

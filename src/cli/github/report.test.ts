@@ -5,40 +5,30 @@ const run = {
   commit: "0123456789abcdef0123456789abcdef01234567",
   log: "https://github.example/o/r/actions/runs/1",
 };
-const preview = `Previewing update (prod):
-    ~ docker:index/container:Container: (update)
-Resources:
-    ~ 1 to update
-    220 unchanged
-`;
 
-test("the comment summarises the changes before the full diff", () => {
-  expect(previewReport("prod", 0, preview, run)).toBe(`<!-- consortium preview prod -->
-### Preview of \`prod\`: ~ 1 to update, 220 unchanged
+test("the comment has the output of plan", () => {
+  expect(
+    previewReport("prod", 0, "Summary of changes\n  outage   none\n", run),
+  ).toBe(`<!-- consortium preview prod -->
+### Preview of \`prod\`
 
-<details><summary>pulumi preview --diff</summary>
-
-\`\`\`diff
-Previewing update (prod):
-    ~ docker:index/container:Container: (update)
-Resources:
-    ~ 1 to update
-    220 unchanged
 \`\`\`
-
-</details>
+Summary of changes
+  outage   none
+\`\`\`
 
 <sub>0123456789ab · [log of this run](https://github.example/o/r/actions/runs/1)</sub>`);
 });
 
 test("a failed preview is reported as failed, not as having no changes", () => {
+  expect(previewReport("prod", 1, "error: x", run)).toContain("### Preview of `prod`: **refused**");
   expect(previewReport("prod", 255, "error: x", run)).toContain(
     "### Preview of `prod`: **failed**, exit status 255",
   );
 });
 
 test("backticks in the output cannot close the surrounding code block", () => {
-  expect(previewReport("prod", 0, "a\n```\n@everyone", run)).toContain("````diff\na\n```\n@everyone\n````");
+  expect(previewReport("prod", 0, "a\n```\n@everyone", run)).toContain("````\na\n```\n@everyone\n````");
 });
 
 test("output over GitHub's limit is truncated in the middle, at line boundaries", () => {
@@ -84,12 +74,4 @@ This issue is closed automatically when a complete drift check finds no differen
 test("markers differ by stack and by report kind", () => {
   expect(markerOf("preview", "prod")).not.toBe(markerOf("preview", "prod2"));
   expect(markerOf("drift", "prod")).not.toBe(markerOf("preview", "prod"));
-});
-
-test("the comment shows the summary of the changes without being expanded", () => {
-  const summary =
-    "Summary of changes\n  setting  tier: trial → economy\n  outage   none\n\nwarning: other text\n";
-  expect(previewReport("prod", 0, preview + summary, run)).toContain(
-    "220 unchanged\n\n```\nsetting  tier: trial → economy\noutage   none\n```\n\n<details>",
-  );
 });

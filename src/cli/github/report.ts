@@ -1,5 +1,3 @@
-import { summaryIn } from "../../topology/summary/text.js";
-
 /** Maximum length of quoted output. It leaves room for other text within GitHub's limit of 65536 characters. */
 const maxCharacters = 60_000;
 
@@ -18,18 +16,12 @@ export function markerOf(kind: "preview" | "drift", stack: string): string {
 /** Renders the pull request comment with a stack's preview. */
 export function previewReport(stack: string, exitStatus: number, text: string, run: Run): string {
   const verdict =
-    exitStatus === 0 ? (countsIn(text) ?? "no summary") : `**failed**, exit status ${exitStatus}`;
-  const summary = shortened(summaryIn(text) ?? "", maxCharacters / 3);
+    exitStatus === 0 ? "" : exitStatus === 1 ? ": **refused**" : `: **failed**, exit status ${exitStatus}`;
   return [
     markerOf("preview", stack),
-    `### Preview of \`${stack}\`: ${verdict}`,
+    `### Preview of \`${stack}\`${verdict}`,
     "",
-    ...(summary ? [fenced(summary, ""), ""] : []),
-    "<details><summary>pulumi preview --diff</summary>",
-    "",
-    fenced(shortened(text, maxCharacters - summary.length), "diff"),
-    "",
-    "</details>",
+    fenced(shortened(text, maxCharacters)),
     "",
     footer(run),
   ].join("\n");
@@ -64,7 +56,7 @@ export function driftReport(stack: string, { drift, skippedChecks }: DriftFound,
     markerOf("drift", stack),
     `The servers of \`${stack}\` differ from the last applied state (\`npx consortium drift --stack ${stack}\`):`,
     "",
-    fenced(shortened(lines.join("\n"), maxCharacters), ""),
+    fenced(shortened(lines.join("\n"), maxCharacters)),
     "",
     "This issue is closed automatically when a complete drift check finds no differences.",
     "",
@@ -76,25 +68,15 @@ function footer({ commit, log }: Run): string {
   return `<sub>${commit.slice(0, 12)} · [log of this run](${log})</sub>`;
 }
 
-/** Extracts Pulumi's resource counts, e.g. `+ 3 to create, 218 unchanged`. */
-function countsIn(text: string): string | undefined {
-  const lines = text.split("\n");
-  const start = lines.findIndex((line) => /^Resources:/.test(line));
-  if (start < 0) return undefined;
-  const counts = lines.slice(start + 1).map((line) => line.trim());
-  const end = counts.findIndex((line) => !/^(\S+ )?\d+ /.test(line));
-  return (end < 0 ? counts : counts.slice(0, end)).join(", ").replace(/\s+/g, " ") || undefined;
-}
-
 /** Wraps text in a code fence that is longer than any backtick run in the text. */
-function fenced(text: string, language: string): string {
+function fenced(text: string): string {
   const shown = text.trimEnd();
   const longest = Math.max(2, ...[...shown.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = "`".repeat(longest + 1);
-  return `${fence}${language}\n${shown}\n${fence}`;
+  return `${fence}\n${shown}\n${fence}`;
 }
 
-/** Shortens text by removing lines from the middle, which keeps the first changes and the final resource counts. */
+/** Shortens text by removing lines from the middle, which keeps the first errors and the summary. */
 function shortened(text: string, characters: number): string {
   if (text.length <= characters) return text;
   const half = Math.floor(characters / 2);

@@ -1,14 +1,13 @@
 # Backs up each stack in the variable BACKUPS once a day, and deletes the backups that its retention does not keep.
+# schedule.yml starts it on the branch `approved`.
 name: backup
 on:
-  schedule:
-    - cron: "23 1 * * *"
   workflow_dispatch:
 permissions:
   contents: read
 jobs:
   backup:
-    if: vars.BACKUPS != '' && github.ref == 'refs/heads/main'
+    if: vars.BACKUPS != '' && github.ref == 'refs/heads/approved'
     strategy:
       fail-fast: false
       matrix:

@@ -19,5 +19,3 @@ jobs:
       - uses: ./.github/actions/prepare
       - name: validate the stack files
         run: for file in Pulumi.*.yaml; do npx consortium validate "$file"; done
-      - name: compare the rendered plans
-        run: npx consortium plan --check

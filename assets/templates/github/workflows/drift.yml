@@ -1,14 +1,13 @@
 # Checks each stack for drift once a day. Opens one issue per drifted stack and closes it when the drift is resolved.
+# schedule.yml starts it on the branch `approved`.
 name: drift
 on:
-  schedule:
-    - cron: "23 4 * * *"
   workflow_dispatch:
 permissions:
   contents: read
 jobs:
   drift:
-    if: vars.STACKS != '' && github.ref == 'refs/heads/main'
+    if: vars.STACKS != '' && github.ref == 'refs/heads/approved'
     strategy:
       fail-fast: false
       matrix:

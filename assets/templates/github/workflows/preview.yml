@@ -1,7 +1,5 @@
-# Posts `pulumi preview` as one comment per stack and updates it on every push. It changes nothing and has no SSH key.
-# Pull requests from forks get no secrets and therefore no preview.
-# Only stacks in the PREVIEWS variable are previewed: a preview runs the branch's code with the state's secrets, so any
-# user with push access can read them.
+# Posts `consortium plan` as one comment per stack and updates it on every push. It runs unreviewed code, so it can only
+# read the encrypted state, and never uses the runners of the other workflows. Pull requests from forks get no preview.
 name: preview
 on:
   pull_request:
@@ -9,14 +7,14 @@ permissions:
   contents: read
 jobs:
   preview:
-    if: vars.PREVIEWS != '' && github.event.pull_request.head.repo.full_name == github.repository
+    if: vars.STACKS != '' && github.event.pull_request.head.repo.full_name == github.repository
     strategy:
       fail-fast: false
       matrix:
-        stack: ${{ fromJSON(vars.PREVIEWS || '["none"]') }}
-    runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
+        stack: ${{ fromJSON(vars.STACKS || '["none"]') }}
+    runs-on: ${{ fromJSON(vars.PLAN_RUNNER || '"ubuntu-24.04"') }}
     timeout-minutes: 30
-    environment: ${{ matrix.stack }}-preview
+    environment: ${{ matrix.stack }}-plan
     # A newer push supersedes a running preview.
     concurrency:
       group: preview-${{ github.event.pull_request.number }}-${{ matrix.stack }}
@@ -35,18 +33,17 @@ jobs:
         id: preview
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
-          PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           AWS_REGION: ${{ vars.AWS_REGION }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
           if [ -z "$PULUMI_BACKEND_URL" ]; then
-            echo "::error::the variable PULUMI_BACKEND_URL is not set in environment $STACK-preview; see node_modules/consortium/docs/guides/environments.md"
+            echo "::error::the variable PULUMI_BACKEND_URL is not set in environment $STACK-plan; see node_modules/consortium/docs/guides/environments.md"
             exit 1
           fi
           status=0
-          pulumi preview --diff --non-interactive --color never --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
+          npx consortium plan --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
           echo "status=$status" >> "$GITHUB_OUTPUT"
       - name: post the comment
         env:
@@ -55,7 +52,6 @@ jobs:
           PULL_REQUEST: ${{ github.event.pull_request.number }}
           STATUS: ${{ steps.preview.outputs.status }}
           # Passed only so that they can be redacted from the report.
-          PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}

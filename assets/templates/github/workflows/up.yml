@@ -16,10 +16,10 @@ jobs:
     strategy:
       matrix:
         stack: ${{ fromJSON(vars.STACKS || '["none"]') }}
-    runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
+    runs-on: ${{ fromJSON(vars.PLAN_RUNNER || '"ubuntu-24.04"') }}
     timeout-minutes: 30
-    # This environment has the state's secrets, is restricted to main and needs no approval.
-    environment: ${{ matrix.stack }}-drift
+    # The commit is not approved yet, so this job can only read the encrypted state.
+    environment: ${{ matrix.stack }}-plan
     env:
       STACK: ${{ matrix.stack }}
     steps:
@@ -30,16 +30,16 @@ jobs:
       - name: write the preview to the job summary
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
-          PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           AWS_REGION: ${{ vars.AWS_REGION }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
           status=0
-          pulumi preview --diff --non-interactive --color never --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
+          npx consortium plan --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
           npx consortium github preview --stack "$STACK" --status "$status" --output "$RUNNER_TEMP/preview.txt"
-          exit "$status"
+          # A refused update may still have to publish a revocation, so the reviewers decide.
+          test "$status" -le 1
   up:
     needs: preview
     strategy:
@@ -63,6 +63,14 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      # Only production's environment has this token. The daily jobs run the commit that its reviewers approved last.
+      - name: move the branch approved
+        env:
+          APPROVAL_TOKEN: ${{ secrets.APPROVAL_TOKEN }}
+        run: |
+          test -n "$APPROVAL_TOKEN" || exit 0
+          git -c credential.helper='!f() { echo username=x-access-token; echo "password=$APPROVAL_TOKEN"; }; f' \
+            push --force origin HEAD:refs/heads/approved
       - uses: ./.github/actions/prepare
       - name: validate
         run: npx consortium validate "Pulumi.$STACK.yaml"
@@ -77,6 +85,9 @@ jobs:
           AWS_REGION: ${{ vars.AWS_REGION }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
+          # An external signer's credentials. No other step of any workflow gets them.
+          VAULT_ADDR: ${{ vars.VAULT_ADDR }}
+          VAULT_TOKEN: ${{ secrets.VAULT_TOKEN }}
         # Prevents the runner from interpreting server output as workflow commands.
         run: |
           token=$(cat /proc/sys/kernel/random/uuid)
@@ -85,6 +96,13 @@ jobs:
           pulumi up --yes --non-interactive --color never --suppress-outputs --stack "$STACK" || status=$?
           echo "::$token::"
           exit "$status"
+      - name: keep the proposals that other owners must sign
+        if: always()
+        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: proposals-${{ matrix.stack }}-${{ github.run_attempt }}
+          path: proposals/
+          if-no-files-found: ignore
       - name: print recovery instructions
         if: failure() || cancelled()
         run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run npx consortium repair --stack $STACK on an operator's machine (node_modules/consortium/docs/guides/troubleshooting.md)"
