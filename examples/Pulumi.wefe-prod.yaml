@@ -79,7 +79,7 @@ config:
     # Serves the package's images. It runs on the union's server, because wefe-flow uses port 5000 on members' servers.
     registry: { server: u1 }
   # (*) The package's default credentials are public. Remove this line until you have changed them. Change them after
-  # the first login (see "By hand" in the plan), then restore the line to silence the warning.
+  # the first login (see the stack output byHand), then restore the line to silence the warning.
   consortium:accept: [wefe-default-credentials]
 
   consortium:fisco:

@@ -22,7 +22,19 @@ test("a network leaves Kafka only after its migration, and keeps its genesis rec
   await stack.configure(kafka);
   await stack.up();
 
+  const renamed = structuredClone(kafka);
+  Object.assign(renamed.fabric.ordering, { systemChannel: "other" });
+  await stack.configure(renamed);
+  expect(await stack.plan()).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("fixed by the genesis block"),
+  });
+
   await stack.configure(raft);
+  expect(await stack.plan()).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("[migration-required]"),
+  });
   const up = ["pulumi", "up", "--yes", "--skip-preview", "--stack", "sim", "--non-interactive"];
   const { stdout } = await stack.run(["env", "FAILING_STEP=gate:Migration", ...up]);
   expect(stdout).toContain("simulated failure");

@@ -2,12 +2,16 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
+import { planReport } from "../src/operations/inspect/plan.js";
 import { exportState } from "../src/operations/stack/stack-ref.js";
 import { appliedSpecs } from "../src/state/applied.js";
-import { resourcesOf } from "../src/state/export.js";
+import { resourcesOf, type StateExport, storedResources, withChanges } from "../src/state/export.js";
+import { withJournal } from "../src/state/journal.js";
+import { issuedIn } from "../src/topology/fabric/pki/issued.js";
+import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { summaryIn } from "../src/topology/summary/text.js";
 import { openSslCa } from "./support/client-ca.js";
 import { generatedNetwork } from "./support/simulated/network.js";
@@ -17,12 +21,38 @@ vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
 
 type Settings = ReturnType<typeof generatedNetwork>;
 let stack: SimulatedStack;
+/** The encrypted state after the first update. */
+let deployed: StateExport;
+
+const exported = async (): Promise<StateExport> => JSON.parse(await stack.pulumi("stack", "export"));
+const writeSource = (text: string) =>
+  writeFile(join(stack.folder, "cc1/Dockerfile"), `FROM scratch\n${text}`);
+const live = "the live network: drift, and whether the preflight and the quorum checks pass";
+const date = "2026-12-01T09:30:00Z";
+
+/** Expects that `consortium plan` prints this summary without the passphrase. */
+async function expectPlanned(summary: string | undefined): Promise<void> {
+  const { code, stdout, stderr } = await stack.plan();
+  expect([code, summaryIn(stdout)], stderr).toEqual([0, `${summary}\nunknown  ${live}`]);
+}
+
+/** Returns the report of `consortium plan` for a state. */
+function plannedOn(state: StateExport, now = new Date()) {
+  const file = join(stack.folder, "Pulumi.sim.yaml");
+  return planReport(
+    { stack: "sim", label: "sim", file, folder: stack.folder, state: Promise.resolve(state) },
+    now,
+  );
+}
 
 /** Org0 has the peers peer0 and peer1, and Org1 only peer0. */
-function configure(edit: (settings: Settings) => unknown = () => {}) {
+async function configure(edit: (settings: Settings) => unknown = () => {}) {
   const settings = generatedNetwork({ servers: 6, organizations: 2, channels: 2 });
-  edit(settings);
-  return stack.configure(settings);
+  Object.assign(settings.fabric.channels.ch1?.chaincodes ?? {}, { cc1: { path: "cc1" } });
+  await writeSource("");
+  await edit(settings);
+  // Only this tier allows a renewal period that is not whole hours.
+  return stack.configure({ ...settings, tier: "trial" });
 }
 
 const debugOrg1 = ({ fabric }: Settings) =>
@@ -30,8 +60,11 @@ const debugOrg1 = ({ fabric }: Settings) =>
 
 beforeAll(async () => {
   stack = await SimulatedStack.create("test", { PULUMI_SKIP_CHECKPOINTS: "true" });
+  await mkdir(join(stack.folder, "cc1"));
   await configure();
+  await expectPlanned("create   3 orderer, 3 peer, 6 chaincode");
   const { text, steps } = await stack.up();
+  deployed = await exported();
   expect(new Set(steps.filter(({ name }) => name.includes(":")).map(({ pid }) => pid)).size).toBe(1);
   expect(summaryIn(text)).toBe("create   3 orderer, 3 peer, 6 chaincode");
   expect(text).not.toContain("BEGIN CERTIFICATE");
@@ -39,6 +72,7 @@ beforeAll(async () => {
 
 test("a second run has no changes and no summary", async () => {
   expect(await stack.pulumi("preview", "--expect-no-changes")).not.toContain("Summary of changes");
+  await expectPlanned("note     no change was found, apart from what is unknown");
 });
 
 test("a project that does not name the provider is refused, with the lines to add", async () => {
@@ -95,6 +129,132 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; summary: stri
   const text = await stack.pulumi("preview", "--diff");
   expect(summaryIn(text)?.split("\n")).toEqual(summary);
   if (diff) expect(text).toContain(diff);
+  await expectPlanned(summaryIn(text));
+});
+
+test.each<{ change: string; edit: (settings: Settings) => unknown; shows: RegExp }>([
+  {
+    change: "a chaincode's source",
+    edit: () => writeSource("USER 1000\n"),
+    shows: /^source {3}cc1.*: \w{12} → \w{12}\n.*cc1 on ch1: a new package is approved/s,
+  },
+  {
+    change: "a revocation",
+    edit({ fabric }) {
+      const revoked = issuedIn(storedResources(deployed))
+        .certificates.map(summarize)
+        .filter(({ name }) => name === "User1@org0.example.com")
+        .map(({ name, key, serial }) => ({ identity: name, key, date, serials: [serial] }));
+      Object.assign(fabric, { revoked });
+    },
+    shows: /restart {2}peer0.org0.*MSP\/Org0MSP\/CRL\/\w+: none → revoked.*signers {2}Org0MSP$/s,
+  },
+  {
+    change: "the first phase of a CA rotation",
+    edit: ({ fabric }) =>
+      Object.assign(fabric, { caRotations: { Org0: { generation: 2, phase: "trust", date } } }),
+    shows: /restart {2}peer0.org0.*MSP\/Org0MSP\/RootCAs/s,
+  },
+  {
+    change: "a due renewal",
+    edit: ({ fabric }) => Object.assign(fabric, { certificates: { renewBefore: `${365 * 86_400 - 1}s` } }),
+    shows: /^renew {4}Admin@example.com, .*^restart {2}orderer0.*^restart {2}peer0/ms,
+  },
+  {
+    change: "an image, the anchor peers and an endorsement policy",
+    edit({ images, fabric }) {
+      images.references["fabric-orderer"] = `198.51.100.254:5000/fabric-orderer@sha256:${"a".repeat(64)}`;
+      fabric.organizations.Org0?.anchors.push("peer1");
+      Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { sequence: 2, policy: "OR('Org0MSP.peer')" });
+    },
+    shows: /the leader last \(image\).*cc0 on ch0: sequence: 1 → 2.*Org0MSP\/AnchorPeers/s,
+  },
+])("plan and the preview agree on $change", async ({ edit, shows }) => {
+  await configure(edit);
+  const summary = summaryIn(await stack.pulumi("preview"));
+  expect(summary).toMatch(shows);
+  await expectPlanned(summary);
+});
+
+test("plan and the preview refuse another MSP ID with the same error", async () => {
+  await configure(({ fabric }) => Object.assign(fabric.organizations.Org1 ?? {}, { mspId: "OtherMSP" }));
+  const { code, stdout } = await stack.plan("--json");
+  const { summary, findings } = JSON.parse(stdout);
+  const { path, message } = findings.find((one: { severity: string }) => one.severity === "error");
+  expect([code, path, summary.outage]).toEqual([1, "fabric.organizations.Org1.mspId", undefined]);
+  await expect(stack.pulumi("preview")).rejects.toThrow(`${path}: ${message}`);
+});
+
+describe("plan", () => {
+  const changed = (name: RegExp, changes: object) =>
+    withChanges(
+      deployed,
+      resourcesOf(deployed).filter(({ urn }) => name.test(urn)),
+      changes,
+    );
+  const errorsOn = async (state: StateExport) =>
+    (await plannedOn(state)).findings.filter(({ severity }) => severity === "error");
+
+  test.each([
+    { days: 304, isDue: false },
+    { days: 306, isDue: true },
+  ])("reports a renewal after $days days: $isDue", async ({ days, isDue }) => {
+    await configure();
+    const { summary } = await plannedOn(deployed, new Date(Date.now() + days * 86_400_000));
+    expect("renew" in summary).toBe(isDue);
+  });
+
+  test("reports a certificate that a failed update issued and did not deliver", async () => {
+    await configure();
+    const { summary } = await plannedOn(
+      changed(/::peer0.org1.example.com-tls-cert$/, { created: new Date().toISOString() }),
+    );
+    expect(summary.restart).toEqual(["peer0.org1.example.com (file /etc/hyperledger/peer/tls/server.crt)"]);
+  });
+
+  test("refuses to delete protected resources until they are unprotected", async () => {
+    await configure(({ fabric }) => {
+      delete fabric.organizations.Org0?.peers.peer1;
+      delete fabric.channels.ch1;
+    });
+    expect(await errorsOn(changed(/:Volume::|-tls-key$|-genesis$/, { protect: true }))).toMatchObject([
+      { found: "ch1-genesis, peer1.org0.example.com-tls-key, sim-peer1.org0.example.com-ledger" },
+    ]);
+    expect(await errorsOn(deployed)).toEqual([]);
+  });
+
+  test("refuses during an unfinished operation", async () => {
+    await configure();
+    const entry = {
+      kind: "hibernation",
+      phase: "hibernated",
+      since: date,
+      by: "ann",
+      next: "wake",
+      facts: {},
+    };
+    expect(await errorsOn(withJournal(deployed, { serial: 1, entries: [entry] }, new Date()))).toMatchObject([
+      { rule: "unfinished-operation" },
+    ]);
+  });
+
+  test.each<{ unknown: string; edit: (settings: Settings) => unknown }>([
+    {
+      unknown: "any service that uses them: overrides",
+      edit: (all) =>
+        Object.assign(all, { overrides: { "peer1.org0.example.com": { env: { PIN: { secure: "v1:x" } } } } }),
+    },
+    {
+      unknown: "their archives are not on this machine: fabric-peer",
+      edit: ({ images }) => delete Object.assign(images, { archives: "none" }).references["fabric-peer"],
+    },
+  ])("does not rule out an outage if it cannot know: $unknown", async ({ unknown, edit }) => {
+    await configure(edit);
+    expect((await plannedOn(deployed)).summary).toMatchObject({
+      outage: ["depends on what is unknown"],
+      unknown: [expect.stringContaining(unknown), live],
+    });
+  });
 });
 
 test("a replaced key is named as deleted", async () => {
@@ -122,9 +282,22 @@ test("a log level has the same summary in the preview and the update, and the ne
   ].join("\n");
   const diff = await stack.pulumi("preview", "--diff");
   expect(summaryIn(diff)).toBe(summary);
+  await expectPlanned(summary);
   expect(diff).not.toContain("BEGIN CERTIFICATE");
   expect(summaryIn((await stack.up()).text)).toBe(summary);
+  const updated = await exported();
   expect((await stack.up("--expect-no-changes")).steps).toEqual([]);
+  expect((await plannedOn(updated)).summary).toEqual({ unknown: [live] });
+
+  // Had the update failed before the peer, the restart would be pending until the edit is reverted.
+  const peer = (state: StateExport) =>
+    resourcesOf(state).filter(({ urn }) => urn.endsWith("Container::sim-peer0.org1.example.com"));
+  const failed = withChanges(updated, peer(updated), peer(deployed)[0] ?? {});
+  expect((await plannedOn(failed)).summary.restart).toEqual([
+    "peer0.org1.example.com (variable FABRIC_LOGGING_SPEC)",
+  ]);
+  await configure();
+  expect((await plannedOn(failed)).summary.restart).toEqual([]);
 });
 
 describe("a large spec", () => {

@@ -51,7 +51,7 @@ const override = z.strictObject(overrideFields);
 /** Overrides by role or service name. */
 export const overrides = z.record(z.string().min(1), override).default({}).meta({
   description:
-    "Resources and environment variables by role or by service name, as the plan shows them, but without a port in the name. A service's own settings take precedence over those of its role.",
+    "Resources and environment variables by role or by service name, as `status` shows them, but without a port in the name. A service's own settings take precedence over those of its role.",
 });
 
 /** The overrides of a role or service, with sizes in bytes. */

@@ -49,7 +49,8 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
     async () => {
       const record = { digest: "", identities: [], imageIds: {} };
       const created = createNetworks({
-        settings: {}, sources: {},
+        settings: {},
+        sources: {},
         previous,
         record,
         plan: reconciled?.plan ?? plan,

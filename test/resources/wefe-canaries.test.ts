@@ -68,7 +68,8 @@ beforeAll(async () => {
   all = await underMocks("prod", async () => {
     const created = createNetworks({
       previous: [],
-      settings: {}, sources: {},
+      settings: {},
+      sources: {},
       record: { digest: "", identities: [], imageIds: {} },
       plan,
       images,
@@ -122,6 +123,8 @@ describe("no package password appears", () => {
   test("in the rendered files", () => {
     const files = renderServices(plan, settingsOf(stack).images, plan.services);
     expect(found(files)).toEqual([]);
+    expect(files).toContain("/wefe-union-service/cert/sdk.key:");
+    expect(files).toContain("from: host.service:8088");
     expect(files).toContain("MYSQL_ROOT_PASSWORD: wefe/alpha-mysql/env/MYSQL_ROOT_PASSWORD");
     expect(files).toContain("mysqladmin ping -uroot -p***");
   });

@@ -1,5 +1,4 @@
-import { createHash } from "node:crypto";
-import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
+import { mkdir, rename, stat, writeFile } from "node:fs/promises";
 import { dirname, relative } from "node:path";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
@@ -36,23 +35,6 @@ export async function deployTar(): Promise<Buffer> {
 
 const deploy = cachePath("wefe-package", "wefe-deploy-v3.8.6-fixture.tar");
 const checksums = cachePath("wefe-package", "SHA256SUMS");
-
-/**
- * Builds the deployment tar and its checksum file, which are enough to compute a plan. {@link ensureWefePackage} also
- * builds the images. Returns true if the checksum file had to be written.
- */
-async function ensureDeployTar(): Promise<boolean> {
-  await mkdir(dirname(deploy), { recursive: true });
-  const tar = await deployTar();
-  const sha256 = createHash("sha256").update(tar).digest("hex");
-  const existing = await sha256OfFile(deploy).catch(() => undefined);
-  if (existing !== sha256) await replaceFile(deploy, tar);
-  const pins = await readFile(checksums, "utf8").catch(() => "");
-  const line = checksumLines(dirname(checksums), [{ path: deploy, sha256 }]);
-  if (pins.includes(line)) return false;
-  await replaceFile(checksums, line);
-  return true;
-}
 
 async function replaceFile(file: string, content: string | Buffer): Promise<void> {
   // Several processes may write this file concurrently.

@@ -12,9 +12,9 @@ import { blockingUpdate, journalIn, unfinishedText } from "../../state/journal.j
 import { appliedSettings } from "../../state/settings.js";
 import type { StoredResource } from "../../state/stored-resource.js";
 import { checkChanges, genesisRefusals } from "../../topology/deployed.js";
-import { predictChanges } from "../../topology/summary/predict.js";
+import { predictSummary } from "../../topology/summary/predict.js";
 import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
-import { type SummaryRows, summaryRows } from "../../topology/summary/text.js";
+import type { SummaryRows } from "../../topology/summary/text.js";
 import { readSettings } from "../stack/project.js";
 import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
 
@@ -24,8 +24,6 @@ export interface PlanReport {
   /** The warnings, and the errors with which it will be refused. */
   readonly findings: readonly Finding[];
 }
-
-const live = "the live network: drift, and whether the preflight and the quorum checks pass";
 
 /**
  * Compares the working tree with the state, whose secrets stay encrypted. Contacts only the backend.
@@ -57,7 +55,7 @@ export async function planReport(stackRef: StackRef, now: Date): Promise<PlanRep
     : [];
   const onlySettings = (reason: string) => {
     const setting = applied ? changedSettingLines(applied.settings, settings) : [];
-    return { summary: { setting, unknown: [`all other changes, because ${reason}`] }, findings };
+    return { summary: { setting, unknown: [`everything but the settings, because ${reason}`] }, findings };
   };
 
   const absent = readers
@@ -76,13 +74,10 @@ export async function planReport(stackRef: StackRef, now: Date): Promise<PlanRep
 
   const hasLogin = planned.settings.images.credentials !== undefined;
   const exporter = plan.monitoring && readBundled("exporter.mjs");
-  const { changes, findings: ofProtected } = predictChanges(
+  const predicted = predictSummary(
     { ...planned, plan, settings, hasLogin, exporter, previous },
+    unknown,
     now,
   );
-  unknown.push(...(changes.unknown ?? []));
-  return {
-    summary: { ...summaryRows(plan, { ...changes, unknown }), unknown: [...unknown, live] },
-    findings: [...findings, ...ofProtected],
-  };
+  return { summary: predicted.summary, findings: [...findings, ...predicted.findings] };
 }

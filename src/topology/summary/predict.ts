@@ -3,17 +3,20 @@ import { type Finding, formatPath, type Path } from "../../config/findings.js";
 import { appliedSettings } from "../../state/settings.js";
 import { networkTypes } from "../networks.js";
 import { compareUpdate, type Update } from "./compare.js";
-import type { Changes } from "./text.js";
+import { credential } from "./settings.js";
+import { type SummaryRows, summaryRows } from "./text.js";
 import { removedVolumes } from "./workloads.js";
 
 /**
- * Returns the changes that `pulumi up` will report, from a state whose secrets are encrypted.
+ * Returns the summary that `pulumi up` will print, from a state whose secrets are encrypted.
+ * @param alsoUnknown what the caller could not read
  * @returns also an error if Pulumi will refuse to delete protected resources
  */
-export function predictChanges(
+export function predictSummary(
   update: Update,
+  alsoUnknown: readonly string[],
   now: Date,
-): { readonly changes: Changes; readonly findings: Finding[] } {
+): { readonly summary: SummaryRows; readonly findings: Finding[] } {
   const { plan, previous } = update;
   const { kept, ...compared } = compareUpdate(update, now);
   const networks = networkTypes.flatMap(
@@ -27,7 +30,11 @@ export function predictChanges(
   const line = (text: string, names: readonly string[]) =>
     names.length > 0 ? [`${text}: ${names.join(", ")}`] : [];
   const unknown = [
-    ...line("whether these secrets have changed, which restarts any service that uses them", secrets),
+    ...alsoUnknown,
+    ...line(
+      "whether these secrets have changed, which restarts any service that uses them",
+      secrets.filter((path) => !credential.test(path)),
+    ),
     ...line("whether these services restart, because the last update did not plan them", unrecorded),
     ...line("the effects of replacing these tainted resources", tainted),
     ...networks.flatMap((one) => one.unknown ?? []),
@@ -48,8 +55,20 @@ export function predictChanges(
     found: refused.sort().join(", "),
     remedy: "restore the entries, or run pulumi state unprotect for each resource (docs/guides/changes.md)",
   };
+  const transactions = networks.flatMap((one) => one.transactions ?? []);
+  // These do not affect the outage line: `pulumi up` also assumes a healthy network.
+  const further = [
+    ...line(
+      "whether these credentials have changed, which restarts at most Alertmanager",
+      secrets.filter((path) => credential.test(path)),
+    ),
+    "the live network: drift, and whether the preflight and the quorum checks pass",
+  ];
   return {
-    changes: { ...compared, unknown, transactions: networks.flatMap((one) => one.transactions ?? []) },
+    summary: {
+      ...summaryRows(plan, { ...compared, unknown, transactions }),
+      unknown: [...unknown, ...further],
+    },
     findings: refused.length > 0 ? [refusal] : [],
   };
 }

@@ -11,7 +11,7 @@ const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** Settings that are never shown, even if the stack file has them in plain text. */
-const credential =
+export const credential =
   /^(images\.credentials\.password|backup\.(prune\.)?(password|key|env\..*)|monitoring\.alertmanagerConfig)$/;
 
 const isScalar = (value: unknown) => typeof value !== "object" && value !== undefined;
