@@ -1,4 +1,5 @@
 /** The shipped signers on the real Vault and SoftHSM, and the real engine and program on simulated hosts. */
+
 import { generateKeyPairSync, verify, X509Certificate } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -19,6 +20,7 @@ import { type Issued, issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import type { PlanWithFabric } from "../src/topology/fabric/types.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
+import { summaryIn } from "../src/topology/summary/text.js";
 import { createSoftHsm, type KeyStore, keysInState, startVault, type Vault } from "./support/signers.js";
 import { generatedNetwork } from "./support/simulated/network.js";
 import { SimulatedStack } from "./support/simulated/stack.js";
@@ -302,7 +304,12 @@ test("an organisation moves to Vault by a CA rotation; another command signs not
   ]);
   await vault.write("transit/keys/Org1-ca-2/rotate");
   await apply("reissue");
-  expect(await apply("complete")).toEqual([]);
+  Object.assign(fabric, { caRotations: { Org1: { generation: 2, phase: "complete", date } } });
+  await stack.configure(settings);
+  expect((await stack.plan()).stdout).toContain(
+    "DELETES the private keys Admin@org1.example.com-key, Org1-ca-key, Org1-tlsca-key\n",
+  );
+  expect(await up()).toEqual([]);
   expect(keysInState(exported, "org1.example.com")).toEqual([]);
 });
 
@@ -321,5 +328,12 @@ test("a renewal keeps the keys, and its preview calls no signer", async () => {
       .map((name) => name.split(/[@.]/)[0])
       .sort(),
   ).toEqual(["Admin", "Ann", "Ann", "Monitor", "peer0"]);
-  expect(await vault.signedDuring(() => stack.pulumi("preview"))).toEqual([]);
+  Object.assign(fabric, { revoked: [revocationOf("Ann@org0.example.com")] });
+  await stack.configure(settings);
+  const compare = async () => {
+    const summary = summaryIn(await stack.pulumi("preview"));
+    expect(summary).toMatch(/^renew .*Org0MSP\/CRL\/\w+: none → revoked/ms);
+    expect(summaryIn((await stack.plan()).stdout)?.replace(/\nunknown .*/, "")).toBe(summary);
+  };
+  expect(await vault.signedDuring(compare)).toEqual([]);
 });

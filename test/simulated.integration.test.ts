@@ -12,6 +12,7 @@ import { resourcesOf, type StateExport, storedResources, withChanges } from "../
 import { withJournal } from "../src/state/journal.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
+import { sha256 } from "../src/topology/formats/sha256.js";
 import { summaryIn } from "../src/topology/summary/text.js";
 import { openSslCa } from "./support/client-ca.js";
 import { generatedNetwork } from "./support/simulated/network.js";
@@ -48,7 +49,9 @@ function plannedOn(state: StateExport, now = new Date()) {
 /** Org0 has the peers peer0 and peer1, and Org1 only peer0. */
 async function configure(edit: (settings: Settings) => unknown = () => {}) {
   const settings = generatedNetwork({ servers: 6, organizations: 2, channels: 2 });
-  Object.assign(settings.fabric.channels.ch1?.chaincodes ?? {}, { cc1: { path: "cc1" } });
+  Object.assign(settings.fabric.channels.ch1?.chaincodes ?? {}, {
+    cc1: { path: "cc1", build: { dockerfile: "Dockerfile" } },
+  });
   await writeSource("");
   await edit(settings);
   // Only this tier allows a renewal period that is not whole hours.
@@ -106,7 +109,7 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; summary: stri
     summary: [
       "setting  fabric.organizations.Org2: added",
       "setting  fabric.channels.ch0.organizations: [Org0, Org1] → [Org0, Org1, Org2]",
-      "create   peer0.org2.example.com, cc0-25169-ch0-peer0.org2.example.com",
+      "create   peer0.org2.example.com, cc0-26411-ch0-peer0.org2.example.com",
       "ledger   chaincode cc0 on ch0: the package is approved",
       "ledger   channel ch0: Application/Org2MSP: none → member",
       "outage   none",
@@ -163,7 +166,7 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; shows: RegExp
   {
     change: "an image, the anchor peers and an endorsement policy",
     edit({ images, fabric }) {
-      images.references["fabric-orderer"] = `198.51.100.254:5000/fabric-orderer@sha256:${"a".repeat(64)}`;
+      images.references["fabric-orderer"] = `198.51.100.254:5000/fabric-orderer@sha256:${sha256("next")}`;
       fabric.organizations.Org0?.anchors.push("peer1");
       Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { sequence: 2, policy: "OR('Org0MSP.peer')" });
     },
@@ -207,9 +210,11 @@ describe("plan", () => {
   test("reports a certificate that a failed update issued and did not deliver", async () => {
     await configure();
     const { summary } = await plannedOn(
-      changed(/::peer0.org1.example.com-tls-cert$/, { created: new Date().toISOString() }),
+      changed(/Container::sim-peer0.org1.example.com$/, { created: "2020-01-01T00:00:00Z" }),
     );
-    expect(summary.restart).toEqual(["peer0.org1.example.com (file /etc/hyperledger/peer/tls/server.crt)"]);
+    expect(summary.restart).toEqual([
+      "peer0.org1.example.com (file /etc/hyperledger/peer/msp/signcerts/cert.pem, file /etc/hyperledger/peer/tls/server.crt)",
+    ]);
   });
 
   test("refuses to delete protected resources until they are unprotected", async () => {

@@ -85,6 +85,7 @@ export function channelConfiguration(
   const history = channelHistory(ordering.previous, channel);
   const { version } = plan.networks.fabric;
   const hooks = channelPreview({
+    fabric: plan.networks.fabric,
     channel,
     kind,
     desired,

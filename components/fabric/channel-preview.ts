@@ -2,10 +2,12 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import { type Genesis, unknownCertificate } from "../../src/topology/fabric/blocks/index.js";
 import { type ChannelHistory, previewUpdate } from "../../src/topology/fabric/history/channel-changes.js";
-import { firstUpdateText } from "../../src/topology/fabric/summary/transactions.js";
+import { firstUpdateText, revokedByMsp } from "../../src/topology/fabric/summary/transactions.js";
+import type { FabricPlan } from "../../src/topology/fabric/types.js";
 import { reportTransactions } from "../summary.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {
+  readonly fabric: FabricPlan;
   /** A `Genesis` whose certificates and CRLs are Pulumi inputs. */
   readonly desired: object;
   /** Undefined when the state has no successful update of the channel. */
@@ -29,7 +31,7 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
   const changes = async () => {
     if (!history) return;
     const desired = known() as Genesis;
-    const update = previewUpdate(history, desired, kind, signers);
+    const update = previewUpdate(history, desired, kind, signers, revokedByMsp(args.fabric));
     reportTransactions(subject, update.lines, update.signers);
     if (history.desired.version !== desired.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
   };

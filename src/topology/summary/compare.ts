@@ -132,6 +132,7 @@ export function compareUpdate(update: Update, now: Date) {
   const resources = new Map(previous.map((one) => [one.name, one]));
 
   const kept = new Map<string, string>();
+  const issuedAt = new Map<string, number>();
   const renewed: string[] = [];
   for (const { resource, key, lifetime } of sources.certificates) {
     const [pem, publicKey] = [
@@ -139,7 +140,8 @@ export function compareUpdate(update: Update, now: Date) {
       publicKeyIn(resources.get(key) ?? {}),
     ];
     if (!pem || !publicKey) continue;
-    const { notAfter, key: certified } = summarize(pem);
+    const { notBefore, notAfter, key: certified } = summarize(pem);
+    issuedAt.set(resource, Date.parse(notBefore));
     const was = before?.certificates[resource];
     if (certified !== fingerprintOf(publicKey) || (was && was !== after.certificates[resource])) continue;
     if (lifetime && Date.parse(notAfter) - lifetime.renewBeforeHours * 3_600_000 <= now.getTime())
@@ -153,8 +155,7 @@ export function compareUpdate(update: Update, now: Date) {
     const { parts = {}, running } = after.services[service.name] ?? {};
     // A failed update may have issued a certificate without delivering it.
     const isPending = ({ resource }: CertificateSource) =>
-      !kept.has(resource) ||
-      Date.parse(resources.get(resource)?.created ?? "") > Date.parse(workload.since ?? "");
+      !kept.has(resource) || (issuedAt.get(resource) ?? 0) > Date.parse(workload.since ?? "");
     const bridge = plan.bridges?.find(
       ({ name, server }) => name === service.bridge?.network && server === service.server,
     );

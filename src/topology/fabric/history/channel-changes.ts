@@ -48,17 +48,40 @@ export interface ChannelHistory {
 
 /**
  * Returns one line per setting that a channel's next update may change, and the admins who sign it.
- * @param now the desired configuration. It may contain `unknownCertificate` placeholders during a preview
+ * @param planned the desired configuration. It may contain `unknownCertificate` placeholders during a preview
  * @param admins MSP ids of the organisations whose keys the stack holds
+ * @param revoked the serial numbers in the CRLs that are not signed yet, by MSP ID
  */
 export function previewUpdate(
   history: ChannelHistory,
-  now: Genesis,
+  planned: Genesis,
   kind: "system" | "application",
   admins: readonly string[],
+  revoked: ReadonlyMap<string, readonly string[]> = new Map(),
 ): { readonly lines: string[]; readonly signers: string[] } {
-  const [before, desired] = [channelRoot(history.desired, kind), channelRoot(now, kind)];
-  const [was, written] = [settingsOf(before), settingsOf(desired)];
+  const before = channelRoot(history.desired, kind);
+  const was = settingsOf(before);
+  const unsigned: Record<string, string> = {};
+  // A placeholder stays only for a CRL with new entries, because it counts as a change that an admin signs.
+  const withAppliedCrls = <Bundle extends Genesis["organizations"][number]>(bundle: Bundle): Bundle => {
+    const { mspId, crls } = bundle;
+    if (!crls?.includes(unknownCertificate)) return bundle;
+    const { organizations, ordering } = history.desired;
+    const applied =
+      [...organizations, ...ordering.organizations].find((one) => one.mspId === mspId)?.crls ?? [];
+    const added = (revoked.get(mspId) ?? [])
+      .map((serial) => `MSP/${mspId}/CRL/${serial}`)
+      .filter((name) => !was[name]);
+    for (const name of added) unsigned[name] = "revoked";
+    return { ...bundle, crls: added.length > 0 ? [...applied, unknownCertificate] : applied };
+  };
+  const now = {
+    ...planned,
+    organizations: planned.organizations.map(withAppliedCrls),
+    ordering: { ...planned.ordering, organizations: planned.ordering.organizations.map(withAppliedCrls) },
+  };
+  const desired = channelRoot(now, kind);
+  const written = settingsOf(desired);
   const pending = pendingSettings(
     nextRevisions(history.revisions, managedSettings(now, kind)),
     history.applied,
@@ -67,7 +90,7 @@ export function previewUpdate(
   const changes = planChanges(before, alignedWith(before, desired, partners), (name) =>
     pending.includes(name),
   );
-  const will = settingsOf(changes.at(-1)?.to ?? before);
+  const will = { ...settingsOf(changes.at(-1)?.to ?? before), ...unsigned };
   const changed = withoutImplied(changedSettings(was, will), { ...was, ...will }).map((name) => {
     const renewal = name in was && will[name]?.includes(unknownKey) ? " (a renewal keeps the key)" : "";
     return `${name}: ${was[name] ?? "none"} → ${will[name] ?? "none"}${renewal}`;
@@ -79,14 +102,11 @@ export function previewUpdate(
         ? `${name}: ${written[name] ?? "none"}, if the other owners have signed`
         : `${name}: reset to ${written[name] ?? "none"} (an interrupted update may have changed it)`,
     );
-  const unknownCrls = [...now.organizations, ...now.ordering.organizations]
-    .filter(({ crls }) => crls?.includes(unknownCertificate))
-    .map(({ mspId }) => `MSP/${mspId}/CRL: ${unknownKey}`);
   const candidates = admins.map((mspId) => signerInRole(mspId, "admin"));
   const signers = changes.flatMap(({ from, to }) => {
     const update = configUpdate(now.channel, from, to);
     const chosen = minimalSigners(Object.values(update ? signersOf(update, from) : {}), candidates);
     return chosen?.map(({ mspId }) => mspId) ?? ["admins of other owners (written as a proposal)"];
   });
-  return { lines: [...changed, ...reverted, ...new Set(unknownCrls)], signers: [...new Set(signers)] };
+  return { lines: [...changed, ...reverted], signers: [...new Set(signers)] };
 }

@@ -12,8 +12,9 @@ import { certificateNames } from "../certificate-names.js";
 import { material } from "../material.js";
 import { exporterCertificates } from "../ordering/kafka/messaging.js";
 import { hasSystemChannel, usesBrokers } from "../ordering/traits.js";
-import { domainOf, type IdentityKey, type Issued, issuedIn, latestKey } from "../pki/issued.js";
+import { domainOf, type IdentityKey, type Issued, issuedIn, nextGeneration } from "../pki/issued.js";
 import { casOf, organizationsOf, retiredCertificates } from "../pki/rotation.js";
+import { signerKeys } from "../pki/signer-keys.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
 
 /** Describes the keys, certificates and material of a Fabric network after an update. */
@@ -62,10 +63,8 @@ function organizationSources(
   const [cas, tlsCas] = [trustedCas(fabric, organization, "ca"), trustedCas(fabric, organization, "tlsca")];
   const adminCas = hasAdminPort ? trustedCas(fabric, organization, "adminca") : [];
   const certificates = [...cas, ...tlsCas, ...adminCas].filter((one) => typeof one !== "string");
-  const generationIn = (keys: readonly IdentityKey[], identity: string) => {
-    const { generation = 1, fingerprint = "" } = latestKey({ keys }, identity) ?? {};
-    return replaced.includes(fingerprint) ? generation + 1 : generation;
-  };
+  const generationIn = (keys: readonly IdentityKey[], identity: string) =>
+    nextGeneration(keys, identity, replaced);
   const issue = (resource: string, from: unknown, generation: number) => {
     const leaf = certificateSource(resource, { from, lifetime: fabric.certificates }, generation);
     certificates.push(leaf);
@@ -94,12 +93,16 @@ function organizationSources(
     issue(user, cas[0], generationIn(issued.keys, user));
   const operator = `${name}-operator`;
   if (hasAdminPort) issue(operator, adminCas[0], generationIn(issued.tlsKeys, operator));
+  // Once a move to the signer is complete, the state keeps no admin key.
+  const moved = signerKeys(fabric, organization, issued).find(
+    ({ kind, fingerprint }) => kind === "admin" && fingerprint && cas.length === 1,
+  );
   const retired = [
     ...issued.keys.filter((one) => isOwn(one) && one.generation < generationIn(issued.keys, one.identity)),
     ...issued.tlsKeys.filter(({ identity }) => [...nodes, operator].includes(identity)),
   ];
   return {
-    keys: retired.map(({ resource }) => resource),
+    keys: retired.filter(({ identity }) => identity !== moved?.commonName).map(({ resource }) => resource),
     certificates,
     material: found,
     expiry: cas.filter((one) => typeof one === "string"),

@@ -1,4 +1,3 @@
-import { generateKeyPairSync } from "node:crypto";
 import { appliedResources } from "../../../state/applied.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import type { ComparedUpdate, Prediction, Transaction } from "../../network-type.js";
@@ -6,12 +5,17 @@ import { unknownCertificate } from "../blocks/index.js";
 import { desiredChannel } from "../desired-channel.js";
 import { previewUpdate } from "../history/channel-changes.js";
 import { systemChannelOf } from "../ordering/traits.js";
-import { issueCrl } from "../pki/crl.js";
 import { domainOf, issuedIn } from "../pki/issued.js";
 import { foreignOrdererCounts, orderersToRekey, organizationsOf } from "../pki/rotation.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
 import { type TrustedCa, trustedCas } from "./material.js";
-import { channelHistory, firstUpdateText, membersOf, memberTransactions } from "./transactions.js";
+import {
+  channelHistory,
+  firstUpdateText,
+  membersOf,
+  memberTransactions,
+  revokedByMsp,
+} from "./transactions.js";
 
 /** Returns the transactions of a Fabric network's next update, from the public part of the state. */
 export function predictFabric(
@@ -44,7 +48,7 @@ export function predictFabric(
     );
     const history = channelHistory(state, name);
     const update = history
-      ? previewUpdate(history, desired, channel ? "application" : "system", admins)
+      ? previewUpdate(history, desired, channel ? "application" : "system", admins, revokedByMsp(fabric))
       : { lines: isNew ? [] : [firstUpdateText(desired)], signers: [] };
     return { subject: `channel ${name}`, ...update };
   };
@@ -80,20 +84,13 @@ function publicBundle(
 ) {
   const { mspId, domain, clientCas } = organization;
   const chainOf = (ca: TrustedCa) => (typeof ca === "string" ? ca : pemOf(ca.resource));
-  const cas = trustedCas(fabric, organization, "ca").map(chainOf);
-  const [caCertificate = "", otherCa] = cas;
+  const [caCertificate = "", otherCa] = trustedCas(fabric, organization, "ca").map(chainOf);
   const [tlsCaCertificate = "", otherTlsCa = ""] = trustedCas(fabric, organization, "tlsca").map(chainOf);
-  const revoked = fabric.revoked.filter(({ identity }) => domainOf(identity) === domain);
-  const key = String(
-    generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ type: "sec1", format: "pem" }),
-  );
   return {
     ...{ mspId, caCertificate, tlsCaCertificate },
     ...(otherCa && { otherCas: { caCertificate: otherCa, tlsCaCertificate: otherTlsCa } }),
-    ...(revoked.length > 0 && {
-      crls: cas.includes(unknownCertificate)
-        ? [unknownCertificate]
-        : cas.map((certificate) => issueCrl({ certificate, key }, revoked)),
+    ...(fabric.revoked.some(({ identity }) => domainOf(identity) === domain) && {
+      crls: [unknownCertificate],
     }),
     ...(clientCas && { clientCas }),
   };

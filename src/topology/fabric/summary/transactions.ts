@@ -14,7 +14,9 @@ import { endpointText } from "../endpoints.js";
 import type { ChannelHistory } from "../history/channel-changes.js";
 import { type AnchorRevisions, type Applied, type Managed, nextAnchorRevisions } from "../managed.js";
 import { isShared } from "../partners.js";
-import type { Endpoint, PlannedChannel, PlannedOrganization, PlanWithFabric } from "../types.js";
+import { domainOf } from "../pki/issued.js";
+import { organizationsOf } from "../pki/rotation.js";
+import type { Endpoint, FabricPlan, PlannedChannel, PlannedOrganization, PlanWithFabric } from "../types.js";
 
 const lastManaged = (state: State, channel: string) =>
   appliedResource<{ anchors?: AnchorRevisions }, Managed>(
@@ -32,6 +34,16 @@ export function channelHistory(state: State, channel: string): ChannelHistory | 
   );
   const revisions = lastManaged(state, channel)?.result.revisions ?? {};
   return config && { desired: config.spec.desired, applied: config.result, revisions };
+}
+
+/** Returns the revoked serial numbers, by MSP ID. */
+export function revokedByMsp(fabric: FabricPlan): Map<string, string[]> {
+  return new Map(
+    organizationsOf(fabric).map(({ mspId, domain }) => [
+      mspId,
+      fabric.revoked.flatMap(({ identity, serials }) => (domainOf(identity) === domain ? serials : [])),
+    ]),
+  );
 }
 
 /** Describes the first update of a channel. */
