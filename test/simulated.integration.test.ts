@@ -43,6 +43,7 @@ function plannedOn(state: StateExport, now = new Date()) {
   return planReport(
     { stack: "sim", label: "sim", file, folder: stack.folder, state: Promise.resolve(state) },
     now,
+    () => "",
   );
 }
 

@@ -183,7 +183,7 @@ test.each(["VAULT_TOKEN", "APPROVAL_TOKEN"])("only the update gets %s", (secret)
   expect(jobs.filter(({ secrets }) => secrets.includes(secret)).map(({ id }) => id)).toEqual(["up.yml up"]);
 });
 
-test("the guide allows each action that is not GitHub's", () => {
+test("environments.md allows each action that is not GitHub's", () => {
   const used = files.flatMap((file) => textOf(file).match(/(?<=uses: )(?!\.\/|actions\/)[^@]+/g) ?? []);
   expect(used).not.toEqual([]);
   for (const action of used) expect(textOf("docs/guides/environments.md")).toContain(`${action}@*`);

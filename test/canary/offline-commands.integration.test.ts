@@ -64,7 +64,9 @@ test.each([
     ]);
   }
   // `plan`, `preview` and `up` fail with this error.
-  const refused = await planReport({ stack: "dev", label: "dev", file, folder }, new Date()).catch(String);
+  const refused = await planReport({ stack: "dev", label: "dev", file, folder }, new Date(), () => "").catch(
+    String,
+  );
   expect(refused).toContain("images.credentials");
   expect(refused).not.toContain(value);
 });

@@ -1,6 +1,7 @@
 import { hasErrors, renderFindings, renderFindingsAsJson } from "../../config/findings.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { renderSummary } from "../../topology/summary/text.js";
+import { readBundled } from "../checkout.js";
 import type { CliCommand } from "../command.js";
 
 const details = `
@@ -27,7 +28,7 @@ export const plan: CliCommand = {
   json: "print JSON {summary: {LABEL: [lines]}, findings: [{path, rule, severity, message, remedy}]}",
   async run({ stackRef }) {
     const { planReport } = await import("../../operations/inspect/plan.js");
-    const { summary, findings } = await planReport(stackRef, new Date());
+    const { summary, findings } = await planReport(stackRef, new Date(), () => readBundled("exporter.mjs"));
     const note = Object.keys(summary).length === 1 ? ["no change was found, apart from what is unknown"] : [];
     return {
       report: { summary, findings: JSON.parse(renderFindingsAsJson(findings)) },

@@ -4,7 +4,6 @@ import { acceptedIn } from "../../actions/risks.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readers } from "../../artifacts/networks.js";
 import { planUpdate } from "../../artifacts/plan-update.js";
-import { readBundled } from "../../cli/checkout.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import { ConfigurationError } from "../../config/load.js";
 import { revealSecrets, storedResources } from "../../state/export.js";
@@ -27,9 +26,14 @@ export interface PlanReport {
 
 /**
  * Compares the working tree with the state, whose secrets stay encrypted. Contacts only the backend.
+ * @param readExporter returns the script of monitoring's exporters
  * @throws ConfigurationError if the stack file is invalid; UsageError if the state cannot be read
  */
-export async function planReport(stackRef: StackRef, now: Date): Promise<PlanReport> {
+export async function planReport(
+  stackRef: StackRef,
+  now: Date,
+  readExporter: () => string,
+): Promise<PlanReport> {
   const { raw, findings: ofFile } = readSettings(stackRef.file);
   const { loaded: parsed, directory } = loadWithLogins(stackRef, raw);
   const loaded = { ...parsed, findings: [...ofFile, ...parsed.findings] };
@@ -73,7 +77,7 @@ export async function planReport(stackRef: StackRef, now: Date): Promise<PlanRep
     );
 
   const hasLogin = planned.settings.images.credentials !== undefined;
-  const exporter = plan.monitoring && readBundled("exporter.mjs");
+  const exporter = plan.monitoring && readExporter();
   const predicted = predictSummary(
     { ...planned, plan, settings, hasLogin, exporter, previous },
     unknown,

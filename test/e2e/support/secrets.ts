@@ -116,10 +116,7 @@ async function writeEvidence(
       (command) => [`npx consortium ${command} --json`, () => stack.tryConsortium(command)] as const,
     ),
     ["npx consortium logs --json", () => stack.tryConsortium("logs", "--tail", "500")],
-    [
-      "npx consortium render",
-      () => stack.consortiumRaw("render", "--stack", stack.name, "--file", stack.file),
-    ],
+    ["npx consortium render", () => stack.consortiumRaw("render", ...stack.stackOptions)],
     ["pulumi stack output", () => stack.pulumi("stack", "output", "--json", "--stack", stack.name)],
     [
       "applied settings, decompressed",
