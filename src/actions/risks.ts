@@ -15,6 +15,8 @@ export const risks = {
   "partner-outage": "other owners lose their quorum, or keys that they need",
   "partner-version": "the nodes of other owners stop following the chain unless they have been upgraded",
   "partner-fork": "the chain forks if another owner has later blocks",
+  "client-ca-roles":
+    "the organisation's client CAs can issue admins and nodes until the rotation is complete",
   "unfinished-operation": "a migration is unfinished, or the journal cannot be read",
 } as const;
 

@@ -130,6 +130,8 @@ export interface RotatedCas {
   /** The phase in the stack file, and the last phase that an update has completed. */
   readonly written: CaRotation | undefined;
   readonly applied: CaRotation | undefined;
+  /** Whether an accepted ID must be added to the written phase. The rotation then does not advance. */
+  readonly isAmended?: boolean;
   /** The key of the network's settings that holds the phase. */
   readonly setting: string;
   /** Returns the value of that key for a phase. */
@@ -148,7 +150,11 @@ export interface CertificateExtension extends CommandExtension {
   /** Plans new keys. Returns undefined if the type has no identity of this name. @throws UsageError */
   rotate(stackRef: StackRef, identity: string): Promise<Outcome | undefined>;
   /** @throws UsageError if the organisation is unknown, missing or not deployed */
-  read(stackRef: StackRef, organization: string | undefined): Promise<RotatedCas>;
+  read(
+    stackRef: StackRef,
+    organization: string | undefined,
+    accepted: readonly string[],
+  ): Promise<RotatedCas>;
 }
 
 /** A network type's part of `org`. Each method validates first, and returns what it writes as a change. */

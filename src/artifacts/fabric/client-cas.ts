@@ -6,9 +6,9 @@ import * as x509 from "@peculiar/asn1-x509";
 import { type Finding, formatPath } from "../../config/findings.js";
 import { type ClientCas, crlLimits, serialsInCrl } from "../../topology/fabric/blocks/index.js";
 import { everyOrganization } from "../../topology/fabric/organizations.js";
-import { clientCasOf } from "../../topology/fabric/pki/client-cas.js";
+import { caServerName, clientCasOf } from "../../topology/fabric/pki/client-cas.js";
 import { domainOf } from "../../topology/fabric/pki/issued.js";
-import type { IntermediateCa } from "../../topology/fabric/types.js";
+import type { CaServer, IntermediateCa } from "../../topology/fabric/types.js";
 import { fingerprintOf, summarize } from "../../topology/formats/certificate-summary.js";
 import type { PackageReader } from "../reader.js";
 
@@ -18,6 +18,7 @@ class InvalidFile extends Error {}
 const expected = {
   certificateFile: "a PEM root CA with its intermediate CAs, each with a Subject Key Identifier",
   crlFile: "PEM CRLs of the CAs in certificateFile, each with an Authority Key Identifier",
+  tlsCaFile: "PEM certificates",
 };
 
 /** Reads the organisations' client CAs and intermediate CAs. An MSP that Fabric cannot set up would lock the organisation out. */
@@ -25,11 +26,13 @@ export const clientCaFiles: PackageReader = {
   path: () => undefined,
   async read({ fabric }, directory) {
     const clientCas: Record<string, ClientCas> = {};
+    const caServers: Record<string, CaServer[]> = {};
     const findings: Finding[] = [];
     const known = new Set<string>();
     for (const [organization, settings] of Object.entries(fabric?.organizations ?? {})) {
       const own: X509Certificate[] = [];
       const crls: string[] = [];
+      const servers: CaServer[] = [];
       for (const [index, entry] of settings.clientCas.entries()) {
         const read = async <T>(
           key: keyof typeof expected,
@@ -57,7 +60,11 @@ export const clientCaFiles: PackageReader = {
         const cas = await read("certificateFile", (text) => parseCas(text, known));
         own.push(...(cas ?? []));
         crls.push(...((cas && (await read("crlFile", (text) => parseCrls(text, cas)))) ?? []));
+        const { url, caName } = entry;
+        const tlsCas = ((await read("tlsCaFile", parseCertificates)) ?? cas ?? []).map(String);
+        if (url) servers.push({ name: caServerName(entry), url, ...(caName && { caName }), tlsCas });
       }
+      if (servers.length > 0) caServers[organization] = servers;
       const roots = own.filter((ca) => isIssuer(ca, ca));
       const intermediates = own.filter((ca) => !roots.includes(ca)).map(String);
       if (own.length > 0) clientCas[organization] = { roots: roots.map(String), intermediates, crls };
@@ -97,7 +104,7 @@ export const clientCaFiles: PackageReader = {
         });
       }
     }
-    return { packages: { clientCas, intermediateCas }, findings };
+    return { packages: { clientCas, caServers, intermediateCas }, findings };
   },
 };
 
@@ -140,6 +147,9 @@ function blocksOf(text: string, label: string): Buffer[] {
   return blocks.map(([, body = ""]) => Buffer.from(body, "base64"));
 }
 
+const parseCertificates = (text: string) =>
+  blocksOf(text, "CERTIFICATE").map((der) => new X509Certificate(der));
+
 const isIssuer = (ca: X509Certificate, other: X509Certificate) =>
   other.issuer === ca.subject && other.verify(ca.publicKey);
 
@@ -158,7 +168,7 @@ function keyIdOf(ca: X509Certificate): string | undefined {
 
 /** @param known the keys of the CAs that were read before. This function adds to it */
 function parseCas(text: string, known: Set<string>): X509Certificate[] {
-  const cas = blocksOf(text, "CERTIFICATE").map((der) => new X509Certificate(der));
+  const cas = parseCertificates(text);
   for (const ca of cas) {
     const name = ca.subject.replaceAll("\n", ", ");
     const key = fingerprintOf(ca.publicKey);

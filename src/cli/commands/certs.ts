@@ -1,3 +1,4 @@
+import { acceptedIn } from "../../actions/risks.js";
 import type { CaRotation } from "../../config/ca-rotation.js";
 import { table } from "../../operations/text/table.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -120,15 +121,18 @@ const rotateCa: CliCommand<object> = {
   details: extendedHelp(introduction, certificateExtensions, exits),
   needs: "stack",
   configure: (command) => command.argument("[organization]", "the organisation's name in the stack file"),
+  accepts: ["client-ca-roles"],
   dryRun: "show the next phase",
   json: "print the result as JSON",
-  async run({ stackRef }, organization: string | undefined) {
+  async run({ stackRef, options }, organization: string | undefined) {
     const rotators = await extensionsFor(stackRef, certificateExtensions);
     // In a stack with several networks, the first type is the one whose CAs belong to organisations.
     const rotator = (organization === undefined && rotators.at(-1)) || rotators[0];
-    const cas = await rotator.read(stackRef, organization);
+    const accepted = [...(options.accept ?? []), ...acceptedIn(stackRef.label)];
+    const cas = await rotator.read(stackRef, organization, accepted);
     const { owner, written, setting } = cas;
-    const isPending = written !== undefined && phaseCount(written) !== phaseCount(cas.applied);
+    const isPending =
+      written !== undefined && (cas.isAmended || phaseCount(written) !== phaseCount(cas.applied));
     const rotation = isPending ? written : nextPhase(written, new Date().toISOString().replace(/\.\d+/, ""));
     const { phase, generation } = rotation;
     const report = { owner, ...rotation, written: false };
@@ -148,7 +152,7 @@ const rotateCa: CliCommand<object> = {
     logProgress(`  afterwards, ${phaseTexts[phase].after}`);
     const apply = `pulumi up --stack ${stackRef.stack}${phase === "complete" ? "" : ". Then run this command again"}\n`;
     const next = `in ${stackRef.component ? "the program" : stackRef.file}. To apply it: ${apply}`;
-    if (isPending) return { report, notice: `Already recorded ${next}` };
+    if (isPending && !cas.isAmended) return { report, notice: `Already recorded ${next}` };
     if (stackRef.component) {
       const notice = `The settings are in your program. Set ${rotator.key}.${setting} to this value, then run: ${apply}`;
       return {
@@ -165,7 +169,7 @@ const rotateCa: CliCommand<object> = {
           question: "An applied phase cannot be reverted. Type the phase to confirm:",
           answer: phase,
         },
-        audit: { owner, phase, generation },
+        audit: { owner, phase, generation, ...(accepted.length > 0 && { accepted }) },
         async apply() {
           writeSetting(stackRef, rotator.key, setting, await cas.valueFor(rotation));
           return { report: { ...report, written: true }, notice: `Recorded ${next}` };

@@ -1,3 +1,4 @@
+import type { CaRotation } from "../../config/ca-rotation.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { loadPlan } from "../../operations/stack/stack-ref.js";
@@ -60,25 +61,33 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
     const inventory = await readInventory(stackRef, []);
     return revokeIdentity(stackRef, inventory, identity, planRotation(inventory, identity, new Date()));
   },
-  async read(stackRef, owner = "") {
+  async read(stackRef, owner = "", accepted) {
     const { fabric, issued } = await readInventory(stackRef, []);
     const all = [...fabric.organizations, ...fabric.ordering.organizations];
-    const { domain } = selectNamed(all, "organisation", owner);
+    const { domain, clientCas } = selectNamed(all, "organisation", owner);
     if (!latestKey(issued, `Admin@${domain}`))
       throw new UsageError(`${owner} is not deployed yet; run pulumi up --stack ${stackRef.stack}`);
+    const written = rotationOf(fabric.caRotations, owner);
+    const current = written?.phase === "complete" ? undefined : written;
+    // An acceptance lasts for one rotation.
+    const isAccepted =
+      clientCas !== undefined && (current?.unrestrictedClientCas || accepted.includes("client-ca-roles"));
+    const entryOf = (rotation: CaRotation) =>
+      isAccepted && rotation.phase !== "complete" ? { ...rotation, unrestrictedClientCas: true } : rotation;
     return {
       owner,
-      written: rotationOf(fabric.caRotations, owner),
+      written,
+      isAmended: isAccepted && current !== undefined && !current.unrestrictedClientCas,
       applied: rotationOf(issued.appliedRotations, owner),
       setting: "caRotations",
       // Read again: another phase may have been recorded while this one waited for confirmation.
       valueFor: async (rotation) => ({
         ...(await loadPlan(stackRef)).networks.fabric?.caRotations,
-        [owner]: rotation,
+        [owner]: entryOf(rotation),
       }),
       refusal: (rotation) =>
         cannotRotateCa(
-          { ...fabric, caRotations: { ...fabric.caRotations, [owner]: rotation } },
+          { ...fabric, caRotations: { ...fabric.caRotations, [owner]: entryOf(rotation) } },
           issued,
           owner,
         ),

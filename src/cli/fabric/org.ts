@@ -18,6 +18,7 @@ import {
 } from "../../operations/stack/exchange.js";
 import { exportState, loadPlanAndSettings, type StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
+import { logWarning } from "../../runtime/scope.js";
 import { outputsOf } from "../../state/export.js";
 import { InvalidFileError, requireUnexpired, seal, unsignedFile } from "../../topology/exchange.js";
 import type { PublicOrganization } from "../../topology/fabric/blocks/index.js";
@@ -208,6 +209,10 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     };
     if (mspDir !== undefined && existsSync(mspDir))
       throw new UsageError(`${mspDir} exists; choose another directory`);
+    if (deployed.clientCas && deployed.otherCas)
+      logWarning(
+        `this bundle lets the client CAs of ${name} issue admins and nodes. For an admission to a channel, export it after the CA rotation`,
+      );
     if (mspDir !== undefined && deployed.clientCas)
       throw new UsageError(
         "--msp-dir cannot restrict client CAs to clients; the partner must import the bundle",

@@ -104,7 +104,36 @@ const clientCa = z.strictObject({
     description: "PEM file with the CRLs of these CAs. A revocation that has reached a channel is permanent.",
     examples: ["ca/users.crl"],
   }),
+  url: z
+    .string()
+    .regex(/^https:\/\/[\w.-]+(:\d{1,5})?(\/[\w./-]*)?$/, "an https URL without credentials")
+    .optional()
+    .meta({
+      description: "URL of the Fabric CA server, for the connection profile. The stack never connects to it.",
+      examples: ["https://ca.org1.example.com:7054"],
+    }),
+  caName: text.optional().meta({
+    description:
+      "The CA's name on that server, and its key in the connection profile. Without it, the key is the host of `url`.",
+    examples: ["ca-org1"],
+  }),
+  tlsCaFile: text.optional().meta({
+    projectFile: true,
+    description:
+      "PEM file with the CAs that verify that server's TLS certificate. Default: `certificateFile`.",
+    examples: ["ca/tls.pem"],
+  }),
 });
+
+const organizationRotation = caRotation.extend({
+  unrestrictedClientCas: z.boolean().optional().meta({
+    description:
+      "Accepts that the organisation's `clientCas` can issue admins and nodes until the phase `complete`. Written by `--accept client-ca-roles`.",
+  }),
+});
+
+/** The latest rotation of an organisation's CAs. */
+export type OrganizationRotation = z.output<typeof organizationRotation>;
 
 /** An organisation that runs peers. */
 const organization = z.strictObject({
@@ -401,7 +430,7 @@ export const fabric = z.strictObject({
     description:
       "Identity CAs under your own root, by any name. Add an entry before its organisation is deployed, or before the CA rotation that introduces it. Default: each organisation has a self-signed CA.",
   }),
-  caRotations: z.record(name, caRotation).default({}).meta({
+  caRotations: z.record(name, organizationRotation).default({}).meta({
     description:
       "The latest CA rotation of each organisation, by name. Written by `npx consortium certs rotate-ca`. Keep an entry after its rotation is complete.",
   }),

@@ -35,6 +35,7 @@ function planOrganizations(
   return everyOrganization(context.fabric).map(({ name, mspId, domain, users, signer }) => {
     const own = peers.filter((peer) => peer.organization === name);
     const clientCas = new Map(Object.entries(context.packages.clientCas ?? {})).get(name);
+    const caServers = new Map(Object.entries(context.packages.caServers ?? {})).get(name);
     const given = Object.entries(context.packages.intermediateCas ?? {}).filter(
       ([ca]) => domainOf(ca) === domain,
     );
@@ -49,6 +50,7 @@ function planOrganizations(
       ...(signer && { signer }),
       ...enrollmentsOf(context, name),
       ...(clientCas ? { clientCas } : {}),
+      ...(caServers ? { caServers } : {}),
       ...(given.length > 0 ? { intermediateCas: Object.fromEntries(given) } : {}),
     };
   });

@@ -44,6 +44,16 @@ export interface ConnectionProfile {
   readonly orderers: Readonly<Record<string, ProfileNode>>;
   readonly peers: Readonly<Record<string, ProfileNode>>;
   readonly channels: Readonly<Record<string, ProfileChannel>>;
+  /** Absent if no client CA has a `url`. */
+  readonly certificateAuthorities?: Readonly<Record<string, ProfileCa>>;
+}
+
+/** As in fabric-samples, test-network/organizations/ccp-template.json, which turns `verify` off. */
+interface ProfileCa {
+  readonly url: string;
+  readonly caName?: string;
+  readonly tlsCACerts: { readonly pem: readonly string[] };
+  readonly httpOptions: { readonly verify: true };
 }
 
 interface ProfileChannel {
@@ -85,6 +95,10 @@ export function connectionProfile(
         }),
       ),
     );
+  const cas = organization.caServers?.map(({ name, tlsCas, ...server }): [string, ProfileCa] => [
+    name,
+    { ...server, tlsCACerts: { pem: tlsCas }, httpOptions: { verify: true } },
+  ]);
   return {
     name: `${plan.stack}-${organization.name}`,
     version: "1.0.0",
@@ -96,8 +110,13 @@ export function connectionProfile(
           { mspid: mspId, peers: own, certificateAuthorities: [] },
         ]),
       ),
-      [organization.name]: { mspid: organization.mspId, peers: peerNames, certificateAuthorities: [] },
+      [organization.name]: {
+        mspid: organization.mspId,
+        peers: peerNames,
+        certificateAuthorities: cas?.map(([name]) => name) ?? [],
+      },
     },
+    ...(cas && { certificateAuthorities: Object.fromEntries(cas) }),
     orderers: { ...nodes(orderers, orderersTlsCaCertificate), ...foreignNodes("orderers") },
     peers: { ...nodes(peers, tlsCaCertificate), ...foreignNodes("peers") },
     channels: Object.fromEntries(

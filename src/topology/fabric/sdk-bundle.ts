@@ -25,6 +25,7 @@ export function sdkBundle(application: Application): Record<string, string> {
     peers: withInternalUrls(profile.peers),
     orderers: withInternalUrls(profile.orderers),
   };
+  const caTls = Object.values(profile.certificateAuthorities ?? {}).flatMap((one) => one.tlsCACerts.pem);
   return {
     "README.md": readme(application),
     "connection.json": json(profile),
@@ -33,6 +34,7 @@ export function sdkBundle(application: Application): Record<string, string> {
     ...mspCaFiles(caCertificate),
     "msp/signcerts/cert.pem": certificate,
     ...(key === "" ? {} : { [keyFile]: key }),
+    ...(caTls.length > 0 ? { "ca/tlsca.pem": [...new Set(caTls)].join("") } : {}),
     "peers/tlsca.pem": Object.values(profile.peers)[0]?.tlsCACerts.pem ?? "",
     "orderers/tlsca.pem": [...new Set(Object.values(profile.orderers).map((one) => one.tlsCACerts.pem))].join(
       "",
@@ -60,6 +62,7 @@ function readme({ user, key, profile, chaincodes }: Application): string {
   );
   const inside =
     "| `connection-inside.json` | the connection profile for applications inside the cluster or the servers' network. On a cluster, service discovery works only there |\n";
+  const ca = "| `ca/tlsca.pem` | the TLS CA certificates of the Fabric CA servers in `connection.json` |\n";
   return `# ${user} of ${organization}
 
 ${key === "" ? `Copy the private key of your CSR to \`${keyFile}\`. ` : ""}Anyone with \`${keyFile}\` can act as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.
@@ -70,7 +73,7 @@ ${key === "" ? `Copy the private key of your CSR to \`${keyFile}\`. ` : ""}Anyon
 ${hasInside(profile) ? inside : ""}| \`msp/\` | the identity, in the layout for \`CORE_PEER_MSPCONFIGPATH\` |
 | \`peers/tlsca.pem\` | the TLS CA certificate of the organisation's peers |
 | \`orderers/tlsca.pem\` | the TLS CA certificate of the orderers. Fabric Gateway clients do not need it |
-
+${profile.certificateAuthorities ? ca : ""}
 Channels and their chaincodes:
 
 ${channels.join("\n") || "- none"}

@@ -1,7 +1,6 @@
-import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Revocation, SignerSettings } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
-import type { CollectionSettings } from "../../config/fabric/schema.js";
+import type { CollectionSettings, OrganizationRotation } from "../../config/fabric/schema.js";
 import type { SignatureTree } from "../availability/policy.js";
 import type { Lifetime } from "../model/lifetime.js";
 import type { Networks, Plan } from "../model/plan.js";
@@ -73,9 +72,21 @@ export interface PlannedOrganization {
   /** The users that have attributes or their own key, by name. Absent if there are none. */
   readonly enrollments?: Readonly<Record<string, Enrollment>>;
   readonly clientCas?: ClientCas;
+  /** The client CAs that have a `url`. Absent if there are none. */
+  readonly caServers?: readonly CaServer[];
   /** Its identity CAs under the user's root, by common name. Absent if there are none. */
   readonly intermediateCas?: Readonly<Record<string, IntermediateCa>>;
   readonly signer?: SignerSettings;
+}
+
+/** A Fabric CA server at which applications enroll users. */
+export interface CaServer {
+  /** Its key in a connection profile, unique in the organisation. */
+  readonly name: string;
+  readonly url: string;
+  readonly caName?: string;
+  /** One PEM block each. */
+  readonly tlsCas: readonly string[];
 }
 
 /** An identity CA whose certificate and key the user provides. */
@@ -225,7 +236,7 @@ export interface FabricPlan {
   readonly certificates: Lifetime;
   readonly revoked: readonly Revocation[];
   /** The latest CA rotation of each organisation, by name. Absent if there is none. */
-  readonly caRotations?: Readonly<Record<string, CaRotation>>;
+  readonly caRotations?: Readonly<Record<string, OrganizationRotation>>;
 }
 
 declare module "../model/plan.js" {
@@ -278,6 +289,8 @@ declare module "../context.js" {
     readonly invitations?: Readonly<Record<string, Invitation>>;
     /** By organisation. */
     readonly clientCas?: Readonly<Record<string, ClientCas>>;
+    /** By organisation. */
+    readonly caServers?: Readonly<Record<string, readonly CaServer[]>>;
     /** By common name. */
     readonly intermediateCas?: Readonly<Record<string, IntermediateCa>>;
   }

@@ -32,7 +32,8 @@ const fabricProvider = 0;
 
 /**
  * Builds an organisation's MSP with NodeOUs. A certificate's OU determines whether an identity is a client, peer, admin
- * or orderer. With client CAs, only the stack's CA may issue the last three. No admin certificates are listed.
+ * or orderer. With client CAs, only the stack's CA may issue the last three, except during a CA rotation: an OU can
+ * name only one CA. No admin certificates are listed.
  * @throws Error when a certificate is not one PEM block.
  */
 export function mspConfig({
@@ -54,7 +55,7 @@ export function mspConfig({
   const unit = (name: string) =>
     create(msp.FabricOUIdentifier, {
       organizationalUnitIdentifier: name,
-      certificate: roots.length > 0 && name !== "client" ? ca : undefined,
+      certificate: roots.length > 0 && !otherCas && name !== "client" ? ca : undefined,
     });
   const config = create(msp.FabricMSPConfig, {
     name: mspId,
@@ -81,7 +82,7 @@ export function mspConfig({
 
 /**
  * Merges the in-scope CAs and all CRLs of `desired` into a channel's serialised MSP. Other CAs, admins and all existing
- * CRLs are preserved, so a revocation is permanent. NodeOUs change only together with the client CAs.
+ * CRLs are preserved, so a revocation is permanent. NodeOUs change only together with the client CAs or a CA rotation.
  * @returns `present` itself when nothing changes
  */
 export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scope): Uint8Array {
@@ -91,13 +92,16 @@ export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scop
     const settingOf = (one: Uint8Array) => certificateSetting(planned, list, one);
     return mergeList(certificateLists(merged)[list], certificateLists(planned)[list], settingOf, inScope);
   };
+  const intermediateCount = merged.getIntermediateCertsList().length;
   const rootCount = merged.getRootCertsList().length;
   merged.setRootCertsList(roots("RootCAs"));
   merged.setIntermediateCertsList(roots("IntermediateCAs"));
   const trusted = merged.getRootCertsList_asU8().map(keyFingerprint);
   const [, ...clientRoots] = planned.getRootCertsList_asU8().map(keyFingerprint);
-  // A client CA is never trusted without the restriction, which ends only when the last other root is removed.
-  if (clientRoots.some((one) => trusted.includes(one)) || (rootCount > 1 && trusted.length === 1)) {
+  // The planned restriction arrives with a client CA, and stays until the last other root is removed. Under a single
+  // root, it must follow the rotation of an intermediate CA.
+  const isChanged = rootCount > 1 || intermediateCount !== merged.getIntermediateCertsList().length;
+  if (clientRoots.some((one) => trusted.includes(one)) || (isChanged && trusted.length === 1)) {
     // Fabric requires the restriction to name one of the MSP's own certificates, which a renewal does not replace.
     for (const [, unit] of nodeUnits(planned)) {
       const stored =

@@ -10,6 +10,11 @@ export function clientCasOf({ clientCas }: { readonly clientCas?: ClientCas | un
   return [...(clientCas?.roots ?? []), ...(clientCas?.intermediates ?? [])];
 }
 
+/** Returns the key of a `clientCas` entry in a connection profile. */
+export function caServerName({ url, caName }: Partial<Record<"url" | "caName", string | undefined>>): string {
+  return caName ?? url?.split(/[/:]+/)[1] ?? "";
+}
+
 /**
  * Adds the recorded CRLs of the client CAs to a plan, so that an older `crlFile` undoes no revocation. A CRL that adds
  * no serial number is omitted, so a routine refresh changes nothing.

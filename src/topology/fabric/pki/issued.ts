@@ -1,5 +1,5 @@
-import type { CaRotation } from "../../../config/ca-rotation.js";
 import type { Revocation } from "../../../config/fabric/certificates.js";
+import type { OrganizationRotation } from "../../../config/fabric/schema.js";
 import { appliedResources } from "../../../state/applied.js";
 import { certificateIn, publicKeyIn } from "../../../state/pki.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
@@ -23,7 +23,7 @@ export interface CaDatabase {
   /** The chain of every intermediate CA that was deployed, by common name. Absent if there is none. */
   readonly intermediateCas?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The phases that an update has started to apply, by organisation. Absent if there is none. */
-  readonly caRotations?: Readonly<Record<string, CaRotation>> | undefined;
+  readonly caRotations?: Readonly<Record<string, OrganizationRotation>> | undefined;
   /** The certificates that a rotation has replaced. Absent if there is none. */
   readonly retired?: readonly RetiredCertificate[] | undefined;
 }
@@ -59,7 +59,7 @@ export interface Issued extends CaDatabase {
   /** The current certificates of CAs and of these TLS keys, PEM. */
   readonly otherCertificates: readonly string[];
   /** The phases that have reached every node and channel, by organisation. */
-  readonly appliedRotations: Readonly<Record<string, CaRotation>>;
+  readonly appliedRotations: Readonly<Record<string, OrganizationRotation>>;
   /** Revoked serial numbers that have reached every node and channel. */
   readonly enforced: readonly string[];
   /** The generation of each orderer's TLS key that its channels know. Default: 1. */

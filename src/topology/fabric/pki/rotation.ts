@@ -1,6 +1,6 @@
 /** Rotation of an organisation's CAs and of its nodes' TLS keys. */
 
-import type { CaRotation } from "../../../config/ca-rotation.js";
+import type { OrganizationRotation } from "../../../config/fabric/schema.js";
 import type { StateExport } from "../../../state/export.js";
 import { nameIn, resourcesOf, storedResources } from "../../../state/export.js";
 import type { PendingRotation } from "../../ca-rotation.js";
@@ -30,7 +30,10 @@ import {
 } from "./issued.js";
 
 /** Returns an organisation's entry. Its name may be a property of Object, such as `constructor`. */
-export function rotationOf(rotations: Issued["caRotations"], organization: string): CaRotation | undefined {
+export function rotationOf(
+  rotations: Issued["caRotations"],
+  organization: string,
+): OrganizationRotation | undefined {
   return new Map(Object.entries(rotations ?? {})).get(organization);
 }
 
@@ -143,7 +146,11 @@ export function pendingRotations(fabric: FabricPlan, state: StateExport): Pendin
       command,
     })),
     ...Object.entries(issued.caRotations ?? {}).flatMap(([name, started]) =>
-      pendingCaRotation(started, rotationOf(issued.appliedRotations, name), name),
+      pendingCaRotation(started, rotationOf(issued.appliedRotations, name), name).map((one) =>
+        [started, rotationOf(issued.appliedRotations, name)].some((entry) => entry?.unrestrictedClientCas)
+          ? { ...one, message: `${one.message}, and its client CAs can issue admins and nodes` }
+          : one,
+      ),
     ),
   ];
 }
@@ -194,11 +201,11 @@ export function cannotRotateCa(fabric: FabricPlan, issued: Issued, organization:
       remedy: `${resetTo(started)}, and run pulumi up first`,
     };
   if (casOf(fabric, organization).other === undefined) return undefined;
-  if (planned.clientCas)
+  if (planned.clientCas && !desired?.unrestrictedClientCas)
     return {
       message:
-        "Fabric can restrict admins and nodes to only one CA, so the client CAs could issue them during a rotation",
-      remedy: `remove the clientCas of ${organization} until the rotation is complete`,
+        "Fabric can restrict admins and nodes to only one CA, so the client CAs could issue them until the phase complete",
+      remedy: `to accept that, run npx consortium certs rotate-ca ${organization} --accept client-ca-roles`,
     };
   // A phase that has started must be able to finish.
   return steps === 1 && planned.orderers.length > 0 ? cannotRekeyOrderer(fabric, issued) : undefined;

@@ -1,6 +1,7 @@
 import { goDuration } from "../../formats/go-duration.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyOrganization } from "../organizations.js";
+import { caServerName } from "../pki/client-cas.js";
 import { domainOf } from "../pki/issued.js";
 import type { FabricStack } from "./stack.js";
 
@@ -81,4 +82,34 @@ export const revokedOrganization: Rule<FabricStack> = {
     );
     return [...revocations, ...rotations];
   },
+};
+
+export const clientCaServer: Rule<FabricStack> = {
+  id: "client-ca-server",
+  severity: "error",
+  holds: "`caName` and `tlsCaFile` need a `url`, and the CA servers of an organisation need different names",
+  source: "project rule: a connection profile lists each CA under its name, with its URL",
+  check: ({ fabric }, at) =>
+    Object.entries(fabric.organizations).flatMap(([organization, { clientCas }]) =>
+      clientCas.flatMap((entry, index) => {
+        const path = ["fabric", "organizations", organization, "clientCas", index];
+        const unused = entry.url === undefined && (entry.caName ?? entry.tlsCaFile);
+        if (unused)
+          return at(path, {
+            message: "the entry describes a server, but has no url",
+            found: unused,
+            allowed: "caName and tlsCaFile together with url",
+            remedy: "add the server's url",
+          });
+        const name = caServerName(entry);
+        if (!name || !clientCas.slice(0, index).some((one) => one.url && caServerName(one) === name))
+          return [];
+        return at(path, {
+          message: "an earlier entry has the same name in the connection profile",
+          found: name,
+          allowed: "each caName, or each host without a caName, once",
+          remedy: "set a different caName, or describe the server only in the entry that enrolls new users",
+        });
+      }),
+    ),
 };

@@ -14,7 +14,7 @@ import { raftFindings, raftRuleGroup } from "../ordering/raft/rules.js";
 import { revocationRules } from "../pki/revocation.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPreferred, batchSizes } from "./batch.js";
-import { certificateLifetime, revokedOrganization } from "./certificates.js";
+import { certificateLifetime, clientCaServer, revokedOrganization } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
@@ -49,6 +49,7 @@ const stackRules: readonly Rule<FabricStack>[] = [
   editionLimit,
   certificateLifetime,
   revokedOrganization,
+  clientCaServer,
   chaincodeSource,
   chaincodeBuild,
 ];
