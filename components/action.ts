@@ -2,6 +2,7 @@
 
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { asCommand } from "../src/actions/records/audit.js";
 import type { ActionName, ResourceType, ResultOf, SecretsOf, SpecOf } from "../src/actions/registry.js";
 import { loadAction } from "../src/actions/registry.js";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
@@ -135,7 +136,9 @@ export async function runAction<Name extends ActionName>({
   hooks.running += 1;
   try {
     const scope = { signal: new AbortController().signal, ssh: hooks.ssh, log };
-    return (await inScope(scope, () => run(input.spec, input.secrets))) as ResultOf<Name>;
+    return (await inScope(scope, () =>
+      asCommand("pulumi up", () => run(input.spec, input.secrets)),
+    )) as ResultOf<Name>;
   } catch (error) {
     throw new Error(sanitizeLines(messageOf(error)));
   } finally {

@@ -2,6 +2,8 @@ import { createRequire } from "node:module";
 import { dirname, join, relative, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { checkSigners } from "../src/actions/networks.js";
+import { recordLocationOf } from "../src/actions/records/record-store.js";
+import { acceptedIn } from "../src/actions/risks.js";
 import { planUpdate } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
 import type { Finding } from "../src/config/findings.js";
@@ -21,7 +23,8 @@ import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { comparableSettings } from "../src/topology/summary/settings.js";
-import { obeyJournal } from "./journal.js";
+import { runCheck } from "./action.js";
+import { currentMode, obeyJournal } from "./journal.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import { runError } from "./run-error.js";
@@ -155,6 +158,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     throwOnErrors(stack, reconciled.findings);
     warn(reconciled.findings);
     const signerFailure = await requireSigners(reconciled.plan, previous);
+    await recordAccepted(plan);
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
@@ -189,6 +193,13 @@ async function requireSigners(plan: Plan, previous: readonly StoredResource[]): 
   const { findings, hasRevocations } = await checkSigners(plan, previous);
   if (!hasRevocations) throwOnErrors(plan.stack, findings);
   return findings.length > 0 ? runError(new ConfigurationError(plan.stack, findings).message) : undefined;
+}
+
+/** Records the IDs that this update accepts. An operation that runs an update has recorded its own. */
+async function recordAccepted(plan: Plan): Promise<void> {
+  const accepted = acceptedIn(plan.stack);
+  if (accepted.length > 0 && !currentMode() && pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun())
+    await runCheck({ action: "record-override", spec: { ...recordLocationOf(plan), accepted } });
 }
 
 /** Logs findings as warnings. */

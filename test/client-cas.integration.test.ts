@@ -9,14 +9,18 @@ import { checkWithPackages } from "../src/artifacts/check.js";
 import { loadStack } from "../src/config/load.js";
 import { headerBytes } from "../src/topology/fabric/blocks/block.js";
 import { isSignedByOrderer } from "../src/topology/fabric/blocks/block-signature.js";
-import { genesisBlock } from "../src/topology/fabric/blocks/index.js";
+import { channelRoot, genesisBlock } from "../src/topology/fabric/blocks/index.js";
 import { create, encode } from "../src/topology/fabric/blocks/message.js";
-import { mergeMsp, mspConfig } from "../src/topology/fabric/blocks/msp.js";
+import { mergeMsp, mspConfig, mspsOf, withCrls } from "../src/topology/fabric/blocks/msp.js";
+import { validateIdentity } from "../src/topology/fabric/blocks/policy/identity.js";
 import { genesis, organization } from "../src/topology/fabric/blocks/testing/network.js";
 import { recordClientCas } from "../src/topology/fabric/pki/client-cas.js";
 import { type CaDatabase, issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
+import { connectionProfile } from "../src/topology/fabric/profile.js";
+import { sdkBundle } from "../src/topology/fabric/sdk-bundle.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
+import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
 import { openSslCa } from "./support/client-ca.js";
 import { stored } from "./support/test-ca.js";
@@ -61,6 +65,8 @@ inPki("ca -config ca.cnf -cert users.pem -keyfile users.key -gencrl -crlexts ber
 inPki("ca -config ca.cnf -cert root.pem -keyfile root.key -revoke users.pem");
 inPki("ca -config ca.cnf -cert root.pem -keyfile root.key -gencrl -crlexts id -out root.crl");
 
+const url = "https://ca.example.com:7054";
+const second = { certificateFile: other.certificateFile, url };
 const withCrl = (crlFile: string) => [{ certificateFile, crlFile }];
 
 test.each([
@@ -88,6 +94,15 @@ test.each([
   },
   { entries: withCrl("pki/root.crl"), message: "a CRL revokes users, which is still in certificateFile" },
   { entries: withCrl(other.revoke("ann")), message: "a CRL is not signed by a CA in certificateFile" },
+  { entries: [{ certificateFile, caName: "a" }], message: "the entry describes a server, but has no url" },
+  {
+    entries: [{ certificateFile, url }, second],
+    message: "an earlier entry has the same name in the connection profile",
+  },
+  {
+    entries: [{ ...second, tlsCaFile: "pki/root.key" }],
+    message: "the file holds a private key, which must stay with the CA",
+  },
 ])("the error for a client CA is: $message", async ({ entries, message: says }) => {
   const { findings } = await check(entries);
   expect(findings.filter(({ severity }) => severity === "error").map(({ message }) => message)).toEqual(
@@ -176,4 +191,47 @@ test.each([
     metadata: create(common.BlockMetadata, { metadataList: [signed] }),
   });
   expect(isSignedByOrderer(block, config)).toBe(valid);
+});
+
+test("a bundle lists the CA servers, each with its TLS CAs", async () => {
+  const plan = (await check([{ certificateFile, url, caName: "shop", tlsCaFile: "eku.pem" }, second])).valid
+    ?.plan;
+  assert(plan && hasFabric(plan) && plan.networks.fabric.organizations[0]);
+  const profile = connectionProfile(plan, plan.networks.fabric.organizations[0], "", "");
+  const files = sdkBundle({ ...ann, user: "ann", profile, caCertificate: "", chaincodes: {} });
+  expect(JSON.parse(files["connection.json"] ?? "")).toMatchObject({
+    organizations: { Org1: { certificateAuthorities: ["shop", "ca.example.com"] } },
+    certificateAuthorities: {
+      shop: { url, caName: "shop", tlsCACerts: { pem: [read("eku.pem")] }, httpOptions: { verify: true } },
+      "ca.example.com": { url, tlsCACerts: { pem: [read("other/users.pem"), read("other/root.pem")] } },
+    },
+  });
+  expect(files["ca/tlsca.pem"]).toBe(read("eku.pem") + read("other/chain.pem"));
+});
+
+test("in a channel outside the stack file, a rotation lifts the restriction until it is complete, and keeps the CRL", () => {
+  const issued = {
+    client: own.issue("fay", "client"),
+    revoked: ann,
+    admin: own.issue("gil", "admin"),
+    newAdmin: other.issue("Admin", "admin"),
+  };
+  const old = { ...organization("Org1MSP"), clientCas: { ...clientCas, crls: [read("pki/ann.crl")] } };
+  const next = { ...old, caCertificate: read("other/chain.pem") };
+  const asOther = ({ caCertificate }: typeof old) => ({ caCertificate, tlsCaCertificate: read("eku.pem") });
+  let root = channelRoot({ ...genesis, organizations: [old] }, "application");
+  const valid = [old, { ...old, otherCas: asOther(next) }, { ...next, otherCas: asOther(old) }, next].map(
+    (phase) => {
+      root = withCrls(root, [phase], [summarize(old.caCertificate).key]) ?? root;
+      return Object.entries(issued).flatMap(([name, one]) =>
+        validateIdentity({ ...one, mspId: "Org1MSP" }, mspsOf(root).get("Org1MSP")).problem ? [] : name,
+      );
+    },
+  );
+  expect(valid.map(String)).toEqual([
+    "client",
+    "client,admin,newAdmin",
+    "client,admin,newAdmin",
+    "client,newAdmin",
+  ]);
 });

@@ -120,7 +120,7 @@ export function commitChaincode(
   const before = lastRun(previous, "fabric:ChaincodeDefinition", `${id}-commit`)?.spec.chaincode;
   if (before && !shared && init && !before.init)
     void pulumi.log.warn(
-      `fabric.channels.${channel}.chaincodes.${name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${name} ${init.function}`,
+      `fabric.channels.${channel}.chaincodes.${name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${name} ${init.function} --org ORGANISATION`,
     );
   const committed = asAdmin(
     `${id}-commit`,

@@ -255,6 +255,7 @@ export function ordererAdmins(organizations: readonly Organization[]) {
 export function administrators(plan: PlanWithFabric, owner: Organization, signers: readonly Organization[]) {
   const { trustedBlocks } = plan.networks.fabric;
   return {
+    stack: plan.stack,
     sender: adminOf(owner.pki),
     admins: signers.map(({ pki }) => adminOf(pki)),
     ...(trustedBlocks && { trustedBlocks }),

@@ -24,7 +24,7 @@ export interface Demo {
 
 const verified = {
   title: "verify --write: commit a transaction and compare the peers",
-  args: ["verify", "--write"],
+  args: ["verify", "--write", "--org", "Org1"],
 } as const satisfies Demo["proof"];
 
 /** The demos, by their names in `npm run demo`. */

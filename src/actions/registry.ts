@@ -20,6 +20,7 @@ export const actions = {
   "server:HostsFile": async () => (await import("./server/hosts.js")).writeHosts,
   "prepare-server": async () => (await import("./server/prepare.js")).prepareServer,
   "release-server": async () => (await import("./server/prepare.js")).releaseServer,
+  "record-override": async () => (await import("./records/audit.js")).recordOverride,
   "check-revision": async () => (await import("./revision.js")).checkRevision,
   "index:Revision": async () => (await import("./revision.js")).nextRevision,
   "index:PublishedRevision": async () => (await import("./revision.js")).publishRevision,

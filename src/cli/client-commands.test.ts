@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { ConnectionPool } from "../runtime/connection-pool.js";
 import { connectionProfile } from "../topology/fabric/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { verifyAll } from "./commands/verify.js";
@@ -65,8 +66,10 @@ const stacks = {
   both: { fabric, fisco: chain("3.7.3") },
 };
 
+const onServer = vi.spyOn(ConnectionPool.prototype, "runAsRoot");
 let folder = "";
 beforeEach(() => {
+  onServer.mockReset().mockResolvedValue("");
   folder = mkdtempSync(join(tmpdir(), "clients-"));
   pulumi.calls.length = 0;
 });
@@ -95,7 +98,7 @@ async function run(stack: keyof typeof stacks, line: string): Promise<string> {
 }
 
 test.each([
-  { stack: "fabric", line: "sdk Org1", keys: ["msp/keystore/key.pem"], audit: { user: "Shop" } },
+  { stack: "fabric", line: "sdk Org1 --user Shop", keys: ["msp/keystore/key.pem"], audit: { user: "Shop" } },
   { stack: "old", line: "sdk bank", keys: ["conf/sdk.key"], audit: {} },
   {
     stack: "air",
@@ -104,7 +107,12 @@ test.each([
     audit: { admin: "0xab" },
   },
   { stack: "both", line: "sdk bank", keys: ["conf/sdk.key"], audit: {} },
-  { stack: "both", line: "sdk Org1", keys: ["msp/keystore/key.pem"], audit: { user: "Shop" } },
+  {
+    stack: "both",
+    line: "sdk Org1 --network fabric --user Shop",
+    keys: ["msp/keystore/key.pem"],
+    audit: { user: "Shop" },
+  },
   { stack: "both", line: "sdk Org1 --network fisco", keys: ["conf/sdk.key"], audit: {} },
 ] as const)(
   "$line on the stack $stack writes keys only to $keys, with mode 0600 and ignored by Git, and is audited",
@@ -142,18 +150,31 @@ test.each([
   { stack: "fabric", line: "verify --write --channel other", message: "needs a chaincode with a `check`" },
   { stack: "fabric", line: "chaincode query myc f", message: "no chaincode myc; choose from: mycc, twice" },
   { stack: "fabric", line: "chaincode query twice f", message: "with --channel: mychannel, other" },
-  { stack: "fabric", line: "chaincode query mycc f --user App", message: "choose from: Admin, Shop" },
+  {
+    stack: "fabric",
+    line: "chaincode query mycc f --org Org1 --user App",
+    message: "choose from: Admin, Shop",
+  },
   {
     stack: "fabric",
     line: "chaincode query mycc f --org Org1 --peer b",
     message: "no peer b; choose from: a",
   },
-  { stack: "fabric", line: "chaincode invoke mycc f --endorsers Org2", message: "choose from: Org1, Org5" },
+  {
+    stack: "fabric",
+    line: "chaincode invoke mycc f --org Org5 --endorsers Org2",
+    message: "choose from: Org1, Org5",
+  },
   {
     stack: "fabric",
     line: 'chaincode invoke mycc f --transient {"a":1}',
     message: "--transient: the file cannot be read",
   },
+  { stack: "both", line: "sdk Org1", message: "select one with --network: fabric, fisco" },
+  { stack: "fabric", line: "sdk Org1", message: "select one with --user: App, Shop" },
+  { stack: "fabric", line: "chaincode invoke mycc f", message: "select one with --org: Org1, Org5" },
+  { stack: "fabric", line: "chaincode query mycc f --peer a", message: "select one with --user: App, Shop" },
+  { stack: "fabric", line: "verify --write", message: "select one with --org: Org1, Org5" },
   { stack: "air", line: "block --org Org1", message: "--org applies only to Fabric" },
   { stack: "both", line: "block", message: "select a network with --network: fabric, fisco" },
   { stack: "old", line: "sdk bank --admin", message: "2.9.1 chain has no admin account" },
@@ -164,7 +185,7 @@ test.each([
 });
 
 test.each([
-  { stack: "fabric", line: "sdk Org1", warns: false },
+  { stack: "fabric", line: "sdk Org1 --user Shop", warns: false },
   { stack: "fabric", line: "sdk Org1 --user Admin", warns: true },
   { stack: "air", line: "sdk bank", warns: false },
   { stack: "air", line: "sdk bank --admin", warns: true },
@@ -173,14 +194,27 @@ test.each([
 });
 
 test.each([
-  { line: "mycc f", caller: "on mychannel, as Shop of Org1" },
-  { line: "mycc f --user Admin", caller: "on mychannel, as Admin of Org1" },
+  { line: "mycc f --org Org1 --user Shop", caller: "on mychannel, as Shop of Org1" },
+  { line: "mycc f --org Org1 --user Admin", caller: "on mychannel, as Admin of Org1" },
   { line: "mycc f --org Org5", caller: "on mychannel, as Admin of Org5" },
   { line: "mycc f --peer b", caller: "on mychannel, as Admin of Org5" },
-  { line: "twice f --org Org1", caller: "on mychannel, as Shop of Org1" },
+  { line: "twice f --org Org1 --user Shop", caller: "on mychannel, as Shop of Org1" },
   { line: "unmanaged f --channel other", caller: "on other, as Admin of Org5" },
 ])("chaincode invoke $line acts $caller", async ({ line, caller }) => {
   expect(await run("fabric", `chaincode invoke ${line} --dry-run`)).toContain(caller);
+});
+
+test.each([
+  { stack: "fabric", line: "sdk Org1 --user Shop", recorded: '"user":"Shop"' },
+  { stack: "air", line: "sdk bank --admin", recorded: '"admin":"0xab"' },
+] as const)("$line exports nothing until one server has recorded it", async ({ stack, line, recorded }) => {
+  onServer.mockRejectedValue(new Error("unreachable"));
+  await expect(run(stack, line)).rejects.toThrow("the key was not exported");
+  expect(readdirSync(folder)).not.toContain("out");
+  onServer.mockResolvedValueOnce("");
+  expect(await run(stack, line)).toContain("Exported");
+  expect(onServer.mock.lastCall?.[2]).toContain(recorded);
+  expect(onServer.mock.lastCall?.[2]).not.toContain("SECRET");
 });
 
 test("the bundle of a user with a CSR has no key, and Git ignores the key that the user adds", async () => {
@@ -195,7 +229,7 @@ test("verify on a chain reads no Pulumi secret", async () => {
 });
 
 test("verify --write submits a transaction to each network of a stack", async () => {
-  expect(JSON.parse(await run("both", "verify --write --dry-run --json"))).toMatchObject({
+  expect(JSON.parse(await run("both", "verify --write --org Org5 --dry-run --json"))).toMatchObject({
     channels: [{ channel: "mychannel", chaincode: "mycc", function: "query" }],
     chain: { group: "group0" },
   });

@@ -1,10 +1,10 @@
 /** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block`, `tx`, `certs` and `org`. See `networks.ts`. */
 
 import type { Command, Option } from "commander";
+import type { EventArguments } from "../actions/records/record-store.js";
 import type { CaRotation } from "../config/ca-rotation.js";
 import type { NetworkKey } from "../config/networks.js";
 import { UsageError } from "../operations/errors.js";
-import type { EventArguments } from "../operations/event-file.js";
 import type { Outcome } from "../operations/outcome.js";
 import { readSettings } from "../operations/stack/project.js";
 import { loadPlan, type StackRef } from "../operations/stack/stack-ref.js";

@@ -79,7 +79,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   restart: () => ["--dry-run", "kafka1"],
   restore: () => ["--dry-run", hostile],
   sdk: (folder) => ["Org1", "--out", join(folder, "sdk")],
-  shell: () => ["Org1", "--", "true"],
+  shell: () => ["Org1", "--user=Admin", "--", "true"],
   start: () => ["--dry-run", "kafka1"],
   stats: () => [],
   status: () => ["kafka1"],

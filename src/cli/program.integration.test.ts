@@ -54,9 +54,9 @@ test("a command with --json prints stack file errors as validate does", () => {
     });
 }, 120_000);
 
-test("events does not validate the stack file", () => {
+test("events --local does not validate the stack file", () => {
   const bad = join(project, "test/snapshots/stacks/bad.yaml");
-  expect(run("events", "--file", bad, "--stack", "bad", "--json")).toEqual({
+  expect(run("events", "--local", "--file", bad, "--stack", "bad", "--json")).toEqual({
     status: 0,
     stdout: "",
     stderr: "",

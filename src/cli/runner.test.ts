@@ -433,7 +433,10 @@ const mutating: Record<string, Example> = {
   },
   verify: { args: "--write", shows: "submit query of mycc on mychannel" },
   "chaincode invoke": { args: "mycc pay 1", shows: "submit pay to mycc on mychannel, as Shop of Org1" },
-  shell: { args: "Org1", shows: "as Admin of Org1, with peer0.org1.example.com and orderer0.example.com" },
+  shell: {
+    args: "Org1 --user Admin",
+    shows: "as Admin of Org1, with peer0.org1.example.com and orderer0.example.com",
+  },
   sdk: { args: "Org1 --out $FOLDER/shop", shows: "export Shop of Org1", given: exportCredentials },
   "org export": { args: "Org1 --out $FOLDER/Org1.json", shows: "write the bundle of Org1", given },
   "org import": {

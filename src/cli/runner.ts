@@ -1,5 +1,7 @@
 import { accessSync, constants, statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { asCommand, shareEvent, warnUnrecorded } from "../actions/records/audit.js";
+import { recordLocationOf } from "../actions/records/record-store.js";
 import type { Risk } from "../actions/risks.js";
 import { risks } from "../actions/risks.js";
 import { type CommandContext, withSilences } from "../operations/command-context.js";
@@ -7,8 +9,9 @@ import { UsageError } from "../operations/errors.js";
 import { commandHooks, readQuorumClients } from "../operations/networks.js";
 import type { Change, Outcome } from "../operations/outcome.js";
 import { recordEvent } from "../operations/record-event.js";
-import { loadPlan, resolveStack, type StackRef } from "../operations/stack/stack-ref.js";
+import { loadDeployedPlan, loadPlan, resolveStack, type StackRef } from "../operations/stack/stack-ref.js";
 import { operationsOf } from "../operations/target.js";
+import { quotedText } from "../operations/text/lines.js";
 import { paintFor, table } from "../operations/text/table.js";
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import { createRuntime } from "../runtime/create-runtime.js";
@@ -150,16 +153,37 @@ async function applyChange(
 ): Promise<Outcome> {
   let outcome: Outcome = {};
   const apply = async () => {
-    outcome = await change.apply().catch((error: unknown) => {
+    outcome = await asCommand(auditName, () => change.apply()).catch((error: unknown) => {
       if (!change.onError) throw error;
       return { ...change.onError(messageOf(error)), status: 1 };
     });
     if (outcome.status) await context?.silences?.end([]);
     return outcome.status ?? 0;
   };
-  await (stackRef && change.audit
-    ? recordEvent(stackRef, { command: auditName, arguments: change.audit }, apply)
-    : apply());
+  const { audit, shared } = change;
+  if (!stackRef || !audit) return apply().then(() => outcome);
+  const entry = { command: auditName, arguments: audit };
+  const kind = shared ?? (audit.accepted ? "override" : undefined);
+  await recordEvent(stackRef, entry, async (time) => {
+    if (!kind) return apply();
+    const share = async () =>
+      shareEvent(recordLocationOf(context?.plan ?? (await loadDeployedPlan(stackRef))), {
+        kind,
+        time,
+        ...entry,
+      });
+    try {
+      await share();
+    } catch (error) {
+      if (kind === "export")
+        throw new UsageError(
+          `the key was not exported, because the shared audit log cannot be written:\n${quotedText(messageOf(error))}\nNext: make one server or the cluster reachable and writable, and run the command again. To find the cause, run: npx consortium check --stack ${stackRef.stack}`,
+        );
+      // A restore to new servers creates the log's directory.
+      return apply().finally(() => share().catch((again: unknown) => warnUnrecorded(kind, again)));
+    }
+    return apply();
+  });
   return outcome;
 }
 

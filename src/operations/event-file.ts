@@ -1,11 +1,9 @@
 import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import type { EventArguments } from "../actions/records/record-store.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { UsageError } from "./errors.js";
 import type { StackRef } from "./stack/stack-ref.js";
-
-/** The recorded arguments of a command. Must not contain secrets: they are stored, and `events` prints them. */
-export type EventArguments = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
 /** One entry of the audit log. */
 export interface OperationEvent {

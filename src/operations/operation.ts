@@ -1,8 +1,8 @@
+import type { EventArguments } from "../actions/records/record-store.js";
 import type { Risk } from "../actions/risks.js";
 import type { StateExport } from "../state/export.js";
 import type { Journal, JournalEntry, UpdateMode } from "../state/journal.js";
 import type { CommandContext, LeaseScope } from "./command-context.js";
-import type { EventArguments } from "./event-file.js";
 import type { Change, Outcome } from "./outcome.js";
 import type { StackRef } from "./stack/stack-ref.js";
 

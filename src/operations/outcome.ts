@@ -1,4 +1,4 @@
-import type { EventArguments } from "./event-file.js";
+import type { EventArguments } from "../actions/records/record-store.js";
 
 /** The result of a command. */
 export interface Outcome {
@@ -29,6 +29,11 @@ export interface Change {
   readonly confirm?: ConfirmationPrompt | false;
   /** The arguments to record in the audit log, without secrets. `false` disables the entry. */
   readonly audit: EventArguments | false;
+  /**
+   * Set if `apply` writes a private key or a signature to a file. All operators then see the entry, as they do if it has
+   * `accepted`. An export is refused unless a server or the namespace has stored it.
+   */
+  readonly shared?: "export" | "signature";
   /** Overrides the declared `auditName`. */
   readonly auditName?: string;
   apply(): Promise<Outcome>;

@@ -111,8 +111,8 @@ test("events are formatted as a table", () => {
     seconds: 0.4,
   };
   expect(
-    eventsText([event]),
-  ).toBe(`TIME                  USER      COMMAND  ARGUMENTS                  DURATION  RESULT
-2025-06-01T10:00:00Z  ann@desk  exec     service=kafka1 program=df  0.4 s     exit status 1
+    eventsText([{ ...event, kind: "command", servers: [] }]),
+  ).toBe(`TIME                  USER      KIND     COMMAND  RECORDED ON  RESULT         ARGUMENTS
+2025-06-01T10:00:00Z  ann@desk  command  exec     -            exit status 1  service=kafka1 program=df
 `);
 });

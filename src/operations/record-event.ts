@@ -1,6 +1,7 @@
 import { appendFileSync } from "node:fs";
+import type { EventArguments } from "../actions/records/record-store.js";
 import { caller } from "../runtime/caller.js";
-import { type EventArguments, type OperationEvent, openEventFile } from "./event-file.js";
+import { type OperationEvent, openEventFile } from "./event-file.js";
 import type { StackRef } from "./stack/stack-ref.js";
 import { firstLine } from "./text/lines.js";
 
@@ -13,20 +14,21 @@ export interface AuditEntry {
 
 /**
  * Runs `work` and appends one line to the stack's audit log, even if it fails or is interrupted.
- * @param work returns the exit status
+ * @param work receives the entry's time, and returns the exit status
  * @returns the result of `work`
  * @throws UsageError before `work` starts, if the log cannot be written. Errors from `work` are rethrown.
  */
 export async function recordEvent<Status extends number>(
   stackRef: Pick<StackRef, "file" | "label">,
   act: AuditEntry,
-  work: () => Promise<Status>,
+  work: (time: string) => Promise<Status>,
 ): Promise<Status> {
   const file = await openEventFile(stackRef);
   const begun = Date.now();
+  const time = new Date(begun).toISOString();
   const write = (result: string) => {
     const event: OperationEvent = {
-      time: new Date(begun).toISOString(),
+      time,
       ...caller(),
       stack: stackRef.label,
       command: act.command,
@@ -40,7 +42,7 @@ export async function recordEvent<Status extends number>(
   };
   const forget = onInterrupt((signal) => write(`interrupted by ${signal}`));
   try {
-    const status = await work();
+    const status = await work(time);
     write(status === 0 ? "done" : `exit status ${status}`);
     return status;
   } catch (error) {

@@ -4,8 +4,10 @@
  * Inputs: `spec`, as an object or as JSON, and `secrets`, as secret JSON.
  * Outputs: `result`; `applied`, the spec as JSON, because a program can read only outputs; and after a refresh, `observed`.
  */
+
 import { setMaxListeners } from "node:events";
 import { isDeepStrictEqual } from "node:util";
+import { asCommand } from "../actions/records/audit.js";
 import { loadAction } from "../actions/registry.js";
 import { scaled } from "../runtime/limits.js";
 import { sanitize, sanitizeLines } from "../runtime/sanitize.js";
@@ -69,7 +71,7 @@ export class Resources {
   async apply(urn: string, inputs: Properties, previous: Properties = {}): Promise<Properties> {
     const [action, applied] = [await actionOf(urn), specJson(inputs)];
     const result = await this.#inScope(urn, this.#cancelled.signal, () =>
-      action.run(JSON.parse(applied), secretsIn(inputs), previous.result),
+      asCommand("pulumi up", () => action.run(JSON.parse(applied), secretsIn(inputs), previous.result)),
     );
     return { applied, result: JSON.parse(JSON.stringify(result ?? {})) };
   }

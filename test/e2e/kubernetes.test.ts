@@ -185,7 +185,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   test("one up creates a working network at the restricted Pod Security level, with orderers on three nodes", async () => {
     await configure();
     await stack.up();
-    await stack.consortium("verify", "--write");
+    await stack.consortium("verify", "--write", "--org", "Org1");
     expect((await stack.consortium<StatusReport>("status")).findings).toEqual([]);
     await k("wait --for=condition=Ready pods --all --timeout=60s");
     const nodes = await k(

@@ -165,3 +165,11 @@ test("the next backup first starts a node that an earlier one left stopped", asy
     "delete record backup-stopped on p2",
   ]);
 });
+
+test("a backup with an override succeeds even if no server can record that", async () => {
+  const stack = new FakeStack();
+  stack.events = undefined;
+  expect(await stack.expectSuccess("backup create --accept outage")).toContain(
+    "this override is not in the shared audit log: disk full",
+  );
+});

@@ -112,6 +112,7 @@ test("a proposal is submitted only after it has all its signatures", async () =>
   propose(harmless, [partner.admin]);
   await stack.expectRefusal(`proposal submit ${file}`, "it lacks signatures");
   await stack.expectSuccess(`proposal sign ${file} ${reviewed()}`);
+  expect(stack.events).toMatchObject([{ kind: "signature", command: "proposal sign" }]);
   await stack.expectSuccess(`proposal submit ${file}`);
   expect(stack.effects.all).toEqual(["update trade"]);
   expect(groupAt(channels.root("trade"), "Application").getPoliciesMap().has("Auditors")).toBe(true);

@@ -1,13 +1,16 @@
 import { createPublicKey } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { parse } from "yaml";
+import { parse, parseDocument } from "yaml";
 import { Participation } from "../../src/actions/fabric/channel/participation.js";
 import { publishCrls } from "../../src/actions/fabric/channel/publish-crls.js";
 import { rotateConsenter } from "../../src/actions/fabric/channel/rotate-consenter.js";
 import { ordererProbe } from "../../src/actions/fabric/probes/ledger.js";
 import type { ChannelOrderer } from "../../src/actions/fabric/specs.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
+import { asCommand } from "../../src/actions/records/audit.js";
+import { commonName } from "../../src/topology/fabric/blocks/policy/identity.js";
 import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import {
   administrators,
@@ -23,14 +26,23 @@ import { stacks } from "./support/stacks.js";
 describe("in the channels", () => {
   /** The stack file does not have the last one. */
   const names = ["trade", "audit", "unlisted"];
-  const orderers = consenters
-    .slice(0, 3)
-    .map(
-      ({ host, port }) =>
-        ({ name: host, host, port, organization: "Orderer", admin: { host, port: 9443 } }) as ChannelOrderer,
-    );
+  const orderers = consenters.slice(0, 3).map(
+    ({ host, port }) =>
+      ({
+        name: host,
+        host,
+        port,
+        server: { name: host },
+        organization: "Orderer",
+        admin: { host, port: 9443 },
+      }) as ChannelOrderer,
+  );
   const spec = { orderers, deadlineSeconds: 5, genesisHashes: { trade: "00", audit: "00" } };
-  const secrets = { ...administrators, clients: { Orderer: { ca: "", certificate: "", key: "" } } };
+  const secrets = {
+    ...administrators,
+    stack: "dev",
+    clients: { Orderer: { ca: "", certificate: "", key: "" } },
+  };
   const newCertificate = certificate("orderer1.example.com", ordererOrg.ca).pem;
   const newCa = certificate("ca-2").pem;
   let stack: FakeStack;
@@ -65,6 +77,23 @@ describe("in the channels", () => {
       height: 1,
       consensusRelation: channelsWith(inUse).includes(name) ? "consenter" : "follower",
     }));
+  });
+
+  test("the signers of each channel update are recorded", async () => {
+    await asCommand("pulumi up", trustNewCa);
+    expect(stack.events).toMatchObject(
+      names.map((channel) => ({
+        kind: "signature",
+        command: "pulumi up",
+        arguments: { channel, signers: [commonName(org1.admin.certificate)] },
+      })),
+    );
+  });
+
+  test("a channel is updated even if no server can record that", async () => {
+    stack.events = undefined;
+    await asCommand("pulumi up", trustNewCa);
+    expect(channelsWith(newCa)).toEqual(names);
   });
 
   test("a consenter's certificate is replaced everywhere, and those of the others stay", async () => {
@@ -105,12 +134,56 @@ describe("in the stack file", () => {
     parse(readFileSync(file, "utf8")).config[`consortium:${key}`];
   const date = "2026-01-01T00:00:00Z";
 
-  test("the next phase of a CA rotation is recorded only after every channel has the current one", async () => {
+  function deployedStack() {
     const stack = new FakeStack();
     const publicKeyPem = createPublicKey(org1.admin.privateKey).export({ type: "spki", format: "pem" });
     stack.store("Admin@org1.example.com-key", "consortium:pki:Authority$tls:index:PrivateKey", {
       publicKeyPem,
     });
+    return stack;
+  }
+
+  /** Simulates an update, and returns Org1's entry. */
+  function applyPhase(stack: FakeStack) {
+    const { caRotations } = settingsIn(stack, "fabric");
+    stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { caRotations } });
+    stack.storeStep("fabric:Revocations", { serials: [], caRotations });
+    return caRotations.Org1;
+  }
+
+  test.each(["before", "during"])(
+    "a client CA that is added %s a rotation needs an acceptance, which ends with it",
+    async (when) => {
+      const stack = deployedStack();
+      const rotate = "certs rotate-ca Org1";
+      const remedy = `${rotate} --accept client-ca-roles`;
+      if (when === "during") {
+        await stack.expectSuccess(rotate);
+        applyPhase(stack);
+      }
+      const certificateFile = resolve("src/topology/fabric/blocks/testing/certificates/Org5MSP-ca.pem");
+      const file = parseDocument(readFileSync(stack.file, "utf8"));
+      file.setIn(
+        ["config", "consortium:fabric", "organizations", "Org1", "clientCas"],
+        [{ certificateFile }],
+      );
+      writeFileSync(stack.file, String(file));
+      await stack.expectRefusal(rotate, remedy);
+      await stack.expectSuccess(remedy);
+      expect(applyPhase(stack)).toMatchObject({ phase: "trust", unrestrictedClientCas: true });
+      await stack.expectSuccess(rotate);
+      expect(applyPhase(stack)).toMatchObject({ phase: "reissue", unrestrictedClientCas: true });
+      await stack.expectSuccess(rotate);
+      expect(applyPhase(stack)).toEqual({ phase: "complete", generation: 2, date: expect.any(String) });
+      await stack.expectRefusal(rotate, remedy);
+      expect(stack.events).toMatchObject([
+        { kind: "override", arguments: { accepted: ["client-ca-roles"] } },
+      ]);
+    },
+  );
+
+  test("the next phase of a CA rotation is recorded only after every channel has the current one", async () => {
+    const stack = deployedStack();
     for (const phase of ["trust", "reissue", "complete"]) {
       await stack.expectSuccess("certs rotate-ca Org1");
       const { caRotations } = settingsIn(stack, "fabric");

@@ -5,7 +5,7 @@ import type { OperatedOrganization, Operations } from "./specs.js";
 export interface Session {
   readonly operations: Operations;
   readonly deadlineSeconds: number;
-  /** A key of the organisation's `identities`. Default: its first user other than Admin, or else Admin. */
+  /** A key of the organisation's `identities`. Default, only for reads: its first user other than Admin, or else Admin. */
   readonly user?: string | undefined;
 }
 

@@ -22,7 +22,10 @@ import {
   writtenBy,
 } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
+import { commonName } from "../../topology/fabric/blocks/policy/identity.js";
 import type { Action } from "../action.js";
+import { recordSignature } from "../records/audit.js";
+import type { EventArguments } from "../records/record-store.js";
 import { ChannelReader, type ChannelTrust } from "./channel/channel-reader.js";
 import { sendToAnyOrderer } from "./channel/through-orderers.js";
 import { classify, type Failure } from "./failures.js";
@@ -141,6 +144,7 @@ export class OrganizationClient {
     }
     const transaction = await this.#transaction(proposal, responses);
     if ("failure" in transaction) return transaction;
+    await this.#recordCall(call, proposal.transactionId);
     const sent = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>
       orderer.broadcast(transaction),
     );
@@ -204,6 +208,7 @@ export class OrganizationClient {
       failure: "unknown-outcome",
       reason: `the transaction may still be committed (${shortReason(error)}). Before you repeat it, run: npx consortium tx ${transactionId}`,
     });
+    await this.#recordCall(call, transactionId);
     const refused = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>
       orderer.broadcast(transaction),
     ).catch(unknown);
@@ -218,7 +223,19 @@ export class OrganizationClient {
   async change(channel: string, update: common.ConfigUpdate): Promise<RequestFailure | undefined> {
     const signature = await signAs(this.#identity, configSignature(update, this.#identity, randomBytes(24)));
     const envelope = updateEnvelope(update, [signature]);
+    await this.#record({ channel, change: "configuration update" });
     return this.#send(channel, `change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
+  }
+
+  /** Records a transaction without its arguments, which may be confidential. */
+  #recordCall({ channel, chaincode, function: name }: ChaincodeCall, transactionId: string): Promise<void> {
+    return this.#record({ channel, chaincode, function: name, transactionId });
+  }
+
+  #record(details: EventArguments): Promise<void> {
+    const { stack, server } = this.adminContext;
+    const signers = [commonName(this.#identity.certificate)];
+    return recordSignature({ stack, members: [{ server }] }, { signers, ...details });
   }
 
   /** Reads a channel's verified genesis block and configuration from the orderers. */

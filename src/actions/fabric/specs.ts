@@ -165,6 +165,8 @@ export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "
 
 /** The secrets of `fabric:ChannelConfig`. */
 export interface ConfigureChannelSecrets {
+  /** The stack whose audit log records the signatures. */
+  readonly stack: string;
   /** The genesis block (base64), if orderers join with it. It is public, but too large for a diff. */
   readonly firstBlock?: string;
   /** Administrator of an ordering organisation, used to read blocks and submit updates. */

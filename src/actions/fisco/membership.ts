@@ -18,6 +18,7 @@ import { isBroken } from "../../topology/quorum/health.js";
 import type { Action } from "../action.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
+import { recordSignature } from "../records/audit.js";
 import { createUpLease, requireLease, withLease } from "../records/lease.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
@@ -176,7 +177,7 @@ export async function applyMembership(
     const text = changeText(next.change);
     // Never repeat a change: a node that misreports the membership could otherwise obtain any number of signatures.
     if (applied.includes(text)) throw new Error(`"${text}" was committed, but the nodes do not report it`);
-    height = await applyChange(spec.chain, secrets, runtime, sender, {
+    height = await applyChange(spec, secrets, runtime, sender, {
       text,
       subject: `node ID ${next.change.id}`,
       call: membershipCall(spec.chain, next.change),
@@ -191,7 +192,7 @@ export async function applyMembership(
  * @throws Error unless the change was executed
  */
 export async function applyChange(
-  chain: ChainIdentity,
+  { chain, quorum }: Pick<MembershipSpec, "chain" | "quorum">,
   { admin }: MembershipSecrets,
   runtime: Runtime,
   sender: GateMember,
@@ -200,6 +201,7 @@ export async function applyChange(
   requireLease();
   const key = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"));
   const change = `"${text}"${subject ? ` (${subject})` : ""}`;
+  if (key) await recordSignature(quorum, { signers: ["admin"], change: text });
   const receipt = await submit(rpcOf(await runtime.to(sender), sender), chain, call, key).catch(
     (error: unknown) => {
       throw new Error(

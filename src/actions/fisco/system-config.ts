@@ -60,7 +60,7 @@ export const fiscoSystemConfig: Action<SystemConfigSpec, MembershipSecrets> = {
             await requireSupport(spec, sender, to, connections);
           }
           const call = systemConfigCall(spec.chain, key, to);
-          await applyChange(spec.chain, secrets, runtime, sender, { text: settingText(change), call });
+          await applyChange(spec, secrets, runtime, sender, { text: settingText(change), call });
           await pollUntil(new Deadline(agreementSeconds), `${key} to be ${to}`, async () => {
             const left = (await readChanges(spec, runtime)).changes.find((one) => one.key === key);
             return left ? { observed: left.from } : { done: true };

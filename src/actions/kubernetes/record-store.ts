@@ -30,8 +30,15 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
       const names = quorums.map(({ name }) => name);
       return changeRecords(cluster, (records) => planRelease(records, names, holder));
     },
+    appendEvent(event) {
+      // Each kind has its own key, so that frequent signatures do not displace key exports.
+      const key = `events.${event.kind}`;
+      return changeRecords(cluster, (records) => ({ [key]: withEvent(records[key], event) }));
+    },
     async readEvents() {
-      const lines = (await readRecords(cluster))?.events?.split("\n") ?? [];
+      const lines = Object.entries((await readRecords(cluster)) ?? {}).flatMap(([key, log = ""]) =>
+        /^events\b/.test(key) ? log.split("\n") : [],
+      );
       return { lines: lines.map((line) => ({ server: cluster.namespace, line })), errors: [] };
     },
     readQuorumState: async (quorum) => ({
@@ -76,8 +83,15 @@ interface Held {
   readonly holder: Holder;
 }
 
-/** Number of events retained: about 150 KB of a ConfigMap's 1 MiB limit. */
-const maxEvents = 1000;
+/** The limits of each of the four logs. A ConfigMap holds 1 MiB. */
+const [maxEvents, maxLogBytes] = [1000, 150_000];
+
+/** Appends an event to a log, and drops the oldest ones beyond the limits. */
+function withEvent(log: string | undefined, event: object): string {
+  const lines = [...(log?.split("\n") ?? []), JSON.stringify(event)].slice(-maxEvents);
+  while (lines.length > 1 && Buffer.byteLength(lines.join("\n")) > maxLogBytes) lines.shift();
+  return lines.join("\n");
+}
 
 const keyOf = (quorum: string) => `lease.${quorum}`;
 
@@ -112,16 +126,14 @@ export function planAcquire(
     };
   }
   const { id, process, ...event } = holder;
-  const events = [
-    ...(records.events?.split("\n") ?? []),
-    JSON.stringify({ ...event, quorums: fresh.join(" ") }),
-  ];
   const lease = JSON.stringify({ until, holder } satisfies Held);
   return {
     taken: { left: others.map((one) => one.holder) },
     set: {
       ...Object.fromEntries(quorums.map((quorum) => [keyOf(quorum), lease])),
-      ...(fresh.length > 0 ? { events: events.slice(-maxEvents).join("\n") } : {}),
+      ...(fresh.length > 0
+        ? { events: withEvent(records.events, { ...event, quorums: fresh.join(" ") }) }
+        : {}),
     },
   };
 }

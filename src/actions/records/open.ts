@@ -13,11 +13,18 @@ export function openRecordStore(
   return cluster ? namespaceRecordStore(cluster) : serverRecordStore(stack, servers, connections);
 }
 
-/** Returns the record store for the servers or the namespace of these quorum members. */
-export function recordStoreOf(
-  { stack, members }: { readonly stack: string; readonly members: readonly Pick<GateMember, "server">[] },
-  connections: ConnectionPool,
-): RecordStore {
+interface Members {
+  readonly stack: string;
+  readonly members: readonly Pick<GateMember, "server">[];
+}
+
+/** Returns the servers or the namespace of these quorum members. */
+export function locationOfMembers({ stack, members }: Members): RecordLocation {
   const cluster = clusterOf(members);
-  return openRecordStore({ stack, cluster, servers: cluster ? [] : distinctServers(members) }, connections);
+  return { stack, cluster, servers: cluster ? [] : distinctServers(members) };
+}
+
+/** Returns the record store at {@link locationOfMembers}. */
+export function recordStoreOf(members: Members, connections: ConnectionPool): RecordStore {
+  return openRecordStore(locationOfMembers(members), connections);
 }

@@ -20,7 +20,9 @@ export interface RecordStore {
   acquireLease(lease: Lease, seconds: number): Promise<(AcquireResult & { readonly server: string })[]>;
   /** Releases a lease, unless another operator holds it. */
   releaseLease(lease: Lease): Promise<void>;
-  /** Reads the log of leases, one JSON object per line. @throws ClusterError */
+  /** Appends to the audit log on each server that responds in time. @throws Error if none does; ClusterError */
+  appendEvent(event: SharedEvent): Promise<void>;
+  /** Reads the log of leases and shared events, one JSON object per line. @throws ClusterError */
   readEvents(): Promise<ServerOutput>;
   /** @throws Error when the records belong to another network, or a server rejects the login */
   readQuorumState(quorum: GateQuorum): Promise<StoredStateByServer>;
@@ -30,6 +32,15 @@ export interface RecordStore {
   signal(values: Readonly<Record<string, number>>): Promise<unknown>;
   /** Returns the replicas of a network-wide record: one for each server, in order, or one for the namespace. */
   replicas<Value>(record: RecordType): RecordReplica<Value>[];
+}
+
+/** The recorded arguments of a command. Must not contain secrets: they are stored, and `events` prints them. */
+export type EventArguments = Readonly<Record<string, string | number | boolean | readonly string[]>>;
+
+/** An entry of the audit log that all operators share. It is written before the act, so it has no result. */
+export interface SharedEvent extends Pick<Holder, "time" | "user" | "host" | "command"> {
+  readonly kind: "export" | "signature" | "override";
+  readonly arguments: EventArguments;
 }
 
 /** A network-wide JSON record. */

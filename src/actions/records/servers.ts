@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ConnectionPool, distinctServers, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
-import { limits } from "../../runtime/limits.js";
+import { limits, scaled } from "../../runtime/limits.js";
 import { logProgress } from "../../runtime/scope.js";
 import { asRoot } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -19,6 +19,9 @@ import {
   type StoredStateByServer,
 } from "./record-store.js";
 import { parseRecord, readRecordScript, writeRecordScript } from "./server-record.js";
+
+/** How long an event that one server has stored waits for the others. A server that is down costs this much. */
+const otherReplicasMs = 2000;
 
 /** Returns a file-based record store. A quorum's lease and bootstrap marker are stored on its members' servers. */
 export function serverRecordStore(
@@ -52,6 +55,17 @@ export function serverRecordStore(
       ];
       const written = servers.map((one) => connections.runAsRoot(one, "writing a signal", script.join("\n")));
       return Promise.allSettled(written).then(() => Promise.all(written));
+    },
+    async appendEvent(event) {
+      // The leading newline ends a line that a full disk has cut short.
+      const script = `umask 077\nprintf '\\n%s\\n' ${quote(JSON.stringify(event))} >>${quote(storedPaths(stack).events)}\n`;
+      const written = servers.map((one) =>
+        connections.runAsRoot(one, "writing the audit log", script, scaled(10)),
+      );
+      await Promise.any(written).catch(({ errors }: AggregateError) => {
+        throw new Error(errors.map(messageOf).join("\n"));
+      });
+      await Promise.race([Promise.allSettled(written), sleep(otherReplicasMs, undefined, { ref: false })]);
     },
     readEvents() {
       const file = quote(storedPaths(stack).events);

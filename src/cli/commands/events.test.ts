@@ -10,19 +10,47 @@ describe("server events", () => {
   test("the entries that one command wrote on several servers merge into one event, sorted by time", () => {
     const noon = "2026-12-19T12:00:00.000Z";
     const morning = "2026-12-19T08:00:00.000Z";
-    const about = { user: "anna", host: "desk" };
+    const about = { kind: "lease", user: "anna", host: "desk" };
     expect(
-      mergedEvents([
-        at("k1", noon, "kafka"),
-        at("z1", noon, "kafka zookeeper"),
-        at("k1", morning, "kafka", "pulumi up"),
-        { server: "z1", line: "half a li" },
-        { server: "z1", line: "null" },
-        { server: "z1", line: '{"time":7}' },
-      ]),
+      mergedEvents(
+        [
+          at("k1", noon, "kafka"),
+          at("z1", noon, "kafka zookeeper"),
+          at("k1", morning, "kafka", "pulumi up"),
+          { server: "z1", line: "half a li" },
+          { server: "z1", line: "null" },
+          { server: "z1", line: '{"time":7}' },
+        ],
+        [],
+      ),
     ).toEqual([
-      { ...about, command: "pulumi up", time: morning, quorums: ["kafka"], servers: ["k1"] },
-      { ...about, command: "restart", time: noon, quorums: ["kafka", "zookeeper"], servers: ["k1", "z1"] },
+      { ...about, command: "pulumi up", time: morning, arguments: { quorums: ["kafka"] }, servers: ["k1"] },
+      {
+        ...about,
+        command: "restart",
+        time: noon,
+        arguments: { quorums: ["kafka", "zookeeper"] },
+        servers: ["k1", "z1"],
+      },
     ]);
   });
+});
+
+test("an export gets the local result, and a server that alters its copy hides nothing", () => {
+  const own = { time: "1", user: "anna", host: "desk", command: "sdk", arguments: { user: "Admin" } };
+  const on = (server: string, edit = {}) => ({
+    server,
+    line: JSON.stringify({ ...own, kind: "export", ...edit }),
+  });
+  const local = [own, { ...own, time: "2", command: "exec" }].map((one) => ({
+    ...one,
+    stack: "dev",
+    result: "done",
+    seconds: 1,
+  }));
+  expect(mergedEvents([on("s1", { arguments: { user: "Shop" } }), on("s2"), on("s3")], local)).toMatchObject([
+    { kind: "export", arguments: { user: "Shop" }, servers: ["s1"] },
+    { kind: "export", arguments: { user: "Admin" }, servers: ["s2", "s3"], result: "done" },
+    { kind: "command", command: "exec", servers: [] },
+  ]);
 });

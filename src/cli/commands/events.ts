@@ -1,32 +1,38 @@
 import { z } from "zod";
+import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { openRecordStore } from "../../actions/records/open.js";
-import { recordLocationOf } from "../../actions/records/record-store.js";
+import { recordLocationOf, type SharedEvent } from "../../actions/records/record-store.js";
 import { eventFile, type OperationEvent, readEvents } from "../../operations/event-file.js";
-import { loadDeployedPlan } from "../../operations/stack/stack-ref.js";
+import { loadDeployedPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { joinLines, listText } from "../../operations/text/lines.js";
 import { type Paint, plain, table } from "../../operations/text/table.js";
-import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { ConnectionPool, failFast, type ServerOutput } from "../../runtime/connection-pool.js";
 import { logProgress } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { byName } from "../../topology/names.js";
 import type { CliCommand } from "../command.js";
 import { sinceOption } from "../output/since.js";
 
 const details = (audited: readonly string[]) => `
-The audit log is the file .consortium/events.jsonl next to the stack file. Each entry records the time, user, host,
-stack, command, arguments and result. The following commands are audited:
+Shows the shared audit log on the servers or in the Kubernetes namespace, which covers all operators and pulumi up:
+
+  export     a private key was exported
+  signature  a transaction, a channel update or a file for another owner was signed
+  override   a check was overridden with --accept or CONSORTIUM_ACCEPT
+  lease      a command started to change quorums
+
+Entries of the kind command, and all results, come from .consortium/events.jsonl next to your stack file. The following
+commands are audited:
 ${audited.map((name) => `\n  ${name}`).join("")}
 
 Secrets are never recorded. For exec, the program name is recorded but its arguments are not. To see Pulumi's own
 operations, run pulumi stack history.
 
-With --servers, the command reads the audit log that is stored on the servers or in the Kubernetes namespace. Each
-entry shows the user, the command and the affected quorums. The log includes pulumi up and commands that were run from
-other workstations.
-
 Examples:
   npx consortium events --stack prod
   npx consortium events --stack prod --since 24h
   npx consortium events --stack prod --json | jq 'select(.command == "exec")'
-  npx consortium events --stack prod --servers
+  npx consortium events --stack prod --local
 
 Exit status:
   0  success
@@ -35,7 +41,7 @@ Exit status:
 /** Parsed command-line options. */
 interface EventsOptions {
   readonly since?: Date;
-  readonly servers?: true;
+  readonly local?: true;
 }
 
 export const events: CliCommand<EventsOptions> = {
@@ -45,104 +51,99 @@ export const events: CliCommand<EventsOptions> = {
   details,
   needs: "stack",
   configure: (command) =>
-    command
-      .addOption(sinceOption())
-      .option("--servers", "read the audit log on the servers, which covers all operators"),
+    command.addOption(sinceOption()).option("--local", "read only the log next to the stack file"),
   json: "print one JSON object per event",
   async run({ stackRef, options, paint }) {
-    const isRecent = ({ time }: { readonly time: string }) =>
-      options.since === undefined || new Date(time) >= options.since;
-    if (options.servers) {
-      const location = recordLocationOf(await loadDeployedPlan(stackRef));
-      const { lines, errors } = await ConnectionPool.during(
-        (connections) => openRecordStore(location, connections).readEvents(),
-        failFast,
-      );
-      const shown = mergedEvents(lines).filter(isRecent);
-      const text = options.json ? linesOf(shown) : serverEventsText(shown);
-      return errors.length > 0 ? { text, notice: `${errors.join("\n")}\n`, status: 2 } : { text };
-    }
     const { events: all, unreadable } = await readEvents(stackRef);
-    const shown = all.filter((event) => event.stack === stackRef.label && isRecent(event));
     if (unreadable > 0) logProgress(`${eventFile(stackRef)}: skipped ${unreadable} malformed lines`);
-    if (options.json) return { text: linesOf(shown) };
-    if (shown.length > 0) return { text: eventsText(shown, paint) };
-    return { notice: `no events for stack ${stackRef.label} in ${eventFile(stackRef)}\n` };
+    const { lines, errors } = options.local ? { lines: [], errors: [] } : await readShared(stackRef);
+    const shown = mergedEvents(
+      lines,
+      all.filter(({ stack }) => stack === stackRef.label),
+    ).filter(({ time }) => options.since === undefined || new Date(time) >= options.since);
+    const failed = errors.length > 0 && {
+      notice: joinLines(listText("the log may be incomplete", errors)),
+      status: 2,
+    };
+    if (options.json) return { text: shown.map((one) => `${JSON.stringify(one)}\n`).join(""), ...failed };
+    if (shown.length > 0) return { text: eventsText(shown, paint), ...failed };
+    return failed || { notice: `no events for stack ${stackRef.label}\n` };
   },
 };
 
-function linesOf(events: readonly object[]): string {
-  return events.map((event) => `${JSON.stringify(event)}\n`).join("");
+function readShared(stackRef: StackRef): Promise<ServerOutput> {
+  return ConnectionPool.during(
+    async (connections) =>
+      openRecordStore(recordLocationOf(await loadDeployedPlan(stackRef)), connections).readEvents(),
+    failFast,
+  ).catch((error: unknown) => ({ lines: [], errors: [messageOf(error)] }));
 }
 
-/** Formats server-side events as a table, oldest first. */
-function serverEventsText(shown: readonly ServerEvent[]): string {
-  const rows = shown.map(({ time, user, host, command, quorums, servers }) => [
-    time.replace(/\.\d+Z$/, "Z"),
-    `${user}@${host}`,
-    command,
-    quorums.join(" "),
-    servers.join(" "),
-  ]);
-  return `${table([["TIME", "USER", "COMMAND", "QUORUMS", "RECORDED ON"], ...rows]).join("\n")}\n`;
+/** An entry of either log. Only the local one has results. */
+interface ListedEvent extends Omit<SharedEvent, "kind">, Partial<Pick<OperationEvent, "result" | "seconds">> {
+  readonly kind: SharedEvent["kind"] | "lease" | "command";
+  /** The servers, or the namespace, that have the entry. */
+  readonly servers: readonly string[];
 }
 
 /** Formats events as a table, oldest first. */
-export function eventsText(shown: readonly OperationEvent[], paint: Paint = plain): string {
-  const rows = shown.map((event) => [
+export function eventsText(shown: readonly ListedEvent[], paint: Paint = plain): string {
+  const rows = shown.map(({ result = "-", ...event }) => [
     event.time.replace(/\.\d+Z$/, "Z"),
     `${event.user}@${event.host}`,
+    event.kind,
     event.command,
+    event.servers.join(",") || "-",
+    ["done", "-"].includes(result) ? result : ({ text: result, style: "warn" } as const),
     Object.entries(event.arguments)
-      .map(([name, value]) => `${name}=${Array.isArray(value) ? value.join(",") : String(value)}`)
+      .map(([name, value]) => `${name}=${value}`)
       .join(" "),
-    `${event.seconds} s`,
-    event.result === "done" ? event.result : ({ text: event.result, style: "warn" } as const),
   ]);
-  return `${table([["TIME", "USER", "COMMAND", "ARGUMENTS", "DURATION", "RESULT"], ...rows], { paint }).join("\n")}\n`;
+  return joinLines(
+    table([["TIME", "USER", "KIND", "COMMAND", "RECORDED ON", "RESULT", "ARGUMENTS"], ...rows], { paint }),
+  );
 }
 
-/** A command that started to change quorums, as one of the quorums' servers recorded it. */
+/** A line of a server's log. A lease has only `quorums`: those with members on that server. */
 const serverEntry = z.object({
-  /** Start time, ISO 8601 in UTC. */
   time: z.string(),
   user: z.string(),
-  /** The machine on which the command ran. */
   host: z.string(),
-  /** A command name, or `pulumi up`. */
   command: z.string(),
-  quorums: z.string().transform((names) => names.split(" ")),
+  kind: z.enum(["export", "signature", "override", "lease"]).default("lease"),
+  arguments: z
+    .record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.array(z.string())]))
+    .default({}),
+  quorums: z.string().optional(),
 });
 
-/** A command, with the servers that recorded it. */
-type ServerEvent = z.infer<typeof serverEntry> & { readonly servers: readonly string[] };
-
-/** Merges the entries of several servers into events, oldest first. Skips malformed lines. */
-export function mergedEvents(
-  lines: readonly { readonly server: string; readonly line: string }[],
-): ServerEvent[] {
-  const merged = new Map<string, ServerEvent>();
+/**
+ * Merges equal entries of the servers and the local log, oldest first. Skips malformed lines. An entry that a server has
+ * altered is a separate event, so it hides no other.
+ */
+export function mergedEvents(lines: ServerOutput["lines"], local: readonly OperationEvent[]): ListedEvent[] {
+  const keyOf = (one: Omit<SharedEvent, "kind">) =>
+    JSON.stringify([one.time, one.user, one.host, one.command, one.arguments]);
+  const own = new Map(local.map((one) => [keyOf(one), one]));
+  const onlyLocal = new Set(local);
+  const merged = new Map<string, ListedEvent>();
   for (const { server, line } of lines) {
-    const event = parseServerEvent(line);
-    if (!event) continue;
-    const { quorums, ...about } = event;
-    const key = JSON.stringify([about.time, about.user, about.host, about.command]);
-    const known = merged.get(key) ?? { ...about, quorums: [], servers: [] };
+    const { data } = serverEntry.safeParse(parseJsonFields(line));
+    if (!data) continue;
+    const { quorums = "", ...event } = data;
+    const key = `${event.kind} ${keyOf(event)}`;
+    const [known, same] = [merged.get(key), own.get(keyOf(event))];
+    if (same) onlyLocal.delete(same);
+    const leased = [known?.arguments.quorums ?? [], quorums.split(" ")].flat().map(String);
     merged.set(key, {
-      ...known,
-      quorums: sorted([...known.quorums, ...quorums]),
-      servers: sorted([...known.servers, server]),
+      ...event,
+      ...(event.kind === "lease" && { arguments: { quorums: sorted(leased) } }),
+      ...same,
+      servers: sorted([...(known?.servers ?? []), server]),
     });
   }
-  return [...merged.values()].sort((a, b) => byName(a.time, b.time));
-}
-
-function parseServerEvent(line: string): z.infer<typeof serverEntry> | undefined {
-  try {
-    return serverEntry.parse(JSON.parse(line));
-  } catch {
-    return undefined;
-  }
+  const commands = [...onlyLocal].map((one): ListedEvent => ({ ...one, kind: "command", servers: [] }));
+  return [...commands, ...merged.values()].sort((a, b) => byName(a.time, b.time));
 }
 
 function sorted(names: readonly string[]): string[] {

@@ -34,7 +34,7 @@ Examples:
 
 Exit status:
   0  success
-  2  the stack has no monitoring, or its outputs could not be read`,
+  2  the stack has no monitoring, its outputs could not be read, or the export of the key could not be recorded`,
   needs: "stack",
   configure: (command) =>
     command
@@ -73,7 +73,10 @@ Exit status:
       }
       return { report };
     };
-    return { report, change: { confirm: false, audit: client ? { withKey: true } : false, apply } };
+    return {
+      report,
+      change: { confirm: false, audit: client ? { withKey: true } : false, shared: "export", apply },
+    };
   },
 };
 

@@ -17,12 +17,12 @@ import { bundleExporters } from "../networks.js";
 
 const introduction = `
 Writes the configuration and credentials of one organisation's application, and a README with a sample program. Key
-files are readable only by you, and a .gitignore keeps them out of Git. The command reads the stack outputs and does not
-contact any server.`;
+files are readable only by you, and a .gitignore keeps them out of Git. The export is recorded in the shared audit log
+first, so one server or the cluster must be reachable.`;
 
 const exits = `
   0  the files were written
-  2  the stack outputs could not be read, or the output directory is not empty`;
+  2  the stack outputs could not be read, the export could not be recorded, or the output directory is not empty`;
 
 interface SdkOptions {
   readonly out: string;
@@ -60,11 +60,16 @@ export const sdk: CliCommand<SdkOptions> = {
       return { report, text: `Exported ${subject}; see README.md in that directory\n`, notice };
     };
     const text = `stack ${stackRef.stack}: export ${subject}: ${report.files.join(", ")}\n`;
-    return { report, text, notice, change: { confirm: false, audit: bundle.identity, apply } };
+    return {
+      report,
+      text,
+      notice,
+      change: { confirm: false, audit: bundle.identity, shared: "export", apply },
+    };
   },
 };
 
-/** Selects the first network that has this organisation. If none has it, the first network reports the error. */
+/** Selects the network that has this organisation. If none has it, the first network reports the error. */
 async function exporterOf(
   stackRef: StackRef,
   name: string,
@@ -72,10 +77,14 @@ async function exporterOf(
 ): Promise<BundleExporter> {
   const allowed = bundleExporters.filter(({ key }) => type === undefined || key === type);
   const present = await extensionsFor(stackRef, allowed);
-  const owner = present.find(({ settings, organizationsKey }) =>
+  const owners = present.filter(({ settings, organizationsKey }) =>
     Object.hasOwn(Object(Object(settings)[organizationsKey]), name),
   );
-  return owner ?? present[0];
+  if (owners.length > 1)
+    throw new UsageError(
+      `several networks have ${name}; select one with --network: ${owners.map(({ key }) => key).join(", ")}`,
+    );
+  return owners[0] ?? present[0];
 }
 
 /** @throws UsageError when the directory exists and is not empty */

@@ -10,6 +10,7 @@ import {
   membersOf,
   onlyChannel,
   selectCaller,
+  selectChaincodeCaller,
   selectChannels,
   selectNamed,
 } from "../../operations/fabric/caller.js";
@@ -49,7 +50,7 @@ Exit status:
   0  success
   2  a channel could not be queried`,
   needs: "stack",
-  configure: (command) => callerOptions().map((option) => command.addOption(option)),
+  configure: (command) => callerOptions("read").map((option) => command.addOption(option)),
   json: "print the result as JSON [{channel, name, version, sequence, policy, collections}]",
   async run({ stackRef, options }) {
     const operations = await readOperations(stackRef);
@@ -87,7 +88,7 @@ function configureCall(command: Command): void {
     .argument("<function>", "function name")
     .argument("[args...]", "its arguments")
     .option("--transient <file>", "JSON file with transient data, or - for standard input");
-  for (const option of callerOptions()) command.addOption(option);
+  for (const option of callerOptions("call")) command.addOption(option);
 }
 
 /** Selects the caller and builds the call. A chaincode that the stack does not manage needs `--channel`. */
@@ -110,7 +111,7 @@ async function prepareCall(
   const channel = onlyChannel(
     channels.filter((one) => options.channel ?? one.chaincodes.some((own) => own.name === chaincode)),
   );
-  const caller = selectCaller(operations, channel, options);
+  const caller = selectChaincodeCaller(operations, channel, options);
   const subject = {
     channel: channel.name,
     chaincode,
@@ -178,7 +179,7 @@ escaped; --json gives the exact value.
 ${callHelp}
 
 Examples:
-  npx consortium chaincode query basic ReadAsset asset1 --stack prod
+  npx consortium chaincode query basic ReadAsset asset1 --stack prod --org Org1
   npx consortium chaincode query basic GetAllAssets --stack prod --org Org2 --user auditor
 
 Exit status:
@@ -209,8 +210,8 @@ function, but not its arguments.
 ${callHelp}
 
 Examples:
-  npx consortium chaincode invoke basic TransferAsset asset1 Alice --stack prod
-  npx consortium chaincode invoke private CreateAsset --stack prod --transient asset.json
+  npx consortium chaincode invoke basic TransferAsset asset1 Alice --stack prod --org Org1
+  npx consortium chaincode invoke private CreateAsset --stack prod --org Org1 --transient asset.json
 
 Exit status:
   0  the transaction is committed and valid
@@ -253,8 +254,8 @@ To deploy or upgrade a chaincode, edit the stack file and run pulumi up (docs/gu
 
 Examples:
   npx consortium chaincode list --stack prod
-  npx consortium chaincode invoke basic CreateAsset asset7 red 5 Alice 300 --stack prod
-  npx consortium chaincode query basic ReadAsset asset7 --stack prod
+  npx consortium chaincode invoke basic CreateAsset asset7 red 5 Alice 300 --stack prod --org Org1
+  npx consortium chaincode query basic ReadAsset asset7 --stack prod --org Org1
 
 Exit status:
   0  success

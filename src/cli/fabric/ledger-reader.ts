@@ -18,7 +18,7 @@ export const fabricLedgerReader: LedgerReader<CallerOptions> = {
 Reads from one peer, with a client identity. The status is the peer's validation code. Private data appears as hashes.
 Without --channel, tx searches all channels.`,
   examples: [],
-  options: callerOptions(),
+  options: callerOptions("read"),
   async block(stackRef, number, options) {
     const operations = await readOperations(stackRef);
     const channel = onlyChannel(selectChannels(operations, options));

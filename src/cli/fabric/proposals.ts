@@ -234,7 +234,12 @@ function signed(
   };
   return {
     report,
-    change: { confirm, audit: { proposal: report.digest, channel: report.channel, mspIds }, apply },
+    change: {
+      confirm,
+      audit: { proposal: report.digest, channel: report.channel, mspIds },
+      shared: "signature",
+      apply,
+    },
   };
 }
 
@@ -305,7 +310,15 @@ export async function submit(given: Stack, file: string, print: Print): Promise<
     report: { ...report, failed: message },
     notice: `${firstLine(message)}\n`,
   });
-  return { report, change: { audit: { proposal: report.digest, channel: report.channel }, apply, onError } };
+  return {
+    report,
+    change: {
+      audit: { proposal: report.digest, channel: report.channel },
+      shared: "signature",
+      apply,
+      onError,
+    },
+  };
 }
 
 /** Writes the next proposal for removing an organisation, signed by the stack's admins whose signatures count. */

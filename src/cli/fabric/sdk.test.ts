@@ -22,7 +22,7 @@ function bundleOf(users: readonly string[], organization: string, user?: string)
   return sdkBundle(applicationOf({ organizations, channels: [] }, { Org1: profile }, organization, user));
 }
 
-const bundle = bundleOf(["Admin", "Shop", "Audit"], "Org1");
+const bundle = bundleOf(["Admin", "Shop", "Audit"], "Org1", "Shop");
 
 test("a bundle has the key in exactly one file, and separate peer and orderer CAs", () => {
   expect(Object.entries(bundle).filter(([, text]) => text.includes("KEY of"))).toEqual([
@@ -44,4 +44,8 @@ test.each([
   ["Org1", undefined, "Org1 has only Admin"],
 ])("an export for organisation %s and user %s fails with %j", (organization, user, output) => {
   expect(() => bundleOf(["Admin"], organization, user)).toThrow(output);
+});
+
+test("the only user is the default", () => {
+  expect(bundleOf(["Admin", "Monitor", "Shop"], "Org1")["msp/keystore/key.pem"]).toBe("KEY of Shop");
 });

@@ -1,6 +1,7 @@
 import { Option } from "commander";
 import type { Operations } from "../../actions/fabric/specs.js";
 import { UsageError } from "../../operations/errors.js";
+import { onlyUser } from "../../operations/fabric/caller.js";
 import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
 import { readOutput } from "../../operations/stack/stack-ref.js";
 import type { ConnectionProfile } from "../../topology/fabric/profile.js";
@@ -18,7 +19,7 @@ export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = 
   help,
   examples: ["sdk Org1 --stack prod --out ~/shop", "sdk Org1 --stack prod --user Auditor --out ~/audit"],
   options: [
-    new Option("--user <name>", "user to export (default: the organisation's first user other than Admin)"),
+    new Option("--user <name>", "user to export (default: the organisation's only user other than Admin)"),
   ],
   organizationsKey: "organizations",
   async bundle(stackRef, organization, options) {
@@ -56,9 +57,8 @@ export function applicationOf(
     ([user, certificate]) => [user, { certificate, key: "" }] as const,
   );
   const identities = { ...organization.identities, ...Object.fromEntries(withoutKey) };
-  const found = Object.entries(identities).find(([user]) =>
-    desired === undefined ? user !== "Admin" : user === desired,
-  );
+  const selected = desired ?? onlyUser(organization);
+  const found = Object.entries(identities).find(([user]) => user === selected);
   if (!found)
     throw new UsageError(
       `${name} has only ${Object.keys(identities).join(", ")}. Add ${desired ?? "a user"} to fabric.organizations.${name}.users and run pulumi up`,

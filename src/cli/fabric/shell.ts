@@ -28,7 +28,7 @@ import type { CliCommand } from "../command.js";
 const details = `
 Starts your shell, or the program after --, with the environment that Fabric's peer and osnadmin need. Install these
 yourself, from Fabric's release archive. The nodes are forwarded to local ports, over SSH or through the Kubernetes API.
-The identity's key is in a temporary directory until the shell exits.
+The identity's key is in a temporary directory until the shell exits. The shared audit log records this export.
 
   CORE_PEER_*, FABRIC_CFG_PATH  the identity and the peer, which the peer command reads
   ORDERER_FLAGS                 --orderer, --tls and --cafile
@@ -40,12 +40,12 @@ In zsh, write \${=ORDERER_FLAGS}. A change that you make with these tools can co
 drift reports it.
 
 Examples:
-  npx consortium shell Org1 --stack prod
-  npx consortium shell Org1 --stack prod -- peer channel list
-  npx consortium shell OrdererOrg --stack prod -- sh -c 'osnadmin channel list $OSNADMIN_FLAGS'
+  npx consortium shell Org1 --user Admin --stack prod
+  npx consortium shell Org1 --user Admin --stack prod -- peer channel list
+  npx consortium shell OrdererOrg --user Admin --stack prod -- sh -c 'osnadmin channel list $OSNADMIN_FLAGS'
 
 Exit status: the exit status of the shell or program, or the following:
-  2  the stack outputs could not be read, or the program could not be started`;
+  2  the stack outputs could not be read, the export could not be recorded, or the program could not be started`;
 
 interface ShellOptions {
   readonly user: string;
@@ -63,7 +63,7 @@ export const shell: CliCommand<ShellOptions> = {
       .usage("[options] <organization> [-- <program> [arguments...]]")
       .argument("<organization>", "the organisation to act for")
       .argument("[program...]", "a program and its arguments, after -- (default: $SHELL)")
-      .option("--user <name>", "the organisation's identity", "Admin")
+      .requiredOption("--user <name>", "the organisation's identity, e.g. Admin (required)")
       .option("--peer <name>", "peer to connect to (default: the organisation's first)")
       .option("--orderer <name>", "orderer to connect to (default: the organisation's first, or the first)"),
   dryRun: "show the identity and the nodes without starting the shell",
@@ -92,7 +92,7 @@ export const shell: CliCommand<ShellOptions> = {
     return {
       report,
       text: `stack ${stackRef.stack}: start a shell as ${subject}\n`,
-      change: { confirm: false, audit, apply },
+      change: { confirm: false, audit, shared: "export", apply },
     };
   },
 };

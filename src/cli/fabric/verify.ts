@@ -1,11 +1,13 @@
 import { Option } from "commander";
 import type { PeerReading } from "../../actions/fabric/chaincode/verification.js";
-import type { Call, OperatedChannel, Operations } from "../../actions/fabric/specs.js";
+import type { Call, OperatedChannel } from "../../actions/fabric/specs.js";
 import { UsageError } from "../../operations/errors.js";
 import {
   asCaller,
+  type Caller,
+  type CallerOptions,
   membersOf,
-  selectCaller,
+  selectChaincodeCaller,
   selectChannels,
   selectNamed,
 } from "../../operations/fabric/caller.js";
@@ -33,33 +35,46 @@ export interface ChannelReport {
 }
 
 /** `verify` for a Fabric network. */
-export const fabricVerifier: Verifier<{ readonly channel?: string; readonly chaincode?: string }> = {
+export const fabricVerifier: Verifier<Omit<CallerOptions, "peer"> & { readonly chaincode?: string }> = {
   key: "fabric",
   title: "Fabric",
   help,
-  examples: ["verify --stack dev", "verify --stack dev --write --channel mychannel --json"],
+  examples: ["verify --stack dev", "verify --stack dev --write --org Org1 --channel mychannel --json"],
   options: [
     new Option("--channel <name>", "verify only this channel"),
     new Option("--chaincode <name>", "run only this chaincode's check"),
+    new Option(
+      "--org <name>",
+      "verify only this organisation's channels, and --write for it (default: a channel's only one)",
+    ),
+    new Option(
+      "--user <name>",
+      "the identity for --write (default: the organisation's only user, or Admin if it has none)",
+    ),
   ],
   async prepare(stackRef, options) {
     const operations = await readOperations(stackRef);
     const { stack } = operations;
+    if (options.org !== undefined) selectNamed(operations.organizations, "organisation", options.org);
     const channels = withChaincode(selectChannels(operations, options), options.chaincode);
     const tests = options.write ? channels.flatMap(testTransactionOf) : [];
     if (options.write && tests.length === 0)
       throw new UsageError(
         "--write needs a chaincode with a `check`. Set one, e.g. check: { function: ReadAsset, args: [asset1] }, and run pulumi up",
       );
+    const submissions = tests.map((test) => ({
+      test,
+      caller: selectChaincodeCaller(operations, selectNamed(channels, "channel", test.channel), options),
+    }));
     const run = async () => {
       // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
       const { readChannel } = await import("../../actions/fabric/chaincode/verification.js");
       const session = { operations, deadlineSeconds: options.deadline };
       const reports: ChannelReport[] = [];
       for (const channel of channels) {
-        const test = tests.find((one) => one.channel === channel.name);
-        const written = test && {
-          transaction: await submitTest(operations, channel, test, options.deadline),
+        const own = submissions.find(({ test }) => test.channel === channel.name);
+        const written = own && {
+          transaction: await submitTest(own.caller, own.test, options.deadline),
         };
         const read = await readChannel(session, channel, membersOf(operations, channel));
         reports.push({ channel: channel.name, ...written, ...read });
@@ -101,14 +116,9 @@ function testTransactionOf({ name: channel, chaincodes }: OperatedChannel): Test
  * Commits a check. It is read-only, so it is repeated after a read conflict, and while the peers of a new channel have
  * not discovered each other. @throws UsageError
  */
-function submitTest(
-  operations: Operations,
-  channel: OperatedChannel,
-  test: TestTransaction,
-  seconds: number,
-) {
+function submitTest(caller: Caller, test: TestTransaction, seconds: number) {
   const deadline = new Deadline(Math.min(seconds, 60));
-  return asCaller(selectCaller(operations, channel, {}), async (client, target) => {
+  return asCaller(caller, async (client, target) => {
     const outcome = await poll(
       { pauseMs: 1000 },
       () => client.submit(target, { ...test, readOnly: true }, []),

@@ -3,6 +3,7 @@ import type { OperatedChannel, OperatedOrganization, Operations } from "../../ac
 import { type Target, targetsIn } from "../../actions/fabric/targets.js";
 import { scaled } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { monitorUser } from "../../topology/fabric/organizations.js";
 import { UsageError } from "../errors.js";
 
 /** The options that select a channel, an identity and a peer. */
@@ -67,7 +68,41 @@ export function membersOf(
     .map((one) => ({ ...one, peers: one.peers.filter(({ name }) => peers?.includes(name) ?? true) }));
 }
 
-/** Selects an identity and its peers on a channel. @throws UsageError that lists the allowed values */
+/** Returns an organisation's only user other than Admin and Monitor, if it has one. @throws UsageError if it has several */
+export function onlyUser({ name, identities, requested }: OperatedOrganization): string | undefined {
+  const users = Object.keys({ ...identities, ...requested }).filter(
+    (user) => !["Admin", monitorUser].includes(user),
+  );
+  if (users.length > 1)
+    throw new UsageError(`${name} has several users; select one with --user: ${users.sort().join(", ")}`);
+  return users[0];
+}
+
+/**
+ * Selects the identity for a chaincode call, whose effect may depend on it.
+ * @throws UsageError if the options leave several organisations or users
+ */
+export function selectChaincodeCaller(
+  operations: Operations,
+  channel: OperatedChannel,
+  options: CallerOptions,
+): Caller {
+  const names = membersOf(operations, channel).map(({ name }) => name);
+  if (names.length > 1 && (options.org ?? options.peer) === undefined)
+    throw new UsageError(
+      `${channel.name} has several organisations; select one with --org: ${names.join(", ")}`,
+    );
+  const { organization } = selectCaller(operations, channel, options);
+  return selectCaller(operations, channel, {
+    ...options,
+    user: options.user ?? onlyUser(organization) ?? "Admin",
+  });
+}
+
+/**
+ * Selects an identity and its peers on a channel. Its defaults are only for reading the ledger, which is the same for
+ * every reader. @throws UsageError that lists the allowed values
+ */
 export function selectCaller(
   operations: Operations,
   channel: OperatedChannel,

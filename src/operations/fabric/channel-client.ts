@@ -33,7 +33,7 @@ export function channelClient(
     .filter(({ name }) => name !== without);
   return new ChannelOrderers(
     { channel, genesisHash, orderers, relays, deadlineSeconds },
-    { ...administrators, clients: {} },
+    { ...administrators, stack: operations.stack, clients: {} },
     runtime,
     projectPath(stackRef, proposalsDirectory),
   );

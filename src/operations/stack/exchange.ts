@@ -47,7 +47,12 @@ export function exportOutcome(subject: string, path: string, file: Sealed<object
     ];
     return { report, text: text.join("\n") };
   };
-  const change: Change = { confirm: false, audit: { subject, fingerprint }, apply };
+  const change: Change = {
+    confirm: false,
+    audit: { subject, fingerprint },
+    ...(file.signature && { shared: "signature" }),
+    apply,
+  };
   return { report, text: `write ${subject} to ${path}\n`, change };
 }
 

@@ -15,7 +15,7 @@ export async function callWithBundle(stack: LabStack): Promise<string> {
   await rm(folder, { recursive: true, force: true });
   // The stack's user may not be able to write to the checkout.
   const exported = join(stack.temporary, "sdk");
-  await stack.consortium("sdk", "Org1", "--out", exported);
+  await stack.consortium("sdk", "Org1", "--user", "User1", "--out", exported);
   await cp(exported, folder, { recursive: true });
   await rm(exported, { recursive: true });
   const [, program = ""] = /```js\n(.*?)```/s.exec(await readFile(join(folder, "README.md"), "utf8")) ?? [];

@@ -252,7 +252,18 @@ export function parseUpdateSummary(text: string): Record<string, number> {
 
 /** Returns the balance of account A of the sample chaincode on every peer. With `write`, first transfers 1 from A to B. */
 export async function balances(stack: LabStack, write?: "write") {
-  if (write) await stack.consortium("chaincode", "invoke", "mycc", "invoke", "A", "B", "1");
+  if (write)
+    await stack.consortium(
+      "chaincode",
+      "invoke",
+      "mycc",
+      "invoke",
+      "A",
+      "B",
+      "1",
+      "--org=Org1",
+      "--user=User1",
+    );
   const { channels } = await stack.consortium<{ readonly channels: readonly ChannelReport[] }>("verify");
   return (channels[0]?.readings ?? []).map(({ peer, height, responses }) => ({
     peer,

@@ -32,7 +32,7 @@ async function heightOf(owner: Owner): Promise<number> {
 }
 
 const transfer = (owner: Owner) =>
-  owner.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--yes");
+  owner.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--user=User1");
 
 export const partnersRestored: Scenario = {
   name: "partners-restored",

@@ -144,7 +144,7 @@ async function upgradeChaincode({ bank, insurer, cli, findings }: Owners): Promi
   findings.expectOutput(inPlace, "put the new one under `next`");
   await bank.set("channels.trade.chaincodes.mycc", { ...firstDefinition, next: secondDefinition });
   findings.expectOutput(await bank.up(), "waits for the approval of AuditorMSP, InsurerMSP");
-  await bank.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--yes");
+  await bank.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--user=User1");
   const readiness = `peer lifecycle chaincode checkcommitreadiness -C trade -n mycc -v 2.0 --sequence 2 --signature-policy "${secondDefinition.policy}"`;
   await cli.retry(`${readiness} | grep 'BankMSP: true'`);
   await insurer.set("channels.trade.chaincodes.mycc.next", secondDefinition);
@@ -154,7 +154,7 @@ async function upgradeChaincode({ bank, insurer, cli, findings }: Owners): Promi
     await owner.set("channels.trade.chaincodes.mycc", secondDefinition);
     await owner.up();
   }
-  await insurer.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--yes");
+  await insurer.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--user=User1");
 }
 
 async function addOrderer({ bank, insurer, findings }: Owners): Promise<void> {

@@ -156,7 +156,7 @@ async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContex
   await testEnv.up();
   const transient = join(stack.temporary, "transient.json");
   await writeFile(transient, JSON.stringify({ value: "confidential" }));
-  const call = ["mycc", "private", "notes", "n1", "--org", "Org5"];
+  const call = ["mycc", "private", "notes", "n1", "--org", "Org5", "--user", "User1"];
   await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
   return async (restoreNode: () => Promise<unknown>) => {
     const { batch } = parse(await readFile(stack.file, "utf8")).config["consortium:fabric"].ordering;
@@ -343,7 +343,7 @@ const restoredInNamespace: Scenario = {
       const { testEnv, findings } = stage;
       const { stack } = testEnv;
       await stack.consortium("backup", "create", "--yes");
-      const write = ["chaincode", "invoke", "mycc", "invoke", "A", "B", "1"];
+      const write = ["chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--org", "Org1"];
       const { transactionId } = await stack.consortium<{ transactionId: string }>(...write);
       await kubectlInNamespace("create secret generic own");
       await stack.consortium(...restoreInPlace("latest"));

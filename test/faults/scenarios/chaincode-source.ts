@@ -30,7 +30,7 @@ const edited = () => writeSource("unknown function", "edited function");
 
 /** Returns the error with which Org1's peer answers an unknown function. It identifies the build. */
 async function answer({ testEnv }: ScenarioContext): Promise<string> {
-  return (await testEnv.stack.tryConsortium("chaincode", "query", "mycc", "version")).stderr;
+  return (await testEnv.stack.tryConsortium("chaincode", "query", "mycc", "version", "--org", "Org1")).stderr;
 }
 
 async function expectSequence({ testEnv, findings }: ScenarioContext, sequence: number, policy: string) {
@@ -161,6 +161,7 @@ const definitions: readonly Episode[] = [
         const { code, stderr } = await stack.consortiumRaw(
           "shell",
           organization,
+          "--user=Admin",
           ...stack.stackOptions,
           "--",
           "sh",

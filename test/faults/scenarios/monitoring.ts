@@ -67,7 +67,16 @@ const raftMonitored: Scenario = {
       const repair = await webhook.provoke(
         async () => {
           await docker(testEnv, "kill", chaincode);
-          await testEnv.stack.tryConsortium("chaincode", "query", "mycc", "query", "A", "--peer", peer);
+          await testEnv.stack.tryConsortium(
+            "chaincode",
+            "query",
+            "mycc",
+            "query",
+            "A",
+            "--peer",
+            peer,
+            "--user=User1",
+          );
         },
         `unhealthy ${chaincode}`,
         `chaincode-failures ${peer}`,
@@ -162,7 +171,17 @@ const bftMonitored: Scenario = {
         for (const { server, rule } of rules) await onHost(server, `iptables ${action} ${rule}`);
       };
       await (await webhook.provoke(() => iptables("-I"), "quorum-lost orderers"))(() => iptables("-D"));
-      await stage.testEnv.stack.consortium("chaincode", "invoke", "mycc", "invoke", "A", "B", "1");
+      await stage.testEnv.stack.consortium(
+        "chaincode",
+        "invoke",
+        "mycc",
+        "invoke",
+        "A",
+        "B",
+        "1",
+        "--org",
+        "Org1",
+      );
     }),
 };
 

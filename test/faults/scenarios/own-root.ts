@@ -46,7 +46,7 @@ export const ownRoot: Scenario = {
     await testEnv.up();
     const requireRoot = async (organization: string) => {
       const out = join(folder, `sdk-${organization}`);
-      await stack.consortium("sdk", organization, "--out", out);
+      await stack.consortium("sdk", organization, "--user", "User1", "--out", out);
       const verify =
         "cat intermediatecerts/* >all; openssl verify -CAfile $0 -untrusted all signcerts/cert.pem";
       const { code, stderr } = await tryRun(["sh", "-c", verify, pki.rootFile], { cwd: join(out, "msp") });

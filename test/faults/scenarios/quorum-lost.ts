@@ -179,7 +179,7 @@ export const raftRestored: Scenario = {
     await stack.consortium("hibernate", "--yes");
     await runInVolumes(testEnv, [...orderers, peer], backUp);
     await stack.consortium("wake");
-    await stack.consortium("verify", "--write");
+    await stack.consortium("verify", "--write", "--org", "Org1");
     await stack.consortium("hibernate", "--yes");
     await runInVolumes(testEnv, orderers, restore);
     await expectFailure(stage, "wake", wouldFork);
@@ -187,7 +187,7 @@ export const raftRestored: Scenario = {
     await stack.consortium(
       ...recommended(await expectFailure(stage, "wake", "older than"), "wake --accept lower-heights"),
     );
-    await stack.consortium("verify", "--write");
+    await stack.consortium("verify", "--write", "--org", "Org1");
 
     await stack.consortium("stop", "role:orderer", "--accept=outage", "--yes");
     await runInVolumes(testEnv, orderers, restore);

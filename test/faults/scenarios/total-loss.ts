@@ -62,7 +62,7 @@ export const totalLoss: Scenario = {
         "pulumi stack init prod",
         `pulumi config set --secret --path consortium:backup.password ${password}`,
         "pulumi up --yes --skip-preview --suppress-outputs",
-        "npx consortium chaincode invoke mycc init saved 4711",
+        "npx consortium chaincode invoke mycc init saved 4711 --org Org1",
         "npx consortium backup create --yes",
       ])
         await first.shell("network", line);
@@ -89,12 +89,12 @@ export const totalLoss: Scenario = {
       findings.note(`recovered in ${Math.round((Date.now() - begun) / 1000)} s`);
       findings.expectOutput(output, "revoked after the latest backup is valid again");
       findings.expectOutput(
-        await second.shell(project, "npx consortium chaincode query mycc query saved"),
+        await second.shell(project, "npx consortium chaincode query mycc query saved --org Org1"),
         "4711",
       );
       await second.shell(
         project,
-        "npx consortium verify --write && pulumi up --yes --skip-preview --expect-no-changes",
+        "npx consortium verify --write --org Org1 && pulumi up --yes --skip-preview --expect-no-changes",
       );
     } finally {
       await backend.close();

@@ -6,7 +6,7 @@ import { stringify } from "yaml";
 import { currentMode, obeyJournal } from "../../../components/journal.js";
 import * as preflight from "../../../src/actions/preflight/run.js";
 import type { StoredQuorumState } from "../../../src/actions/records/bootstrap-marker.js";
-import type { RecordStore } from "../../../src/actions/records/record-store.js";
+import type { RecordStore, SharedEvent } from "../../../src/actions/records/record-store.js";
 import * as records from "../../../src/actions/records/servers.js";
 import { createProgram } from "../../../src/cli/program.js";
 import type { StackInput } from "../../../src/config/schema.js";
@@ -53,6 +53,8 @@ export class FakeStack {
   pendingUpdates = 0;
   /** The servers' records, by `SERVER NAME`. */
   readonly records = new Map<string, unknown>();
+  /** The shared audit log. Undefined if no server can write it. */
+  events: SharedEvent[] | undefined = [];
   quorumState: Partial<StoredQuorumState> = {};
   /** Whether another operator holds the lease. */
   isLeased = false;
@@ -197,6 +199,10 @@ export class FakeStack {
           ...(this.isLeased && { held: { seconds: 9, holder } }),
         })),
       releaseLease: async () => {},
+      appendEvent: async (event) => {
+        if (!this.events) throw new Error("disk full");
+        this.events.push(event);
+      },
       signal: async () => {},
       readQuorumState: async () => ({
         kept: new Map(servers.map((server) => [server, { volumes: {}, accepted: [], ...this.quorumState }])),

@@ -132,7 +132,7 @@ function orderersOf(): ChannelOrderers {
   );
   return new ChannelOrderers(
     { channel: "mychannel", orderers, deadlineSeconds: 15 },
-    { sender, admins: [sender, ...others], clients: { OrdererOrg: {} as TlsClient } },
+    { stack: "test", sender, admins: [sender, ...others], clients: { OrdererOrg: {} as TlsClient } },
     {} as Runtime,
   );
 }

@@ -25,9 +25,11 @@ import {
   updateEnvelope,
 } from "../../../topology/fabric/blocks/index.js";
 import { admissible, decidesConsentersOf } from "../../../topology/fabric/blocks/partners.js";
+import { commonName } from "../../../topology/fabric/blocks/policy/identity.js";
 import { refersTo } from "../../../topology/fabric/endpoints.js";
 import { channelHeight, membershipObstacles } from "../../../topology/fabric/ordering/membership-change.js";
 import { isByzantine } from "../../../topology/fabric/ordering/traits.js";
+import { recordSignature } from "../../records/audit.js";
 import type { Refusal } from "../chaincode/actions.js";
 import { signAs } from "../identity.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
@@ -262,6 +264,15 @@ export class ChannelOrderers {
       signers.map((admin) => signAs(admin, configSignature(update, admin, randomBytes(24)))),
     );
     let proposal = updateProposal(updateEnvelope(update, signatures));
+    if (signers.length > 0)
+      await recordSignature(
+        { stack: this.#secrets.stack, members: this.#relays?.peers ?? this.#orderers },
+        {
+          signers: signers.map(({ certificate }) => commonName(certificate)),
+          channel: this.#channel,
+          change: what,
+        },
+      );
     if (needsOthers) {
       const file = proposalFile(this.#proposals, proposal);
       proposal = withStoredSignatures(proposal, file);

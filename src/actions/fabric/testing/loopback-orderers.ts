@@ -125,6 +125,7 @@ export class LoopbackOrderers {
     const sender = this.identity("Orderer", "Admin");
     const tls = (file: string) => this.#read("Orderer", "users/Admin@orderer/tls", file);
     return {
+      stack: "test",
       sender,
       admins: [sender, ...members.map((one) => this.identity(one, "Admin"))],
       nodes: [this.identity("Orderer", "orderer0"), ...members.map((one) => this.identity(one, "peer0"))],

@@ -67,7 +67,11 @@ function channelOrderers(migration: Migration, channel: string, seconds: number)
   const { administrators, genesisHashes, context } = migration;
   const genesisHash = genesisHashes?.get(channel);
   const spec = { channel, genesisHash, orderers: orderersOf(migration), deadlineSeconds: seconds };
-  return new ChannelOrderers(spec, { ...administrators, clients: {} }, context.runtime);
+  return new ChannelOrderers(
+    spec,
+    { ...administrators, stack: context.plan.stack, clients: {} },
+    context.runtime,
+  );
 }
 
 /** Reads a channel's state from one orderer. @throws Error when the orderer does not return the blocks */

@@ -49,17 +49,22 @@ export const chaincodeFromSource: Stage = {
     const transient = join(stack.temporary, "note.json");
     await writeFile(transient, '{"note": "confidential"}');
     const channel = ["--channel", "mychannel"];
+    const asUser1 = ["--org", "Org1", "--user", "User1"];
     const write = ["chaincode", "invoke", "notes", "write", "n1", "--transient", transient, ...channel];
-    expect(await stack.tryConsortium(...write)).toMatchObject({
+    expect(await stack.tryConsortium(...write, ...asUser1)).toMatchObject({
       code: 1,
       stderr: expect.stringContaining("only a writer"),
     });
     const { transactionId, block } = await stack.consortium<{ transactionId: string; block: number }>(
       ...write,
+      "--org",
+      "Org1",
       "--user",
       "Writer",
     );
-    expect(await stack.consortium("chaincode", "query", "notes", "read", "n1", ...channel)).toMatchObject({
+    expect(
+      await stack.consortium("chaincode", "query", "notes", "read", "n1", ...channel, ...asUser1),
+    ).toMatchObject({
       result: "confidential",
     });
     const details = {
@@ -78,6 +83,7 @@ export const chaincodeFromSource: Stage = {
     const { code, stderr } = await stack.tryConsortium(
       "verify",
       "--write",
+      ...asUser1,
       "--chaincode",
       "notes",
       ...channel,
@@ -90,7 +96,18 @@ export const chaincodeFromSource: Stage = {
 /** Runs `peer`, and `osnadmin` for the orderer behind the jump host. */
 async function checkShell({ stack }: StageContext, number: number): Promise<void> {
   const inShell = async (script: string, ...args: string[]) =>
-    (await stack.consortiumRaw("shell", ...stack.stackOptions, ...args, "--", "sh", "-c", script)).stdout;
+    (
+      await stack.consortiumRaw(
+        "shell",
+        ...stack.stackOptions,
+        ...args,
+
+        "--",
+        "sh",
+        "-c",
+        script,
+      )
+    ).stdout;
   const file = join(stack.temporary, "block");
   await inShell(`peer channel fetch ${number} ${file} -c mychannel`, "Org5", "--user", "User1");
   const block = await readFile(file);
@@ -104,6 +121,8 @@ async function checkShell({ stack }: StageContext, number: number): Promise<void
   const listed = await inShell(
     "osnadmin channel list $OSNADMIN_FLAGS",
     "OrdererOrg",
+    "--user",
+    "Admin",
     "--orderer",
     "orderer2.example.com",
   );

@@ -46,7 +46,13 @@ export const leaderRemoved: Stage = {
 async function browseLedger({ stack }: StageContext, page: Page): Promise<void> {
   const write = ["chaincode", "invoke", "mycc", "init", hostilePayload, "1", "--channel", "mychannel"];
   await page.getByText("Tolerates 1 failure").first().waitFor();
-  const { transactionId } = await stack.consortium<{ transactionId: string }>(...write);
+  const { transactionId } = await stack.consortium<{ transactionId: string }>(
+    ...write,
+    "--org",
+    "Org1",
+    "--user",
+    "User1",
+  );
   expect(await findTransaction(page, transactionId)).toContain(hostilePayload);
   expect(await page.locator("main img, main script").count()).toBe(0);
   await page.screenshot({ path: cachePath("dashboard-transaction.png") });
