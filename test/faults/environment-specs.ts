@@ -7,6 +7,7 @@ import type { SimulatedCapacity } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
 import { cachePath } from "../../src/cli/checkout.js";
+import { fabricCaPrograms } from "../support/fabric-ca.js";
 import { importOnAllNodes } from "./cluster.js";
 import { type Edit, mychannelOf, organizationOf, redefineChaincode, useArchives } from "./edits.js";
 import type { EnvironmentName } from "./environments.js";
@@ -63,6 +64,19 @@ const minimal: Edit = (config) => {
   config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };
   organizationOf(config, "Org1").peers = { peer0: "s1" };
   organizationOf(config, "Org5").peers = { bar: "s2" };
+};
+
+const raftKept: EnvironmentSpec = {
+  file: onRaft.file,
+  hosts: ["s1", "s2"],
+  stack: "faults-kept",
+  prepare: async () => (config) => {
+    config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };
+    organizationOf(config, "Org1").peers = { peer0: "s1" };
+    organizationOf(config, "Org5").peers = { bar: "s2", foo27: "s2" };
+    config["consortium:data"] = "keep";
+    organizationOf(config, "Org5").users = ["User1", "Eve"];
+  },
 };
 
 const fisco: EnvironmentSpec = {
@@ -125,17 +139,14 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     hosts: [...onKafka.hosts, "b5"],
     prepare: async () => retainDataWithTls,
   },
-  raftKept: {
-    file: onRaft.file,
-    hosts: ["s1", "s2"],
-    stack: "faults-kept",
-    prepare: async () => (config) => {
-      config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };
-      organizationOf(config, "Org1").peers = { peer0: "s1" };
-      organizationOf(config, "Org5").peers = { bar: "s2", foo27: "s2" };
-      config["consortium:data"] = "keep";
-      organizationOf(config, "Org5").users = ["User1", "Eve"];
-    },
+  raftKept,
+  signer: {
+    ...raftKept,
+    stack: "faults-signer",
+    missingPrerequisite: () =>
+      fabricCaPrograms
+        ? checkMicromamba()
+        : "set CONSORTIUM_FABRIC_CA_PROGRAMS to a directory with fabric-ca-server and fabric-ca-client",
   },
   // Its scenarios create a project for each owner, and do not deploy this stack.
   partners: {

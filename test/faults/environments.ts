@@ -9,6 +9,7 @@ export const environmentDescriptions = {
   bft: "Fabric 3.1 on BFT, 4 hosts",
   kafkaTls: "Fabric on Kafka with TLS and retained data, 5 hosts",
   raftKept: "Fabric on Raft with retained data, 2 hosts",
+  signer: "Fabric on Raft with SoftHSM, Vault and Fabric CA, 2 hosts",
   partners: "Fabric with several owners, 3 hosts and a cluster of 1 node",
   kafka13: "Fabric on Kafka, 13 hosts",
   fisco: "FISCO BCOS 3.x Air, 6 hosts",

@@ -71,6 +71,7 @@ import {
   restartedByCommand,
 } from "./scenarios/rolling-updates.js";
 import { kafkaRotated, rotated } from "./scenarios/rotated.js";
+import { signer } from "./scenarios/signer.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { stockSshd } from "./scenarios/stock-sshd.js";
 import { totalLoss } from "./scenarios/total-loss.js";
@@ -122,6 +123,7 @@ export const scenarios: readonly Scenario[] = [
   revoked,
   rotated,
   ownRoot,
+  signer,
   bftExpired,
   bftChanged,
   kafkaExpired,
