@@ -167,7 +167,7 @@ async function applyChange(
   await recordEvent(stackRef, entry, async (time) => {
     if (!kind) return apply();
     const share = async () =>
-      shareEvent(recordLocationOf(context?.plan ?? (await loadDeployedPlan(stackRef))), {
+      shareEvent(recordLocationOf(context?.plan ?? (await loadDeployedPlan(stackRef, () => {}))), {
         kind,
         time,
         ...entry,

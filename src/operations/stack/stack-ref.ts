@@ -168,7 +168,7 @@ export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig)
  * state has none or cannot be read, returns the stack file's plan.
  * @throws ConfigurationError if the stack file is invalid, because the SSH logins come from it
  */
-export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
+export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): Promise<Plan> {
   const state = exportState(stackRef, scaled(20));
   const resources = await state.then(resourcesOf, (error: unknown) => {
     if (error instanceof StatusError) throw error;
@@ -183,14 +183,12 @@ export async function loadDeployedPlan(stackRef: StackRef): Promise<Plan> {
   // For example, the build that still serves after a failed upgrade.
   const [left] = unplannedWorkloads(applied.plan, resources);
   if (left !== undefined) {
-    logWarning(
-      `the last update is unfinished and has not deleted ${left}, so this command uses the stack file`,
-    );
+    warn(`the last update is unfinished and has not deleted ${left}, so this command uses the stack file`);
     return loadPlan({ ...stackRef, state });
   }
   const edited = pendingSettings(stackRef, resources);
   if (edited.length > 0)
-    logWarning(
+    warn(
       `the local settings differ from the deployed ones (${edited[0]}${edited.length > 1 ? `, and ${edited.length - 1} more` : ""}). This command shows what is deployed`,
     );
   return asDeployed(withLocalAccess(applied.plan, settings), resources);
