@@ -125,7 +125,7 @@ const channels = [
     chaincodes: [{ name: "mycc", check: { function: "query" } }],
   },
 ];
-const identities = { Admin: {}, Shop: { certificate: "CERTIFICATE", key: "KEY" } };
+const identities = { Admin: { key: "KEY" }, Shop: { certificate: "CERTIFICATE", key: "KEY" } };
 const operations = {
   ...{ stack: "dev", channels, administrators: {} },
   organizations: ["Org1", "Org5"].map((name) => ({ name, identities, peers: [], caCertificate: "CA" })),
@@ -381,7 +381,9 @@ function exchangeFiles(state: "signed" | "unsigned"): void {
   stubs.pulumi.operations = {
     ...operations,
     administrators: { admins: [admin] },
-    organizations: [{ name: "Org1", ...own, identities: { Admin: admin }, peers: [] }],
+    organizations: [
+      { name: "Org1", ...own, identities: { Admin: { ...admin, key: admin.privateKey } }, peers: [] },
+    ],
   };
 }
 

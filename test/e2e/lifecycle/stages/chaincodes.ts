@@ -96,18 +96,7 @@ export const chaincodeFromSource: Stage = {
 /** Runs `peer`, and `osnadmin` for the orderer behind the jump host. */
 async function checkShell({ stack }: StageContext, number: number): Promise<void> {
   const inShell = async (script: string, ...args: string[]) =>
-    (
-      await stack.consortiumRaw(
-        "shell",
-        ...stack.stackOptions,
-        ...args,
-
-        "--",
-        "sh",
-        "-c",
-        script,
-      )
-    ).stdout;
+    (await stack.consortiumRaw("shell", ...stack.stackOptions, ...args, "--", "sh", "-c", script)).stdout;
   const file = join(stack.temporary, "block");
   await inShell(`peer channel fetch ${number} ${file} -c mychannel`, "Org5", "--user", "User1");
   const block = await readFile(file);
