@@ -23,7 +23,7 @@ consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 5570e4e7ed0e8cb2
   mychannel-mycc-install-Org5: c223db2ad31d5428
 consortium:fabric:ChannelConfig:
-  mychannel-config: 8fe294fd85b05234
+  mychannel-config: 22d9a14c5518eddc
 consortium:fabric:ChannelMembership:
   mychannel-join-Org1: 78b578e2762ac9cf
   mychannel-join-Org5: b6693de8af4618b3
@@ -120,7 +120,7 @@ pulumi:index:Stash:
   orderers-version-status: e556df73144e76a2
   peers-Org1-version-status: 26b4ac09c4ae5a52
   peers-Org5-version-status: e034faee5c5a15c3
-  status-format: c65c7d9b27dd4045
+  status-format: 8838ad3de8c290f6
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

@@ -22,7 +22,7 @@ consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 57c446f899b7d852
   mychannel-mycc-install-Org5: a7d1ae9d3daf1596
 consortium:fabric:ChannelConfig:
-  mychannel-config: 3af790fafd1f5057
+  mychannel-config: 23eb3de5531148d4
 consortium:fabric:ChannelMembership:
   mychannel-join-Org1: 92c553371d0fbcd8
   mychannel-join-Org5: 31f67d5581da809f
@@ -115,7 +115,7 @@ pulumi:index:Stash:
   orderers-version-status: a710c7327d432f46
   peers-Org1-version-status: b6a147f1e87e7272
   peers-Org5-version-status: ebfddb13dacc4563
-  status-format: c65c7d9b27dd4045
+  status-format: 8838ad3de8c290f6
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

@@ -29,8 +29,8 @@ consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 9ce11c3df43c9b4b
   mychannel-mycc-install-Org5: e8d3e3889d53bd27
 consortium:fabric:ChannelConfig:
-  mychannel-config: 2d133be5fa296e3d
-  system-channel-config: ec2ebdf5c8ab30da
+  mychannel-config: 9dd1a43118b031cf
+  system-channel-config: d829d9aa3e434b76
 consortium:fabric:ChannelCreation:
   mychannel-channel: 90a1dba4c89f78ce
 consortium:fabric:ChannelMembership:
@@ -155,7 +155,7 @@ pulumi:index:Stash:
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
-  status-format: c65c7d9b27dd4045
+  status-format: 8838ad3de8c290f6
   system-channel-channel-status: 42a22dd4f8b0d986
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c

@@ -18,7 +18,7 @@ consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 1f9e082a0c59a95c
   mychannel-mycc-install-Org5: 68c22d55183bb770
 consortium:fabric:ChannelConfig:
-  mychannel-config: 40098ca88660c4e3
+  mychannel-config: e01bf39b3ac0c91e
 consortium:fabric:ChannelMembership:
   mychannel-join-Org1: 537fad4c089487bf
   mychannel-join-Org5: 87e415387bff1023
@@ -130,7 +130,7 @@ pulumi:index:Stash:
   orderers-version-status: aa906d9540166dff
   peers-Org1-version-status: 4c7275efa41153e4
   peers-Org5-version-status: 4c7275efa41153e4
-  status-format: c65c7d9b27dd4045
+  status-format: 8838ad3de8c290f6
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:

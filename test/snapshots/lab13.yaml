@@ -38,8 +38,8 @@ consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 2e4574303d9c7c4b
   mychannel-mycc-install-Org5: d2987c732dde0129
 consortium:fabric:ChannelConfig:
-  mychannel-config: 78287e083a42d8d8
-  system-channel-config: ea3b7cd40302743a
+  mychannel-config: e1641f49cbc1f196
+  system-channel-config: 656cc9f1e5323e40
 consortium:fabric:ChannelCreation:
   mychannel-channel: cc7feb9ff022f9f0
 consortium:fabric:ChannelMembership:
@@ -166,7 +166,7 @@ pulumi:index:Stash:
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
-  status-format: c65c7d9b27dd4045
+  status-format: 8838ad3de8c290f6
   system-channel-channel-status: d2f3894e937847dd
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9

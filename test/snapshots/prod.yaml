@@ -38,8 +38,8 @@ consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 16728e74eedb6cc6
   mychannel-mycc-install-Org5: 0761ca53abd37954
 consortium:fabric:ChannelConfig:
-  mychannel-config: 47a7e43ac2b11481
-  system-channel-config: 848197dfe05e3c31
+  mychannel-config: 7e8f41608939a828
+  system-channel-config: d42b95b69880457d
 consortium:fabric:ChannelCreation:
   mychannel-channel: 288c86009c6576c7
 consortium:fabric:ChannelMembership:
@@ -161,7 +161,7 @@ pulumi:index:Stash:
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
-  status-format: c65c7d9b27dd4045
+  status-format: 8838ad3de8c290f6
   system-channel-channel-status: bc21ce8809ad46d8
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe

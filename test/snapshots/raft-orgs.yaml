@@ -22,7 +22,7 @@ consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 8baf5e98487e1cd5
   mychannel-mycc-install-Org5: 8b46eddbd4d8e630
 consortium:fabric:ChannelConfig:
-  mychannel-config: 11074602d65a9f8b
+  mychannel-config: 0192b45d57292dbf
 consortium:fabric:ChannelMembership:
   mychannel-join-Org1: 8c747dd53181ace0
   mychannel-join-Org5: d0fba292f72ab782
@@ -110,7 +110,7 @@ pulumi:index:Stash:
   orderers-version-status: d9438f9db7575cbd
   peers-Org1-version-status: 3394eaf333208c05
   peers-Org5-version-status: 858ade2764ea96f6
-  status-format: c65c7d9b27dd4045
+  status-format: 8838ad3de8c290f6
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92
