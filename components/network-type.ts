@@ -51,8 +51,8 @@ export interface UpdateInputs {
   /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
   readonly secrets: SecretEnv;
-  /** Ends the update before the preflight. */
-  readonly refusal?: Error | undefined;
+  /** The common names of the CAs whose signers cannot sign now. */
+  readonly unavailable: readonly string[];
 }
 
 /** The components of a network type. */

@@ -44,9 +44,13 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
  * @param parent the common parent of all resources; by default, the root stack resource
  */
 export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
-  const { plan, secrets, previous, refusal } = stack;
+  const { plan, secrets, previous, refusal, unavailable = [] } = stack;
   const networks = kinds.flatMap((kind) => {
-    const network = kind.create(plan, parent, { previous, refusal, secrets: stack.secretEnv ?? new Map() });
+    const network = kind.create(plan, parent, {
+      previous,
+      unavailable,
+      secrets: stack.secretEnv ?? new Map(),
+    });
     return network ? [{ ...kind, network }] : [];
   });
   const holder = networks.find(({ ownsSharedResources }) => ownsSharedResources);

@@ -52,6 +52,8 @@ export interface CheckedStack {
   readonly secretEnv?: SecretEnv;
   /** Ends the update before the preflight. */
   readonly refusal?: Error | undefined;
+  /** The common names of the CAs whose signers cannot sign now. */
+  readonly unavailable?: readonly string[];
   /** The user's Alertmanager configuration. Secret. */
   readonly alertmanagerConfig?: string | undefined;
   /** The mirror's CA, if Docker on the servers must be configured to trust it. */
@@ -157,12 +159,13 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const reconciled = checkChanges(settings, plan, previous, new Date());
     throwOnErrors(stack, reconciled.findings);
     warn(reconciled.findings);
-    const signerFailure = await requireSigners(reconciled.plan, previous);
+    const signers = await requireSigners(reconciled.plan, previous);
     await recordAccepted(plan);
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
-      refusal: signerFailure ?? refusal,
+      refusal,
+      ...signers,
       settings: comparableSettings(written, shown),
       secrets,
       images,
@@ -185,14 +188,27 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
 
 /**
  * Checks the external signers, except in a preview.
- * @returns the error, if it must wait for revocations that do not need the failed signers
+ * @returns also a plan and a refusal, if the error must wait for revocations that do not need the failed signers
  * @throws ConfigurationError
  */
-async function requireSigners(plan: Plan, previous: readonly StoredResource[]): Promise<Error | undefined> {
-  if (pulumi.runtime.isDryRun()) return undefined;
-  const { findings, hasRevocations } = await checkSigners(plan, previous);
-  if (!hasRevocations) throwOnErrors(plan.stack, findings);
-  return findings.length > 0 ? runError(new ConfigurationError(plan.stack, findings).message) : undefined;
+async function requireSigners(
+  plan: Plan,
+  previous: readonly StoredResource[],
+): Promise<Partial<CheckedStack>> {
+  if (pulumi.runtime.isDryRun()) return {};
+  const { findings, unavailable, revoking } = await checkSigners(plan, previous);
+  if (revoking)
+    return {
+      unavailable,
+      plan: revoking,
+      refusal: runError(new ConfigurationError(plan.stack, findings).message),
+    };
+  throwOnErrors(plan.stack, findings);
+  for (const name of unavailable)
+    void pulumi.log.warn(
+      `the signer cannot use the key of ${name}, so that CA renews no certificate. Continue its rotation`,
+    );
+  return { unavailable };
 }
 
 /** Records the IDs that this update accepts. An operation that runs an update has recorded its own. */

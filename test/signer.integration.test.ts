@@ -16,7 +16,7 @@ import {
   contentOf,
   signWithKey,
 } from "../src/topology/fabric/pki/certificate.js";
-import { type Issued, issuedIn } from "../src/topology/fabric/pki/issued.js";
+import { type Issued, issuedIn, latestKey } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import type { PlanWithFabric } from "../src/topology/fabric/types.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
@@ -61,17 +61,26 @@ const certificatesOf = (name: string) =>
   [...issued.certificates, ...issued.otherCertificates].filter((pem) => summarize(pem).name === name);
 
 function revocationOf(identity: string): Revocation {
-  const { key, serial } = summarize(certificatesOf(identity)[0] ?? "");
+  const key = latestKey(issued, identity)?.fingerprint ?? "";
+  const { serial = "" } =
+    certificatesOf(identity)
+      .map(summarize)
+      .find((one) => one.key === key) ?? {};
   return { identity, key, date, serials: [serial] };
 }
 
 /** Returns the plan with another signer for one organisation. */
-function withSigner(name: string, command: string[] | undefined, timeout = 60_000) {
+function withSigner(name: string, command: string[] | undefined, timeout = 60_000, edits = {}) {
   const organizations = plan.networks.fabric.organizations.map(({ signer: _, ...one }) => ({
     ...one,
     ...(one.name === name && command && { signer: { command, timeout } }),
   }));
-  return { ...plan.networks.fabric, organizations: organizations.filter((one) => one.name === name) };
+  const edited = {
+    ...plan.networks.fabric,
+    ...edits,
+    organizations: organizations.filter((one) => one.name === name),
+  };
+  return { ...plan, networks: { fabric: edited } };
 }
 
 const newKey = () =>
@@ -97,7 +106,7 @@ async function ownChain(): Promise<string> {
 
 beforeAll(async () => {
   [vault, hsm] = await Promise.all([startVault(), createSoftHsm()]);
-  await hsm.createKeys("Org0", "ca", "tlsca", "admin");
+  await hsm.createKeys("Org0", "ca", "tlsca", "admin", "ca-2", "tlsca-2");
   await vault.createKeys("Org1", "ca", "tlsca", "admin", "ca-2", "tlsca-2", "admin-2");
   stack = await SimulatedStack.create("signer", { PULUMI_SKIP_CHECKPOINTS: "true" });
   for (const [name, value] of Object.entries({ ...stack.env, ...vault.env, ...hsm.env }))
@@ -229,10 +238,21 @@ describe("one error for a signer that", () => {
     expect(findings).toMatchObject([{ message: "the signer printed no P-256 public key in PEM for admin" }]);
   });
 
+  test("has lost the CA that a rotation replaces, only if that CA must sign a CRL", async () => {
+    const caRotations = { Org0: { generation: 2, phase: "trust", date } };
+    const command = script('[ $2 != ca ] && REAL "$@"')();
+    const check = (revoked: Revocation[]) =>
+      checkSigners(withSigner("Org0", command, undefined, { caRotations, revoked }), issued);
+    expect(await check([])).toEqual({ findings: [], unavailable: ["ca.org0.example.com"] });
+    expect((await check([revocationOf("Ann@org0.example.com")])).findings).toMatchObject([
+      { remedy: expect.stringContaining("from fabric.revoked until the rotation is complete") },
+    ]);
+  });
+
   test("offers a revoked key as the next one", async () => {
     const revoked = [revocationOf("Admin@org0.example.com")];
     const { findings } = await checkSigners(
-      { ...withSigner("Org0", script("REAL $1 admin")()), revoked },
+      withSigner("Org0", script("REAL $1 admin")(), undefined, { revoked }),
       issued,
     );
     expect(findings).toMatchObject([{ message: "the signer has a revoked or retired key as admin-2" }]);
@@ -243,10 +263,7 @@ test.each([
   { edit: "a removed signer", name: "Org0", command: undefined, rule: "signer-required" },
   { edit: "a signer without a rotation", name: "Org1", command: ["sign"], rule: "signer-unused" },
 ])("$edit is reported offline", ({ name, command, rule }) => {
-  const { findings } = reconcileRevocations(
-    { ...plan, networks: { fabric: withSigner(name, command) } },
-    issued,
-  );
+  const { findings } = reconcileRevocations(withSigner(name, command), issued);
   expect(findings).toMatchObject([{ rule, path: `fabric.organizations.${name}.signer` }]);
 });
 
@@ -273,10 +290,11 @@ test("a revoked admin needs its next key; commands use it even if the update the
   );
 });
 
-test("a failed signer does not delay another organisation's revocation, even if its renewals are due", async () => {
+test("a failed signer does not delay another organisation's revocation, whatever it has to sign", async () => {
   const edited = structuredClone(settings);
   Object.assign(edited.fabric, {
-    revoked: [revocationOf("User1@org1.example.com")],
+    revoked: ["User1@org1.example.com", "Ann@org0.example.com"].map(revocationOf),
+    caRotations: { Org0: { generation: 2, phase: "trust", date } },
     certificates: { renewBefore: "31535999s" },
   });
   Object.assign(edited.fabric.organizations.Org0 ?? {}, { signer: { command: ["false"] } });
@@ -287,24 +305,26 @@ test("a failed signer does not delay another organisation's revocation, even if 
   expect(await stack.pulumi("stack", "output")).toContain("operations");
 });
 
-test("an organisation moves to Vault by a CA rotation; another command signs nothing again", async () => {
-  Object.assign(Org0, { signer: { command: ["env", ...hsm.signerFor("Org0").command] } });
+test("CA rotations move Org1 to Vault and replace Org0's lost CA key; another command signs nothing again", async () => {
+  await hsm.createKeys("Org0", "admin-3");
+  const command = ["sh", "-c", '[ $4 != ca ] && exec "$@"', "sh", ...hsm.signerFor("Org0").command];
+  Object.assign(Org0, { signer: { command } });
   Object.assign(Org1, { signer: vault.signerFor("Org1") });
-  const apply = (phase: string) => {
-    Object.assign(fabric, { caRotations: { Org1: { generation: 2, phase, date } } });
-    return up();
-  };
-  // Two CAs and the CRL of one.
-  expect((await apply("trust")).map((name) => name.slice(7))).toEqual([
-    "Certificate",
-    "Certificate",
-    "Key",
-    "Key",
-    "Signature",
+  const enter = (phase: string) =>
+    Object.assign(fabric, {
+      caRotations: { Org0: { generation: 2, phase, date }, Org1: { generation: 2, phase, date } },
+    });
+  enter("trust");
+  // Two CAs and the CRL of one, for each organisation.
+  expect(await up()).toEqual([
+    ...Array(4).fill("signer:Certificate"),
+    ...Array(4).fill("signer:Key"),
+    ...Array(2).fill("signer:Signature"),
   ]);
   await vault.write("transit/keys/Org1-ca-2/rotate");
-  await apply("reissue");
-  Object.assign(fabric, { caRotations: { Org1: { generation: 2, phase: "complete", date } } });
+  enter("reissue");
+  await up();
+  enter("complete");
   await stack.configure(settings);
   expect((await stack.plan()).stdout).toContain(
     "DELETES the private keys Admin@org1.example.com-key, Org1-ca-key, Org1-tlsca-key\n",

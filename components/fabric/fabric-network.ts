@@ -65,7 +65,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   constructor(
     name: string,
     plan: PlanWithFabric,
-    { previous, secrets, refusal }: UpdateInputs,
+    { previous, secrets, unavailable }: UpdateInputs,
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
@@ -75,7 +75,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const issued = issuedIn(previous);
     const retired = retiredCertificates(plan.networks.fabric, issued);
     this.#consenterKeys = planConsenterKeys(plan, previous, retired);
-    const signing: SignerContext = { previous, renews: !refusal, steps: [] };
+    const signing: SignerContext = { previous, unavailable, steps: [] };
     const keys = {
       signing,
       keys: issued.keys,

@@ -12,8 +12,10 @@ import type { PreflightSpec } from "./specs.js";
 export interface SignerCheck {
   /** One error for each signer that failed. */
   readonly findings: readonly Finding[];
-  /** Whether there may be revocations that can be published without these signers. */
-  readonly hasRevocations: boolean;
+  /** The common names of the CAs and admins whose keys cannot sign now. */
+  readonly unavailable: readonly string[];
+  /** Set if there may be revocations that do not need the failed signers: the plan that publishes them. */
+  readonly revoking?: Plan;
 }
 
 /** The actions and checks of a network type. */

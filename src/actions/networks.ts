@@ -46,11 +46,8 @@ export async function prepareStart(
   for (const kind of kinds) await kind.prepareStart?.(plan, services, recorded);
 }
 
-/** Runs {@link NetworkActions.checkSigners} of every network type. */
+/** Runs {@link NetworkActions.checkSigners} of the network type that has signers. */
 export async function checkSigners(plan: Plan, state: readonly StoredResource[]): Promise<SignerCheck> {
   const all = await Promise.all(kinds.map((kind) => kind.checkSigners?.(plan, state)));
-  return {
-    findings: all.flatMap((one) => one?.findings ?? []),
-    hasRevocations: all.some((one) => one?.hasRevocations),
-  };
+  return all.find(Boolean) ?? { findings: [], unavailable: [] };
 }

@@ -1,6 +1,7 @@
 import { type Command, CommanderError } from "commander";
 import { LeaseError } from "../actions/records/record-store.js";
 import { StaleStateError } from "../actions/revision.js";
+import { SignerError } from "../actions/signer-error.js";
 import { renderFindingsAsJson } from "../config/findings.js";
 import { ConfigurationError } from "../config/load.js";
 import { UsageError } from "../operations/errors.js";
@@ -37,7 +38,9 @@ function report(error: unknown): number {
   // Commander has already written its message. Exit code 0 is --help.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
   if (
-    [UsageError, ClusterError, LeaseError, StaleStateError, StatusError].some((type) => error instanceof type)
+    [UsageError, ClusterError, LeaseError, SignerError, StaleStateError, StatusError].some(
+      (type) => error instanceof type,
+    )
   ) {
     process.stderr.write(`consortium: ${quotedText(messageOf(error))}\n`);
     return error instanceof StaleStateError ? 1 : 2;

@@ -11,8 +11,8 @@ import type { CertificateAuthority, ExternalIssuer } from "../../pki/certificate
 /** What the signers of one run share. */
 export interface SignerContext {
   readonly previous: State;
-  /** False if the update ends before its preflight. It must then get there without a signer that is down. */
-  readonly renews: boolean;
+  /** The common names of the CAs that cannot sign now. Their renewals wait. */
+  readonly unavailable: readonly string[];
   /** Receives the resources that call a signer. */
   readonly steps: ActionResource[];
 }
@@ -43,8 +43,10 @@ export class SignerIssuer implements ExternalIssuer {
   certify(...[resource, { renewBeforeHours, ...request }, opts]: Parameters<ExternalIssuer["certify"]>) {
     const action = "signer:Certificate";
     const last = lastRun(this.#context.previous, action, resource);
-    const { serial, notAfter = "" } = last ? summarize(last.result.certPem) : {};
-    const isDue = this.#context.renews && Date.parse(notAfter) - renewBeforeHours * 3_600_000 <= Date.now();
+    const { serial, issuer = "", notAfter = "" } = last ? summarize(last.result.certPem) : {};
+    const isDue =
+      !this.#context.unavailable.includes(issuer) &&
+      Date.parse(notAfter) - renewBeforeHours * 3_600_000 <= Date.now();
     const renews = isDue ? serial : last?.spec.renews;
     const spec = pulumi
       .output(request)

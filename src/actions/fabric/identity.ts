@@ -1,6 +1,7 @@
 import { type SigningIdentity, signContent } from "../../topology/fabric/blocks/index.js";
 import type { Unsigned } from "../../topology/formats/unsigned.js";
-import { asSignerError, SignerError, signExternally } from "./signer.js";
+import { asSignerError, SignerError } from "../signer-error.js";
+import { signExternally } from "./signer.js";
 
 /** Signs a message as an identity. @throws SignerError; Error if a local key does not match the certificate */
 export async function signAs<Document>(

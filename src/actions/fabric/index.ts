@@ -39,9 +39,10 @@ export const fabricActions = {
     "signer:Certificate": async () => (await import("./signer.js")).issueCertificate,
     "signer:Signature": async () => (await import("./signer.js")).signDocument,
   },
-  async checkSigners({ networks: { fabric } }, state) {
-    if (!fabric || organizationsOf(fabric).every(({ signer }) => !signer)) return undefined;
-    return (await import("./signer.js")).checkSigners(fabric, issuedIn(state));
+  async checkSigners(plan, state) {
+    if (!hasFabric(plan) || organizationsOf(plan.networks.fabric).every(({ signer }) => !signer))
+      return undefined;
+    return (await import("./signer.js")).checkSigners(plan, issuedIn(state));
   },
   async checkStart(plan, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);

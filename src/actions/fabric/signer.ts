@@ -16,30 +16,14 @@ import {
   type SignerKey,
   signerKeys,
   signerPath,
+  withoutNewSignatures,
 } from "../../topology/fabric/pki/signer-keys.js";
-import type { FabricPlan, PlannedOrganization } from "../../topology/fabric/types.js";
+import type { PlannedOrganization, PlanWithFabric } from "../../topology/fabric/types.js";
 import { fingerprintOf, summarize } from "../../topology/formats/certificate-summary.js";
 import { goDuration } from "../../topology/formats/go-duration.js";
 import type { Action } from "../action.js";
 import type { SignerCheck } from "../network-type.js";
-
-/** A signer failed, or its answer is invalid. */
-export class SignerError extends Error {
-  readonly problem: string;
-  readonly remedy: string;
-
-  constructor({ organization }: ExternalKey, problem: string, remedy: string) {
-    super(`the signer of ${organization} ${problem}; ${remedy}`);
-    this.problem = `the signer ${problem}`;
-    this.remedy = remedy;
-  }
-}
-
-/** Returns a `SignerError`, and throws any other error. */
-export function asSignerError(error: unknown): SignerError {
-  if (error instanceof SignerError) return error;
-  throw error;
-}
+import { asSignerError, SignerError } from "../signer-error.js";
 
 const correctCommand = "correct the command (docs/guides/signer.md)";
 
@@ -184,7 +168,8 @@ export const signDocument: Action<
 const testMessage = Buffer.from("consortium signer check");
 
 /** Lets each signer sign a test message with each key that an update may need. Reports one error for each signer. */
-export async function checkSigners(fabric: FabricPlan, issued: Issued): Promise<SignerCheck> {
+export async function checkSigners(plan: PlanWithFabric, issued: Issued): Promise<SignerCheck> {
+  const { fabric } = plan.networks;
   const replaced = replacedKeys(fabric, issued);
   const certificates = [...issued.certificates, ...issued.otherCertificates].map(summarize);
   const owners = new Map(certificates.map(({ key, name }) => [key, name]));
@@ -202,7 +187,7 @@ export async function checkSigners(fabric: FabricPlan, issued: Issued): Promise<
         "restore that key, or correct the command and its environment",
       );
     const owner = owners.get(found) ?? commonName;
-    if (replaced.includes(found) || owner !== commonName)
+    if ((!fingerprint && replaced.includes(found)) || owner !== commonName)
       throw new SignerError(
         key,
         `has ${owner === commonName ? "a revoked or retired key" : `the key of ${owner}`} as ${name}`,
@@ -211,30 +196,46 @@ export async function checkSigners(fabric: FabricPlan, issued: Issued): Promise<
     owners.set(found, commonName);
     await signExternally(key, publicKey, testMessage);
   };
+  const revoking = pendingRevocations({ ...issued, revoked: fabric.revoked });
+  const unavailable: string[] = [];
   const firstFailure = async (organization: PlannedOrganization) => {
-    for (const key of signerKeys(fabric, organization, issued)) {
-      // A rotation must be able to replace a key that is lost.
-      if (key.isOutgoing && key.fingerprint) continue;
+    const keys = signerKeys(fabric, organization, issued);
+    const needsCrl = revoking.some(
+      ({ identity, key }) =>
+        domainOf(identity) === organization.domain && issued.revoked.every((one) => one.key !== key),
+    );
+    for (const key of keys) {
       const error = await checkKey(organization, key).catch(asSignerError);
-      if (error) return [{ ...organization, error, blocksCrls: key.kind === "admin" || key.kind === "ca" }];
+      if (!error) continue;
+      // A rotation must be able to replace a key that is lost.
+      const isReplaced = key.isOutgoing && key.fingerprint !== undefined;
+      if (isReplaced && !needsCrl) {
+        unavailable.push(key.commonName);
+        continue;
+      }
+      unavailable.push(...keys.map(({ commonName }) => commonName));
+      const ifLost = `. If it is lost, remove the new entries of ${organization.name} from fabric.revoked until the rotation is complete`;
+      return [{ ...organization, message: error.problem, remedy: error.remedy + (isReplaced ? ifLost : "") }];
     }
     return [];
   };
   const failures = (await Promise.all(organizationsOf(fabric).map(firstFailure))).flat();
-  const revoking = pendingRevocations({ ...issued, revoked: fabric.revoked }).map(({ identity }) =>
-    domainOf(identity),
-  );
+  const othersRevoke = organizationsOf(fabric)
+    .filter(({ name }) => failures.every((one) => one.name !== name))
+    .some(
+      ({ domain, clientCas }) =>
+        revoking.some(({ identity }) => domainOf(identity) === domain) || clientCas?.crls.length,
+    );
   return {
-    findings: failures.map(({ name, signer, error }) => ({
+    findings: failures.map(({ name, signer, message, remedy }) => ({
       path: formatPath(["fabric", ...signerPath(fabric, name)]),
       rule: "signer",
       severity: "error",
-      message: error.problem,
+      message,
       found: signer?.command.join(" ") ?? "no signer",
-      remedy: error.remedy,
+      remedy,
     })),
-    hasRevocations: organizationsOf(fabric)
-      .filter(({ name }) => !failures.some((one) => one.name === name && one.blocksCrls))
-      .some(({ domain, clientCas }) => revoking.includes(domain) || clientCas?.crls.length),
+    unavailable,
+    ...(failures.length > 0 && othersRevoke && { revoking: withoutNewSignatures(plan, failures, issued) }),
   };
 }

@@ -54,3 +54,13 @@ test("an export gets the local result, and a server that alters its copy hides n
     { kind: "command", command: "exec", servers: [] },
   ]);
 });
+
+test("a server's huge entry does not widen the other rows", () => {
+  const entry = (user: string) => ({
+    server: "s1",
+    line: JSON.stringify({ time: "1", user, host: "desk", command: "sdk" }),
+  });
+  const text = eventsText(mergedEvents([entry("anna"), entry("x".repeat(100_000))], []));
+  expect(text).toContain("anna@desk");
+  expect(text.length).toBeLessThan(1000);
+});

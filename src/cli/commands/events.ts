@@ -88,16 +88,21 @@ interface ListedEvent extends Omit<SharedEvent, "kind">, Partial<Pick<OperationE
 
 /** Formats events as a table, oldest first. */
 export function eventsText(shown: readonly ListedEvent[], paint: Paint = plain): string {
+  // A server chooses these texts, and the table pads every row to the widest cell.
+  const cut = (text: string, most = 80) => (text.length > most ? `${text.slice(0, most)}…` : text);
   const rows = shown.map(({ result = "-", ...event }) => [
-    event.time.replace(/\.\d+Z$/, "Z"),
-    `${event.user}@${event.host}`,
+    cut(event.time).replace(/\.\d+Z$/, "Z"),
+    cut(`${event.user}@${event.host}`),
     event.kind,
-    event.command,
+    cut(event.command),
     event.servers.join(",") || "-",
     ["done", "-"].includes(result) ? result : ({ text: result, style: "warn" } as const),
-    Object.entries(event.arguments)
-      .map(([name, value]) => `${name}=${value}`)
-      .join(" "),
+    cut(
+      Object.entries(event.arguments)
+        .map(([name, value]) => `${name}=${value}`)
+        .join(" "),
+      1000,
+    ),
   ]);
   return joinLines(
     table([["TIME", "USER", "KIND", "COMMAND", "RECORDED ON", "RESULT", "ARGUMENTS"], ...rows], { paint }),

@@ -4,6 +4,7 @@ import { suggestion } from "../../config/findings.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
 import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
+import { monitorUser } from "../../topology/fabric/organizations.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
 import {
   consenterRemedy,
@@ -117,7 +118,9 @@ export function planRevocation(
     });
   const inUse = latestKey(issued, identity)?.fingerprint ?? "";
   if (identitiesOf(organization).includes(identity) && chosen.includes(inUse)) {
-    const isUser = organization.users.some((user) => identity.startsWith(`${user}@`));
+    const isUser = organization.users.some(
+      (user) => identity.startsWith(`${user}@`) && !(organization.signer && user === monitorUser),
+    );
     const removal = `. To remove the user instead, delete the user from fabric.organizations.${organization.name}.users before you run pulumi up`;
     const hasOwnKey = organization.enrollments?.[identity.split("@")[0] ?? ""]?.publicKey !== undefined;
     const next = hasOwnKey ? "it needs a CSR for a new key" : "it gets a new key";

@@ -71,3 +71,10 @@ test("a comparison with the deployed settings omits secrets and ignored paths", 
     "tier: trial → economy",
   ]);
 });
+
+test("a command in a new entry is always shown", () => {
+  expect(changedSettingLines({}, { Org: { many, signer: { command: ["sh", "-c", "env"] } } })).toEqual([
+    "Org: added",
+    "Org.signer.command: unset → [sh, -c, env]",
+  ]);
+});

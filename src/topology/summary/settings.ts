@@ -51,6 +51,13 @@ function show(value: unknown): string {
   return `{${entries.join(", ")}}`;
 }
 
+/** Returns a line for each command in a new map, because it runs with the secrets of the update. */
+function commandLines(value: unknown, path: Path): string[] {
+  if (/\.(signer\.command|proxyCommand)$/.test(formatPath(path)))
+    return [`${formatPath(path)}: unset → ${show(value)}`];
+  return isMap(value) ? Object.entries(value).flatMap(([key, one]) => commandLines(one, [...path, key])) : [];
+}
+
 /** Returns one line for each setting that differs, e.g. `fabric.ordering.batch.timeout: 2s → 500ms`. */
 export function changedSettingLines(before: unknown, after: unknown, path: Path = []): string[] {
   if (isDeepStrictEqual(before, after)) return [];
@@ -72,7 +79,8 @@ export function changedSettingLines(before: unknown, after: unknown, path: Path 
   }
   // The plain side of a value that becomes a secret, or stops being one, may be that secret.
   if (before === secretPlaceholder || after === secretPlaceholder) return [`${name}: changed`];
-  if (before === undefined && isMap(after) && is.length > shownCharacters) return [`${name}: added`];
+  if (before === undefined && isMap(after) && is.length > shownCharacters)
+    return [`${name}: added`, ...commandLines(after, path)];
   if (after === undefined && isMap(before)) return [`${name}: removed`];
   return [`${name}: ${was} → ${is}`];
 }

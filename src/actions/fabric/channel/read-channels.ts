@@ -1,10 +1,10 @@
 import { readChannelConfig } from "../../../topology/fabric/blocks/index.js";
 import type { ObservedChannel, ObservedPeer } from "../../../topology/fabric/drift/channel.js";
+import { asSignerError } from "../../signer-error.js";
 import { asUser } from "../as-user.js";
 import { listInstalledPackages } from "../chaincode/install.js";
 import { queryCommitted } from "../chaincode/lifecycle.js";
 import { joinedChannels, queryEachPeer } from "../peers.js";
-import { asSignerError } from "../signer.js";
 import type { OperatedOrganization, Operations } from "../specs.js";
 import { targetsIn } from "../targets.js";
 

@@ -1,7 +1,7 @@
 import { shortReason } from "../../../runtime/exchange.js";
 import { type Attempt, type Deadline, pollUntil } from "../../../runtime/poll.js";
+import { SignerError } from "../../signer-error.js";
 import type { OrdererClient, OrdererRefusal } from "../orderer-client.js";
-import { SignerError } from "../signer.js";
 
 /**
  * Sends a request to each orderer in turn until one accepts it. A rejection is returned only after all were tried,

@@ -1,10 +1,13 @@
 /** Which of an organisation's keys are in its signer. A key never moves: only new keys are taken from the signer. */
+
 import { caLabel } from "../../ca-rotation.js";
 import { summarize } from "../../formats/certificate-summary.js";
+import type { PlannedService } from "../../model/service.js";
 import type { Rule } from "../../rules/rule.js";
+import { material } from "../material.js";
 import { hasSystemChannel } from "../ordering/traits.js";
-import type { FabricPlan, PlannedOrganization } from "../types.js";
-import { type Issued, nextGeneration } from "./issued.js";
+import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
+import { domainOf, type Issued, nextGeneration } from "./issued.js";
 import { casOf, organizationsOf, retiredCertificates } from "./rotation.js";
 
 /** A key that an update takes from a signer. */
@@ -55,6 +58,48 @@ export function signerKeys(
   if (stored && !stored.isExternal) return cas;
   const name = caLabel("admin", generation);
   return [{ kind: "admin", name, commonName, fingerprint: stored?.fingerprint, isOutgoing: false }, ...cas];
+}
+
+/**
+ * Returns a plan without the revocations and rotation phases of these organisations that no update has started. Use it only
+ * in an update that ends before its preflight, because their nodes lack files.
+ */
+export function withoutNewSignatures(
+  plan: PlanWithFabric,
+  failed: readonly PlannedOrganization[],
+  issued: Issued,
+): PlanWithFabric {
+  const { caRotations, ...fabric } = plan.networks.fabric;
+  const revoked = fabric.revoked.filter(
+    ({ identity, key }) =>
+      issued.revoked.some((one) => one.key === key) ||
+      failed.every(({ domain }) => domain !== domainOf(identity)),
+  );
+  const hasFailed = (name: string) => failed.some((one) => one.name === name);
+  const phases = [
+    ...Object.entries(caRotations ?? {}).filter(([name]) => !hasFailed(name)),
+    ...Object.entries(issued.caRotations ?? {}).filter(([name]) => hasFailed(name)),
+  ];
+  const unsigned: string[] = failed.flatMap(({ name }) => [
+    material.crl(name),
+    material.otherCrl(name),
+    material.otherCa(name),
+  ]);
+  const amend = (service: PlannedService) => ({
+    ...service,
+    files: service.files.filter(
+      ({ source }) => source.kind !== "material" || !unsigned.includes(source.name),
+    ),
+  });
+  return {
+    ...plan,
+    services: plan.services.map(amend),
+    quorums: plan.quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(amend) })),
+    networks: {
+      ...plan.networks,
+      fabric: { ...fabric, revoked, ...(phases.length > 0 && { caRotations: Object.fromEntries(phases) }) },
+    },
+  };
 }
 
 /** Returns the path of an organisation's `signer` below `fabric`. */
