@@ -269,9 +269,9 @@ test.each([
 
 test("a revoked admin needs its next key; commands use it even if the update then fails", async () => {
   Object.assign(fabric, {
-    revoked: ["Admin", "Monitor"].map((user) => revocationOf(`${user}@org0.example.com`)),
+    revoked: ["Admin", "Monitor", "Ann"].map((user) => revocationOf(`${user}@org0.example.com`)),
   });
-  await expect(up()).rejects.toThrow("check that the key admin-2 exists");
+  await expect(up()).rejects.toThrow("that the key admin-2 exists");
   await hsm.createKeys("Org0", "admin-2");
   vi.stubEnv("FAILING_STEP", "index:Revision");
   await expect(up().finally(() => vi.stubEnv("FAILING_STEP", ""))).rejects.toThrow("simulated failure");
@@ -283,9 +283,10 @@ test("a revoked admin needs its next key; commands use it even if the update the
     folder,
     file: join(folder, "Pulumi.sim.yaml"),
   });
-  const { Admin, Monitor } = organizations[0]?.identities ?? {};
+  const { Admin, Monitor, Ann } = organizations[0]?.identities ?? {};
   expect(Admin?.key).toMatchObject({ name: "admin-2", monitor: { privateKey: Monitor?.key } });
-  expect([Admin, Monitor].map((one) => summarize(one?.certificate ?? "").key).sort()).toEqual(
+  expect(attributesIn(Ann?.certificate ?? "")).toEqual({ role: "auditor" });
+  expect([Admin, Monitor, Ann].map((one) => summarize(one?.certificate ?? "").key).sort()).toEqual(
     issued.keys.flatMap(({ generation, fingerprint }) => (generation === 2 ? fingerprint : [])).sort(),
   );
 });

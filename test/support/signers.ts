@@ -147,7 +147,7 @@ export async function createSoftHsm(): Promise<KeyStore> {
           "--id",
           Buffer.from(name).toString("hex"),
         ];
-        await run(["pkcs11-tool", ...login, "--keypairgen", ...key], { env });
+        await run(["pkcs11-tool", ...login, "--keypairgen", "--usage-sign", ...key], { env });
       }
     },
     close: () => rm(directory, { recursive: true }),

@@ -63,7 +63,7 @@ function execute(key: ExternalKey, request: string, input: Uint8Array | undefine
       else
         fail(
           `failed on ${asked} (exit status ${error.code ?? error.signal}${reason && `: ${reason}`})`,
-          `check that the key ${key.name} exists, and that the credentials in the environment may use it`,
+          `check that its key store is reachable, that the key ${key.name} exists, and that the credentials in the environment may use it`,
         );
     });
     // A signer may exit without reading its input.

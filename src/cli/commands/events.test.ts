@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { mergedEvents } from "./events.js";
+import { eventsText, mergedEvents } from "./events.js";
 
 describe("server events", () => {
   const at = (server: string, time: string, quorums: string, command = "restart") => ({

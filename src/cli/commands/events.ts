@@ -96,7 +96,7 @@ export function eventsText(shown: readonly ListedEvent[], paint: Paint = plain):
     event.kind,
     cut(event.command),
     event.servers.join(",") || "-",
-    ["done", "-"].includes(result) ? result : ({ text: result, style: "warn" } as const),
+    ["done", "-"].includes(result) ? result : ({ text: cut(result), style: "warn" } as const),
     cut(
       Object.entries(event.arguments)
         .map(([name, value]) => `${name}=${value}`)

@@ -1,16 +1,13 @@
 import type { Operations } from "../../actions/fabric/specs.js";
 import type { StateExport } from "../../state/export.js";
 import { revealSecrets, storedResources } from "../../state/export.js";
-import { certificateIn } from "../../state/pki.js";
 import { caLabel } from "../../topology/ca-rotation.js";
-import {
-  everyOrganization,
-  monitorUser,
-  type WrittenOrganization,
-} from "../../topology/fabric/organizations.js";
+import { everyOrganization, type WrittenOrganization } from "../../topology/fabric/organizations.js";
+import { attributesIn } from "../../topology/fabric/pki/certificate.js";
 import { issuedIn, latestKey, pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import type { PrivateKey } from "../../topology/fabric/pki/private-key.js";
 import { summarize } from "../../topology/formats/certificate-summary.js";
+import { byName } from "../../topology/names.js";
 import { UsageError } from "../errors.js";
 import { readSettings } from "../stack/project.js";
 import {
@@ -38,7 +35,7 @@ export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): 
 }
 
 /**
- * Returns the output with the signers of the local stack file, and with the next keys of the stack's own identities that
+ * Returns the output with the signers of the local stack file, and with the next keys of the admins and users that
  * are revoked. An update that fails after it has published their revocation leaves the outputs as they were.
  */
 export function withCurrentKeys(
@@ -48,9 +45,7 @@ export function withCurrentKeys(
 ): Operations {
   const resources = storedResources(state);
   const issued = issuedIn(resources);
-  const pending = pendingRevocations(issued).filter(({ identity }) =>
-    ["Admin", monitorUser].includes(identity.split("@")[0] ?? ""),
-  );
+  const pending = pendingRevocations(issued);
   const current = (certificate: string, stored: PrivateKey): readonly [string, unknown] => {
     const key =
       typeof stored === "string"
@@ -59,9 +54,11 @@ export function withCurrentKeys(
     const revoked = pending.find((one) => one.key === summarize(certificate).key);
     const next = revoked && latestKey(issued, revoked.identity);
     if (!next) return [certificate, key];
-    const reissued = resources
-      .flatMap((one) => (one.name === `${next.identity}-cert` && certificateIn(one)) || [])
-      .find((pem) => summarize(pem).key === next.fingerprint);
+    // The latest one. A user's copy with attributes has the same dates as its original.
+    const order = (pem: string) => `${summarize(pem).notBefore} ${Object.keys(attributesIn(pem)).length}`;
+    const [reissued] = issued.certificates
+      .filter((pem) => summarize(pem).key === next.fingerprint)
+      .sort((a, b) => byName(order(b), order(a)));
     const nextKey =
       typeof key === "string"
         ? revealSecrets(resources.find(({ name }) => name === next.resource)?.outputs.privateKeyPem)
