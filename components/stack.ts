@@ -206,7 +206,7 @@ async function requireSigners(
   throwOnErrors(plan.stack, findings);
   for (const name of unavailable)
     void pulumi.log.warn(
-      `the signer cannot use the key of ${name}, so that CA renews no certificate. Continue its rotation`,
+      `the signer cannot use the key of ${name}, so that CA renews no certificate. See docs/guides/signer.md#replace-a-lost-key`,
     );
   return { unavailable };
 }

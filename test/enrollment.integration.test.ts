@@ -11,6 +11,7 @@ import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
+import { fingerprintsOf } from "../src/topology/summary/compare.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
 import { stored, testCa } from "./support/test-ca.js";
 
@@ -77,6 +78,20 @@ test.each([
 ])("the requests $files are refused: $message", async ({ files, message }) => {
   const { findings } = await check(files.map((csr, index) => ({ name: `user${index}`, csr })));
   expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ message }]);
+});
+
+test("the summary compares the key of a CSR, and not only its path", async () => {
+  const { plan } = (await check([{ name: "Eve", csr: "own.csr" }])).valid ?? expect.unreachable();
+  const update = {
+    plan,
+    settings: {},
+    images: [],
+    sources: {},
+    hasLogin: false,
+    exporter: undefined,
+    previous: [],
+  };
+  expect(fingerprintsOf(update).sources).toEqual({ [`key in the CSR of ${identity}`]: revocation.key });
 });
 
 const eve = { name: "Eve", csr: "own.csr", attributes: { role: "auditor" } };

@@ -245,7 +245,7 @@ describe("one error for a signer that", () => {
       checkSigners(withSigner("Org0", command, undefined, { caRotations, revoked }), issued);
     expect(await check([])).toEqual({ findings: [], unavailable: ["ca.org0.example.com"] });
     expect((await check([revocationOf("Ann@org0.example.com")])).findings).toMatchObject([
-      { remedy: expect.stringContaining("from fabric.revoked until the rotation is complete") },
+      { remedy: expect.stringContaining("#replace-a-lost-key") },
     ]);
   });
 
@@ -332,6 +332,23 @@ test("CA rotations move Org1 to Vault and replace Org0's lost CA key; another co
   );
   expect(await up()).toEqual([]);
   expect(keysInState(exported, "org1.example.com")).toEqual([]);
+});
+
+test("a rotation whose new key is lost can be cancelled in its first phase", async () => {
+  const { caRotations } = issued;
+  await vault.createKeys("Org1", "ca-3", "tlsca-3");
+  Object.assign(fabric, { caRotations: { ...caRotations, Org1: { generation: 3, phase: "trust", date } } });
+  await up();
+  Object.assign(Org1, {
+    signer: {
+      command: ["sh", "-c", '[ $5 != ca-3 ] && exec "$@"', "sh", ...vault.signerFor("Org1").command],
+    },
+  });
+  Object.assign(fabric, { caRotations });
+  expect(await up()).toEqual([]);
+  expect(issued.appliedRotations).toEqual(caRotations);
+  expect(certificatesOf("ca-3.org1.example.com")).toEqual([]);
+  expect(issued.retired?.map(({ name }) => name)).toContain("ca-3.org1.example.com");
 });
 
 test("a renewal keeps the keys, and its preview calls no signer", async () => {

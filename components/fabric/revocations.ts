@@ -10,7 +10,7 @@ import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
 import type { CaDatabase, RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import { caDatabaseName, domainOf, issuedIn } from "../../src/topology/fabric/pki/issued.js";
-import { rotationOf, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
+import { isCancelled, rotationOf, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
 import type { FabricPlan, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, lastRun, requireCurrentState, runAction } from "../action.js";
 import { currentMode, heldMembers } from "../journal.js";
@@ -39,8 +39,14 @@ export function publishCrls(
   const { revoked, caRotations, channels, ordering } = plan.networks.fabric;
   const quorum = plan.quorums.find(({ name }) => name === ordererQuorum);
   const owner = organizations.find(({ planned }) => planned.orderers.length > 0) ?? organizations[0];
+  const retiredCas = retired.filter(({ name, issuer, isCa }) => isCa || name === issuer);
+  // A cancelled rotation has no entry, but its CAs must leave every channel.
   const revoking = organizations.filter(
-    ({ pki, planned }) => pki.crls ?? rotationOf(caRotations, planned.name) ?? pki.clientCas?.crls.length,
+    ({ pki, planned }) =>
+      pki.crls ||
+      rotationOf(caRotations, planned.name) ||
+      pki.clientCas?.crls.length ||
+      retiredCas.some(({ name }) => domainOf(name) === planned.domain),
   );
   if (revoking.length === 0 || !owner) return;
   const system = hasSystemChannel(ordering.consensus) ? [ordering.consensus.systemChannel] : [];
@@ -56,14 +62,10 @@ export function publishCrls(
     organizations: revoking.map(({ pki }) => bundleSpec(pki)),
     serials: isPartial ? enforced : revoked.flatMap(({ serials }) => serials),
     deadlineSeconds: adminDeadlineSeconds,
-    ...(caRotations
-      ? {
-          caRotations: isPartial ? appliedRotations : caRotations,
-          retiredCas: retired
-            .filter(({ name, issuer, isCa }) => isCa || name === issuer)
-            .map(({ key }) => key),
-        }
-      : {}),
+    ...((caRotations || retiredCas.length > 0) && {
+      caRotations: isPartial ? appliedRotations : caRotations,
+      retiredCas: retiredCas.map(({ key }) => key),
+    }),
   };
   new ActionResource(
     "fabric-revocations",
@@ -148,7 +150,8 @@ export function caDatabase(
   const certificates = pulumi
     .all([...issued.certificates, ...identities])
     .apply((known) => [...new Set(known)].sort());
-  const intermediateCas = { ...issued.intermediateCas, ...trustedChains(fabric) };
+  const earlier = Object.entries(issued.intermediateCas ?? {}).filter(([name]) => !isCancelled(fabric, name));
+  const intermediateCas = { ...Object.fromEntries(earlier), ...trustedChains(fabric) };
   const input = {
     certificates,
     ...(Object.keys(intermediateCas).length > 0 ? { intermediateCas } : {}),

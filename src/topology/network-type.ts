@@ -143,6 +143,8 @@ export interface NetworkType {
   renewal?(certificate: string): string | undefined;
   /** Describes its keys and certificates after an update, so that the summary needs no secret. */
   materialSources?(plan: Plan, state: readonly StoredResource[]): MaterialSources | undefined;
+  /** Returns checksums of the files whose change no other line of the summary would show, by subject. */
+  checksums?(plan: Plan): Readonly<Record<string, string>>;
   /** Returns its part of the summary of `consortium plan`. The state has no secrets. */
   predict?(plan: Plan, state: readonly StoredResource[], update: ComparedUpdate): Prediction | undefined;
   /** Returns the generated files that a service mounts from its server, and the values changed in the vendor's files there. */

@@ -124,11 +124,12 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     const create = (generation: number) => {
       const label = caLabel(kind, generation);
       const commonName = `${label}.${domain}`;
-      // The previous CA is unprotected, because the next phase of the rotation deletes it.
+      // The previous CA is unprotected, because the next phase of the rotation deletes it. With a signer, so is the next
+      // one, because the phase `trust` can be cancelled.
       const settings = {
         commonName,
         organization: domain,
-        protect: protect && generation >= cas.issuing,
+        protect: protect && (isExternal(label) ? generation === cas.issuing : generation >= cas.issuing),
         lifetime,
         given: args.given.get(commonName),
         external: isExternal(label) ? issuerOf(label) : undefined,
@@ -267,6 +268,8 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     const key = pulumi.output(defined(users.get(monitorUser), `${monitorUser}@${domain}`)).apply(
       (one): PrivateKey => ({
         ...externalKey(name),
+        // The revocations of others must not wait for its timeout again.
+        ...(args.signing.unavailable.includes(commonName) && { signer: undefined }),
         monitor: { certificate: one.certificate, privateKey: String(one.key) },
       }),
     );

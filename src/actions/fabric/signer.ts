@@ -42,7 +42,7 @@ function call(key: ExternalKey, request: "public" | "sign", input?: Uint8Array):
 function execute(key: ExternalKey, request: string, input: Uint8Array | undefined): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const fail = (problem: string, remedy: string) => reject(new SignerError(key, problem, remedy));
-    if (!key.signer) return fail("is not in the stack file", "restore the setting");
+    if (!key.signer) return fail("has failed its check, or is not in the stack file", "restore it");
     const { command, timeout } = key.signer;
     const [program = "", ...args] = [...command, request, key.name];
     const options = { cwd: inProject("."), timeout, killSignal: "SIGKILL", encoding: "buffer" } as const;
@@ -208,14 +208,15 @@ export async function checkSigners(plan: PlanWithFabric, issued: Issued): Promis
       const error = await checkKey(organization, key).catch(asSignerError);
       if (!error) continue;
       // A rotation must be able to replace a key that is lost.
-      const isReplaced = key.isOutgoing && key.fingerprint !== undefined;
-      if (isReplaced && !needsCrl) {
+      if (key.isOptional && !needsCrl) {
         unavailable.push(key.commonName);
         continue;
       }
       unavailable.push(...keys.map(({ commonName }) => commonName));
-      const ifLost = `. If it is lost, remove the new entries of ${organization.name} from fabric.revoked until the rotation is complete`;
-      return [{ ...organization, message: error.problem, remedy: error.remedy + (isReplaced ? ifLost : "") }];
+      const ifLost = ". If the key is lost, see docs/guides/signer.md#replace-a-lost-key";
+      return [
+        { ...organization, message: error.problem, remedy: error.remedy + (key.fingerprint ? ifLost : "") },
+      ];
     }
     return [];
   };

@@ -21,7 +21,7 @@ import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
 import { everyOrderer, everyOrganization, monitorUser } from "./organizations.js";
 import { issuedIn } from "./pki/issued.js";
-import { checkIntermediateCas, reconcileRevocations } from "./pki/revocation.js";
+import { checkIntermediateCas, reconcileRevocations, requestsOf } from "./pki/revocation.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
 import { ordererRules, peerRules } from "./quorums/ledgers.js";
@@ -114,6 +114,10 @@ export const fabricNetworkType: NetworkType = {
   engines: ({ networks: { fabric } }) =>
     fabric && { minimum: oldestEngine, reason: `Fabric ${fabric.version}, chaincode as a service` },
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
+  checksums: ({ networks: { fabric } }) =>
+    Object.fromEntries(
+      (fabric ? requestsOf(fabric) : []).map(({ identity, key }) => [`key in the CSR of ${identity}`, key]),
+    ),
   availability: fabricAvailability,
   status: fabricStatus,
   probeClient: (_networks, member) => exporterClient(member),

@@ -12,6 +12,7 @@ import type { ResolvedImage } from "../images/catalogue.js";
 import type { CertificateSource, MaterialSources } from "../model/material.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
+import { networkTypes } from "../networks.js";
 import { sidecarsOf } from "../sidecars.js";
 import { materialSources, storedKeys } from "./material.js";
 import { changedSettingLines } from "./settings.js";
@@ -107,7 +108,7 @@ export function fingerprintsOf(update: Update, sources: MaterialSources = source
     return [service.name, { parts, ...(isOutdated && { running: { spec: workload.spec, parts: old } }) }];
   });
   return {
-    sources: update.sources,
+    sources: Object.assign({}, update.sources, ...networkTypes.map((kind) => kind.checksums?.(plan))),
     certificates: Object.fromEntries(
       sources.certificates.map((one) => [one.resource, certificateDigest(one)]),
     ),

@@ -248,7 +248,7 @@ const earlierKeyValid: Rule<Subject> = {
 };
 
 /** Returns the users that have a CSR, with the fingerprints of their keys. */
-function requestsOf({ organizations }: FabricPlan) {
+export function requestsOf({ organizations }: FabricPlan) {
   return organizations.flatMap(({ name, domain, users, enrollments = {} }) =>
     users.flatMap((user, index) => {
       const publicKey = enrollments[user]?.publicKey;

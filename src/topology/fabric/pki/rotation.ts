@@ -71,16 +71,27 @@ export function trustedChains(fabric: FabricPlan, organizations = organizationsO
 /** Returns the generation in a CA's common name, such as 2 for `ca-2.example.com`. */
 const generationOf = (commonName: string) => Number(/^[a-z]+-(\d+)\./.exec(commonName)?.[1] ?? 1);
 
+/** Checks whether a CA belongs to a rotation that was cancelled in its phase `trust`. */
+export function isCancelled(fabric: FabricPlan, commonName: string): boolean {
+  const owner = organizationsOf(fabric).find(({ domain }) => domain === domainOf(commonName));
+  return (
+    owner !== undefined &&
+    generationOf(commonName) > (rotationOf(fabric.caRotations, owner.name)?.generation ?? 1)
+  );
+}
+
 /** Returns the recorded retired certificates, and those that this plan retires. Their keys are never certified again. */
 export function retiredCertificates(fabric: FabricPlan, issued: Issued): RetiredCertificate[] {
   const retired = new Map(issued.retired?.map((one) => [one.serial, one]));
-  if (!fabric.caRotations && fabric.revoked.every(({ tlsKey }) => !tlsKey)) return [...retired.values()];
+  if (!fabric.caRotations && !issued.caRotations && fabric.revoked.every(({ tlsKey }) => !tlsKey))
+    return [...retired.values()];
   for (const certificate of [...issued.certificates, ...issued.otherCertificates].map(summarize)) {
     const { name = "" } =
       organizationsOf(fabric).find(({ domain }) => domain === domainOf(certificate.issuer)) ?? {};
     const generation = generationOf(certificate.issuer);
-    const cause =
-      generation < casOf(fabric, name).issuing
+    const cause = isCancelled(fabric, certificate.issuer)
+      ? rotationOf(issued.caRotations, name)
+      : generation < casOf(fabric, name).issuing
         ? rotationOf(fabric.caRotations, name)
         : fabric.revoked.find(({ tlsKey }) => tlsKey === certificate.key);
     if (cause && !retired.has(certificate.serial))
@@ -88,8 +99,9 @@ export function retiredCertificates(fabric: FabricPlan, issued: Issued): Retired
   }
   for (const [ca, chain] of Object.entries(issued.intermediateCas ?? {})) {
     const organization = organizationsOf(fabric).find(({ domain }) => domain === domainOf(ca));
-    const rotation = organization && rotationOf(fabric.caRotations, organization.name);
-    if (!rotation || generationOf(ca) >= caGenerations(rotation).issuing) continue;
+    const cancelled = isCancelled(fabric, ca);
+    const rotation = organization && rotationOf((cancelled ? issued : fabric).caRotations, organization.name);
+    if (!rotation || (!cancelled && generationOf(ca) >= caGenerations(rotation).issuing)) continue;
     const inUse = organization.intermediateCas?.[trustedCaNames(fabric, organization)[0] ?? ""]?.chain ?? [];
     for (const certificate of chain.filter((pem) => !inUse.includes(pem)).map(summarize))
       if (!retired.has(certificate.serial))
@@ -188,6 +200,8 @@ export function cannotRotateCa(fabric: FabricPlan, issued: Issued, organization:
   // In a new organisation, no node or channel trusts an earlier CA.
   if (!planned || issued.keys.every(({ identity }) => domainOf(identity) !== planned.domain))
     return undefined;
+  // The new CAs have issued nothing yet, and a signer can lose their keys.
+  if (steps === -1 && started?.phase === "trust" && planned.signer) return undefined;
   const misplaced = phaseOutOfOrder(desired, started);
   if (misplaced) return misplaced;
   const stillRetired = () => orderersToRekey(fabric, issued).some((name) => planned.orderers.includes(name));

@@ -8,7 +8,7 @@ import { material } from "../material.js";
 import { hasSystemChannel } from "../ordering/traits.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
 import { domainOf, type Issued, nextGeneration } from "./issued.js";
-import { casOf, organizationsOf, retiredCertificates } from "./rotation.js";
+import { casOf, organizationsOf, retiredCertificates, rotationOf } from "./rotation.js";
 
 /** A key that an update takes from a signer. */
 export interface SignerKey {
@@ -19,8 +19,8 @@ export interface SignerKey {
   readonly commonName: string;
   /** The public key that the signer must have. Undefined for a new key. */
   readonly fingerprint: string | undefined;
-  /** Whether it belongs to a CA that a rotation is replacing. */
-  readonly isOutgoing: boolean;
+  /** Whether an unfinished rotation can continue without it, unless there are new revocations. */
+  readonly isOptional: boolean;
 }
 
 /** Returns the fingerprints of the revoked and retired keys. */
@@ -36,6 +36,9 @@ export function signerKeys(
 ): SignerKey[] {
   const { domain, signer, orderers, intermediateCas } = organization;
   const { issuing, other = issuing } = casOf(fabric, organization.name);
+  const isRotating =
+    other !== issuing || rotationOf(issued.appliedRotations, organization.name)?.phase === "reissue";
+  const reissues = casOf(issued, organization.name).issuing !== issuing;
   const hasAdminPort = orderers.length > 0 && !hasSystemChannel(fabric.ordering.consensus);
   const cas = (["ca", "tlsca", "adminca"] as const)
     .filter((kind) => kind !== "adminca" || hasAdminPort)
@@ -48,7 +51,8 @@ export function signerKeys(
         const known = stored ?? given;
         if (known ? !known.isExternal : !signer) return [];
         const fingerprint = given ? summarize(given.chain[0] ?? "").key : stored?.fingerprint;
-        return { kind, name, commonName, fingerprint, isOutgoing: generation < Math.max(issuing, other) };
+        const isOptional = isRotating && stored !== undefined && !(reissues && generation === issuing);
+        return { kind, name, commonName, fingerprint, isOptional };
       }),
     );
   if (cas.every(({ name }) => name !== caLabel("ca", issuing))) return cas;
@@ -57,7 +61,7 @@ export function signerKeys(
   const stored = issued.keys.find((one) => one.identity === commonName && one.generation === generation);
   if (stored && !stored.isExternal) return cas;
   const name = caLabel("admin", generation);
-  return [{ kind: "admin", name, commonName, fingerprint: stored?.fingerprint, isOutgoing: false }, ...cas];
+  return [{ kind: "admin", name, commonName, fingerprint: stored?.fingerprint, isOptional: false }, ...cas];
 }
 
 /**
