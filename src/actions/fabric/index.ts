@@ -1,5 +1,3 @@
-import { issuedIn } from "../../topology/fabric/pki/issued.js";
-import { organizationsOf } from "../../topology/fabric/pki/rotation.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import type { NetworkActions } from "../network-type.js";
 import { couchdbChecks } from "./probes/couchdb-checks.js";
@@ -40,8 +38,10 @@ export const fabricActions = {
     "signer:Signature": async () => (await import("./signer.js")).signDocument,
   },
   async checkSigners(plan, state) {
-    if (!hasFabric(plan) || organizationsOf(plan.networks.fabric).every(({ signer }) => !signer))
-      return undefined;
+    if (!hasFabric(plan)) return undefined;
+    const { organizations, ordering } = plan.networks.fabric;
+    if ([...organizations, ...ordering.organizations].every(({ signer }) => !signer)) return undefined;
+    const { issuedIn } = await import("../../topology/fabric/pki/issued.js");
     return (await import("./signer.js")).checkSigners(plan, issuedIn(state));
   },
   async checkStart(plan, services, recorded) {
