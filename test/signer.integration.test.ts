@@ -292,6 +292,15 @@ test("a revoked admin needs its next key; commands use it even if the update the
 });
 
 test("a failed signer does not delay another organisation's revocation, whatever it has to sign", async () => {
+  // It passes its check of three keys and then fails, so Ann's next key stays without a certificate.
+  const interrupted = structuredClone(settings);
+  const script = 'echo >>calls; [ $(wc -l <calls) -le 6 ] && exec "$@"';
+  const command = ["sh", "-c", script, "sh", ...hsm.signerFor("Org0").command];
+  Object.assign(interrupted.fabric, { revoked: [revocationOf("Ann@org0.example.com")] });
+  Object.assign(interrupted.fabric.organizations.Org0 ?? {}, { signer: { command } });
+  await stack.configure(interrupted);
+  await expect(stack.up("--suppress-outputs")).rejects.toThrow('the signer of Org0 failed on "sign ca"');
+
   const edited = structuredClone(settings);
   Object.assign(edited.fabric, {
     revoked: ["User1@org1.example.com", "Ann@org0.example.com"].map(revocationOf),

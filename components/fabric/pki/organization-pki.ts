@@ -197,13 +197,6 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     crls.set(JSON.stringify(revoked), signed);
     return signed;
   };
-  const [crl, otherCrl] = crlsOf(args.revoked, "crl");
-  const published = crlsOf(
-    args.revoked.filter((one) => !args.postponed.includes(one)),
-    "partial-crl",
-  );
-  if (crl) found.set(material.crl(organization), crl);
-  if (otherCrl) found.set(material.otherCrl(organization), otherCrl);
 
   for (const node of args.nodes) {
     const identity = ca.issue(`${node.name}-identity`, {
@@ -296,6 +289,15 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
         .apply(([ca, certificate, key]) => ({ ca, certificate, key })),
     );
   }
+
+  // Last, so that a signer that fails earlier leaves the stored CRLs as the CA database records them.
+  const [crl, otherCrl] = crlsOf(args.revoked, "crl");
+  const published = crlsOf(
+    args.revoked.filter((one) => !args.postponed.includes(one)),
+    "partial-crl",
+  );
+  if (crl) found.set(material.crl(organization), crl);
+  if (otherCrl) found.set(material.otherCrl(organization), otherCrl);
 
   return {
     ...(ordererAdmin ? { ordererAdmin } : {}),

@@ -7,6 +7,7 @@ import { summarize } from "../../../src/topology/formats/certificate-summary.js"
 import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
 import { ActionResource, lastRun, requiredResult, runAction, runsOnce } from "../../action.js";
 import type { CertificateAuthority, ExternalIssuer } from "../../pki/certificate-authority.js";
+import { onlyAfterAll } from "../../revision.js";
 
 /** What the signers of one run share. */
 export interface SignerContext {
@@ -64,7 +65,7 @@ export class SignerIssuer implements ExternalIssuer {
     };
   }
 
-  /** Signs a CRL or a copy of a certificate. @param resource undefined to sign now, and store nothing */
+  /** Signs a CRL or a copy of a certificate, after the earlier steps. @param resource undefined to sign now, and store nothing */
   sign(
     resource: string | undefined,
     ca: CertificateAuthority,
@@ -76,7 +77,12 @@ export class SignerIssuer implements ExternalIssuer {
       .all([ca.certificatePem, document.apply(({ content }) => Buffer.from(content).toString("base64"))])
       .apply(([issuer, content]) => this.#spec<SpecOf<typeof action>>({ issuer, content }, last?.spec));
     const step =
-      resource && new ActionResource(resource, { action, spec }, { parent: ca, hideDiffs: ["spec"] });
+      resource &&
+      new ActionResource(
+        resource,
+        { action, spec },
+        { parent: ca, hideDiffs: ["spec"], dependsOn: onlyAfterAll([...this.#context.steps]) },
+      );
     if (step) this.#context.steps.push(step);
     const result: pulumi.OutputInstance<{ signature: string }> = step
       ? requiredResult(step)

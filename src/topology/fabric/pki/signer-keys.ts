@@ -7,7 +7,7 @@ import type { Rule } from "../../rules/rule.js";
 import { material } from "../material.js";
 import { hasSystemChannel } from "../ordering/traits.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
-import { domainOf, type Issued, nextGeneration } from "./issued.js";
+import { domainOf, type IdentityKey, type Issued, nextGeneration } from "./issued.js";
 import { casOf, organizationsOf, retiredCertificates, rotationOf } from "./rotation.js";
 
 /** A key that an update takes from a signer. */
@@ -104,6 +104,18 @@ export function withoutNewSignatures(
       fabric: { ...fabric, revoked, ...(phases.length > 0 && { caRotations: Object.fromEntries(phases) }) },
     },
   };
+}
+
+/** Marks the keys that a failed update created, and that these unavailable CAs have not certified. */
+export function withPostponedKeys(issued: Issued, unavailable: readonly string[]): Issued {
+  if (unavailable.length === 0) return issued;
+  const certificates = [...issued.certificates, ...issued.otherCertificates].map(summarize);
+  const mark = (key: IdentityKey): IdentityKey =>
+    certificates.every((one) => one.key !== key.fingerprint) &&
+    certificates.some(({ name, issuer }) => name === key.identity && unavailable.includes(issuer))
+      ? { ...key, isPostponed: true }
+      : key;
+  return { ...issued, keys: issued.keys.map(mark), tlsKeys: issued.tlsKeys.map(mark) };
 }
 
 /** Returns the path of an organisation's `signer` below `fabric`. */
