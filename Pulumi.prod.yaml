@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./consortium.schema.json
 # A Fabric network on Kafka on 13 servers: 3 ZooKeeper, 4 Kafka, 3 orderers, 3 peers of two organisations.
 # Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
-#   npx consortium validate Pulumi.prod.yaml
+#   npx consortium validate --stack prod
 # All keys, defaults and allowed values: docs/reference/configuration.md.
 config:
   # Sets the default CPU reservation, memory limit and disk space of each role: trial, economy or production.

@@ -12,7 +12,7 @@ test.each([
   { entry: storedJournal("migrate", "copy"), accept: "prod:unfinished-operation", outcome: "is refused" },
   { entry: storedJournal("restore", "download"), accept: "dev:unfinished-operation", outcome: "is refused" },
   { entry: storedJournal("hibernate", "hibernated"), outcome: "is refused" },
-  { entry: storedJournal("replace", "waiting"), outcome: "only revokes" },
+  { entry: storedJournal("recover node", "waiting"), outcome: "only revokes" },
   { entry: storedJournal("restore", "start", { update: own }), outcome: "runs in recovery" },
   {
     entry: storedJournal("restore", "start", { update: { ...own, host: "other" } }),

@@ -2,7 +2,7 @@
 # A FISCO BCOS 3.x Air chain for production: 4 agencies in 4 zones, each with a sealer and an observer. The chain
 # tolerates the loss of any one zone.
 # Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
-#   npx consortium validate examples/Pulumi.fisco3-prod.yaml
+#   npx consortium validate --stack fisco3-prod
 # All keys, defaults and allowed values: docs/reference/configuration.md.
 config:
   # Each node gets 8 CPUs, 28 GiB RAM and 500 GiB of disk space. The server's system needs additional capacity.

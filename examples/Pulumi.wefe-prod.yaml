@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../consortium.schema.json
 # A WeFe federation for production: a union, three members, and a chain of 4 FISCO BCOS nodes in 4 zones.
 # Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
-#   npx consortium validate examples/Pulumi.wefe-prod.yaml
+#   npx consortium validate --stack wefe-prod
 # All keys, defaults and allowed values: docs/reference/configuration.md. Package handling: docs/networks/wefe.md.
 config:
   # The union needs 16 CPUs, 32 GiB RAM and a 500 GiB disk; a member needs 64, 128 GiB and 500 GiB. Each needs 100 Mbit/s.
@@ -94,7 +94,7 @@ config:
     # (*) The vendor's package and image archives, which you provide. This example uses the lab's
     # fixture (npm run lab -- wefe-package). Pin the files you reviewed with a checksum file in sha256sum format, or
     # with a `sha256` beside each `path`. To print the checksums in both forms, run:
-    #   npx consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --images vendor/x86_64/allImages.tar
+    #   npx consortium images wefe-package vendor/wefe-deploy-v3.8.6.tar --images vendor/x86_64/allImages.tar
     package:
       path: ../.cache/wefe-package/wefe-deploy-v3.8.6-fixture.tar
       checksums: ../.cache/wefe-package/SHA256SUMS

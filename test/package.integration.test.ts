@@ -133,7 +133,7 @@ describe("for a network that is a component of the user's program", () => {
 
   test("validate reports the program's invalid settings", () => {
     write(program("huge"));
-    expect(run("platform", cli, "validate", "Pulumi.prod.yaml")).toEqual({
+    expect(run("platform", cli, "validate", "--stack", "prod")).toEqual({
       status: 1,
       text: expect.stringContaining("error tier"),
     });

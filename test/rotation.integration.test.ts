@@ -181,7 +181,7 @@ describe("consenters keep the TLS keys that their channels know", async () => {
     },
   ])("when $when: $pinned", ({ up, tls, held, pinned }) => {
     const update = { scope: "recovery", host: hostname(), pid: process.pid } as const;
-    obeyJournal("prod", held ? [storedJournal("replace", "rebuild", { update })] : []);
+    obeyJournal("prod", held ? [storedJournal("recover node", "rebuild", { update })] : []);
     const state = [...stateWith(at("trust"), at("trust"), tls), ...running(up), record];
     const retired = retiredCertificates(plan.networks.fabric, issuedIn(state));
     expect([...planConsenterKeys(plan, state, retired).pinned.values()]).toEqual(pinned);

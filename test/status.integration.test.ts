@@ -94,7 +94,7 @@ test.each([
   try {
     await expectRefusal(reason);
     if (record !== "status-format") return;
-    const forget = ["forget", "s0", "--dry-run", "--stack", "sim"];
+    const forget = ["recover", "server", "s0", "--dry-run", "--stack", "sim"];
     const { code, stderr } = await stack.run(["node", checkoutPath("bin/consortium.mjs"), ...forget]);
     expect([code, stderr]).toEqual([2, expect.stringContaining(reason)]);
   } finally {

@@ -18,7 +18,7 @@ import {
 import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
 
-/** Returns the possible consensus migrations. `npx consortium migrate` performs them before the update. */
+/** Returns the possible consensus migrations. `npx consortium network migrate` performs them before the update. */
 export function migrations(
   { stack }: PlanWithFabric,
   previous: State,

@@ -62,7 +62,9 @@ async function measureRound(
   await backend.empty();
   const small = await timedCommand(testEnv.stack.spawnConsortium("backup", "create", "--yes"));
   await testEnv.loseDisk(peer);
-  const smallRestore = await timedCommand(testEnv.stack.spawnConsortium("restore", "latest", peer, "--yes"));
+  const smallRestore = await timedCommand(
+    testEnv.stack.spawnConsortium("backup", "restore", "latest", peer, "--yes"),
+  );
   await onHost(server, `head -c 2G /dev/urandom >${ballast}; sync`);
   await backend.empty();
   const plainBackup = (await restic(volume, "init")) + (await restic(volume, "backup", "/data"));
@@ -71,7 +73,9 @@ async function measureRound(
   await backend.empty();
   const backup = await timedCommand(testEnv.stack.spawnConsortium("backup", "create", "--yes"));
   await testEnv.loseDisk(peer);
-  const restore = await timedCommand(testEnv.stack.spawnConsortium("restore", "latest", peer, "--yes"));
+  const restore = await timedCommand(
+    testEnv.stack.spawnConsortium("backup", "restore", "latest", peer, "--yes"),
+  );
 
   const stopped = (run: typeof backup) => run.sum(new RegExp(`^${peer}: saved in ([\\d.]+) s`));
   const backupWork = (run: typeof backup) =>

@@ -1,9 +1,11 @@
 /** Measures the demo and a network on six servers, and compares them with another checkout on the same hosts. */
+
 import { statSync, watch } from "node:fs";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
 import { cachePath, root } from "../../src/cli/checkout.js";
+import { selecting } from "../../src/cli/testing.js";
 import { loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { run } from "../../src/runtime/process.js";
@@ -121,7 +123,7 @@ async function measureDeployment(deployment: Deployment, checkout: string): Prom
   const preview = await timed(() => pulumi("preview", "--expect-no-changes"));
   const file = join(folder, "Pulumi.bench.yaml");
   const status = await timed(() =>
-    run([join(checkout, "consortium"), "status", "--file", file], { cwd: checkout, env }),
+    run([join(checkout, "consortium"), "status", ...selecting(file)], { cwd: checkout, env }),
   );
   return {
     ...up,

@@ -18,11 +18,12 @@ async function measureCommands(testEnv: TestEnvironment, runs: number): Promise<
   };
   await add("backup create", 1, () => stack.spawnConsortium("backup", "create", "--yes"));
   await testEnv.loseDisk(foo);
-  await add("restore PEER", 1, () => stack.spawnConsortium("restore", "latest", foo, "--yes"));
+  await add("restore PEER", 1, () => stack.spawnConsortium("backup", "restore", "latest", foo, "--yes"));
   await add("pulumi up", runs, () =>
     stack.spawnPulumi("up", "--yes", "--skip-preview", "--expect-no-changes", "--stack", stack.name),
   );
-  for (const command of ["status", "verify"]) await add(command, runs, () => stack.spawnConsortium(command));
+  for (const command of ["status", "ledger verify"])
+    await add(command, runs, () => stack.spawnConsortium(...command.split(" ")));
   console.log(costs);
   return costs;
 }

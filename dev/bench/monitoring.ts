@@ -23,7 +23,9 @@ export async function benchMonitoring(runs: number): Promise<string> {
       Object.assign(config["consortium:fabric"].ordering, { batch: { maxMessageCount: 1 } }),
     );
     await withMonitoring({ testEnv, findings: new Findings(console.log) }, "s2", async () => {
-      const source = stackSource(await resolveStack({ file: testEnv.stack.file }));
+      const source = stackSource(
+        await resolveStack({ cwd: testEnv.stack.folder, stack: testEnv.stack.name }),
+      );
       const openAt = async (height: number) => {
         const load = await Load.start(`height-${height}`, testEnv.loadTarget());
         while (((await source.blocks({ ledger }))?.[0]?.number ?? 0) < height)

@@ -23,8 +23,8 @@ export interface Demo {
 }
 
 const verified = {
-  title: "verify --write: commit a transaction and compare the peers",
-  args: ["verify", "--write", "--org", "Org1"],
+  title: "ledger verify --write: commit a transaction and compare the peers",
+  args: ["ledger", "verify", "--write", "--org", "Org1"],
 } as const satisfies Demo["proof"];
 
 /** The demos, by their names in `npm run demo`. */
@@ -77,8 +77,8 @@ export const demos: Readonly<Record<string, Demo>> = {
     images: "stubs",
     purposes: [],
     proof: {
-      title: "verify --write: commit a transaction and compare the blocks",
-      args: ["verify", "--write"],
+      title: "ledger verify --write: commit a transaction and compare the blocks",
+      args: ["ledger", "verify", "--write"],
     },
   },
   wefe: {

@@ -8,6 +8,7 @@ import { connectionProfile } from "../topology/fabric/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { verifyAll } from "./commands/verify.js";
 import { createProgram } from "./program.js";
+import { selecting } from "./testing.js";
 
 /* Runs `verify` and `sdk` in this process on stacks with Fabric, a chain or both. Pulumi is a stub. */
 
@@ -90,7 +91,9 @@ async function run(stack: keyof typeof stacks, line: string): Promise<string> {
   const out = line.startsWith("sdk") ? ["--out", join(folder, "out")] : [];
   const spies = [process.stdout, process.stderr].map((one) => vi.spyOn(one, "write").mockReturnValue(true));
   try {
-    await createProgram(() => {}).parseAsync([...line.split(" "), "--file", file, ...out], { from: "user" });
+    await createProgram(() => {}).parseAsync([...line.split(" "), ...selecting(file), ...out], {
+      from: "user",
+    });
     return spies.flatMap((spy) => spy.mock.calls.map(([text]) => text)).join("");
   } finally {
     for (const spy of spies) spy.mockRestore();
@@ -137,7 +140,7 @@ test.each([
 test.each([
   {
     stack: "air",
-    line: "verify --channel a",
+    line: "ledger verify --channel a",
     message: "--channel applies only to Fabric, not to FISCO BCOS",
   },
   {
@@ -147,7 +150,11 @@ test.each([
   },
   { stack: "fabric", line: "sdk Org1 --admin", message: "--admin applies only to FISCO BCOS, not to Fabric" },
   { stack: "fabric", line: "sdk Org1 --network fisco", message: "stack dev has no FISCO BCOS network" },
-  { stack: "fabric", line: "verify --write --channel other", message: "needs a chaincode with a `check`" },
+  {
+    stack: "fabric",
+    line: "ledger verify --write --channel other",
+    message: "needs a chaincode with a `check`",
+  },
   { stack: "fabric", line: "chaincode query myc f", message: "no chaincode myc; choose from: mycc, twice" },
   { stack: "fabric", line: "chaincode query twice f", message: "with --channel: mychannel, other" },
   {
@@ -174,9 +181,9 @@ test.each([
   { stack: "fabric", line: "sdk Org1", message: "select one with --user: App, Shop" },
   { stack: "fabric", line: "chaincode invoke mycc f", message: "select one with --org: Org1, Org5" },
   { stack: "fabric", line: "chaincode query mycc f --peer a", message: "select one with --user: App, Shop" },
-  { stack: "fabric", line: "verify --write", message: "select one with --org: Org1, Org5" },
-  { stack: "air", line: "block --org Org1", message: "--org applies only to Fabric" },
-  { stack: "both", line: "block", message: "select a network with --network: fabric, fisco" },
+  { stack: "fabric", line: "ledger verify --write", message: "select one with --org: Org1, Org5" },
+  { stack: "air", line: "ledger block --org Org1", message: "--org applies only to Fabric" },
+  { stack: "both", line: "ledger block", message: "select a network with --network: fabric, fisco" },
   { stack: "old", line: "sdk bank --admin", message: "2.9.1 chain has no admin account" },
   { stack: "air", line: "sdk shop", message: "shop is not a deployed agency; the stack has bank, Org1" },
   { stack: "air", line: "sdk idle", message: "idle has no sealer or observer" },
@@ -224,12 +231,12 @@ test("the bundle of a user with a CSR has no key, and Git ignores the key that t
 });
 
 test("verify on a chain reads no Pulumi secret", async () => {
-  expect(await run("air", "verify --write --dry-run")).toContain("a hash in group group0");
+  expect(await run("air", "ledger verify --write --dry-run")).toContain("a hash in group group0");
   expect(pulumi.calls.filter((call) => call.includes("--show-secrets"))).toEqual([]);
 });
 
 test("verify --write submits a transaction to each network of a stack", async () => {
-  expect(JSON.parse(await run("both", "verify --write --org Org5 --dry-run --json"))).toMatchObject({
+  expect(JSON.parse(await run("both", "ledger verify --write --org Org5 --dry-run --json"))).toMatchObject({
     channels: [{ channel: "mychannel", chaincode: "mycc", function: "query" }],
     chain: { group: "group0" },
   });

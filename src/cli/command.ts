@@ -7,7 +7,7 @@ import type { Paint } from "../operations/text/table.js";
 
 /**
  * A CLI command, listed in `commands.ts` and executed by `runner.ts`. `needs` selects what `run` receives: no stack,
- * the stack named by `--stack` and `--file`, or that stack with connections to its servers or cluster. `plan` is
+ * the stack named by `--stack`, or that stack with connections to its servers or cluster. `plan` is
  * like `connections`, for a network that may not be deployed. `run` must not
  * change anything. A mutating command returns its changes as {@link Outcome.change}.
  */
@@ -22,7 +22,9 @@ export type CliCommand<Options = object> = Declaration &
   );
 
 /** A command that only has subcommands. */
-export interface ParentCommand extends Pick<Declaration, "name" | "summary" | "description" | "details"> {
+export interface ParentCommand extends Pick<Declaration, "name" | "summary" | "description"> {
+  /** Help text after the subcommands. */
+  readonly details?: string;
   readonly subcommands: readonly CliCommand<never>[];
 }
 
@@ -50,8 +52,6 @@ interface Declaration {
   readonly isDefault?: true;
   /** Makes `--stack` mandatory. */
   readonly requiresStackName?: true;
-  /** Returns the stack name for `--file` without `--stack`. Default: as in `resolveStack`. */
-  stackOfFile?(file: string): string;
 }
 
 interface Handler<Needs, Input> {

@@ -1,10 +1,10 @@
-import type { AnyCommand } from "./command.js";
+import type { AnyCommand, ParentCommand } from "./command.js";
+import { audit } from "./commands/audit.js";
 import { backup } from "./commands/backup.js";
 import { certs } from "./commands/certs.js";
 import { check } from "./commands/check.js";
 import { dashboard } from "./commands/dashboard.js";
 import { drift } from "./commands/drift.js";
-import { events } from "./commands/events.js";
 import { exec } from "./commands/exec.js";
 import { firewall } from "./commands/firewall.js";
 import { forget } from "./commands/forget.js";
@@ -23,7 +23,6 @@ import { render } from "./commands/render.js";
 import { repair } from "./commands/repair.js";
 import { replace } from "./commands/replace.js";
 import { restart } from "./commands/restart.js";
-import { restore } from "./commands/restore.js";
 import { sdk } from "./commands/sdk.js";
 import { start } from "./commands/start.js";
 import { stats } from "./commands/stats.js";
@@ -33,16 +32,39 @@ import { validate } from "./commands/validate.js";
 import { verify } from "./commands/verify.js";
 import { volumes } from "./commands/volumes.js";
 import { wake } from "./commands/wake.js";
-import { authoringCommands, clientCommands, networkChangeCommands, partnerCommands } from "./networks.js";
+import { clientCommands, networkChangeCommands, partnerCommands, recoveryCommands } from "./networks.js";
+
+const ledger: ParentCommand = {
+  name: "ledger",
+  summary: "Show blocks and transactions, and verify that nodes agree",
+  subcommands: [block, tx, verify],
+};
+
+const service: ParentCommand = {
+  name: "service",
+  summary: "List, restart, stop and start services, or exec into one",
+  subcommands: [ps, stats, restart, stop, start, exec],
+};
+
+const network: ParentCommand = {
+  name: "network",
+  summary: "Hibernate, wake, migrate or purge the whole network",
+  subcommands: [hibernate, wake, ...networkChangeCommands, purge],
+};
+
+const recover: ParentCommand = {
+  name: "recover",
+  summary: "Recover from a killed update or a lost node, quorum or server",
+  details: "\nTo find the command that applies, run npx consortium status.",
+  subcommands: [repair, replace, ...recoveryCommands, forget],
+};
 
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
-  Configure: [init, ...authoringCommands, certs, validate, check, plan, render, firewall],
-  Inspect: [status, dashboard, ps, logs, stats, images, drift, events, monitoring],
-  Connect: [verify, block, tx, ...clientCommands, sdk, exec],
+  Configure: [init, validate, check, plan, render, firewall, images],
+  Inspect: [status, logs, drift, audit, dashboard, monitoring],
+  Connect: [ledger, ...clientCommands, sdk],
+  Operate: [service, network, certs, backup, recover, volumes],
   "Work with other owners": [org, ...partnerCommands],
-  Operate: [restart, stop, start, hibernate, wake, backup],
-  "Migrate and recover": [...networkChangeCommands, repair, replace, restore],
-  Remove: [volumes, forget, purge],
-  Automate: [github],
+  Other: [github],
 };

@@ -11,7 +11,7 @@ import {
 } from "../runtime/ssh/test-server.js";
 import { useLimits } from "../runtime/testing.js";
 import { createProgram } from "./program.js";
-import { writeStackFile } from "./testing.js";
+import { selecting, writeStackFile } from "./testing.js";
 
 /* Runs the read-only commands while one of two servers is faulty. `up1` is this machine, with an empty Docker stub. */
 
@@ -63,8 +63,13 @@ test.each<{ fault: Fault }>([{ fault: "no-channel" }, { fault: "flood" }])(
   async ({ fault }) => {
     const down = await startServer({ authorized: agent.publicKey, fault });
     const file = writeStackFile(folder, { up1: up.target, down1: down.target });
-    for (const command of ["ps", "stats", "images", "logs"]) {
-      const { status, stdout, stderr } = await call([command, "--file", file, "kafka1", "bar*"]);
+    for (const command of ["service list", "service stats", "images", "logs"]) {
+      const { status, stdout, stderr } = await call([
+        ...command.split(" "),
+        ...selecting(file),
+        "kafka1",
+        "bar*",
+      ]);
       expect({ command, status }).toEqual({ command, status: 2 });
       expect(stderr).toMatch(/^down1/m);
       expect(stderr).not.toMatch(/^up1 did not respond/m);

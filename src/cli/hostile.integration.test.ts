@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
@@ -7,7 +7,7 @@ import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../runtime/ssh/test-server.js";
 import { createProgram } from "./program.js";
-import { writeStackFile } from "./testing.js";
+import { leafCommands, writeStackFile } from "./testing.js";
 
 /*
  * Runs every command against a server whose Docker output contains terminal escape sequences (title, clipboard), a
@@ -46,58 +46,43 @@ esac
 /** A name that no real network uses, because these commands query the Docker daemon of the test machine. */
 const stack = "hostile";
 
-/** `exec` passes output through byte for byte. `dashboard` runs until interrupted and sends server output to a browser. */
-const excluded = ["exec", "dashboard"];
+/**
+ * `service exec` passes output through byte for byte. `dashboard` runs until interrupted and sends server output to a
+ * browser. Completion contacts no server.
+ */
+const excluded = ["service exec", "dashboard", "completion", "complete"];
 
-/** The arguments of each other command. */
+/** These contact a registry or GitHub, and no server. */
+const external = /^images (pin|export)|^github (preview|drift)/;
+
+/** The arguments of the commands that need any, apart from the stack and `--dry-run`. */
 const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
-  backup: (folder) => ["create", "--dry-run", "--stack", stack, "--file", join(folder, hostile)],
-  block: () => ["0"],
-  certs: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
-  chaincode: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
-  channel: (folder) => ["accept", hostile, "--stack", stack, "--file", join(folder, hostile)],
-  check: () => [],
-  drift: () => [],
-  github: () => ["may-tear-down", "--stack", "dev"],
-  events: () => [],
-  firewall: () => [],
-  forget: () => ["up1"],
-  hibernate: () => ["--dry-run", "--accept=unread-ledger"],
-  images: () => [],
+  "chaincode invoke": () => ["mycc", hostile],
+  "chaincode query": () => ["mycc", hostile],
+  "images wefe-package": (folder) => [join(folder, hostile)],
   init: (folder) => ["--out", join(folder, hostile), "--servers", hostile],
+  "ledger block": () => ["0"],
+  "ledger tx": () => ["0".repeat(64)],
   logs: () => ["kafka1"],
-  migrate: () => ["raft", "--dry-run"],
-  monitoring: (folder) => ["export", folder, "--stack", stack, "--file", join(folder, hostile)],
-  org: (folder) => ["import", hostile, "--stack", stack, "--file", join(folder, hostile)],
-  plan: () => [],
-  proposal: (folder) => ["show", hostile, "--stack", stack, "--file", join(folder, hostile)],
-  ps: () => [],
-  purge: () => [],
-  render: () => [],
-  repair: () => [],
-  "recover-quorum": () => ["--dry-run", "--from", "orderer0.example.com"],
-  replace: () => ["--dry-run", "kafka1"],
-  restart: () => ["--dry-run", "kafka1"],
-  restore: () => ["--dry-run", hostile],
+  "monitoring export": (folder) => [folder],
+  "network hibernate": () => ["--accept=unread-ledger"],
+  "network migrate": () => ["raft"],
+  "recover node": () => ["kafka1"],
+  "recover quorum": () => ["--from", "orderer0.example.com"],
+  "recover server": () => ["up1"],
   sdk: (folder) => ["Org1", "--out", join(folder, "sdk")],
+  "service restart": () => ["kafka1"],
+  "service start": () => ["kafka1"],
+  "service stop": () => ["kafka1"],
   shell: () => ["Org1", "--user=Admin", "--", "true"],
-  start: () => ["--dry-run", "kafka1"],
-  stats: () => [],
   status: () => ["kafka1"],
-  stop: () => ["--dry-run", "kafka1"],
-  tx: () => ["0".repeat(64)],
-  validate: (folder) => [join(folder, hostile)],
-  verify: () => [],
-  volumes: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
-  wake: () => [],
-  "wefe-package": (folder) => [join(folder, hostile)],
+  validate: (folder) => ["--cwd", join(folder, hostile)],
 };
 
 /** Commands that print the malicious Docker output. */
-const reading = ["drift", "events", "images", "ps", "stats", "status"];
+const reading = ["drift", "audit", "images list", "service list", "service stats", "status"];
 
 let folder = "";
-let file = "";
 let agent: TestAgent;
 let server: TestServer;
 let other: TestServer;
@@ -110,10 +95,11 @@ beforeAll(async () => {
   vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
   server = await startServer({ authorized: agent.publicKey });
   other = await startServer({ authorized: agent.publicKey });
-  file = writeStackFile(folder, {
+  const file = writeStackFile(folder, {
     up1: server.target,
     down1: other.target,
   });
+  renameSync(file, join(folder, `Pulumi.${stack}.yaml`));
   const event = { time: hostile, user: hostile, host: hostile, stack, command: hostile, arguments: {} };
   mkdirSync(join(folder, ".consortium"));
   writeFileSync(
@@ -142,19 +128,15 @@ async function printedBy(command: string): Promise<string> {
     return { stream, spy, write };
   });
   try {
-    const program = createProgram(() => {});
-    const known =
-      program.commands.find((one) => one.name() === command)?.options.map(({ long }) => long) ?? [];
-    const stackRef = ["--stack", stack, "--file", file].filter((_, nth, all) =>
-      known.includes(all[nth - (nth % 2)] ?? ""),
+    const known = commands.get(command)?.options.map(({ long }) => long) ?? [];
+    const options = [["--stack", stack], ["--cwd", folder], ["--dry-run"]].filter(([flag]) =>
+      known.includes(flag),
     );
-    await program.parseAsync([
-      "node",
-      "consortium",
-      command,
-      ...stackRef,
-      ...(calls[command]?.(folder) ?? []),
-    ]);
+    const required = commands.get(command)?.registeredArguments.filter((one) => one.required) ?? [];
+    const args = calls[command]?.(folder) ?? required.map(() => hostile);
+    await createProgram(() => {}).parseAsync([...command.split(" "), ...options.flat(), ...args], {
+      from: "user",
+    });
   } catch (error) {
     process.stderr.write(`consortium: ${quotedText(messageOf(error))}\n`);
   } finally {
@@ -166,12 +148,9 @@ async function printedBy(command: string): Promise<string> {
   return printed;
 }
 
-const commands = createProgram(() => {}).commands.map((command) => command.name());
+const commands = leafCommands(createProgram(() => {}));
 
-test("every command is covered", () =>
-  expect(Object.keys(calls).sort()).toEqual(commands.filter((name) => !excluded.includes(name)).sort()));
-
-test.each(commands.filter((name) => !excluded.includes(name)))(
+test.each([...commands.keys()].filter((name) => !excluded.includes(name) && !external.test(name)))(
   "%s escapes control sequences in server output",
   async (command) => {
     const printed = await printedBy(command);

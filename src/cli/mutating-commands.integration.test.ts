@@ -7,7 +7,7 @@ import { startAgent, startServer } from "../runtime/ssh/test-server.js";
 import { journalWith } from "../state/testing.js";
 import { referenceStack } from "../topology/testing/stack.js";
 import { FakeServers } from "./testing/ensemble.js";
-import { spawnCli } from "./testing.js";
+import { selecting, spawnCli } from "./testing.js";
 
 /* Runs the CLI against fake servers over SSH. Their orderers and peers report no block height. */
 
@@ -38,7 +38,12 @@ afterEach(async () => {
 });
 
 function call([command = "", ...args]: readonly string[], stdout?: number) {
-  return spawnCli([command, "--file", file, ...args], { SSH_AUTH_SOCK: agent.socket }, "", stdout);
+  return spawnCli(
+    [...command.split(" "), ...selecting(file), ...args],
+    { SSH_AUTH_SOCK: agent.socket },
+    "",
+    stdout,
+  );
 }
 
 /** Runs a command with `--json`. Returns its exit status and the printed document. */
@@ -66,7 +71,7 @@ describe("--json prints one document when nothing is changed:", () => {
   test("without a state, hibernate on a hibernated network reports the recorded time and heights", async () => {
     servers.record = JSON.stringify(hibernated);
     for (const container of servers.containers.values()) container.status = "exited";
-    expect(await runJson("hibernate", "--yes")).toMatchObject({
+    expect(await runJson("network hibernate", "--yes")).toMatchObject({
       status: 0,
       document: {
         stack: "dev",
@@ -84,7 +89,10 @@ describe("--json prints one document when nothing is changed:", () => {
   test("stop changes nothing with --dry-run or if the service is already stopped", async () => {
     servers.containers.set("kafka1", { status: "exited" });
     expect(
-      await Promise.all([runJson("stop", chaincode, "--dry-run"), runJson("stop", "kafka1", "--yes")]),
+      await Promise.all([
+        runJson("service stop", chaincode, "--dry-run"),
+        runJson("service stop", "kafka1", "--yes"),
+      ]),
     ).toMatchObject([
       { status: 0, document: { services: [chaincode], stopped: [] } },
       { status: 0, document: { services: [], stopped: [] } },
@@ -94,7 +102,10 @@ describe("--json prints one document when nothing is changed:", () => {
   test("start changes nothing with --dry-run or if the service is already running", async () => {
     servers.containers.set("kafka1", { status: "exited" });
     expect(
-      await Promise.all([runJson("start", "kafka1", "--dry-run"), runJson("start", chaincode)]),
+      await Promise.all([
+        runJson("service start", "kafka1", "--dry-run"),
+        runJson("service start", chaincode),
+      ]),
     ).toMatchObject([
       { status: 0, document: { stopped: ["kafka1"], started: [] } },
       { status: 0, document: { stopped: [], started: [] } },
@@ -102,7 +113,7 @@ describe("--json prints one document when nothing is changed:", () => {
   }, 120_000);
 
   test("restart --dry-run restarts nothing", async () => {
-    expect(await runJson("restart", chaincode, "--dry-run")).toMatchObject({
+    expect(await runJson("service restart", chaincode, "--dry-run")).toMatchObject({
       status: 0,
       document: { order: [{ service: chaincode }], restarted: [] },
     });
@@ -120,13 +131,13 @@ describe("a mutating command runs to completion", () => {
     const [event, ...more] = readFileSync(join(folder, ".consortium/events.jsonl"), "utf8")
       .trim()
       .split("\n");
-    expect([JSON.parse(event ?? ""), more]).toMatchObject([{ command: "stop", result: "done" }, []]);
+    expect([JSON.parse(event ?? ""), more]).toMatchObject([{ command: "service stop", result: "done" }, []]);
   });
 
   test.each(["stdout", "stderr"] as const)(
     "and exits with 0 if %s is closed",
     async (stream) => {
-      const { child, ended } = call(["stop", "role:chaincode", "--yes"]);
+      const { child, ended } = call(["service stop", "role:chaincode", "--yes"]);
       child[stream]?.destroy();
       expect(await ended).toBe(0);
     },
@@ -135,7 +146,7 @@ describe("a mutating command runs to completion", () => {
 
   test("and exits with 2 if its output cannot be written", async () => {
     const full = openSync("/dev/full", "w");
-    const { ended, printed } = call(["stop", "role:chaincode", "--yes"], full);
+    const { ended, printed } = call(["service stop", "role:chaincode", "--yes"], full);
     closeSync(full);
     expect(await ended).toBe(2);
     expect(printed.stderr).toMatch(/\nconsortium: the output could not be written: ENOSPC.*\n$/);

@@ -1,4 +1,4 @@
-import type { AnyCommand } from "./command.js";
+import type { AnyCommand, CliCommand } from "./command.js";
 import type {
   BundleExporter,
   CertificateExtension,
@@ -59,8 +59,11 @@ export const certificateCommands = fabricCertificateCommands;
 /** Network-specific commands that act as a client. */
 export const clientCommands: readonly AnyCommand[] = [chaincode, shell];
 
-/** Network-specific commands that help to complete a stack file. */
-export const authoringCommands: readonly AnyCommand[] = [wefePackage];
+/** Network-specific subcommands of `images`. */
+export const imageCommands: readonly CliCommand<never>[] = [wefePackage];
 
-/** Network-specific commands that change the whole network. */
-export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuorum];
+/** Network-specific subcommands of `network`. */
+export const networkChangeCommands: readonly CliCommand<never>[] = [migrate];
+
+/** Network-specific subcommands of `recover`. */
+export const recoveryCommands: readonly CliCommand<never>[] = [recoverQuorum];

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { selecting, writeInvalidStackFile } from "./testing.js";
 
 const project = join(import.meta.dirname, "../..");
 let directory = "";
@@ -18,20 +19,26 @@ function run(...args: string[]) {
 }
 
 test("the launcher works through a symlink and resolves paths against the working directory", () => {
-  const output = execFileSync("./consortium", ["validate", join(project, "Pulumi.prod.yaml")], {
+  const output = execFileSync("./consortium", ["validate", ...selecting(join(project, "Pulumi.prod.yaml"))], {
     cwd: directory,
     encoding: "utf8",
   });
   expect(output).toMatch(/Pulumi\.prod\.yaml: valid, 0 errors, 1 warning$/m);
-  expect(run("validate", "Pulumi.none.yaml")).toMatchObject({
-    status: 2,
-    stdout: expect.stringContaining("error Pulumi.none.yaml: file not found"),
-  });
 });
 
-test("--help lists the commands and exits with 0", () => {
+test("--help lists at most 28 commands in 50 lines of 80 columns", () => {
   const { status, stdout } = run("--help");
-  expect([status, stdout.includes("validate [options] <file>")]).toEqual([0, true]);
+  const lines = stdout.trimEnd().split("\n");
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/^ {2}validate +Validate/m)]);
+  expect(lines.filter((line) => /^ {2}[a-z]/.test(line)).length).toBeLessThanOrEqual(28);
+  expect(lines.length).toBeLessThanOrEqual(50);
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
+});
+
+test("completion offers subcommands and options", () => {
+  expect(run("completion", "bash").stdout).toContain("consortium complete --");
+  expect(run("complete", "--", "recover", "q").stdout).toMatch(/^quorum\t/);
+  expect(run("complete", "--", "service", "stop", "--dr").stdout).toMatch(/^--dry-run\t/);
 });
 
 test("--version prints the package's version", () => {
@@ -40,12 +47,12 @@ test("--version prints the package's version", () => {
 });
 
 test("a command with --json prints stack file errors as validate does", () => {
-  const bad = join(project, "test/snapshots/stacks/bad.yaml");
-  const { stdout: findings } = run("validate", bad, "--json");
+  const bad = writeInvalidStackFile(directory);
+  const { stdout: findings } = run("validate", ...selecting(bad), "--json");
   expect(JSON.parse(findings)).toContainEqual(expect.objectContaining({ path: "dta", rule: "unknown-key" }));
   for (const args of [
-    ["plan", "--stack", "bad", "--file", bad, "--json"],
-    ["firewall", "--file", bad, "--format", "json"],
+    ["plan", ...selecting(bad), "--json"],
+    ["firewall", ...selecting(bad), "--format", "json"],
   ])
     expect(run(...args)).toEqual({
       status: 1,
@@ -54,9 +61,9 @@ test("a command with --json prints stack file errors as validate does", () => {
     });
 }, 120_000);
 
-test("events --local does not validate the stack file", () => {
-  const bad = join(project, "test/snapshots/stacks/bad.yaml");
-  expect(run("events", "--local", "--file", bad, "--stack", "bad", "--json")).toEqual({
+test("audit --local does not validate the stack file", () => {
+  const bad = writeInvalidStackFile(directory);
+  expect(run("audit", "--local", ...selecting(bad), "--json")).toEqual({
     status: 0,
     stdout: "",
     stderr: "",
@@ -65,7 +72,9 @@ test("events --local does not validate the stack file", () => {
 
 test.each([
   { args: ["validat"], message: "Did you mean validate?" },
-  { args: ["validate"], message: "missing required argument 'file'" },
+  { args: ["validate"], message: "no Pulumi.yaml in" },
+  { args: ["validate", "--cwd", project, "--stack", "none"], message: "Pass --stack dev or --stack prod" },
+  { args: ["validate", "--cwd", join(project, "none"), "--stack", "prod"], message: "none does not exist" },
   { args: ["validate", "--xml", "a"], message: "unknown option '--xml'" },
   { args: ["certs", "list", "--xml"], message: "(consortium certs list --help shows the usage)" },
 ])("invalid usage exits with status 2 and an explanation: %j", ({ args, message }) => {
@@ -78,16 +87,16 @@ const production = join(project, "Pulumi.prod.yaml");
 
 test.each([
   {
-    line: `./consortium firewall --file ${production} --format ufw --out consortium/rules`,
+    line: `./consortium firewall --cwd ${project} --stack prod --format ufw --out consortium/rules`,
     message: "a part of the path is a file",
   },
   {
-    line: `./consortium firewall --file ${production} --format ufw --out consortium`,
+    line: `./consortium firewall --cwd ${project} --stack prod --format ufw --out consortium`,
     message: "consortium: a file with this name exists",
   },
-  { line: "./consortium firewall --file .", message: "is a directory; specify the stack file" },
+  { line: "mkdir Pulumi.a.yaml && ./consortium firewall --cwd . --stack a", message: "is a directory" },
   {
-    line: "mkdir gone && cd gone && rmdir ../gone && ../consortium validate Pulumi.prod.yaml",
+    line: "mkdir gone && cd gone && rmdir ../gone && ../consortium validate --stack prod",
     message: "the working directory no longer exists",
   },
 ])("a system error exits with status 2 and no stack trace: $message", ({ line, message }) => {
@@ -97,7 +106,7 @@ test.each([
 });
 
 test("a missing Pulumi CLI is named", () => {
-  const args = [join(project, "bin/consortium.mjs"), "check", "--file", production];
+  const args = [join(project, "bin/consortium.mjs"), "check", ...selecting(production)];
   const { status, stderr } = spawnSync(process.execPath, args, {
     env: { PATH: "/nowhere" },
     encoding: "utf8",

@@ -1,26 +1,22 @@
 import { readFileSync } from "node:fs";
+import addCompletion from "@bomb.sh/tab/commander";
 import { Command } from "commander";
 import { checkoutPath } from "./checkout.js";
 import { commandGroups } from "./commands.js";
 import { auditedCommands, register } from "./runner.js";
 
-const about = `Validate stack files, and inspect and operate deployed networks.
-Use \`pulumi up\` to create or update a network.`;
+const about = "Inspect and operate networks. To deploy, use pulumi preview, up and destroy.";
 
 const exits = `
-With --json, a command prints one JSON document, even if a precondition fails or there are no changes. The logs and
-events commands print one JSON object per line instead. If a command exits with status 2 or you decline a prompt, it
-might not print JSON.
+Exit status: 0 success, 1 problem found or refused, 2 could not run.
+Documentation: node_modules/consortium/docs`;
 
-With --json, errors in the stack file use the format of validate --json. This does not apply to events, and not
-always to verify and sdk, which validate the stack file only if they need it.
+const completionHelp = `
+Completion applies to consortium on the PATH, not to npx consortium.
 
-Exit status:
-  0  success
-  1  the command found a problem, a service is not ready, or a precondition failed
-  2  the command could not run or could not write its output
-
-The pages that messages refer to are in node_modules/consortium/docs.`;
+Examples:
+  export PATH="$PWD/node_modules/.bin:$PATH"
+  source <(consortium completion bash)    # requires the bash-completion package`;
 
 /** Creates the CLI with all commands. @param finish receives the exit status of a command that did not throw */
 export function createProgram(finish: (status: number) => void): Command {
@@ -28,6 +24,7 @@ export function createProgram(finish: (status: number) => void): Command {
   const program = new Command("consortium")
     .description(about)
     .version(version, "--version", "print the version")
+    .configureHelp({ subcommandTerm: (command) => command.name() })
     .helpCommand(false)
     .showHelpAfterError("(consortium --help lists the commands)")
     .showSuggestionAfterError()
@@ -38,5 +35,7 @@ export function createProgram(finish: (status: number) => void): Command {
     program.commandsGroup(`${heading}:`);
     for (const command of commands) register(program, command, { audited, finish });
   }
+  addCompletion(program, { completionCommandName: "completion" });
+  program.commands.find((one) => one.name() === "completion")?.addHelpText("after", completionHelp);
   return program;
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../runtime/ssh/test-server.js";
 import { freePort } from "../runtime/ssh/test-sshd.js";
-import { spawnCli, writeStackFile } from "./testing.js";
+import { selecting, spawnCli, writeStackFile } from "./testing.js";
 
 /*
  * Runs the CLI over a real SSH connection to this machine, where `docker` is a stub. One server of the stack is up,
@@ -49,13 +49,13 @@ afterAll(async () => {
 async function consortium(args: readonly string[], stdin = "") {
   const [command = "", ...rest] = args;
   const env = { SSH_AUTH_SOCK: agent.socket };
-  const { ended, printed } = spawnCli([command, "--file", file, ...rest], env, stdin);
+  const { ended, printed } = spawnCli([...command.split(" "), ...selecting(file), ...rest], env, stdin);
   return { code: await ended, ...printed };
 }
 
 test("ps lists containers with one login per server, even if another server is down", async () => {
   const before = up.logins();
-  const { code, stdout, stderr } = await consortium(["ps", "kafka1", "kafka2", "bar*", "--json"]);
+  const { code, stdout, stderr } = await consortium(["service list", "kafka1", "kafka2", "bar*", "--json"]);
   expect(JSON.parse(stdout)).toMatchObject([
     { service: "kafka1", server: "up1", state: "exited", exitCode: 1, restarts: 4 },
     { service: "kafka2", server: "up1", state: "absent" },
@@ -67,7 +67,7 @@ test("ps lists containers with one login per server, even if another server is d
 }, 120_000);
 
 test("stats shows usage and limits", async () => {
-  const { code, stdout } = await consortium(["stats", "kafka1"]);
+  const { code, stdout } = await consortium(["service stats", "kafka1"]);
   expect(stdout).toMatch(/^kafka1 +up1 +1\.5 % +2 +340 MiB +1 GiB +0 B \/ 0 B +71$/m);
   expect(code).toBe(0);
 }, 120_000);
@@ -90,13 +90,13 @@ test("images lists the containers' images and reports a server that is down", as
 
 test("exec forwards stdin, stdout, stderr and the exit status, and the audit log omits its arguments", async () => {
   const { code, stdout, stderr } = await consortium(
-    ["exec", "kafka1", "--", "sh", "-c", "cat; echo canary-secret >&2; exit 7"],
+    ["service exec", "kafka1", "--", "sh", "-c", "cat; echo canary-secret >&2; exit 7"],
     "from outside",
   );
   expect({ code, stdout, stderr }).toEqual({ code: 7, stdout: "from outside", stderr: "canary-secret\n" });
   const recorded = readFileSync(join(folder, ".consortium/events.jsonl"), "utf8");
   expect(JSON.parse(recorded)).toMatchObject({
-    command: "exec",
+    command: "service exec",
     arguments: { service: "kafka1", program: "sh" },
     result: "exit status 7",
   });
@@ -105,13 +105,13 @@ test("exec forwards stdin, stdout, stderr and the exit status, and the audit log
 
 test("exec exits with 141 when its output pipe is closed", async () => {
   const env = { SSH_AUTH_SOCK: agent.socket };
-  const { child, ended } = spawnCli(["exec", "--file", file, "kafka1", "--", "yes"], env);
+  const { child, ended } = spawnCli(["service", "exec", ...selecting(file), "kafka1", "--", "yes"], env);
   child.stdout?.once("data", () => child.stdout?.destroy());
   expect(await ended).toBe(141);
 }, 120_000);
 
 test("exec reports a server that is down and exits with 2", async () => {
-  const { code, stderr } = await consortium(["exec", "bar*", "--", "true"]);
+  const { code, stderr } = await consortium(["service exec", "bar*", "--", "true"]);
   expect(stderr).toMatch(/^consortium: .*cannot be reached/);
   expect(code).toBe(2);
 }, 120_000);

@@ -20,6 +20,7 @@ import { connectionProfile } from "../topology/fabric/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
 import { FakeServers } from "./testing/ensemble.js";
+import { leafCommands, selecting } from "./testing.js";
 
 /* Runs the commands in this process against fake servers. Pulumi, the state and Docker's listings are stubs. */
 
@@ -157,23 +158,8 @@ afterEach(async () => {
 
 async function run(line: string) {
   const words = line.replace("$FOLDER", folder).split(" ");
-  const name = words.splice(
-    0,
-    [
-      "backup",
-      "certs",
-      "chaincode",
-      "channel",
-      "images",
-      "monitoring",
-      "org",
-      "proposal",
-      "volumes",
-    ].includes(words[0] ?? "")
-      ? 2
-      : 1,
-  );
-  const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
+  const name = words.splice(0, commands.has(words.slice(0, 2).join(" ")) ? 2 : 1);
+  const target = name[0] === "init" ? [] : [...selecting(stackFile())];
   const result = { status: -1, stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((stream) =>
     vi.spyOn(process[stream], "write").mockImplementation((text) => {
@@ -216,17 +202,11 @@ function helpOf(command: Command): string {
   return help;
 }
 
-const commands = new Map(
-  createProgram(() => {}).commands.flatMap((command) =>
-    command.commands.length === 0
-      ? [[command.name(), command] as const]
-      : command.commands.map((one) => [`${command.name()} ${one.name()}`, one] as const),
-  ),
-);
+const commands = leafCommands(createProgram(() => {}));
 
 /** Read-only commands. `firewall --out` writes only its generated files. */
 const readOnly =
-  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,render,firewall,status,dashboard,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down,proposal list,proposal show".split(
+  "completion,complete,images wefe-package,backup list,backup verify,ledger block,ledger tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,render,firewall,status,dashboard,service list,logs,service stats,images list,drift,audit,github preview,github drift,github may-tear-down,proposal list,proposal show".split(
     ",",
   );
 
@@ -433,7 +413,7 @@ const mutating: Record<string, Example> = {
     shows: "monitoring/rules.yml",
     given: () => writeStack({ ...referenceStack(), monitoring: { server: "p1", externalPrometheus: true } }),
   },
-  verify: { args: "--write", shows: "submit query of mycc on mychannel" },
+  "ledger verify": { args: "--write", shows: "submit query of mycc on mychannel" },
   "chaincode invoke": { args: "mycc pay 1", shows: "submit pay to mycc on mychannel, as Shop of Org1" },
   shell: {
     args: "Org1 --user Admin",
@@ -471,9 +451,9 @@ const mutating: Record<string, Example> = {
     prompts: true,
     given: () => exchangeFiles("signed"),
   },
-  exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
-  restart: { args: chaincode, shows: chaincode, prompts: true },
-  stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
+  "service exec": { args: "kafka2 -- true", shows: "run true in kafka2" },
+  "service restart": { args: chaincode, shows: chaincode, prompts: true },
+  "service stop": { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
   "channel delete": {
     args: "old",
     shows: "state and private data of old",
@@ -486,9 +466,13 @@ const mutating: Record<string, Example> = {
     prompts: true,
     given: pausePeer,
   },
-  start: { args: "kafka1", shows: "to be started: kafka1" },
-  hibernate: { args: "--accept=unread-ledger", shows: "there are no heights to record", prompts: true },
-  wake: { args: "", shows: "stack dev: start zookeeper1", given: hibernate },
+  "service start": { args: "kafka1", shows: "to be started: kafka1" },
+  "network hibernate": {
+    args: "--accept=unread-ledger",
+    shows: "there are no heights to record",
+    prompts: true,
+  },
+  "network wake": { args: "", shows: "stack dev: start zookeeper1", given: hibernate },
   "backup create": {
     args: "",
     shows: "start kafka1 after an interrupted backup",
@@ -503,25 +487,25 @@ const mutating: Record<string, Example> = {
     },
   },
   "backup prune": { args: "", shows: "keep 1 of 1 backups", prompts: true, given: enableBackups },
-  restore: {
+  "backup restore": {
     args: "latest --state",
     shows: "import the state of backup 20260102T000000Z",
     given: enableBackups,
   },
-  migrate: {
+  "network migrate": {
     args: "raft",
     shows: "migrate from Kafka to Raft: copy, start, type",
     prompts: true,
     given: () => interruptMigration("copy"),
   },
-  "recover-quorum": {
+  "recover quorum": {
     args: "--from orderer0.example.com",
     shows: "copy the volume of orderer0.example.com to orderer1.example.com",
     prompts: true,
     given: loseRaftQuorum,
   },
-  repair: { args: "", shows: "release the state lock", prompts: true },
-  replace: {
+  "recover update": { args: "", shows: "release the state lock", prompts: true },
+  "recover node": {
     args: "zookeeper3",
     shows: "start zookeeper3 with empty volumes",
     prompts: true,
@@ -531,8 +515,8 @@ const mutating: Record<string, Example> = {
     },
   },
   "volumes delete": { args: "dev-old", shows: "k1/dev-old", prompts: true, given: leaveVolume },
-  forget: { args: "lost", shows: "remove these resources from the state", prompts: true },
-  purge: { args: "", shows: "remove volume dev-kafka1-data on k1", prompts: true },
+  "recover server": { args: "lost", shows: "remove these resources from the state", prompts: true },
+  "network purge": { args: "", shows: "remove volume dev-kafka1-data on k1", prompts: true },
 };
 
 test.each([...commands.keys()].filter((name) => !readOnly.includes(name)))(
@@ -573,24 +557,24 @@ test.each([
 ])("migrate --dry-run $args changes nothing in phase $phase", async ({ phase, args, shows }) => {
   interruptMigration(phase);
   const before = snapshot();
-  const result = await run(`migrate raft --dry-run ${args}`);
+  const result = await run(`network migrate raft --dry-run ${args}`);
   expect(result).toMatchObject({ status: 0, stdout: expect.stringContaining(shows) });
   expect(snapshot()).toEqual(before);
 });
 
 test.each([
-  { command: "stop", fails: false, minutes: 10 },
-  { command: "stop", fails: true, minutes: 0 },
-  { command: "restart", fails: false, minutes: 0 },
-  { command: "restart", fails: true, minutes: 0 },
-  { command: "start", fails: true, minutes: 0 },
+  { command: "service stop", fails: false, minutes: 10 },
+  { command: "service stop", fails: true, minutes: 0 },
+  { command: "service restart", fails: false, minutes: 0 },
+  { command: "service restart", fails: true, minutes: 0 },
+  { command: "service start", fails: true, minutes: 0 },
 ])(
   "after $command (fails: $fails), the service stays silenced for $minutes minutes",
   async ({ command, fails, minutes }) => {
     writeStack({ ...referenceStack(), monitoring: { server: "p1", externalPrometheus: true } });
     servers.record = undefined;
     servers.elect("LFF");
-    if (command === "start") servers.containers.set("zookeeper3", { status: "exited" });
+    if (command === "service start") servers.containers.set("zookeeper3", { status: "exited" });
     if (fails) servers.refused.add("zookeeper3");
     expect((await run(`${command} zookeeper3 --yes`)).status).toBe(Number(fails));
     const written = [...servers.writes.join("").matchAll(/echo (\d+) .*monitoring\.\w+\.zookeeper3/g)].slice(
@@ -632,7 +616,7 @@ describe("purge in a program that passes the stack file's settings to the compon
       { ...id, protect: true },
       { urn: "::database", type: "aws:rds:Instance", protect: true },
     ];
-    await run("purge --yes");
+    await run("network purge --yes");
     expect(writes.filter((line) => line.startsWith("pulumi"))).toEqual([
       expect.stringContaining(`pulumi state unprotect ${id.urn} --yes`),
       expect.stringContaining(`--target **${own}**`),
@@ -648,19 +632,19 @@ describe("purge in a program that passes the stack file's settings to the compon
       { urn: "::status-format", type: "pulumi:index:Stash", protect: true },
       { ...other, urn: `urn:pulumi:dev::consortium::${other.type}::mine` },
     ];
-    await expect(run("purge --yes")).rejects.toThrow(/would also destroy .*\n.*::mine\s*$/);
+    await expect(run("network purge --yes")).rejects.toThrow(/would also destroy .*\n.*::mine\s*$/);
     expect(writes).toEqual([]);
   });
 
   test("deletes nothing while a resource of the program depends on the network", async () => {
     stubs.resources = [id, { urn: "::vault", type: "vault:kv:Secret", dependencies: [id.urn] }];
-    await expect(run("purge --yes")).rejects.toThrow("pulumi destroy --target '::vault'");
+    await expect(run("network purge --yes")).rejects.toThrow("pulumi destroy --target '::vault'");
     expect(writes).toEqual([]);
   });
 
   test("recommends a command that removes only the component's containers", async () => {
     stubs.resources = [id, { urn: `${own}$x::dev-kafka1`, type: "docker:index/container:Container" }];
-    expect((await run("purge --yes")).stderr).toContain(
+    expect((await run("network purge --yes")).stderr).toContain(
       `pulumi destroy --target '**${own}**:Container::**' --target-dependents --stack dev`,
     );
   });
@@ -672,21 +656,21 @@ test("init --dry-run does not require --out", async () => {
 });
 
 test.each([
-  { line: `stop ${chaincode} --yes`, status: 0, event: { command: "stop", result: "done" } },
+  { line: `service stop ${chaincode} --yes`, status: 0, event: { command: "service stop", result: "done" } },
   {
-    line: "purge --yes",
+    line: "network purge --yes",
     status: 0,
-    event: { command: "purge", arguments: { removed: ["k1/dev-kafka1-data"] } },
+    event: { command: "network purge", arguments: { removed: ["k1/dev-kafka1-data"] } },
   },
   // These two commands need no confirmation. Both exit with 1, because the fake Docker cannot start the Kafka broker.
-  { line: "start kafka1", status: 1, event: { command: "start", result: "exit status 1" } },
-  { line: "wake", status: 1, event: { command: "wake", result: "exit status 1" } },
+  { line: "service start kafka1", status: 1, event: { command: "service start", result: "exit status 1" } },
+  { line: "network wake", status: 1, event: { command: "network wake", result: "exit status 1" } },
 ])(
   "$line applies its change, prints one JSON document and writes to the audit log",
   async ({ line, status, event }) => {
     servers.elect("LFF");
     servers.refused.add("kafka1");
-    if (line === "wake") hibernate();
+    if (line === "network wake") hibernate();
     const result = await run(`${line} --json`);
     expect([result.status, JSON.parse(result.stdout)]).toMatchObject([status, { stack: "dev" }]);
     expect([...servers.told, ...writes]).not.toEqual([]);
@@ -697,28 +681,28 @@ test.each([
 
 test("purge deletes no volume of a stack that has partners", async () => {
   stubs.resources = [storedCommand("partner-check", { stack: "dev", partners: ["Bank"] })];
-  await expect(run("purge --yes")).rejects.toThrow("shares a network with Bank");
+  await expect(run("network purge --yes")).rejects.toThrow("shares a network with Bank");
   expect(writes).toEqual([]);
 });
 
 test("exec does not parse the options that belong to the command it runs", async () => {
-  await expect(run("exec kafka2 tool prune --yes")).rejects.toThrow("put -- before the program");
+  await expect(run("service exec kafka2 tool prune --yes")).rejects.toThrow("put -- before the program");
 });
 
 describe("the help", () => {
   // Commands of one network type, and generic commands whose help has a section for each type.
   const specific = [
     "init",
-    "wefe-package",
+    "images wefe-package",
     "certs list",
     "certs revoke",
     "certs rotate",
     "certs rotate-ca",
-    "verify",
-    ...["block", "tx", "shell", "chaincode list", "chaincode query", "chaincode invoke"],
+    "ledger verify",
+    ...["ledger block", "ledger tx", "shell", "chaincode list", "chaincode query", "chaincode invoke"],
     "sdk",
-    "migrate",
-    "recover-quorum",
+    "network migrate",
+    "recover quorum",
     ...["org export", "org import", "channel remove"],
   ];
 
@@ -730,10 +714,10 @@ describe("the help", () => {
         );
   });
 
-  test("for `events` lists the audited commands", () => {
-    const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
+  test("for `audit` lists the audited commands", () => {
+    const [events] = [...commands.values()].filter((one) => one.name() === "audit").map(helpOf);
     expect(events).toContain(
-      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  org export\n  org import\n  channel invite\n  channel accept\n  channel remove\n  channel unjoin\n  channel delete\n  proposal sign\n  proposal submit\n  restart\n",
+      "\n  images pin\n  images export\n  monitoring test\n  monitoring export\n  ledger verify --write\n  chaincode invoke\n  shell\n  sdk\n  service restart\n",
     );
   });
 });

@@ -21,7 +21,7 @@ import { createPrompt } from "./output/prompt.js";
 import { explainSystemError } from "./system-error.js";
 
 /** The options that the runner adds to commands. */
-type CommonOptions = Partial<Record<"stack" | "file", string> & Record<"json" | "dryRun" | "yes", true>>;
+type CommonOptions = Partial<Record<"stack" | "cwd", string> & Record<"json" | "dryRun" | "yes", true>>;
 
 /** The state that all commands share when they are registered. */
 interface Registration {
@@ -33,7 +33,7 @@ interface Registration {
 
 /** Registers a command and adds the common options that its declaration requires. */
 export function register(parent: Command, declared: AnyCommand, registration: Registration): void {
-  const { name, summary, description = `${summary}.`, details } = declared;
+  const { name, summary, description = `${summary}.`, details = "" } = declared;
   const command = parent
     .command(name, { isDefault: "isDefault" in declared })
     .summary(summary)
@@ -49,10 +49,10 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
   }
   if (declared.needs !== "nothing") {
     const required = declared.requiresStackName === true;
-    const help = `stack name${required ? " (required)" : " (default: derived from --file, or the selected Pulumi stack)"}`;
+    const help = `stack name${required ? " (required)" : " (default: the selected Pulumi stack)"}`;
     command
       .addOption(new Option("--stack <name>", help).makeOptionMandatory(required))
-      .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)");
+      .option("--cwd <dir>", "look for the Pulumi project here; other paths are not affected");
   }
   declared.configure?.(command);
   if (declared.accepts) addAcceptOption(command, declared.accepts);
@@ -123,8 +123,7 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
     return status;
   };
   if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
-  const stack = options.stack ?? (options.file && declared.stackOfFile?.(options.file));
-  const stackRef = await resolveStack(stack ? { ...options, stack } : options);
+  const stackRef = await resolveStack(options);
   if (!stackRef.component) requireReadable(stackRef.file);
   if (declared.needs === "stack")
     return complete(await declared.run({ ...invocation, stackRef }, ...args), { stackRef });
@@ -135,8 +134,7 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
 
 /** Fails early, because an unreadable file would otherwise get the exit status of an invalid one. */
 function requireReadable(file: string): void {
-  if (statSync(file).isDirectory())
-    throw new UsageError(`${file} is a directory; specify the stack file with --file`);
+  if (statSync(file).isDirectory()) throw new UsageError(`${file} is a directory, but must be a stack file`);
   accessSync(file, constants.R_OK);
 }
 

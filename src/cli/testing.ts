@@ -1,6 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { copyFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Command } from "commander";
+import { stackOfFile } from "../config/stack-name.js";
 import { referenceStack } from "../topology/testing/stack.js";
 import { checkoutPath } from "./checkout.js";
 
@@ -69,4 +71,24 @@ export function spawnCli(
     child.on("close", (code, signal) => resolve(code ?? signal)),
   );
   return { child, printed, ended };
+}
+
+/** Returns the options that select the stack of a file named `Pulumi.<stack>.yaml`. */
+export const selecting = (file: string) => ["--cwd", dirname(file), "--stack", stackOfFile(file) ?? ""];
+
+/** Returns the commands that can be run, by their full names. */
+export const leafCommands = (program: Command) =>
+  new Map(
+    program.commands.flatMap((command) =>
+      command.commands.length === 0
+        ? [[command.name(), command] as const]
+        : command.commands.map((one) => [`${command.name()} ${one.name()}`, one] as const),
+    ),
+  );
+
+/** Copies a stack file with many errors into a directory, as the stack `bad`. @returns the copy */
+export function writeInvalidStackFile(folder: string): string {
+  const file = join(folder, "Pulumi.bad.yaml");
+  copyFileSync(checkoutPath("test/snapshots/stacks/bad.yaml"), file);
+  return file;
 }

@@ -11,7 +11,7 @@ export function configurationReference(schema: Schema): string {
 # Configuration
 
 Stack settings are defined in \`Pulumi.<stack>.yaml\` under \`config:\`. Each top-level key has the prefix \`consortium:\`.
-[Pulumi.prod.yaml](../../Pulumi.prod.yaml) is a commented example. \`npx consortium validate FILE\` validates a file offline. A rule that
+[Pulumi.prod.yaml](../../Pulumi.prod.yaml) is a commented example. \`npx consortium validate\` validates a file offline. A rule that
 depends on an invalid value runs once you have corrected the value. Unknown keys are errors; see [rules](rules.md) for the other checks. For completion and validation in your editor, use \`consortium.schema.json\`:
 
 \`\`\`yaml

@@ -12,6 +12,6 @@ export class UsageError extends Error {
 /** The state cannot be written, because an update is running or was killed. */
 export class StateLockedError extends UsageError {
   constructor() {
-    super("an update is running or was killed. Wait for it, or run npx consortium repair");
+    super("an update is running or was killed. Wait for it, or run npx consortium recover update");
   }
 }

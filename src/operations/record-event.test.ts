@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writ
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { eventsText } from "../cli/commands/events.js";
+import { eventsText } from "../cli/commands/audit.js";
 import { UsageError } from "./errors.js";
 import { readEvents } from "./event-file.js";
 import { recordEvent } from "./record-event.js";

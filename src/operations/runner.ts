@@ -115,7 +115,7 @@ export async function planOperation<Args, Facts>(
     });
   };
   const fail = (error: unknown): Outcome => {
-    const next = error instanceof StateLockedError ? cliCommand(stackRef, "repair") : progress.next;
+    const next = error instanceof StateLockedError ? cliCommand(stackRef, "recover update") : progress.next;
     const alternative = error instanceof StateLockedError ? undefined : lastResort;
     const failed = messageOf(error);
     return {
@@ -181,7 +181,7 @@ async function assess<Args, Facts>(
     (planned.resumeAt || !planned.phases[0]?.edit) &&
     (await observed.state).deployment?.pending_operations?.length
   )
-    refusals.push({ message: new StateLockedError().message, next: cliCommand(stackRef, "repair") });
+    refusals.push({ message: new StateLockedError().message, next: cliCommand(stackRef, "recover update") });
   const keys =
     isProcedure(planned) && (planned.signsWith ?? (planned.phases.some(({ update }) => update) && state));
   if (keys)
@@ -205,7 +205,7 @@ async function assess<Args, Facts>(
 /** A phase of a migration may need a service to be restarted first. */
 const overridable = ["start", "stop", "restart"];
 
-const rebuilds = ["replace", "restore-service", "recover-quorum"];
+const rebuilds = ["recover node", "restore-service", "recover quorum"];
 
 function conflicts(
   { kind, allowedDuring }: Omit<Operation<never>, "plan">,

@@ -1,4 +1,4 @@
-/** Reads what the provider's resources and the Commands have applied. `forget` and `restore` delete such resources. */
+/** Reads what the provider's resources and the Commands have applied. `recover server` and `restore` delete such resources. */
 
 import { ownResources } from "./component.js";
 import type { State } from "./records.js";

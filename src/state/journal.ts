@@ -120,10 +120,10 @@ export const channelBeingDeleted = (state: State) =>
 /** The unfinished operations during which the network may serve. Other nodes may then be started, stopped and rebuilt. */
 export const whileServing = [
   "rotation",
-  "replace",
+  "recover node",
   "channel delete",
   "restore-service:start",
-  "recover-quorum:start",
+  "recover quorum:start",
   "restore:start",
   "restore:verify",
   "restore:delete-previous",

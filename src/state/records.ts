@@ -1,6 +1,6 @@
 /**
  * The status: what is deployed and what has ever been, as one `pulumi.Stash` for each subject. A record holds no secret
- * and depends on no server, so it survives `forget` and `restore`, which delete the resources of lost servers.
+ * and depends on no server, so it survives `recover server` and `restore`, which delete the resources of lost servers.
  */
 import type { z } from "zod";
 import { ownResources } from "./component.js";

@@ -123,7 +123,7 @@ test.each([
   expect(refused(stack, from, to)).toBe(path),
 );
 
-test("after consortium forget, a WeFe member may change its server, but an orderer keeps its address", () => {
+test("after consortium recover server, a WeFe member may change its server, but an orderer keeps its address", () => {
   const state = stateOf(raft).filter(({ name }) => name !== "o1");
   expect(
     refused(
@@ -204,7 +204,7 @@ describe("the union service keeps its chain node", () => {
     { existing: {}, path: "" },
     { existing: { mongodb: "10.0.9.9" }, path: "fisco" },
   ])(
-    "after consortium forget, with existing middleware $existing, errors are at $path",
+    "after consortium recover server, with existing middleware $existing, errors are at $path",
     ({ existing, path }) => {
       const state = stateOf(unionWith(existing)).filter(({ name }) => name !== "u1");
       expect(refused(unionWith(existing), '"node1":"u1",', "", state)).toBe(path);

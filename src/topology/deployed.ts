@@ -144,7 +144,7 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
   const servers = state
     .filter(({ type }) => type === "consortium:server:Server")
     .map(({ name }) => `server ${name}`);
-  // A server that `consortium forget` removed holds no data. Its services may move, but must keep their endpoints.
+  // A server that `consortium recover server` removed holds no data. Its services may move, but must keep their endpoints.
   return [...new Map(all.map((one) => [one.id, one])).values()]
     .filter(({ id }) => !id.startsWith("server ") || servers.includes(id))
     .map((one) => {

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { validateFile } from "../../src/cli/commands/validate.js";
-import { spawnCli, writeStackFile } from "../../src/cli/testing.js";
+import { selecting, spawnCli, writeStackFile } from "../../src/cli/testing.js";
 import { planReport } from "../../src/operations/inspect/plan.js";
 import { canaryOf, newCanaryValue } from "./canary.js";
 
@@ -35,7 +35,10 @@ const shows = (text: string) => words.some((word) => text.includes(word));
 
 test("render, validate and firewall show no password", async () => {
   plant({ ...login, password: value });
-  const called = [spawnCli(["render", "--file", file], {}), spawnCli(["firewall", "--file", file], {})];
+  const called = [
+    spawnCli(["render", ...selecting(file)], {}),
+    spawnCli(["firewall", ...selecting(file)], {}),
+  ];
   for (const { printed, ended } of called) {
     expect(await ended).toBe(0);
     expect(printed.stdout).not.toBe("");

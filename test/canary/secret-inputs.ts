@@ -52,7 +52,7 @@ export const secretInputs: readonly SecretInput[] = [
   },
   {
     id: "exec-argument",
-    what: "the arguments of npx consortium exec",
+    what: "the arguments of npx consortium service exec",
     from: { operator: "the command line" },
     lab: "planted by the test",
   },

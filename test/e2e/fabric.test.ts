@@ -195,12 +195,12 @@ describe("secrets", () => {
 
   test("the audit file records the service and program of exec, but not the arguments", async () => {
     const { events } = await readEvents(stack);
-    expect(events.filter(({ command }) => command === "exec").map((event) => event.arguments)).toContainEqual(
-      {
-        service: "kafka1",
-        program: "sh",
-      },
-    );
+    expect(
+      events.filter(({ command }) => command === "service exec").map((event) => event.arguments),
+    ).toContainEqual({
+      service: "kafka1",
+      program: "sh",
+    });
   });
 });
 

@@ -55,7 +55,7 @@ function configure(node0: object = {}, settings: object = { compatibilityVersion
 
 /** Removes the observer with a transaction, as an operator would in the console. @returns the receipt's status */
 async function removeObserver(account: "admin" | "another account"): Promise<number> {
-  const chain = (await loadPlan(await resolveStack({ file: stack.file }))).networks.fisco;
+  const chain = (await loadPlan(await resolveStack({ cwd: stack.folder, stack: stack.name }))).networks.fisco;
   const [first] = chain?.nodes ?? [];
   if (!chain || !first) throw new Error("the stack has no chain");
   const [ca = "", certificate = "", key = "", admin = ""] = await Promise.all(
@@ -104,7 +104,7 @@ test("the first up creates four sealers and an observer", async () => {
 
 test.skipIf(!hasChromium)("the dashboard shows the sealers' tolerance, and finds that transaction", () =>
   withDashboard(stack, async (page) => {
-    const { number, transactions } = await stack.consortium<DescribedBlock>("block");
+    const { number, transactions } = await stack.consortium<DescribedBlock>("ledger", "block");
     await page.getByText("Tolerates 1 failure").waitFor();
     expect(await findTransaction(page, `0x${transactions[0]?.id}`)).toContain(`${number} of group0`);
     await page.getByRole("navigation").getByRole("link", { name: "group0", exact: true }).click();
@@ -174,16 +174,16 @@ test("three sealers that are restored from an old backup during hibernation do n
         ),
       ),
     );
-  await stack.consortium("hibernate", "--yes");
+  await stack.consortium("network", "hibernate", "--yes");
   await inVolumes("tar cf /tmp/old.tar .");
-  await stack.consortium("wake");
-  await stack.consortium("verify", "--write");
-  await stack.consortium("hibernate", "--yes");
+  await stack.consortium("network", "wake");
+  await stack.consortium("ledger", "verify", "--write");
+  await stack.consortium("network", "hibernate", "--yes");
   await inVolumes("rm -rf ./* && tar xf /tmp/old.tar");
-  const { code, stderr } = await stack.tryConsortium("wake");
+  const { code, stderr } = await stack.tryConsortium("network", "wake");
   expect(stderr).toContain("so that the chain cannot fork");
   expect(code).toBe(0);
-  await stack.consortium("verify", "--write");
+  await stack.consortium("ledger", "verify", "--write");
   expect((await status()).chain?.summary).toBe(healthy);
 });
 

@@ -185,7 +185,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
   test("one up creates a working network at the restricted Pod Security level, with orderers on three nodes", async () => {
     await configure();
     await stack.up();
-    await stack.consortium("verify", "--write", "--org", "Org1");
+    await stack.consortium("ledger", "verify", "--write", "--org", "Org1");
     expect((await stack.consortium<StatusReport>("status")).findings).toEqual([]);
     await k("wait --for=condition=Ready pods --all --timeout=60s");
     const nodes = await k(
@@ -215,6 +215,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
 
   test("exec, logs and stats work on a pod, which runs as non-root with a read-only root file system", async () => {
     const ran = await stack.consortiumRaw(
+      "service",
       "exec",
       ...stack.stackOptions,
       "bar.org5.example.com",
@@ -231,9 +232,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect((await stack.tryConsortium("logs", "--grep", "Committed block", "bar*")).stdout).toContain(
       "[mychannel] Committed block",
     );
-    expect((await stack.consortium<StatsReport>("stats", "bar*")).services[0]?.memoryBytes).toBeGreaterThan(
-      5e6,
-    );
+    expect(
+      (await stack.consortium<StatsReport>("service", "stats", "bar*")).services[0]?.memoryBytes,
+    ).toBeGreaterThan(5e6);
   });
 
   test("manual changes are reported as drift, and up --refresh repairs them without replacing a pod", async () => {
@@ -289,7 +290,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
 
   test("restart --rebuild-state finishes although a webhook adds a container that keeps running", async () => {
     await injectSidecars();
-    await stack.consortium("restart", "bar.org5.example.com", "--rebuild-state", "--yes");
+    await stack.consortium("service", "restart", "bar.org5.example.com", "--rebuild-state", "--yes");
     expect(await k("get pod/bar-org5-example-com-0 --output=jsonpath={.spec.containers[*].name}")).toBe(
       "proxy peer",
     );

@@ -286,7 +286,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     expect(outcome.text).toContain(
       `a container named ${second} already exists and is not in this stack's state`,
     );
-    expect(outcome.text).toContain("npx consortium repair");
+    expect(outcome.text).toContain("npx consortium recover update");
     expect(docker("inspect", "-f", "{{.Id}}", second)).toBe(before);
     docker("rm", "-f", second);
   });

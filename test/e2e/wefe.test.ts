@@ -118,7 +118,7 @@ describe("the first up", () => {
     const log = await onHost("u1", `docker logs -t ${stack.name}-union-wefe-blockchain-data-sync 2>&1`);
     const [, caughtUpAt = ""] = /^(\S+) .*less than start block number/m.exec(log) ?? [];
     expect((await currentContainers())[union]?.created).toBeGreaterThan(Date.parse(caughtUpAt));
-    await stack.consortium("restart", union, "--yes");
+    await stack.consortium("service", "restart", union, "--yes");
     const output = await onHost("u1", `docker logs ${stack.name}-${union} 2>&1`);
     expect(output.match(/Started wefe-union-service/g)).toHaveLength(2);
     expect(output.match(/insert transaction: success/g)).toHaveLength(1);

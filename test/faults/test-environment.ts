@@ -114,7 +114,7 @@ export class TestEnvironment {
   }
 
   #stackRef(): Promise<StackRef> {
-    return resolveStack({ file: this.stack.file });
+    return resolveStack({ cwd: this.stack.folder, stack: this.stack.name });
   }
 
   /** Returns the plan of the current stack file. */
@@ -222,7 +222,7 @@ export class TestEnvironment {
   /** Ensures that nothing is deployed. @throws Error if destroy leaves resources behind */
   async reset(): Promise<void> {
     await this.#heal();
-    if (this.#deploymentState === "unsure") await this.stack.consortium("repair", "--yes");
+    if (this.#deploymentState === "unsure") await this.stack.consortium("recover", "update", "--yes");
     if (this.#deploymentState !== "nothing") await this.destroy();
     this.#changes = [];
     await this.configure();
@@ -241,8 +241,9 @@ export class TestEnvironment {
     await this.destroyUnprotected(...args);
     if ((await this.plan()).data === "keep")
       assertSucceeded(
-        "purge",
+        "network purge",
         await this.stack.consortiumRaw(
+          "network",
           "purge",
           "--yes",
           "--stack",
@@ -275,7 +276,7 @@ export class TestEnvironment {
     await this.#heal();
     if (this.#deploymentState === "unsure") {
       await this.configure();
-      await this.stack.consortium("repair", "--yes");
+      await this.stack.consortium("recover", "update", "--yes");
     }
     if (this.#deploymentState !== "network") await this.up();
     await this.waitUntilHealthy();

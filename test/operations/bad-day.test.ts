@@ -28,18 +28,23 @@ async function partialBackup(stack: FakeStack): Promise<Manifest> {
 const names = ({ gaps }: Manifest) => gaps.map(({ name }) => shortName(name));
 
 test.each([
-  { node: "peer1", fault: { status: "exited" }, gaps: ["peer1", "peer0"], stopped: ["stop orderer2"] },
+  {
+    node: "peer1",
+    fault: { status: "exited" },
+    gaps: ["peer1", "peer0"],
+    stopped: ["service stop orderer2"],
+  },
   {
     node: "orderer1",
     fault: { status: "absent" },
     gaps: ["orderer0", "orderer1", "orderer2"],
-    stopped: ["stop peer0", "stop peer1"],
+    stopped: ["service stop peer0", "service stop peer1"],
   },
   {
     node: "orderer1",
     fault: { isBroken: true },
     gaps: ["orderer0", "orderer1", "orderer2"],
-    stopped: ["stop peer0", "stop peer1"],
+    stopped: ["service stop peer0", "service stop peer1"],
   },
 ])(
   "with $node $fault, a backup stops only what the network can spare, and names $gaps",
@@ -55,7 +60,7 @@ test("another orderer is saved if the first one's snapshot lacks the blocks", as
   const stack = new FakeStack();
   stack.storage.junk.add("orderer2");
   expect(await stack.expectSuccess(create)).toContain("Check o3, which saved it");
-  await stack.expectSuccess("restore latest --discard-data");
+  await stack.expectSuccess("backup restore latest --discard-data");
   expect(stack.storage.contents.get("orderer2")).toBe("stopped orderer1");
 });
 
@@ -71,11 +76,14 @@ test("a backup without an orderer is never restored, but its revocations are", a
   stack.resources = [];
   stack.storage.contents.clear();
   vi.spyOn(labelled, "withCurrentContainerIds").mockImplementation(async (state) => state);
-  await stack.expectSuccess("restore latest --state");
+  await stack.expectSuccess("backup restore latest --state");
   expect(JSON.stringify(stack.resources)).toContain("Eve@org1.example.com");
   stack.resources = [];
-  await stack.expectRefusal(`restore ${id} --accept partial-backup`, "cannot be restored without orderer0");
-  expect(await stack.expectSuccess("restore latest")).toContain(
+  await stack.expectRefusal(
+    `backup restore ${id} --accept partial-backup`,
+    "cannot be restored without orderer0",
+  );
+  expect(await stack.expectSuccess("backup restore latest")).toContain(
     "revoked after the latest backup is valid again",
   );
   expect(JSON.stringify(stack.resources)).toContain("Eve@org1.example.com");
@@ -85,9 +93,9 @@ test("a peer that a backup lacks starts empty, if the operator accepts that", as
   const stack = new FakeStack();
   stack.storage.junk.add("peer1");
   const { id } = await partialBackup(stack);
-  await stack.expectRefusal("restore latest --discard-data", "no complete backup");
-  await stack.expectRefusal(`restore ${id} --discard-data`, "--accept partial-backup");
-  await stack.expectSuccess(`restore ${id} --discard-data --accept partial-backup`);
+  await stack.expectRefusal("backup restore latest --discard-data", "no complete backup");
+  await stack.expectRefusal(`backup restore ${id} --discard-data`, "--accept partial-backup");
+  await stack.expectSuccess(`backup restore ${id} --discard-data --accept partial-backup`);
   expect(stack.storage.contents.has("peer1")).toBe(false);
   expect(readFileSync(join(stack.folder, ".consortium/events.jsonl"), "utf8")).toContain(
     '"accepted":["partial-backup"]',
@@ -100,9 +108,9 @@ test.each(["set aside", "discard", "download peer1", "up", "import delete-previo
     const stack = await stackWithBackup();
     for (const _ of [1, 2]) {
       stack.effects.fail(effect);
-      await stack.expectFailure("restore latest --discard-data", `cannot ${effect}`);
+      await stack.expectFailure("backup restore latest --discard-data", `cannot ${effect}`);
     }
-    await stack.expectSuccess("restore latest --abandon");
+    await stack.expectSuccess("backup restore latest --abandon");
     expect([...stack.storage.contents.values()]).toEqual(Array(5).fill("live"));
     expect(stack.journal).toEqual([]);
   },
@@ -111,7 +119,7 @@ test.each(["set aside", "discard", "download peer1", "up", "import delete-previo
 test("the previous data stays if the restored ledgers have other hashes", async () => {
   const stack = await stackWithBackup();
   stack.nodes.history = "fork";
-  await stack.expectFailure("restore latest --discard-data", "are not verified");
+  await stack.expectFailure("backup restore latest --discard-data", "are not verified");
   expect(stack.storage.previous.size).toBe(5);
 });
 
@@ -120,16 +128,16 @@ test("no peer stops while the revocation of a peer is pending", async () => {
   const revoked = [{ identity: "peer1.org1.example.com", key: "sha256:1", serials: ["0a"] }];
   stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { certificates: [], revoked } });
   expect(names(await partialBackup(stack))).toEqual(["peer0", "peer1"]);
-  await stack.expectRefusal("restart peer0.org1.example.com", "may not discover the other peers");
+  await stack.expectRefusal("service restart peer0.org1.example.com", "may not discover the other peers");
 });
 
 test("a rollback returns the operation that the restore has superseded", async () => {
   const stack = await stackWithBackup();
   stack.resources.push(storedJournal("migrate", "switch"));
   stack.effects.fail("download peer1");
-  await stack.expectFailure("restore latest --discard-data", "cannot download");
+  await stack.expectFailure("backup restore latest --discard-data", "cannot download");
   expect(stack.journal).toEqual(["restore:download"]);
-  await stack.expectSuccess("restore latest --abandon");
+  await stack.expectSuccess("backup restore latest --abandon");
   expect(stack.journal).toEqual(["migrate:switch"]);
 });
 
@@ -138,14 +146,14 @@ test("repair unlocks the state while a server is down", async () => {
   vi.spyOn(labelled, "listLabelled").mockImplementation(async (_kind, _stack, [server]) =>
     server?.name === "o1" ? Promise.reject(new Error("down")) : [],
   );
-  await stack.expectFailure("repair", "the state is unlocked. o1 cannot be queried");
+  await stack.expectFailure("recover update", "the state is unlocked. o1 cannot be queried");
   expect(stack.effects.all).toEqual(["pulumi cancel", "import state"]);
 });
 
 test("stop leaves the restart of another service in place", async () => {
   const stack = new FakeStack();
   stack.records.set("p1 backup-stopped", { services: ["another"] });
-  await stack.expectSuccess("stop peer0.org1.example.com");
+  await stack.expectSuccess("service stop peer0.org1.example.com");
   expect(stack.records.get("p1 backup-stopped")).toEqual({ services: ["another"] });
 });
 
@@ -168,11 +176,11 @@ test.each([
 test("a restore whose nodes have started continues on an exchanged server only if the loss is accepted", async () => {
   const stack = await stackWithBackup();
   stack.effects.fail("up");
-  await stack.expectFailure("restore latest --discard-data", "cannot up");
+  await stack.expectFailure("backup restore latest --discard-data", "cannot up");
   stack.storage.machines.set("p2", "another");
   stack.storage.contents.delete("peer1");
-  await stack.expectRefusal("restore latest", "--accept data-loss");
-  await stack.expectSuccess("restore latest --accept data-loss");
+  await stack.expectRefusal("backup restore latest", "--accept data-loss");
+  await stack.expectSuccess("backup restore latest --accept data-loss");
   expect(stack.effects.matching(/^(discard|download)/)).toEqual([]);
   expect(stack.journal).toEqual([]);
 });
@@ -180,9 +188,9 @@ test("a restore whose nodes have started continues on an exchanged server only i
 test("a hibernation ends with the recommended command if a node cannot start", async () => {
   const stack = new FakeStack();
   vi.spyOn(startChecks, "checkStart").mockResolvedValue();
-  await stack.expectSuccess("hibernate");
+  await stack.expectSuccess("network hibernate");
   stack.nodes.get("peer1").isBroken = true;
-  const { report } = await stack.run("wake --json");
+  const { report } = await stack.run("network wake --json");
   await stack.expectFailure(String(report.next).replace("npx consortium ", ""), "connection refused");
   expect(stack.journal).toEqual([]);
 });

@@ -13,7 +13,7 @@ import { stacks } from "./support/stacks.js";
 const old = extended(newChain("etcdraft"), 1);
 const current = extended(old, 1);
 const orderers = ["orderer0", "orderer1", "orderer2"];
-const start = "start orderer0.example.com orderer1.example.com orderer2.example.com";
+const start = "service start orderer0.example.com orderer1.example.com orderer2.example.com";
 
 /** Returns a stack whose orderers are stopped and have these blocks. Its peers have the current ones. */
 function stoppedWith(blocks: Stored): FakeStack {
@@ -52,7 +52,7 @@ test("orderers that lack a peer's block do not start, even with the confirmation
 test("orderers that lack a peer's block are not restarted", async () => {
   const stack = stoppedWith(old);
   for (const name of orderers) stack.nodes.get(name).status = "running";
-  await stack.expectRefusal("restart orderer1.example.com", "lack blocks that a peer has committed");
+  await stack.expectRefusal("service restart orderer1.example.com", "lack blocks that a peer has committed");
 });
 
 test.each(["", "prod"])(

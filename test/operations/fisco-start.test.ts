@@ -14,7 +14,7 @@ import { stacks } from "./support/stacks.js";
 import { succeeded } from "./support/storage.js";
 
 const names = ["node0", "node1", "node2", "node3"];
-const start = `start ${names.join(" ")}`;
+const start = `service start ${names.join(" ")}`;
 const nodeIn = (text: string) => /dev-(node\d)/.exec(text)?.[1] ?? "";
 
 let stack: FakeStack;

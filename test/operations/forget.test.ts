@@ -14,7 +14,7 @@ test("forget keeps the keys that another operator adds after it has read the sta
     throw otherMachine;
   });
 
-  await stack.expectSuccess("forget lost");
+  await stack.expectSuccess("recover server lost");
   const names = stack.resources.map(({ urn }) => urn.split("::").at(-1));
   expect(names).toContain("Org2-ca-key");
   expect(names).not.toContain("lost");

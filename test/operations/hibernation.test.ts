@@ -10,20 +10,23 @@ test("a ledger that cannot be read must be accepted by name", async () => {
   const stack = new FakeStack();
   stack.nodes.get("peer1").status = "exited";
   await stack.expectRefusal(
-    "hibernate --accept unread-ledger:peer0.org1.example.com",
+    "network hibernate --accept unread-ledger:peer0.org1.example.com",
     "--accept unread-ledger:peer1.org1.example.com",
   );
-  await stack.expectSuccess("hibernate --accept unread-ledger:peer1.org1.example.com");
-  expect(await stack.expectSuccess("wake")).toContain("all 8 heights are verified");
+  await stack.expectSuccess("network hibernate --accept unread-ledger:peer1.org1.example.com");
+  expect(await stack.expectSuccess("network wake")).toContain("all 8 heights are verified");
 });
 
 test("a failed hibernation reports what it has stopped, and keeps their heights", async () => {
   const stack = new FakeStack();
   stack.effects.fail("stop orderer0");
-  const { report } = await stack.run("hibernate --json");
-  expect(report).toMatchObject({ stopped: { length: 4 }, next: ["npx consortium hibernate --stack dev"] });
-  await stack.expectSuccess("hibernate");
-  expect(await stack.expectSuccess("wake")).toContain("all 10 heights are verified");
+  const { report } = await stack.run("network hibernate --json");
+  expect(report).toMatchObject({
+    stopped: { length: 4 },
+    next: ["npx consortium network hibernate --stack dev"],
+  });
+  await stack.expectSuccess("network hibernate");
+  expect(await stack.expectSuccess("network wake")).toContain("all 10 heights are verified");
 });
 
 test.each<Situation>([
@@ -49,11 +52,11 @@ test.each<Situation>([
   ],
 ])("if %s, the hibernation ends only with --accept lower-heights", async (_, reason, arrange) => {
   const stack = new FakeStack();
-  await stack.expectSuccess("hibernate");
+  await stack.expectSuccess("network hibernate");
   arrange(stack);
-  await stack.expectFailure("wake", reason);
+  await stack.expectFailure("network wake", reason);
   expect(stack.journal).toEqual(["hibernate:hibernated"]);
-  await stack.run("wake --accept lower-heights");
+  await stack.run("network wake --accept lower-heights");
   expect(stack.journal).toEqual([]);
-  await stack.expectRefusal("wake", "is not hibernated");
+  await stack.expectRefusal("network wake", "is not hibernated");
 });

@@ -30,7 +30,7 @@ async function withLostPeer(...saved: string[]): Promise<FakeStack> {
 test("a peer gets its sibling's snapshot, also when the restore is continued", async () => {
   const stack = await withLostPeer("trade", "audit");
   stack.effects.fail("download peer1");
-  const { report } = await stack.run(`restore latest ${peer1} --from ${peer0} --json`);
+  const { report } = await stack.run(`backup restore latest ${peer1} --from ${peer0} --json`);
   await stack.expectSuccess(String(report.next[0]).replace("npx consortium ", ""));
   expect(stack.storage.contents.get("peer1")).toBe("stopped peer0");
 });
@@ -40,7 +40,7 @@ test.each([
   { from: "orderer0.example.com", reason: "private data must stay with Org1" },
 ])("a peer is not seeded if $reason", async ({ from, reason }) => {
   const stack = await withLostPeer("trade", "payroll");
-  await stack.expectRefusal(`restore latest ${peer1} --from ${from}`, reason);
+  await stack.expectRefusal(`backup restore latest ${peer1} --from ${from}`, reason);
 });
 
 test.each([
@@ -80,7 +80,7 @@ test.each([
   expect([status, stack.nodes.down()]).toEqual([3, ["peer1"]]);
 });
 
-test.each(["backup create", "channel delete old", `replace ${peer0}`])(
+test.each(["backup create", "channel delete old", `recover node ${peer0}`])(
   "%s is refused after a failed move",
   async (line) => {
     const stack = new FakeStack();
@@ -89,13 +89,13 @@ test.each(["backup create", "channel delete old", `replace ${peer0}`])(
       quorum: { members: [{ name: peer0, server, volumes: [`dev-${peer0}-ledger-1822d2db`] }] },
     });
     await stack.expectRefusal(line, "is not in its new dataDirectory yet");
-    await stack.expectRefusal(`replace ${peer0} --accept pending-changes`, "still uses its old volume");
-    await stack.expectSuccess(`restart ${peer0}`);
+    await stack.expectRefusal(`recover node ${peer0} --accept pending-changes`, "still uses its old volume");
+    await stack.expectSuccess(`service restart ${peer0}`);
   },
 );
 
 test("an orderer is not rebuilt while it votes in a channel that the stack file no longer has", async () => {
   const stack = new FakeStack();
   stack.nodes.get("orderer0").heights.old = 5;
-  await stack.expectRefusal("replace orderer1.example.com --with-data", "would not rejoin old");
+  await stack.expectRefusal("recover node orderer1.example.com --with-data", "would not rejoin old");
 });

@@ -30,19 +30,21 @@ function threePeers(chaincode: object = {}): FakeStack {
 test("a stopped peer restarts first, and each peer is discovered before the next one restarts", async () => {
   const stack = threePeers();
   stack.nodes.get("c").status = "exited";
-  expect(await stack.expectSuccess("restart role:peer")).not.toContain("channel trade is unavailable");
+  expect(await stack.expectSuccess("service restart role:peer")).not.toContain(
+    "channel trade is unavailable",
+  );
   expect(stack.effects.all.join(", ")).toBe(
     "restart c, discover c, restart a, discover a, restart b, discover b",
   );
 });
 
-test.each(["restart a.a.io", "restart cc-trade-a.a.io"])(
+test.each(["service restart a.a.io", "service restart cc-trade-a.a.io"])(
   "%s is refused until the other peer is started",
   async (command) => {
     const stack = threePeers();
     stack.nodes.get("c").status = "exited";
-    await stack.expectRefusal(command, "npx consortium start c.c.io");
-    await stack.expectSuccess("start c.c.io");
+    await stack.expectRefusal(command, "npx consortium service start c.c.io");
+    await stack.expectSuccess("service start c.c.io");
     await stack.expectSuccess(`${command} --dry-run`);
   },
 );
@@ -50,12 +52,12 @@ test.each(["restart a.a.io", "restart cc-trade-a.a.io"])(
 test("a forced stop accepts the outage, after which the restart is allowed", async () => {
   const stack = threePeers();
   stack.nodes.get("c").status = "exited";
-  await stack.expectRefusal("stop a.a.io", "channel trade is unavailable without a.a.io");
-  await stack.expectSuccess("stop a.a.io --accept outage");
-  await stack.expectSuccess("restart a.a.io");
+  await stack.expectRefusal("service stop a.a.io", "channel trade is unavailable without a.a.io");
+  await stack.expectSuccess("service stop a.a.io --accept outage");
+  await stack.expectSuccess("service restart a.a.io");
 });
 
-test.each(["restart role:peer", "backup create"])(
+test.each(["service restart role:peer", "backup create"])(
   "%s stops no further peer after another one has failed",
   async (command) => {
     const stack = threePeers();
@@ -68,11 +70,11 @@ test.each(["restart role:peer", "backup create"])(
 test("a peer that is not discovered ends the restart", async () => {
   const stack = threePeers();
   stack.effects.fail("discover a");
-  await stack.expectFailure("restart role:peer", "cannot discover a");
+  await stack.expectFailure("service restart role:peer", "cannot discover a");
   expect(stack.effects.all).toEqual(["restart a"]);
 });
 
-test.each(["restart role:peer", "backup create"])(
+test.each(["service restart role:peer", "backup create"])(
   "%s announces an unavoidable outage, and proceeds",
   async (command) => {
     const stack = threePeers({ policy: "AND('a.peer','b.peer')" });

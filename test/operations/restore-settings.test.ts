@@ -8,7 +8,7 @@ import { settingsOf } from "../../src/topology/testing/stack.js";
 import { FakeStack, stackWithBackup } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 
-const restore = "restore latest --discard-data";
+const restore = "backup restore latest --discard-data";
 
 async function expectRefusal(stack: FakeStack, reason: string) {
   await stack.expectSuccess("backup create");

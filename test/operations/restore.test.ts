@@ -28,7 +28,7 @@ const restored = {
 };
 
 describe("a restore onto new servers", () => {
-  const restore = "restore latest";
+  const restore = "backup restore latest";
   async function lostNetwork(): Promise<FakeStack> {
     const stack = await stackWithBackup();
     stack.storage.contents.clear();
@@ -125,7 +125,7 @@ describe("a restore onto new servers", () => {
 });
 
 describe("a restore in place", () => {
-  const restore = "restore latest --discard-data";
+  const restore = "backup restore latest --discard-data";
   const ledgerCheck = () => vi.spyOn(fabricCommandHooks, "storedRevocations");
 
   test.each(["raft", "kafka", "fisco"] as const)(
@@ -205,9 +205,9 @@ describe("a restore in place", () => {
       await stack.expectSuccess("backup create");
       revoke(eve);
       stack.effects.fail(effect);
-      await stack.expectFailure(restore, "then run: npx consortium restore 2");
+      await stack.expectFailure(restore, "then run: npx consortium backup restore 2");
 
-      await stack.expectSuccess("restore latest");
+      await stack.expectSuccess("backup restore latest");
       expect(phasesOf(stack).filter((phase) => !/^(delete|create)/.test(phase))).toEqual(repeated);
       expect(Object.fromEntries(stack.storage.contents)).toEqual(restored);
       expect(stack.resources.at(-2)?.outputs).toEqual({ input: { certificates: [], revoked: [eve] } });
@@ -217,7 +217,7 @@ describe("a restore in place", () => {
 });
 
 describe("a restore of one service", () => {
-  const restore = "restore latest peer0.org1.example.com";
+  const restore = "backup restore latest peer0.org1.example.com";
   async function lostPeer(): Promise<FakeStack> {
     const stack = await stackWithBackup();
     stack.storage.contents.delete("peer0");
@@ -284,7 +284,10 @@ describe("a restore of one service", () => {
   test("never gives a Raft orderer an older log", async () => {
     const stack = await stackWithBackup();
     stack.storage.contents.delete("orderer2");
-    await stack.expectRefusal("restore latest orderer2.example.com", "must not return with an older log");
+    await stack.expectRefusal(
+      "backup restore latest orderer2.example.com",
+      "must not return with an older log",
+    );
   });
 
   test.each(["import move", "move peer0", "up --refresh"])(
@@ -303,7 +306,10 @@ describe("a restore of one service", () => {
     const stack = await lostPeer();
     stack.effects.fail("import move");
     await stack.run(restore);
-    await stack.expectRefusal("restore latest peer1.org1.example.com", "restore-service is not finished");
+    await stack.expectRefusal(
+      "backup restore latest peer1.org1.example.com",
+      "restore-service is not finished",
+    );
     await stack.expectSuccess(`${restore} --abandon`);
     expect(stack.effects.all).toEqual(["end job peer0", "import state"]);
     expect(stack.storage.staged.size).toBe(0);
@@ -319,5 +325,5 @@ describe("a restore of one service", () => {
 
 test("--state never replaces an existing state", async () => {
   const stack = await stackWithBackup();
-  await stack.expectRefusal("restore latest --state", "the stack has a state");
+  await stack.expectRefusal("backup restore latest --state", "the stack has a state");
 });

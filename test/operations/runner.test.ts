@@ -98,21 +98,21 @@ describe.each(examples)("$line", { timeout: 120_000 }, (example) => {
   });
 });
 
-const always = ["restore", "restore-state", "forget", "repair", "purge"];
+const always = ["restore", "restore-state", "recover server", "recover update", "purge"];
 const power = ["start", "stop", "restart"];
-const recoveries = ["replace", "recover-quorum", "restore-service"];
+const recoveries = ["recover node", "recover quorum", "restore-service"];
 
 test.each([
   { entry: "hibernate:hibernated", allowed: ["hibernate", "wake", "stop", "backup prune"] },
   { entry: "migrate:copy", allowed: ["migrate", "backup prune"] },
-  { entry: "replace:rebuild", allowed: [...power, ...recoveries, "backup create", "backup prune"] },
-  { entry: "recover-quorum:copy", allowed: ["recover-quorum", "backup prune"] },
-  { entry: "recover-quorum:start", allowed: [...power, ...recoveries, "backup prune"] },
+  { entry: "recover node:rebuild", allowed: [...power, ...recoveries, "backup create", "backup prune"] },
+  { entry: "recover quorum:copy", allowed: ["recover quorum", "backup prune"] },
+  { entry: "recover quorum:start", allowed: [...power, ...recoveries, "backup prune"] },
   { entry: "restore-service:download", allowed: ["restore-service", "start", "backup create"] },
   { entry: "restore-service:start", allowed: [...power, ...recoveries, "backup create"] },
   { entry: "channel delete:orderers", allowed: [...power, ...recoveries, "channel delete", "backup create"] },
   { entry: "restore:download", allowed: [] },
-  { entry: "restore:start", allowed: [...power, "replace", "recover-quorum"] },
+  { entry: "restore:start", allowed: [...power, "recover node", "recover quorum"] },
   {
     entry: "rotation:trust",
     allowed: [
@@ -154,15 +154,17 @@ test.each([
   async ({ replicas, status }) => {
     const stack = new FakeStack();
     for (const server of replicas) stack.records.set(`${server} journal`, journalWith("migrate", "copy"));
-    expect(await stack.run("restart role:orderer")).toMatchObject({ status });
-    await stack.expectSuccess("restart role:orderer --accept unfinished-operation");
+    expect(await stack.run("service restart role:orderer")).toMatchObject({ status });
+    await stack.expectSuccess("service restart role:orderer --accept unfinished-operation");
   },
 );
 
 test("repair removes an entry from an imported state if the servers know that it was finished", async () => {
-  const stack = await arranged(examples.find(({ line }) => line === "repair") ?? expect.unreachable());
+  const stack = await arranged(
+    examples.find(({ line }) => line === "recover update") ?? expect.unreachable(),
+  );
   stack.resources.push(storedJournal("hibernate", "hibernated"));
   for (const server of ["o1", "o2"]) stack.records.set(`${server} journal`, { serial: 2, entries: [] });
-  await stack.expectSuccess("repair");
+  await stack.expectSuccess("recover update");
   expect(stack.journal).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { storedJournal } from "../../src/state/testing.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
-test("changes to the image, environment and labels are ignored only for members whose update is deferred by `replace`", async () => {
+test("changes to the image, environment and labels are ignored only for members whose update is deferred by `recover node`", async () => {
   const update = {
     scope: "recovery",
     held: ["orderer1.example.com"],
@@ -13,7 +13,7 @@ test("changes to the image, environment and labels are ignored only for members 
     pid: process.pid,
   } as const;
   vi.spyOn(previousState, "readPreviousState").mockResolvedValue([
-    storedJournal("replace", "rebuild", { update }),
+    storedJournal("recover node", "rebuild", { update }),
   ]);
   const all = await runProgram("test", referencedStack());
   const ignored = (name: string) => all.find((one) => one.name === `test-${name}`)?.ignoreChanges;

@@ -41,7 +41,7 @@ async function nameConflictError(engine: Engine, name: string, cause: DockerErro
   return new Error(
     `${engine.server}: a container named ${name} already exists and is not in this stack's state ` +
       `(id ${other.Id.slice(0, 12)}, image ${other.Config.Image}, created ${other.Created.slice(0, 19)}, ${other.State.Status}). ` +
-      `Nothing was changed. If an earlier run was killed, run npx consortium repair. Otherwise, remove or rename that container`,
+      `Nothing was changed. If an earlier run was killed, run npx consortium recover update. Otherwise, remove or rename that container`,
   );
 }
 

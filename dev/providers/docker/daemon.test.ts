@@ -140,7 +140,7 @@ describe("Container", () => {
       State: { Status: "running" },
     });
     await expect(create(container, { name: "k1", image: "sha256:1" })).rejects.toThrow(
-      /a container named k1 already exists and is not in this stack's state \(id 0123456789ab, image kafka, created 2026-01-02T03:04:05, running\)\. Nothing was changed\. .*npx consortium repair/,
+      /a container named k1 already exists and is not in this stack's state \(id 0123456789ab, image kafka, created 2026-01-02T03:04:05, running\)\. Nothing was changed\. .*npx consortium recover update/,
     );
     expect(requests.map(({ at }) => at.split(" ")[0])).toEqual(["POST", "GET"]);
   });

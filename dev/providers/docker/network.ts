@@ -58,7 +58,7 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
   if (other !== undefined)
     throw new Error(
       `${engine.server}: a network named ${name} already exists and is not in this stack's state (id ${other.Id.slice(0, 12)}). ` +
-        `If an earlier run was killed, run npx consortium repair. Otherwise, remove or rename that network`,
+        `If an earlier run was killed, run npx consortium recover update. Otherwise, remove or rename that network`,
     );
   // Do not cancel the requests below, because Docker would still create the network and the state would not record it.
   const { body } = await engine.json<{ Id: string }>({

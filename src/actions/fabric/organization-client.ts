@@ -206,7 +206,7 @@ export class OrganizationClient {
     if ("failure" in transaction) return transaction;
     const unknown = (error: unknown): RequestFailure => ({
       failure: "unknown-outcome",
-      reason: `the transaction may still be committed (${shortReason(error)}). Before you repeat it, run: npx consortium tx ${transactionId}`,
+      reason: `the transaction may still be committed (${shortReason(error)}). Before you repeat it, run: npx consortium ledger tx ${transactionId}`,
     });
     await this.#recordCall(call, transactionId);
     const refused = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>

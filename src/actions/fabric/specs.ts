@@ -181,7 +181,7 @@ export interface ConfigureChannelSecrets {
   readonly clients: Readonly<Record<string, TlsClient>>;
 }
 
-/** `gate:Migration`: verifies that `npx consortium migrate` has completed. Result: the transition. */
+/** `gate:Migration`: verifies that `npx consortium network migrate` has completed. Result: the transition. */
 export interface MigratedSpec {
   readonly stack: string;
   /** When the migration started, if the journal lists it as done. */

@@ -52,7 +52,7 @@ export async function moveNode(
     throw new Error(
       `${from.name} was not moved, because it may still be running on ${from.server.name}: ${messageOf(error)}\n` +
         (isUnreachable(error)
-          ? `Next: restore that server or, if it is permanently lost, run npx consortium forget ${from.server.name} ${stack}`
+          ? `Next: restore that server or, if it is permanently lost, run npx consortium recover server ${from.server.name} ${stack}`
           : "Next: fix the problem and run pulumi up again."),
     );
   });

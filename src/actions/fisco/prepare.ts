@@ -157,7 +157,7 @@ async function retireIds(
   else if (old.some(({ id }) => id in chain.sealers))
     throw new Error(
       `fisco.rotatedKeys: the old IDs of ${names.join(", ")} cannot be removed, because the chain has no quorum. No node was changed.\n` +
-        `Next: run npx consortium start --stack ${spec.quorum.stack}, or revert the entries until the chain runs. Then run pulumi up again.`,
+        `Next: run npx consortium service start --stack ${spec.quorum.stack}, or revert the entries until the chain runs. Then run pulumi up again.`,
     );
   for (const member of spec.quorum.members)
     if (
@@ -177,6 +177,6 @@ async function refuseHaltedUpgrade(
   if (stopped.length <= 1) return;
   throw new Error(
     `fisco.version: the nodes are upgraded one at a time, but ${stopped.join(", ")} are not running. No node was changed.\n` +
-      `Next: run npx consortium start --stack ${spec.quorum.stack}. If containers are missing, run pulumi up --refresh with version ${version} and its image first.`,
+      `Next: run npx consortium service start --stack ${spec.quorum.stack}. If containers are missing, run pulumi up --refresh with version ${version} and its image first.`,
   );
 }

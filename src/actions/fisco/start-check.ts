@@ -181,7 +181,7 @@ async function synchronize(
   }).catch((error: unknown) => {
     throw new Error(
       `The nodes were not started: ${targets.join(", ")} did not fetch the blocks up to ${height} from ${source} (${messageOf(error)}).\n` +
-        `Next: check the p2p ports. If one of these nodes still runs with old certificates, stop it: npx consortium stop NODE --accept outage --stack ${stack}\n` +
+        `Next: check the p2p ports. If these nodes still run with old certificates, stop them: npx consortium service stop ${targets.join(" ")} --accept outage --stack ${stack}\n` +
         'Then run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
     );
   });
@@ -243,7 +243,7 @@ class ProbedNode {
           return { ...node(), ...(await this.#identity()), height: 0, empty: true };
         if (this.#status === "absent" && !this.#source)
           throw new Error(
-            "its container does not exist. If the network is hibernated, run npx consortium wake --accept lower-heights first. Then run pulumi up --refresh",
+            "its container does not exist. If the network is hibernated, run npx consortium network wake --accept lower-heights first. Then run pulumi up --refresh",
           );
         if (this.#status === "restarting") {
           this.#crashLooping = true;

@@ -26,7 +26,7 @@ export const inSync: Action<InSyncSpec, GateSecrets, { readonly container: strin
         await refuseRecreatedVolumes(
           own,
           runtime,
-          () => `npx consortium replace ${member} --with-data --stack ${quorum.stack}`,
+          () => `npx consortium recover node ${member} --with-data --stack ${quorum.stack}`,
         );
       const back = { quorum, member, after: plannedAfter(quorum, member, spec.order) };
       await withLease(createUpLease(quorum), connections, "pass on", () => waitUntilRecovered(back, runtime));

@@ -33,7 +33,7 @@ export async function probeService(
         ...timeoutForObstacles([obstacle]),
       };
     if (status === "exited" && isPod(server)) {
-      const remedy = `run npx consortium start ${name}, or npx consortium wake if the network is hibernated`;
+      const remedy = `run npx consortium service start ${name}, or npx consortium network wake if the network is hibernated`;
       return { ...notReady(`it was stopped: ${remedy}`, observed), deadlineSeconds: 0 };
     }
     const memory = outOfMemory ? " (its memory limit was reached)" : "";

@@ -67,7 +67,7 @@ export const rekeyCheck: Action<{ readonly quorum: GateQuorum; readonly member: 
             const refused = loss.refused ?? loss.warnings[0];
             return refused ? [{ member: "refused", condition: refused }, ...downMembers(quorum, health)] : [];
           },
-          again: "start the other members with npx consortium start, and run pulumi up again",
+          again: "start the other members with npx consortium service start, and run pulumi up again",
         },
         runtime,
       );

@@ -41,7 +41,7 @@ describe("data loss in a bootstrapped quorum", () => {
   test.each(["empty", "absent"] as const)("is reported with a remedy when a volume is %s", (state) => {
     const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "data", 2: state, 3: "data" }), rules);
     expect(refuse).toThrow("kafka2 on k2: no data in prod-kafka2-data");
-    expect(refuse).toThrow("To accept the data loss, run: npx consortium replace kafka2 --stack prod");
+    expect(refuse).toThrow("To accept the data loss, run: npx consortium recover node kafka2 --stack prod");
     expect(refuse).not.toThrow("kafka1");
   });
 
@@ -95,8 +95,8 @@ describe("a member that the quorum must readmit", () => {
 });
 
 test.each([
-  { rules: brokerRules, next: "npx consortium replace kafka2 --stack prod" },
-  { rules: raftRules, next: "npx consortium recover-quorum --from kafka3 --stack prod" },
+  { rules: brokerRules, next: "npx consortium recover node kafka2 --stack prod" },
+  { rules: raftRules, next: "npx consortium recover quorum --from kafka3 --stack prod" },
   { rules: zookeeperRules, next: "see docs/guides/recover-quorum.md" },
 ])("when most $rules.members lose their data, the remedy is $next, not a backup", ({ rules, next }) => {
   const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);

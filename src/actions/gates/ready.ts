@@ -178,7 +178,7 @@ export function refuseConcurrentChanges(empty: readonly string[], changing: read
   if (empty.length === 0 || others.length === 0) return;
   throw new Error(
     `${empty.join(", ")} starts with an empty volume and cannot vote until this run ends, so no other member may change. This update would also change ${others.join(", ")}.\n` +
-      `Next: npx consortium replace ${empty[0]}   This command rebuilds that member first, then applies the other changes.`,
+      `Next: npx consortium recover node ${empty[0]}   This command rebuilds that member first, then applies the other changes.`,
   );
 }
 
@@ -259,7 +259,7 @@ export function refuseDataLoss(
       `${afterLoss === undefined && lost.length === 1 ? `${backup} ` : ""}If the data is lost, start the member with an empty volume: ${refill}`,
       ...refused.map(
         ({ member }) =>
-          `To accept the data loss, run: npx consortium replace ${member.name} --stack ${quorum.stack}`,
+          `To accept the data loss, run: npx consortium recover node ${member.name} --stack ${quorum.stack}`,
       ),
     ];
   };

@@ -34,7 +34,7 @@ export interface RecordStore {
   replicas<Value>(record: RecordType): RecordReplica<Value>[];
 }
 
-/** The recorded arguments of a command. Must not contain secrets: they are stored, and `events` prints them. */
+/** The recorded arguments of a command. Must not contain secrets: they are stored, and `audit` prints them. */
 export type EventArguments = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
 /** An entry of the audit log that all operators share. It is written before the act, so it has no result. */

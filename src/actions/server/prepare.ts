@@ -13,7 +13,7 @@ import { detectEngine, installationPaths } from "./engine.js";
 /** The input of a server's preparation, and of its removal. */
 export interface PrepareServerSpec extends RemoveArgs {
   readonly server: Host;
-  /** The idempotent script for `sh -s` as root. `drift` and `repair` read it from the state. */
+  /** The idempotent script for `sh -s` as root. `drift` and `recover update` read it from the state. */
   readonly script: string;
   /** Archive of Docker's static binaries, relative to the project directory. */
   readonly archive?: string | undefined;

@@ -5,13 +5,14 @@ import { openStore } from "../../operations/backup/restic.js";
 import { planOperation } from "../../operations/runner.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
 import type { CliCommand, ParentCommand } from "../command.js";
+import { restore } from "./restore.js";
 
 const create: CliCommand = {
   name: "create",
   summary: "Back up the ledgers, the state and the project files",
   details: `
 Uploads each volume from its server while the network runs. Then stops one node at a time, with the same quorum check as
-npx consortium restart, and uploads what has changed. Services that must be stopped together are listed as an outage.
+npx consortium service restart, and uploads what has changed. Services that must be stopped together are listed as an outage.
 
 This machine then checks that each saved ledger has the expected blocks.
 
@@ -118,7 +119,7 @@ ${repositoryExits} or written`,
 
 export const backup: ParentCommand = {
   name: "backup",
-  summary: "Create, list, verify and prune backups",
+  summary: "Create, list, verify, prune and restore backups",
   details: `
 Backups need consortium:backup in the stack file, and restic 0.17 or later on this machine. See docs/guides/backup.md.
 
@@ -127,5 +128,5 @@ Examples:
   npx consortium backup list --stack prod
 
 Exit status: see each subcommand.`,
-  subcommands: [create, list, verify, pruneCommand],
+  subcommands: [create, list, verify, pruneCommand, restore],
 };

@@ -1,7 +1,5 @@
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { fail, pass, warn, withSubject } from "../../actions/preflight/report.js";
-import { resolveStack } from "../../operations/stack/stack-ref.js";
-import { checkoutPath } from "../checkout.js";
 import { isNoStack, preflightDocument, preflightExitStatus, preflightText } from "./check.js";
 
 const valid = pass("clock", "right", "within 1 s of this machine");
@@ -77,16 +75,6 @@ test("the JSON report has the overall result, each server's result and every row
         ],
       },
     ],
-  });
-});
-
-describe("the stack name defaults to the one in the file name", () => {
-  const file = checkoutPath("Pulumi.prod.yaml");
-  test.each([
-    { options: { file }, stack: "prod" },
-    { options: { file, stack: "other" }, stack: "other" },
-  ])("the options $options select the stack $stack", async ({ options, stack }) => {
-    expect((await resolveStack(options)).stack).toBe(stack);
   });
 });
 

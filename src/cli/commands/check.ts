@@ -28,7 +28,7 @@ ${selectionHelp}
 
 Examples:
   npx consortium check --stack prod
-  npx consortium check --file Pulumi.prod.yaml 'server:k*'
+  npx consortium check --stack prod 'server:k*'
   npx consortium check --stack prod --json | jq '.servers[].rows[] | select(.verdict != "pass")'
 
 Exit status:

@@ -15,13 +15,13 @@ const details = `
 Standard input, output and error are passed through unchanged. No TTY is allocated. If you press Ctrl-C or the output
 pipe closes, the command disconnects, but the program might keep running in the container.
 
-The audit log (npx consortium events) records the service and the program name, but not the arguments.
+The audit log (npx consortium audit) records the service and the program name, but not the arguments.
 ${selectionHelp}
 
 Examples:
-  npx consortium exec --stack prod node0.org1.example.com -- env
-  npx consortium exec --stack prod 'server:k1' -- df -h
-  npx consortium exec --stack prod node1 -- sh -c 'cat > /tmp/probe' <probe
+  npx consortium service exec --stack prod node0.org1.example.com -- env
+  npx consortium service exec --stack prod 'server:k1' -- df -h
+  npx consortium service exec --stack prod node1 -- sh -c 'cat > /tmp/probe' <probe
 
 Exit status: the exit status of the program, or one of the following:
   2    the service is unreachable

@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
-import { readStackFile } from "../../config/load.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectServices } from "../../operations/selection.js";
 import { loadPlan, requireServerTarget, type StackRef } from "../../operations/stack/stack-ref.js";
@@ -41,7 +40,7 @@ These rules do not apply to ports that Docker publishes from a bridge network. T
 warning on stderr. Restrict them in the DOCKER-USER chain or in an upstream firewall.
 
 Examples:
-  npx consortium firewall --file Pulumi.prod.yaml
+  npx consortium firewall --stack prod
   npx consortium firewall --stack prod --server k1 --format nftables | ssh root@198.51.100.14 nft -c -f -
   npx consortium firewall --stack prod --format nftables --policy drop --operator 203.0.113.0/28 --out firewalls
 
@@ -77,7 +76,6 @@ export const firewall: CliCommand<FirewallOptions> = {
   description: "Generate each server's inbound firewall rules as a table, nftables, ufw, firewalld or JSON.",
   details,
   needs: "stack",
-  stackOfFile: (file) => readStackFile(file).stack,
   configure: (command) =>
     command
       .option("--server <glob>", "include only matching servers (repeatable)", appendValue, [])

@@ -23,9 +23,9 @@ Afterwards, run pulumi up. If an existing quorum member would start with an empt
 prints a command that you can run to accept the data loss. See docs/guides/teardown.md.
 
 Examples:
-  npx consortium forget k4 --stack prod --dry-run
-  npx consortium forget k4 --stack prod
-  npx consortium forget k4 --stack prod --accept data-loss --yes --json
+  npx consortium recover server k4 --stack prod --dry-run
+  npx consortium recover server k4 --stack prod
+  npx consortium recover server k4 --stack prod --accept data-loss --yes --json
 
 Exit status:
   0  the server was removed from the state
@@ -33,7 +33,7 @@ Exit status:
   2  the state could not be read or written`;
 
 export const forget: CliCommand = {
-  name: "forget",
+  name: "server",
   summary: "Remove a lost server from the state",
   description: "Remove a permanently lost server from the Pulumi state. SSH access is not required.",
   details,

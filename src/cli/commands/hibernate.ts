@@ -5,7 +5,7 @@ import type { CliCommand } from "../command.js";
 const details = `
 Reads each node's block heights and saves them in the journal. Then stops all containers in reverse
 start order. Data is retained, and the containers stay stopped even if a server reboots. To start them again and verify
-the heights, run npx consortium wake.
+the heights, run npx consortium network wake.
 
 While the network is hibernated, pulumi up and start are refused.
 
@@ -20,9 +20,9 @@ The --json output has these fields:
   failed     the error message, if a service could not be stopped
 
 Examples:
-  npx consortium hibernate --stack prod --dry-run
-  npx consortium hibernate --stack prod
-  npx consortium hibernate --stack prod --yes --json
+  npx consortium network hibernate --stack prod --dry-run
+  npx consortium network hibernate --stack prod
+  npx consortium network hibernate --stack prod --yes --json
 
 Exit status:
   0  the network is hibernated

@@ -9,6 +9,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { exportImages } from "../images/export.js";
 import { pin } from "../images/pin.js";
+import { imageCommands } from "../networks.js";
 import { reportUnanswered } from "../output/unreachable.js";
 
 const details = `
@@ -64,7 +65,7 @@ Examples:
   npx consortium images --stack prod
   npx consortium images pin --stack prod
   npx consortium images export --stack prod archives`,
-  subcommands: [list, pin, exportImages],
+  subcommands: [list, pin, exportImages, ...imageCommands],
 };
 
 /** Returns the services' images in plan order. `all` adds the images of unplanned containers. */

@@ -1,9 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
-import { join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { stringify } from "yaml";
 import type { Finding } from "../../config/findings.js";
+import { stackOfFile } from "../../config/stack-name.js";
 import { newKey } from "../../runtime/ssh/test-server.js";
 import { thirteenServers } from "../../topology/testing/stack.js";
 import { collectAnswers, type InitOptions } from "../stack-file/init-answers.js";
@@ -222,7 +223,9 @@ test("pinning the images is a next step, not an error of init", async () => {
   writeStarter(answers, out, "keep");
   expect(buildInitReport(out, answers, [], "not asked")).toEqual({
     complete: true,
-    text: expect.stringContaining(`images pin --file ${out}\n`),
+    text: expect.stringContaining(
+      `images pin --stack ${stackOfFile(out)} --cwd ${relative(".", dirname(out))}\n`,
+    ),
   });
 });
 

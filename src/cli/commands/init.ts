@@ -9,6 +9,7 @@ import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
 import { tryRun } from "../../runtime/process.js";
 import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
+import { quote } from "../../runtime/ssh/quote.js";
 import { checkStack } from "../../topology/check.js";
 import { starterText } from "../../topology/starter/text.js";
 import { root } from "../checkout.js";
@@ -171,6 +172,8 @@ export function buildInitReport(
     keys === "asked" && servers.kind === "listed"
       ? servers.servers.filter(({ address }) => !observed.some((one) => one.address === address))
       : [];
+  const folder = relative(".", dirname(out));
+  const selection = `--stack ${stack}${folder && ` --cwd ${quote(folder)}`}`;
   const fingerprints = observed.map(({ address, fingerprint }) => [address, fingerprint]);
   const text = joinLines(
     `Created ${out}`,
@@ -186,10 +189,10 @@ export function buildInitReport(
       keys === "not asked" &&
       `Add the host keys of ${missing.length} servers and replace any placeholder addresses`,
     unpinned.length > 0 &&
-      `Pin the images by digest (required outside the trial tier): npx consortium images pin --file ${out}`,
+      `Pin the images by digest (required outside the trial tier): npx consortium images pin ${selection}`,
     starter.todo ?? [],
     "Next:",
-    `  npx consortium validate ${out}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,
+    `  npx consortium validate ${selection}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,
     `  pulumi stack init ${stack}`,
     "  pulumi up",
   );

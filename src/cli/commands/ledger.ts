@@ -45,7 +45,7 @@ export const block: CliCommand<LedgerOptions> = {
     "\nWith --json, the output includes the details of each transaction.",
     ledgerReaders,
     exits("block"),
-    ["block --stack prod", "block 12 --stack prod --json"],
+    ["ledger block --stack prod", "ledger block 12 --stack prod --json"],
   ),
   needs: "stack",
   configure(command) {
@@ -87,7 +87,7 @@ export const tx: CliCommand<LedgerOptions> = {
     "\nShows a transaction's block, status, sender, input and effects.",
     ledgerReaders,
     exits("transaction"),
-    ["tx ID --stack prod", "tx ID --stack prod --json"],
+    ["ledger tx ID --stack prod", "ledger tx ID --stack prod --json"],
   ),
   needs: "stack",
   configure(command) {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import type { TestAgent, TestServer } from "../../runtime/ssh/test-server.js";
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
-import { spawnCli, writeStackFile } from "../testing.js";
+import { selecting, spawnCli, writeStackFile } from "../testing.js";
 import { rangeOf } from "./logs.js";
 
 /* Runs the CLI against an SSH server and a fake Docker daemon. */
@@ -62,7 +62,7 @@ afterAll(async () => {
 });
 
 function logs(...args: string[]) {
-  return spawnCli(["logs", "--file", file, ...args], { SSH_AUTH_SOCK: agent.socket });
+  return spawnCli(["logs", ...selecting(file), ...args], { SSH_AUTH_SOCK: agent.socket });
 }
 
 const both = `up1/kafka1 | one
@@ -141,7 +141,7 @@ test("--follow exits with 0 when the output pipe is closed", async () => {
 test("--follow exits with 2 when the output cannot be written", async () => {
   const full = openSync("/dev/full", "w");
   const env = { SSH_AUTH_SOCK: agent.socket };
-  const { ended, printed } = spawnCli(["logs", "--file", file, "-f", "kafka1"], env, "", full);
+  const { ended, printed } = spawnCli(["logs", ...selecting(file), "-f", "kafka1"], env, "", full);
   closeSync(full);
   expect(await ended).toBe(2);
   expect(printed.stderr).toMatch(/^consortium: the output could not be written: ENOSPC.*\n$/);

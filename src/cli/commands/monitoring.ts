@@ -144,7 +144,7 @@ Exit status:
 
 export const monitoring: ParentCommand = {
   name: "monitoring",
-  summary: "Test notifications, or export files for your own Prometheus and Grafana",
+  summary: "Test notifications, or export Prometheus and Grafana files",
   details: `
 Monitoring needs consortium:monitoring in the stack file. See docs/guides/monitoring.md.
 

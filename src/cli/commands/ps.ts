@@ -17,8 +17,8 @@ their health, run npx consortium status.
 ${selectionHelp}
 
 Examples:
-  npx consortium ps --stack prod
-  npx consortium ps --stack prod 'org:Org5' --json
+  npx consortium service list --stack prod
+  npx consortium service list --stack prod 'org:Org5' --json
 
 Exit status:
   0  success
@@ -41,7 +41,7 @@ export interface PsRow {
 }
 
 export const ps: CliCommand = {
-  name: "ps",
+  name: "list",
   summary: "List containers",
   description: "List the stack's containers on all servers.",
   details,

@@ -7,7 +7,7 @@ If consortium:data is set to keep, Pulumi protects the stack's volumes, keys and
 such a stack completely, run:
 
   pulumi destroy --exclude-protected --stack prod    removes all workloads
-  npx consortium purge --stack prod                    permanently deletes the retained data
+  npx consortium network purge --stack prod          permanently deletes the retained data
 
 The command lists the volumes and asks you to confirm by typing the stack name. It then deletes the volumes, and
 unprotects and destroys the remaining resources. Deleted ledgers and keys cannot be recovered.
@@ -16,9 +16,9 @@ The command fails if any container of the stack still exists. Volumes are also d
 no longer uses. Volumes that belong to another stack of the same name are skipped.
 
 Examples:
-  npx consortium purge --stack prod --dry-run
-  npx consortium purge --stack prod
-  npx consortium purge --stack prod --file stacks/Pulumi.prod.yaml --yes
+  npx consortium network purge --stack prod --dry-run
+  npx consortium network purge --stack prod
+  npx consortium network purge --stack prod --yes
 
 Exit status:
   0  success

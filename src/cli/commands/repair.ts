@@ -23,8 +23,8 @@ The command fails if the state predates the network's last update. See "Stale st
 Before you run this command, make sure that no other Pulumi process is using the stack. It prints the next command.
 
 Examples:
-  npx consortium repair --stack dev
-  npx consortium repair --file Pulumi.prod.yaml --stack prod --yes --json
+  npx consortium recover update --stack dev
+  npx consortium recover update --stack prod --yes --json
 
 Exit status:
   0  success
@@ -32,7 +32,7 @@ Exit status:
   2  a server or the Pulumi state could not be queried`;
 
 export const repair: CliCommand = {
-  name: "repair",
+  name: "update",
   summary: "Repair a stack after an interrupted update",
   description: "Repair a stack after an interrupted update, so that pulumi up can continue.",
   details,

@@ -17,12 +17,12 @@ replicates its data from the other members. This command does the following:
 The stack file must have no changes that are not deployed. Existing data is
 deleted only if you pass --with-data.
 
-If the command is interrupted, run it again. If it was killed, run npx consortium repair first.
+If the command is interrupted, run it again. If it was killed, run npx consortium recover update first.
 
 Examples:
-  npx consortium replace node1.example.com --stack prod --dry-run
-  npx consortium replace node1.example.com --stack prod
-  npx consortium replace node2 --stack prod --yes --json
+  npx consortium recover node node1.example.com --stack prod --dry-run
+  npx consortium recover node node1.example.com --stack prod
+  npx consortium recover node node2 --stack prod --yes --json
 
 Exit status:
   0  the member was rebuilt
@@ -30,7 +30,7 @@ Exit status:
   2  a query failed`;
 
 export const replace: CliCommand<Omit<ReplaceArgs, "pattern">> = {
-  name: "replace",
+  name: "node",
   summary: "Rebuild a node after data loss",
   description: "Rebuild a quorum member after data loss. Its data is replicated from the other members.",
   details,

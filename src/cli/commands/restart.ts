@@ -17,10 +17,10 @@ With --rebuild-state, each peer rebuilds its state database and becomes ready af
 ${selectionHelp}
 
 Examples:
-  npx consortium restart --stack prod 'role:peer' --dry-run
-  npx consortium restart --stack prod 'role:peer'
-  npx consortium restart --stack prod 'server:p1' --yes --json
-  npx consortium restart --stack prod peer0.org1.example.com --rebuild-state
+  npx consortium service restart --stack prod 'role:peer' --dry-run
+  npx consortium service restart --stack prod 'role:peer'
+  npx consortium service restart --stack prod 'server:p1' --yes --json
+  npx consortium service restart --stack prod peer0.org1.example.com --rebuild-state
 
 Exit status:
   0  all selected services were restarted

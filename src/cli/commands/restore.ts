@@ -27,13 +27,13 @@ With a service name, the command fills only that service's empty volumes and run
 data must be of one moment are restored together. With --from, a new or rebuilt node starts from another node's data.
 
 Transactions after the backup are lost, unless another node has them. If the command is interrupted, run it again,
-without --discard-data. If Pulumi was killed, run npx consortium repair first. See docs/guides/disaster-recovery.md.
+without --discard-data. If Pulumi was killed, run npx consortium recover update first. See docs/guides/disaster-recovery.md.
 
 Examples:
-  npx consortium restore latest --stack prod --dry-run
-  npx consortium restore latest --stack prod --accept unreachable-servers
-  npx consortium restore latest node1.example.com --stack prod
-  npx consortium restore 20261227T020000Z --stack prod --state
+  npx consortium backup restore latest --stack prod --dry-run
+  npx consortium backup restore latest --stack prod --accept unreachable-servers
+  npx consortium backup restore latest node1.example.com --stack prod
+  npx consortium backup restore 20261227T020000Z --stack prod --state
 
 Exit status:
   0  the backup was restored

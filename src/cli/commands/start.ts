@@ -5,16 +5,16 @@ import type { CliCommand } from "../command.js";
 
 const details = `
 Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
-skipped. To start a hibernated network, use npx consortium wake, which also verifies block heights.
+skipped. To start a hibernated network, use npx consortium network wake, which also verifies block heights.
 
 The command does not apply configuration changes. To apply them, run pulumi up. To recreate a missing container, run
 pulumi up --refresh.
 ${selectionHelp}
 
 Examples:
-  npx consortium start --stack prod
-  npx consortium start --stack prod node4
-  npx consortium start --stack prod --dry-run
+  npx consortium service start --stack prod
+  npx consortium service start --stack prod node4
+  npx consortium service start --stack prod --dry-run
 
 Exit status:
   0  all selected services are ready

@@ -16,8 +16,8 @@ Network traffic is not available per service, because most services use host net
 ${selectionHelp}
 
 Examples:
-  npx consortium stats --stack prod
-  npx consortium stats --stack prod 'role:peer' --json | jq '.services[] | {service, memoryBytes}'
+  npx consortium service stats --stack prod
+  npx consortium service stats --stack prod 'role:peer' --json | jq '.services[] | {service, memoryBytes}'
 
 Exit status:
   0  success

@@ -5,7 +5,7 @@ import type { CliCommand } from "../command.js";
 
 const details = `
 Stops containers in reverse start order, using each service's stop timeout. A sidecar stops together with its service.
-Containers and data are retained. The containers stay stopped until you run npx consortium start, even after a reboot.
+Containers and data are retained. The containers stay stopped until you run npx consortium service start, even after a reboot.
 
 Unless you pass --accept outage, the command fails if stopping the services would leave:
 
@@ -13,14 +13,14 @@ Unless you pass --accept outage, the command fails if stopping the services woul
   - a channel whose remaining nodes cannot satisfy a policy
   - an organisation with no running instance of a smart contract
 
-To stop the whole network, use npx consortium hibernate. It saves the block heights so that npx consortium wake can verify
+To stop the whole network, use npx consortium network hibernate. It saves the block heights so that npx consortium network wake can verify
 them.
 ${selectionHelp}
 
 Examples:
-  npx consortium stop --stack prod node4 --dry-run
-  npx consortium stop --stack prod node4
-  npx consortium stop --stack prod 'server:p1' --accept outage --yes
+  npx consortium service stop --stack prod node4 --dry-run
+  npx consortium service stop --stack prod node4
+  npx consortium service stop --stack prod 'server:p1' --accept outage --yes
 
 Exit status:
   0  all selected services are stopped

@@ -1,3 +1,4 @@
+import { relative } from "node:path";
 import { checkWithPackages } from "../../artifacts/check.js";
 import {
   countFindings,
@@ -16,7 +17,7 @@ import type { CheckedStack } from "../../topology/check.js";
 import type { CliCommand } from "../command.js";
 
 const details = `
-The command does not contact any server, read secrets or run Pulumi. If the stack file references a vendor package,
+The command does not contact any server or read secrets. If the stack file references a vendor package,
 the package must be on this machine. Its image archives are not read until you run pulumi preview or pulumi up.
 
 To also find the changes that the deployed network refuses, run npx consortium plan.
@@ -26,8 +27,8 @@ that depends on an invalid value is skipped until you correct the value. Warning
 To suppress a warning, add its ID to consortium:accept.
 
 Examples:
-  npx consortium validate Pulumi.prod.yaml
-  npx consortium validate Pulumi.prod.yaml --json | jq -r '.[] | select(.severity == "error") | .path'
+  npx consortium validate --stack prod
+  npx consortium validate --stack prod --json | jq -r '.[] | select(.severity == "error") | .path'
 
 Exit status:
   0  the stack file is valid
@@ -83,11 +84,13 @@ export const validate: CliCommand = {
   summary: "Validate a stack file offline",
   description: "Validate a stack file offline against the schema and all rules.",
   details,
-  needs: "nothing",
-  configure: (command) => command.argument("<file>", "a stack file, e.g. Pulumi.prod.yaml"),
+  needs: "stack",
   json: "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]",
-  async run({ options }, file: string) {
-    const { output, status } = await validateFile(file, options.json ? "json" : "text");
+  async run({ options, stackRef }) {
+    const { output, status } = await validateFile(
+      relative(".", stackRef.file),
+      options.json ? "json" : "text",
+    );
     return { text: output, status };
   },
 };

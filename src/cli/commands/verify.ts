@@ -29,7 +29,7 @@ export const verify: CliCommand<CommonVerifyOptions> = {
   description: "Verify that all nodes agree on the ledger, optionally after a test transaction.",
   details: extendedHelp(introduction, verifiers, exits),
   needs: "stack",
-  auditName: "verify --write",
+  auditName: "ledger verify --write",
   configure(command) {
     command
       .option("--write", "submit a test transaction first")

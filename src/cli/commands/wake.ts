@@ -4,7 +4,7 @@ import type { CliCommand } from "../command.js";
 
 const details = `
 Starts all containers in the same order and with the same readiness checks as pulumi up. Then compares each ledger's
-block height with the height that npx consortium hibernate recorded. If every ledger has reached its recorded height,
+block height with the height that npx consortium network hibernate recorded. If every ledger has reached its recorded height,
 hibernation ends. Otherwise, the command lists the ledgers that are behind, and the network stays marked as hibernated
 unless you pass --accept lower-heights.
 
@@ -22,8 +22,8 @@ The --json output has these fields:
   services   the services to start
 
 Examples:
-  npx consortium wake --stack prod
-  npx consortium wake --stack prod --json
+  npx consortium network wake --stack prod
+  npx consortium network wake --stack prod --json
 
 Exit status:
   0  the network is running

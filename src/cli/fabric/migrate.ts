@@ -21,10 +21,10 @@ The --json output has these fields:
   edits       the changes that you must make to the stack file afterwards
 
 Examples:
-  npx consortium migrate raft --stack prod --dry-run
-  npx consortium migrate raft --stack prod
-  npx consortium migrate raft --stack prod --back
-  npx consortium migrate bft --stack prod
+  npx consortium network migrate raft --stack prod --dry-run
+  npx consortium network migrate raft --stack prod
+  npx consortium network migrate raft --stack prod --back
+  npx consortium network migrate bft --stack prod
 
 Exit status:
   0  success

@@ -56,7 +56,7 @@ async function importing(files: Readonly<Record<string, string>>, path = "sent.j
   const directory = project({ "Pulumi.prod.yaml": stackFile, ...files });
   const file = join(directory, "Pulumi.prod.yaml");
   const run = async (name = path) => {
-    const stackRef = await resolveStack({ file });
+    const stackRef = await resolveStack({ cwd: directory, stack: "prod" });
     const outcome = await fabricPartners.importFile(
       { ...stackRef, folder: directory, state: Promise.resolve({}) },
       join(directory, name),

@@ -14,12 +14,12 @@ Use this command when a majority of the Raft orderers have lost their data. It d
 
 If you replaced a failed server, never start the old server again. It has the same orderer keys as its replacement.
 
-If the command is interrupted, run it again. If Pulumi was killed, run npx consortium repair first.
+If the command is interrupted, run it again. If Pulumi was killed, run npx consortium recover update first.
 See docs/guides/recover-quorum.md.
 
 Examples:
-  npx consortium recover-quorum --from orderer0.example.com --stack prod --dry-run
-  npx consortium recover-quorum --from orderer0.example.com --stack prod
+  npx consortium recover quorum --from orderer0.example.com --stack prod --dry-run
+  npx consortium recover quorum --from orderer0.example.com --stack prod
 
 Exit status:
   0  the quorum was recovered
@@ -27,7 +27,7 @@ Exit status:
   2  invalid usage, or a query failed`;
 
 export const recoverQuorum: CliCommand<RecoveryArgs> = {
-  name: "recover-quorum",
+  name: "quorum",
   summary: "Rebuild a lost Raft quorum from a surviving orderer",
   description: "Rebuild a lost Raft quorum from a surviving orderer, without forking the chain.",
   details,

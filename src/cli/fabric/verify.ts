@@ -39,7 +39,10 @@ export const fabricVerifier: Verifier<Omit<CallerOptions, "peer"> & { readonly c
   key: "fabric",
   title: "Fabric",
   help,
-  examples: ["verify --stack dev", "verify --stack dev --write --org Org1 --channel mychannel --json"],
+  examples: [
+    "ledger verify --stack dev",
+    "ledger verify --stack dev --write --org Org1 --channel mychannel --json",
+  ],
   options: [
     new Option("--channel <name>", "verify only this channel"),
     new Option("--chaincode <name>", "run only this chaincode's check"),

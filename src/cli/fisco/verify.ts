@@ -40,7 +40,7 @@ export const fiscoVerifier: Verifier<object> = {
   key: "fisco",
   title: "FISCO BCOS",
   help,
-  examples: ["verify --stack fisco3 --write"],
+  examples: ["ledger verify --stack fisco3 --write"],
   options: [],
   async prepare(stackRef, options) {
     const { plan, chain } = await loadChain(stackRef);
@@ -113,7 +113,7 @@ async function commit(sender: VerifiedNode, chain: ChainIdentity): Promise<numbe
   const { block, status } = await submit(
     await sender.rpc(),
     chain,
-    hashCall(chain, "consortium verify"),
+    hashCall(chain, "consortium ledger verify"),
   ).catch((error: unknown) => Promise.reject(failure(messageOf(error))));
   if (status !== 0) throw failure(`its receipt in block ${block} has status ${status}`);
   return block;

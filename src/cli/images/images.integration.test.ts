@@ -22,6 +22,7 @@ import { readArchive } from "../../artifacts/images/archive.js";
 import { writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
 import { sha256 } from "../../topology/formats/sha256.js";
 import { createProgram } from "../program.js";
+import { selecting } from "../testing.js";
 
 const release = "fisco-bcos-air-3.16.4-amd64.tar.gz";
 const login = { username: "reader", password: "canary-password" };
@@ -88,7 +89,7 @@ async function run(line: string, images: object, amd64 = "node.tar.gz"): Promise
     output += text;
     return true;
   });
-  const words = ["images", ...line.replace("$OUT", join(folder, "out")).split(" "), "--file", file];
+  const words = ["images", ...line.replace("$OUT", join(folder, "out")).split(" "), ...selecting(file)];
   await createProgram(() => {})
     .parseAsync(words, { from: "user" })
     .finally(() => spy.mockRestore());

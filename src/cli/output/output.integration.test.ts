@@ -1,8 +1,9 @@
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { tryRun } from "../../runtime/process.js";
+import { selecting, writeInvalidStackFile } from "../testing.js";
 import { exitAfterWriteError } from "./output.js";
 
 const project = join(import.meta.dirname, "../../..");
@@ -48,14 +49,25 @@ const bothClosed = '{ { "$@" 2>&1; echo $? >&3; } | true; } 3>&1';
 /** Limits the file to 512 bytes, so that the first write is truncated. */
 const cutShort = 'ulimit -f 1; "$@" >cut; echo $?';
 
-const bad = join(project, "test/snapshots/stacks/bad.yaml");
+const bad = writeInvalidStackFile(mkdtempSync(join(tmpdir(), "invalid-")));
+afterAll(() => rmSync(dirname(bad), { recursive: true }));
 const valid = join(project, "Pulumi.prod.yaml");
 
 test.each([
-  { what: "an invalid file", args: ["validate", bad], onFull: "1", onClosed: "1" },
-  { what: "an invalid file as JSON", args: ["validate", bad, "--json"], onFull: "1", onClosed: "1" },
-  { what: "a valid file", args: ["validate", valid], onFull: "2", onClosed: "0" },
-  { what: "a valid file as JSON", args: ["validate", valid, "--json"], onFull: "2", onClosed: "0" },
+  { what: "an invalid file", args: ["validate", ...selecting(bad)], onFull: "1", onClosed: "1" },
+  {
+    what: "an invalid file as JSON",
+    args: ["validate", ...selecting(bad), "--json"],
+    onFull: "1",
+    onClosed: "1",
+  },
+  { what: "a valid file", args: ["validate", ...selecting(valid)], onFull: "2", onClosed: "0" },
+  {
+    what: "a valid file as JSON",
+    args: ["validate", ...selecting(valid), "--json"],
+    onFull: "2",
+    onClosed: "0",
+  },
 ])(
   "the command for $what exits with $onFull on a full disk and with $onClosed on a closed pipe",
   async ({ args, onFull, onClosed }) => {
@@ -71,9 +83,9 @@ test.each([
 
 test("a closed stderr does not change the exit status", async () => {
   const ended = await Promise.all([
-    call(bothClosed, ["plan", "--stack", "bad", "--file", bad]),
-    call(bothClosed, ["plan", "--stack", "bad", "--file", "none.yaml"]),
-    call(bothClosed, ["validate", valid]),
+    call(bothClosed, ["plan", ...selecting(bad)]),
+    call(bothClosed, ["plan", "--stack", "none"]),
+    call(bothClosed, ["validate", ...selecting(valid)]),
   ]);
   expect(ended.map(({ status }) => status)).toEqual(["1", "2", "0"]);
 }, 120_000);
@@ -81,7 +93,7 @@ test("a closed stderr does not change the exit status", async () => {
 test("a report truncated by a full disk is an error", async () => {
   // The size limit would also truncate the shared compilation cache.
   const env = { TSX_DISABLE_CACHE: "1" };
-  expect(await call(cutShort, ["firewall", "--file", valid, "--json"], env)).toEqual({
+  expect(await call(cutShort, ["firewall", ...selecting(valid), "--json"], env)).toEqual({
     status: "2",
     reported: "consortium: the output could not be written: EFBIG: file too large, write\n",
   });

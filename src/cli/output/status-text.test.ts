@@ -138,7 +138,7 @@ test("the report of a hibernated network shows the time, the user and the wake c
   expect(statusText(hibernated)).toBe(`SERVICE  SERVER  STATE   HEALTH      UP  RESTARTS  IMAGE
 kafka1   h2      exited  hibernated  -   0         fabric-kafka 0123456789ab
 
-dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: npx consortium wake --stack dev
+dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: npx consortium network wake --stack dev
 `);
   const worse = {
     ...hibernated,

@@ -104,7 +104,7 @@ function verdict(
   if (hibernated)
     return paint(
       bad > 0 ? "bad" : "warn",
-      `${stack} is hibernated since ${sanitize(hibernated.since)} by ${sanitize(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${output}; wake it with: npx consortium wake --stack ${stack}`,
+      `${stack} is hibernated since ${sanitize(hibernated.since)} by ${sanitize(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${output}; wake it with: npx consortium network wake --stack ${stack}`,
     );
   if (!healthy && bad === 0)
     return paint(

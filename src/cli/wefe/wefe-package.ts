@@ -20,9 +20,9 @@ Reads a vendor package offline, without a stack, and lists:
 The command writes nothing except a checksum cache, so that large files are hashed only once.
 
 Examples:
-  npx consortium wefe-package vendor/wefe-deploy-v3.8.6.tar
-  npx consortium wefe-package vendor/wefe-deploy --images vendor/x86_64/allImages.tar vendor/aarch64/allImages.tar
-  npx consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --json | jq '.services[] | {name, image}'
+  npx consortium images wefe-package vendor/wefe-deploy-v3.8.6.tar
+  npx consortium images wefe-package vendor/wefe-deploy --images vendor/x86_64/allImages.tar vendor/aarch64/allImages.tar
+  npx consortium images wefe-package vendor/wefe-deploy-v3.8.6.tar --json | jq '.services[] | {name, image}'
 
 Exit status:
   0  the package has no errors

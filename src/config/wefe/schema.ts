@@ -49,7 +49,7 @@ const wefePackage = z.strictObject({
   sha256: sha256.optional().meta({
     ...sha256.meta(),
     description:
-      "SHA-256 checksum of the tar file or directory listing, as printed by `npx consortium wefe-package PATH`. A mismatch is an error. Default: the matching entry in the `checksums` file.",
+      "SHA-256 checksum of the tar file or directory listing, as printed by `npx consortium images wefe-package PATH`. A mismatch is an error. Default: the matching entry in the `checksums` file.",
   }),
   checksums: z
     .string()

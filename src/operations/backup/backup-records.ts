@@ -111,7 +111,7 @@ export async function backupFindings(
       alarm: "backup-overdue",
     });
   const message =
-    "a backup has stopped it. If that was killed, the service starts by itself, or with npx consortium start";
+    "a backup has stopped it. If that was killed, the service starts by itself, or with npx consortium service start";
   return [...due, ...stopped.map(({ name }): StatusFinding => ({ level: "warn", subject: name, message }))];
 }
 

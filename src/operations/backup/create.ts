@@ -41,13 +41,13 @@ export interface CreatedBackup extends Manifest {
 /** Saves the volumes that can be saved now, the state and the project files. It writes nothing to the state. */
 export const backupOperation: Operation<object> = {
   kind: "backup create",
-  allowedDuring: ["rotation", "replace", "restore-service", "channel delete"],
+  allowedDuring: ["rotation", "recover node", "restore-service", "channel delete"],
   async plan({ stackRef, observed, context, once }) {
     await once("servers", () => context.connections.excludeUnreachable(context.plan.servers));
     const { state, network } = await readDeployedState(observed, context.plan);
     if (state.deployment?.pending_operations?.length)
       return {
-        refusals: [{ message: new StateLockedError().message, next: cliCommand(stackRef, "repair") }],
+        refusals: [{ message: new StateLockedError().message, next: cliCommand(stackRef, "recover update") }],
       };
     const open = () =>
       once("store", async () => {

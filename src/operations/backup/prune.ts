@@ -21,7 +21,7 @@ export function backupTable(backups: readonly ListedBackup[]): readonly string[]
 /** Deletes the backups that the retention policy does not keep. A restore may be reading one of them. */
 export const pruneOperation: Operation<object> = {
   kind: "backup prune",
-  allowedDuring: ["rotation", "hibernate", "migrate", "replace", "recover-quorum"],
+  allowedDuring: ["rotation", "hibernate", "migrate", "recover node", "recover quorum"],
   async plan({ stackRef, once }) {
     const store = await once("store", async () => {
       const { prune: own, ...settings } = (await openStore(stackRef)).settings;

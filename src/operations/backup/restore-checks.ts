@@ -78,7 +78,7 @@ export function restoreRefusals(request: RestoreRequest): Refusal[] {
         server.found !== "unreachable"
       )
         return {
-          message: `${at} is not the server whose volumes were restored, so its nodes start empty. Use that server, or run npx consortium forget ${server.name}`,
+          message: `${at} is not the server whose volumes were restored, so its nodes start empty. Use that server, or run npx consortium recover server ${server.name}`,
           accept: "data-loss",
         };
       if (marker?.phase === "move" && server.planned && !isRestoring)

@@ -51,7 +51,7 @@ export const restoreServiceOperation: Operation<
 > = {
   kind: "restore-service",
   // Their updates stop at a service that has lost its data.
-  allowedDuring: ["rotation", "replace", "recover-quorum:start", "channel delete"],
+  allowedDuring: ["rotation", "recover node", "recover quorum:start", "channel delete"],
   async plan(request, { id, pattern, abandon, from }) {
     const {
       stackRef,
@@ -124,7 +124,7 @@ export const restoreServiceOperation: Operation<
       audit: { backup: manifest.id, services: names, ...(from && { from }) },
       lease: reachableQuorums,
       journal: {
-        command: `restore ${manifest.id} ${service.name}${from === undefined ? "" : ` --from ${quote(from)}`}`,
+        command: `backup restore ${manifest.id} ${service.name}${from === undefined ? "" : ` --from ${quote(from)}`}`,
         facts: { backup: manifest.id, services: names },
       },
       phases: [
@@ -243,7 +243,7 @@ function restoredWith(plan: Plan, service: PlannedService): PlannedService[] | s
   if (!savedServices(plan).includes(service))
     return `a backup has no data of ${service.name}. Run pulumi up --refresh, which recreates it`;
   if (method === "each member") return [service];
-  return `${service.name} must not return with an older log, because its quorum could then lose committed blocks. Run npx consortium replace ${service.name}`;
+  return `${service.name} must not return with an older log, because its quorum could then lose committed blocks. Run npx consortium recover node ${service.name}`;
 }
 
 /** Returns a refusal for each volume with data that a restore did not write. */

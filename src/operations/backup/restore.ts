@@ -72,7 +72,7 @@ interface RestoreFacts {
 }
 
 /** A restore replaces whatever these were working on. */
-const superseded = ["hibernate", "migrate", "replace", "recover-quorum", "restore-service"];
+const superseded = ["hibernate", "migrate", "recover node", "recover quorum", "restore-service"];
 const beforeDiscard = ["import-state", "set-aside"];
 
 /** Restores the state and all volumes, and starts the network. */
@@ -209,7 +209,7 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
       refusals: [...refusals, ...(inPlace?.refusals ?? [])],
       audit: { backup: manifest.id, discardData },
       lease: reachableQuorums,
-      journal: { command: `restore ${manifest.id}${partnerHeightArgs(partnerHeight)}`, facts },
+      journal: { command: `backup restore ${manifest.id}${partnerHeightArgs(partnerHeight)}`, facts },
       ends: superseded,
       signsWith: start,
       phases,
@@ -328,7 +328,7 @@ async function rollback(
     confirm: { question: "Type the stack's name to continue:", answer: stackRef.label },
     audit: { abandon: true },
     lease: reachableQuorums,
-    journal: { command: `restore ${facts.backup} --abandon`, facts, resumes: facts.resumes },
+    journal: { command: `backup restore ${facts.backup} --abandon`, facts, resumes: facts.resumes },
     ends: superseded,
     signsWith: start,
     phases: [

@@ -110,7 +110,7 @@ export async function recommendedCommands(
     const update = "pulumi up --refresh";
     // With all data present, recreating the containers may restore the quorum.
     if (recovery) return lost.length > 0 ? [recovery] : [update, recovery];
-    return lost.map((name) => `npx consortium replace ${name}`);
+    return lost.map((name) => `npx consortium recover node ${name}`);
   });
   const on = (commands: readonly (string | false)[]) =>
     commands.flatMap((one) => (one ? `${one} --stack ${stackRef.stack}` : []));
@@ -121,10 +121,10 @@ export async function recommendedCommands(
     (Boolean(state.deployment?.pending_operations?.length) ||
       (network !== undefined && (journal?.serial ?? 0) > journalIn(resourcesOf(state)).serial));
   const all = [
-    ...on([needsRepair && "npx consortium repair"]),
+    ...on([needsRepair && "npx consortium recover update"]),
     ...continuing(false),
     ...on([
-      stopped.length > 0 && `npx consortium start ${stopped.join(" ")}`,
+      stopped.length > 0 && `npx consortium service start ${stopped.join(" ")}`,
       ...rebuilds,
       missing.length > 0 && "pulumi up --refresh",
       ...findings.flatMap(({ next }) => next ?? []),

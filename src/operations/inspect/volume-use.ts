@@ -74,7 +74,7 @@ export function reasonsToKeepVolumes(
   );
   if (down.length > 0)
     return [
-      `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use npx consortium purge`,
+      `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use npx consortium network purge`,
     ];
   const problems = status.findings
     .filter(({ alarm = "" }) => !unrelatedAlarms.includes(alarm))

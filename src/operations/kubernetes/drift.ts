@@ -71,13 +71,13 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
       const revision = found.pod?.metadata?.labels?.["controller-revision-hash"];
       if (status === "running") running.push(pod.main.name);
       if (status === "exited" && intended.length === 0)
-        differs(`Pod ${pod.name}`, "running", "stopped", `npx consortium start ${pod.main.name}`);
+        differs(`Pod ${pod.name}`, "running", "stopped", `npx consortium service start ${pod.main.name}`);
       if (revision && revision !== (found.workload as V1StatefulSet | undefined)?.status?.updateRevision)
         differs(
           `Pod ${pod.name}`,
           "current StatefulSet revision",
           "older revision",
-          `pulumi up --refresh; if the drift remains, npx consortium restart ${pod.main.name}`,
+          `pulumi up --refresh; if the drift remains, npx consortium service restart ${pod.main.name}`,
         );
     }),
   ]);

@@ -79,10 +79,14 @@ export const hibernateOperation: Operation<object, HeightsByService> = {
       ],
       audit: { services: plan.services.length },
       lease: { services: plan.services, others: "none" },
-      journal: { command: "hibernate", facts: heights, remains: { name: "hibernated", command: "wake" } },
+      journal: {
+        command: "network hibernate",
+        facts: heights,
+        remains: { name: "hibernated", command: "network wake" },
+      },
       phases: [{ name: "stop", run }],
       finish: async () => ({
-        text: `stack ${stack} is hibernated; wake it with: ${cliCommand(stackRef, "wake")}\n`,
+        text: `stack ${stack} is hibernated; wake it with: ${cliCommand(stackRef, "network wake")}\n`,
       }),
     };
   },
@@ -119,7 +123,9 @@ export const wakeOperation: Operation<object> = {
     if (!entry)
       return {
         report,
-        refusals: [`stack ${stack} is not hibernated. To start stopped services, run npx consortium start`],
+        refusals: [
+          `stack ${stack} is not hibernated. To start stopped services, run npx consortium service start`,
+        ],
       };
     const lost = await lostMonitoring(context);
     const reachable = context.plan.services.filter((service) => !lost.includes(service));
@@ -148,12 +154,12 @@ export const wakeOperation: Operation<object> = {
     const services = reachable.filter((service) => !absent.includes(service));
     const [names, { since, facts: recorded }] = [services.map(({ name }) => name), entry];
     const isLenient = accepted.includes("lower-heights");
-    const next = cliCommand(stackRef, "wake --accept lower-heights");
+    const next = cliCommand(stackRef, "network wake --accept lower-heights");
     const run = async () => {
       try {
         const options = {
           heights: isLenient ? {} : recorded,
-          again: "run npx consortium wake again to resume",
+          again: "run npx consortium network wake again to resume",
         };
         await startWaves(
           wavesOf(context.plan, services),

@@ -59,7 +59,7 @@ test("the restart aborts at the first member that does not recover", async () =>
   expect(ended).toContain(
     "zookeeper: the rolling update cannot continue after zookeeper2: timed out: no progress for 300 s",
   );
-  expect(ended).toContain("then run npx consortium restart again.");
+  expect(ended).toContain("then run npx consortium service restart again.");
 });
 
 test("a CouchDB is restarted while its peer is stopped", async () => {

@@ -53,7 +53,7 @@ export interface RestartPlan {
   readonly refused: readonly string[];
 }
 
-const again = "run npx consortium restart again";
+const again = "run npx consortium service restart again";
 
 /** Plans a rolling restart. Observes every affected quorum once and changes nothing. */
 export async function planRestart(selected: readonly Wave[], context: CommandContext): Promise<RestartPlan> {

@@ -38,7 +38,7 @@ export const startOperation: Operation<readonly string[]> = {
         intent: [`stack ${stack}: nothing to start`],
         refusals: absent.length > 0 ? [{ message, next }] : [],
       };
-    const again = "run npx consortium start again to resume";
+    const again = "run npx consortium service start again to resume";
     return {
       report,
       intent: [`stack ${stack}: to be started: ${names.join(", ")}`],

@@ -26,11 +26,11 @@ import { editState, requireServerTarget } from "../stack/stack-ref.js";
 import { joinLines, listText } from "../text/lines.js";
 
 const lostNode =
-  "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium replace SERVICE --with-data";
+  "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium recover node SERVICE --with-data";
 
 /** Removes a lost server from the state. Any operation may be waiting for that. */
 export const forgetOperation: Operation<string> = {
-  kind: "forget",
+  kind: "recover server",
   allowedDuring: "any",
   async plan({ stackRef, observed, context }, server) {
     const plan = requireServerTarget(context.plan, lostNode);

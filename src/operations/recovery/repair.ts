@@ -23,7 +23,7 @@ import { joinLines, listText } from "../text/lines.js";
 
 /** Cleans up after a killed update. Any operation may have run that update. */
 export const repairOperation: Operation<object> = {
-  kind: "repair",
+  kind: "recover update",
   allowedDuring: "any",
   async plan({ stackRef, observed, context: { plan }, accepted, journal }) {
     const isStale = accepted.includes("stale-state");
@@ -53,7 +53,7 @@ export const repairOperation: Operation<object> = {
         run: () => removeLabelled(kind, found[kind].remove, servers),
       })),
       { name: "prepare", run: () => rerunPreparation(state, servers) },
-      // A refresh needs every server. A backup, a revocation and `forget` must be possible without one.
+      // A refresh needs every server. A backup, a revocation and `recover server` must be possible without one.
       skipped
         ? {
             name: "clear-pending",

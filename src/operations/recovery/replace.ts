@@ -29,7 +29,7 @@ import type { Replacement } from "./replacement.js";
 import { planReplacement } from "./replacement.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "./update.js";
 
-/** The result of `replace`. */
+/** The result of `recover node`. */
 export interface ReplaceReport extends Replacement {
   readonly service: string;
   readonly server: string;
@@ -48,7 +48,7 @@ export interface ReplaceArgs {
 
 /** Rebuilds a member from the others. The facts are the members that the next update rebuilds together. */
 export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
-  kind: "replace",
+  kind: "recover node",
   // Their updates stop at a member that has lost its data.
   allowedDuring: whileServing,
   async plan(request, { pattern, withData, abandon }) {
@@ -94,7 +94,7 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
     const forEach = <T>(
       work: (one: PlannedService, own: PlannedQuorum, context: CommandContext) => Promise<T>,
     ) => Promise.all(rebuilt.map((one) => work(one, quorumOf(one, context), context)));
-    const command = `replace ${service.name}`;
+    const command = `recover node ${service.name}`;
     const prepare: OperationPhase = {
       name: "prepare",
       command: withData ? `${command} --with-data` : command,
@@ -132,7 +132,7 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
       "  run pulumi up --refresh",
       ...(plan.backup && strategy === "begin" && backupMethodOf(plan, service) === "each member"
         ? [
-            `warning: a backup may be faster, and have data that no other node has: npx consortium restore latest ${service.name}`,
+            `warning: a backup may be faster, and have data that no other node has: npx consortium backup restore latest ${service.name}`,
           ]
         : []),
       ...[...warnings, ...(isVoter ? [] : unplanned)].map((warning) => `warning: ${warning}`),
@@ -154,7 +154,7 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
       journal: {
         command,
         facts: rebuilt.map(({ name }) => name),
-        remains: next ? { name: "waiting", command: `replace ${next}` } : undefined,
+        remains: next ? { name: "waiting", command: `recover node ${next}` } : undefined,
       },
       phases: [
         ...(strategy === "continue" ? [] : [prepare]),
@@ -162,7 +162,7 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
       ],
       finish: async () => ({
         notice: next
-          ? `${service.name} will be rebuilt together with ${next}, which has also lost its data.\nNext: ${cliCommand(stackRef, `replace ${next}`)}\n`
+          ? `${service.name} will be rebuilt together with ${next}, which has also lost its data.\nNext: ${cliCommand(stackRef, `recover node ${next}`)}\n`
           : `${service.name} is rebuilt\n`,
       }),
     };
@@ -176,7 +176,7 @@ async function missingContainers(
 ): Promise<Refusal[]> {
   const others = quorumOf(service, context).members.filter(({ name }) => name !== service.name);
   const { absent } = await queryContainerStates(others, context).catch(() => ({ absent: [] }));
-  const next = cliCommand(stackRef, `replace ${service.name} --abandon`);
+  const next = cliCommand(stackRef, `recover node ${service.name} --abandon`);
   return absent.map(({ name }) => ({
     message: `${name} has no container. To recreate it, run ${next}, then pulumi up --refresh`,
     next,

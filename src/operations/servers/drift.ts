@@ -43,7 +43,7 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
     .filter((name) => !known.has(name))
     .map((name) => ({
       what: `server ${name}`,
-      reason: `the server is no longer in the stack file; run pulumi up to remove it, or npx consortium forget ${name} if it is permanently lost`,
+      reason: `the server is no longer in the stack file; run pulumi up to remove it, or npx consortium recover server ${name} if it is permanently lost`,
     }));
   return {
     drift: serverDrift(desired, seen),

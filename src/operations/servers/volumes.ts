@@ -129,7 +129,7 @@ async function serversWithVolumes(stackRef: StackRef, state: StateExport) {
   const skipped = others.filter((_, index) => !found[index]).map(({ name }) => name);
   for (const name of skipped)
     logProgress(
-      `warning: unused server ${name} could not be queried, so its volumes are skipped. If it no longer exists, remove it from the stack file and run npx consortium forget ${name}`,
+      `warning: unused server ${name} could not be queried, so its volumes are skipped. If it no longer exists, remove it from the stack file and run npx consortium recover server ${name}`,
     );
   const withVolumes = others.filter((_, index) => found[index]?.length);
   const deployed = serversIn(state).map(({ name }) => name);

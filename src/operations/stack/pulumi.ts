@@ -3,6 +3,7 @@ import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../ru
 import { componentType } from "../../state/component.js";
 import { monitoringType } from "../../topology/monitoring/roles.js";
 import { UsageError } from "../errors.js";
+import { withPassphrase } from "./passphrase.js";
 
 /** Options for running the Pulumi CLI. */
 export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
@@ -38,7 +39,10 @@ export async function attemptPulumi(
       : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;
-  const result = await tryRun(argv, { ...options, cwd: folder });
+  const result = await withPassphrase(
+    () => tryRun(argv, { ...options, cwd: folder }),
+    ({ code, stderr }) => (code === 0 ? "" : stderr),
+  );
   return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", pulumiMissing) };
 }
 

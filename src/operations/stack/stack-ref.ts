@@ -1,5 +1,5 @@
-import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { existsSync, readdirSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { withDeployedPartners } from "../../actions/partners.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
@@ -41,6 +41,7 @@ import {
   withoutIgnoredChanges,
 } from "../../topology/summary/settings.js";
 import { StateLockedError, UsageError } from "../errors.js";
+import { withPassphrase } from "./passphrase.js";
 import { currentProject, findProject, readSettings } from "./project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
 
@@ -61,34 +62,42 @@ export interface StackRef {
 }
 
 /**
- * Resolves the stack and its file. The file defaults to `Pulumi.<stack>.yaml` in the working directory's project. The
- * name defaults to the one in the file name, then to the selected stack, which requires Pulumi.
+ * Resolves a stack and its file, `Pulumi.<stack>.yaml`, as Pulumi does.
+ * @param options.stack default: the selected stack, which requires Pulumi
+ * @param options.cwd a directory of the project. Default: the working directory
  * @throws UsageError when the project, the stack or its file is not found.
  */
 export async function resolveStack(options: {
   readonly stack?: string;
-  readonly file?: string;
+  readonly cwd?: string;
 }): Promise<StackRef> {
-  const given = options.file === undefined ? undefined : resolve(options.file);
-  const project = given === undefined ? currentProject() : (findProject(dirname(given)) ?? findProject("."));
-  const folder = project?.folder ?? dirname(given ?? ".");
-  const stack = options.stack ?? (given && stackOfFile(given)) ?? (await selectedStack(folder));
+  const cwd = resolve(options.cwd ?? ".");
+  // A mistyped directory would select the project above it.
+  if (!existsSync(cwd))
+    throw new UsageError(`--cwd: ${cwd} does not exist; name the directory of Pulumi.yaml`);
+  const { folder = cwd, stackFolder = cwd } = (options.cwd ? findProject(cwd) : currentProject()) ?? {};
+  const stack = options.stack ?? (await selectedStack(folder, stackFolder));
   const name = stack.split("/").at(-1) ?? stack;
-  const file = given ?? join(project?.stackFolder ?? folder, `Pulumi.${name}.yaml`);
-  const { component, stack: label } = readSettings(file, stack);
+  const file = join(stackFolder, `Pulumi.${name}.yaml`);
+  const { component, stack: label } = await withPassphrase(async () => readSettings(file, stack));
   if (component) return { stack, label, file, folder, component };
-  if (!existsSync(file)) throw new UsageError(`${file} does not exist; specify the stack file with --file`);
+  if (!existsSync(file)) throw new UsageError(`${file} does not exist. ${stackChoices(stackFolder)}`);
   return { stack, label: name, file, folder };
 }
 
+function stackChoices(folder: string): string {
+  const names = existsSync(folder) ? readdirSync(folder).flatMap((file) => stackOfFile(file) ?? []) : [];
+  return names.length > 0
+    ? `Pass ${names.map((name) => `--stack ${name}`).join(" or ")}`
+    : "Create a stack file: npx consortium init";
+}
+
 /** @throws UsageError when no stack is selected or Pulumi fails */
-async function selectedStack(folder: string): Promise<string> {
-  const requested = ["stack", "--show-name"];
-  const { code, stdout, stderr } = await attemptPulumi(requested, { folder });
+async function selectedStack(folder: string, stackFolder: string): Promise<string> {
+  const { code, stdout, stderr } = await attemptPulumi(["stack", "--show-name"], { folder });
   if (code === 0) return stdout.trim();
-  if (/no stack selected/.test(stderr))
-    throw new UsageError("no stack is selected. Pass --stack or run: pulumi stack select NAME");
-  throw new UsageError(`pulumi ${requested.join(" ")} failed (exit status ${code})\n${lastLines(stderr, 8)}`);
+  const cause = /no stack selected/.test(stderr) ? "" : `\n${lastLines(stderr, 8)}`;
+  throw new UsageError(`Pulumi reports no selected stack. ${stackChoices(stackFolder)}${cause}`);
 }
 
 /** The raw `consortium:` values of a stack file. */
@@ -126,7 +135,8 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
     deployed,
   );
   throwOnErrors(label, all);
-  if (!valid) throw new UsageError(`${file}: cannot be planned; run npx consortium validate ${file}`);
+  if (!valid)
+    throw new UsageError(`${file}: cannot be planned; run npx consortium validate --stack ${stackRef.stack}`);
   return { ...valid, plan: asDeployed(valid.plan, resources) };
 }
 
@@ -272,7 +282,7 @@ export async function readOutput<Output>(
   const output = printed && stackRef.component ? outputsOf(printed)[name] : printed;
   if (output === undefined)
     throw new UsageError(
-      `cannot read the output "${name}" of stack ${stackRef.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
+      `cannot read the output "${name}" of stack ${stackRef.stack}${done.code === 0 || /does not have output|no stack named/.test(done.stderr) ? "; run pulumi up first" : ""}\n${lastLines(done.stderr, 5)}`,
     );
   return output as Output;
 }

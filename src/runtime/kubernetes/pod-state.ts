@@ -88,7 +88,7 @@ function containerWaitingReason({ name, state, lastState }: V1ContainerStatus): 
   return ended.exitCode === emptiedStatus
     ? {
         kind: "volume-emptied",
-        message: "the data volume previously held data and is now empty; see npx consortium replace",
+        message: "the data volume previously held data and is now empty; see npx consortium recover node",
       }
     : { kind: "create-failed", message: `${name} exited with status ${ended.exitCode}` };
 }

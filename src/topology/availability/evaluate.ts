@@ -222,7 +222,7 @@ export function outageText({ channel, requirement, repairFirst }: Outage, stoppi
   const cause = `without ${stopping}: ${requirement} cannot be met`;
   return repairFirst.length === 0
     ? `${channel} is unavailable ${cause}`
-    : `${channel} would be unavailable ${cause}; repair first: ${needed.join(", ")} (if stopped: npx consortium start ${needed.join(" ")}). To accept the outage instead, first run: npx consortium stop ${stopping} --accept outage`;
+    : `${channel} would be unavailable ${cause}; repair first: ${needed.join(", ")} (if stopped: npx consortium service start ${needed.join(" ")}). To accept the outage instead, first run: npx consortium service stop ${stopping} --accept outage`;
 }
 
 /** Returns the services of these channels that do not serve. */

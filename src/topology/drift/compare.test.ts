@@ -174,7 +174,7 @@ describe("a container", () => {
 
   test("that is stopped has the remedy that status gives", () => {
     const [drift] = serverDrift(desired, { k1: { ...valid, ...container({ status: "exited" }) } });
-    expect(drift?.remedy).toBe("run npx consortium start kafka1 --stack prod");
+    expect(drift?.remedy).toBe("run npx consortium service start kafka1 --stack prod");
   });
 
   test("with the stack's label but no role is reported, as by status", () => {
@@ -357,10 +357,10 @@ test("an unwanted CPU limit requires a new container, because docker update igno
 });
 
 test.each([
-  ["prepare", "run npx consortium repair --stack prod to rerun the server preparation script"],
+  ["prepare", "run npx consortium recover update --stack prod to rerun the server preparation script"],
   [
     "placed-wefe",
-    "run pulumi up --replace '**::k1-wefe-files' to upload the file again; then run npx consortium restart --stack prod 'server:k1', because services read the file at startup",
+    "run pulumi up --replace '**::k1-wefe-files' to upload the file again; then run npx consortium service restart --stack prod 'server:k1', because services read the file at startup",
   ],
 ])("the remedy for a file listed in marker %s reruns the step that wrote the file", (stamp, remedy) => {
   const stamped = [{ path: "/opt/wefe/board/config", stamp, stamped: "ca01" }];

@@ -49,7 +49,7 @@ function stateOf(
   const start =
     status === "dead"
       ? "run pulumi up --refresh"
-      : `run npx consortium start ${service ?? name.slice(stack.length + 1)} --stack ${stack}`;
+      : `run npx consortium service start ${service ?? name.slice(stack.length + 1)} --stack ${stack}`;
   const found = status === "exited" ? `exited, status ${exitCode}` : status;
   return [notRunning(desired, found, remedies[status] ?? start)];
 }
@@ -154,7 +154,7 @@ function unknown(stack: string, containers: readonly DesiredContainer[], observe
       .filter(([name, { role }]) => role !== "admin" && !known.has(`${server} ${name}`))
       .map(([name, { status, role }]) => ({
         ...leftover(stack, { server, kind: "container", name, found: status }),
-        // `repair` removes only what an update created, and all of that has a role.
+        // `recover update` removes only what an update created, and all of that has a role.
         ...(role === undefined
           ? {
               remedy: `the container has the stack's label, but the stack did not create it; run on ${server}: docker rm -f ${name}`,
@@ -177,6 +177,6 @@ export function leftover(
   stack: string,
   { server, kind, name, found }: Omit<Drift, "expected" | "remedy">,
 ): Drift {
-  const remedy = `run npx consortium repair --stack ${stack} to remove leftovers from an interrupted run`;
+  const remedy = `run npx consortium recover update --stack ${stack} to remove leftovers from an interrupted run`;
   return { server, kind, name, expected: "none", found, remedy };
 }

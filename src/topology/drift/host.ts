@@ -66,7 +66,7 @@ function scriptDrift(
   { stack, network, unclaimed }: Desired,
 ): Drift[] {
   const { server } = host;
-  const again = `run npx consortium repair --stack ${stack} to rerun the server preparation script`;
+  const again = `run npx consortium recover update --stack ${stack} to rerun the server preparation script`;
   const drifts: Drift[] = [];
   const report = (name: string, expected: string, observed: string, remedy: string) =>
     drifts.push({ server, kind: "host", name, expected, found: observed, remedy });
@@ -105,5 +105,5 @@ function reuploadRemedy(stack: string, server: string, stamp: string): string | 
   const [, name] = /^placed-(.+)$/.exec(stamp) ?? [];
   return name === undefined
     ? undefined
-    : `run pulumi up --replace '**::${server}-${name}-files' to upload the file again; then run npx consortium restart --stack ${stack} 'server:${server}', because services read the file at startup`;
+    : `run pulumi up --replace '**::${server}-${name}-files' to upload the file again; then run npx consortium service restart --stack ${stack} 'server:${server}', because services read the file at startup`;
 }

@@ -169,7 +169,7 @@ test.each([
 test("a refusal names the policy, the repair and the override", () => {
   const outages = outagesOfStopping([channelOf("majority")], ["cc-ch-p.a.io"], observe("up up down"));
   expect(outages.map((one) => outageText(one, "cc-ch-p.a.io"))).toEqual([
-    "channel ch would be unavailable without cc-ch-p.a.io: the endorsement policy of cc cannot be met; repair first: p.c.io (if stopped: npx consortium start p.c.io). To accept the outage instead, first run: npx consortium stop cc-ch-p.a.io --accept outage",
+    "channel ch would be unavailable without cc-ch-p.a.io: the endorsement policy of cc cannot be met; repair first: p.c.io (if stopped: npx consortium service start p.c.io). To accept the outage instead, first run: npx consortium service stop cc-ch-p.a.io --accept outage",
   ]);
 });
 

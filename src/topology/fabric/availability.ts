@@ -76,7 +76,7 @@ function commitsIn(state: State) {
 
 /**
  * An update restarts peers before it changes channels, so the deployed policies apply to it. Returns the planned ones
- * if the state lacks the channel's steps, as after `forget`, and undefined for a channel that is yet to be added.
+ * if the state lacks the channel's steps, as after `recover server`, and undefined for a channel that is yet to be added.
  */
 function asDeployed(channel: string, planned: Endorsement, state: State): Endorsement | undefined {
   const specOf = <Spec>(type: string) =>

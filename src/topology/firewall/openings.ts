@@ -27,7 +27,7 @@ export interface ServerFirewall {
   readonly server: string;
   /** Address at which its services are reached. */
   readonly address: string;
-  /** The SSH port, used by the operator and probed from other servers by `forget`. */
+  /** The SSH port, used by the operator and probed from other servers by `recover server`. */
   readonly ssh: Opening;
   /** The stack's service ports, in ascending order. */
   readonly services: readonly Opening[];
@@ -118,7 +118,7 @@ function ownBridges({ services, bridges = [] }: Plan, dialled: PlannedService, f
     .map(({ name, subnet }) => ({ name, network: subnet }));
 }
 
-/** Returns the SSH rule. To confirm that a server is lost, `forget` probes sshd from the servers connected to it. */
+/** Returns the SSH rule. To confirm that a server is lost, `recover server` probes sshd from the servers connected to it. */
 function sshOf(
   { name, ssh, dials }: PlannedServer,
   servers: readonly PlannedServer[],

@@ -407,7 +407,7 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
   for (const { name, agency, server, dataDirectory } of fisco.nodes) {
     const was = last.nodes[name];
     const ledger = volumeName(plan.stack, name, "data");
-    // `consortium forget` removes the volume of a lost server from the state.
+    // `consortium recover server` removes the volume of a lost server from the state.
     if (!was || applied.has(name) || state.every((one) => one.name !== ledger)) continue;
     const [before, now] = [
       [was.server, was.directory],

@@ -83,7 +83,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
 }
 
 /**
- * Returns a single-pod Deployment spec. `replicas` is omitted, so that `npx consortium stop` causes no diff.
+ * Returns a single-pod Deployment spec. `replicas` is omitted, so that `npx consortium service stop` causes no diff.
  * @param hash a hash of everything that defines the pod
  */
 export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {

@@ -1,4 +1,4 @@
-/** A block, as `npx consortium block` shows it. Hashes are hexadecimal. */
+/** A block, as `npx consortium ledger block` shows it. Hashes are hexadecimal. */
 export interface DescribedBlock {
   /** The channel or group. */
   readonly ledger: string;

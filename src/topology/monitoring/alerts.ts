@@ -1,5 +1,7 @@
 /** The alerting rules and the dashboard of a stack. */
+
 import type { Plan } from "../model/plan.js";
+import { actionFor } from "../status/alarms.js";
 import { alarms, networkStatusRules } from "../status/evaluate.js";
 import type { AlertRule, Panel } from "./types.js";
 
@@ -235,7 +237,7 @@ export function ruleGroupsOf(subject: AlertSubject) {
     labels: { severity, stack, ...rule.labels },
     annotations: {
       summary: `${stack}: ${summary}`,
-      description: `Cause: ${alarms[alarm]?.cause}. Action: ${alarms[alarm]?.action}.`,
+      description: `Cause: ${alarms[alarm]?.cause}. Action: ${actionFor(alarms[alarm]?.action ?? "", ["{{ $labels.service }}"], stack)}.`,
       runbook_url: `${runbookUrl}#${alarm}`,
     },
   }));

@@ -55,11 +55,11 @@ export const commonAlarms = {
   },
   "node-memory": {
     cause: "memory usage exceeds its threshold; the kernel kills processes when no memory is left",
-    action: "check the stack's usage with npx consortium stats; move other workloads or add memory",
+    action: "check the stack's usage with npx consortium service stats; move other workloads or add memory",
   },
   "node-cpu": {
     cause: "CPU usage has exceeded its threshold for 30 minutes, which delays blocks and health checks",
-    action: "check the stack's usage with npx consortium stats; move other workloads or add CPUs",
+    action: "check the stack's usage with npx consortium service stats; move other workloads or add CPUs",
   },
   "disk-full": {
     cause: "the disk is almost full, usually because of ledger growth; services stop when no space is left",
@@ -84,7 +84,7 @@ export const commonAlarms = {
   "volume-emptied": {
     cause:
       "the service's data is lost; starting the service with an empty volume and its existing identity can harm the quorum",
-    action: "run npx consortium replace SERVICE",
+    action: "run npx consortium recover node SERVICE",
   },
   "claim-terminating": {
     cause:
@@ -105,16 +105,17 @@ export const commonAlarms = {
   },
   stopped: {
     cause: "an operator or an interrupted command has stopped the container",
-    action: "run npx consortium start SERVICE",
+    action: "run npx consortium service start SERVICE",
   },
   restarted: {
     cause: "the container exited and was restarted in the last 10 minutes",
     action:
-      "if the restarts continue, run npx consortium stats and compare the container's memory usage with its limit",
+      "if the restarts continue, run npx consortium service stats and compare the container's memory usage with its limit",
   },
   unhealthy: {
     cause: "the service is down, starting, overloaded, or missing a dependency",
-    action: "run npx consortium logs SERVICE; if the service hangs, run npx consortium restart SERVICE",
+    action:
+      "run npx consortium logs SERVICE; if the service hangs, run npx consortium service restart SERVICE",
   },
   replaying: {
     cause:
@@ -133,7 +134,7 @@ export const commonAlarms = {
   "ledger-behind": {
     cause: "the node is catching up, or is not receiving blocks",
     action:
-      "check the status again; if the node's block height does not increase, run npx consortium restart SERVICE",
+      "check the status again; if the node's block height does not increase, run npx consortium service restart SERVICE",
   },
   "monitoring-down": {
     cause:
@@ -159,3 +160,13 @@ export const commonAlarms = {
 
 /** The name of a common alarm. */
 export type CommonAlarm = keyof typeof commonAlarms;
+
+/** Returns an alarm's action with its services and stack in the commands. `recover node` takes one service at a time. */
+export function actionFor(action: string, services: readonly string[], stack: string): string {
+  if (services.length === 0) return action;
+  const named = action.includes("recover node") ? services.slice(0, 1) : services;
+  return action.replace(
+    /(\S*)SERVICE/g,
+    (_, prefix: string) => `${named.map((name) => prefix + name).join(" ")} --stack ${stack}`,
+  );
+}

@@ -82,7 +82,7 @@ describe("containers", () => {
     {
       as: { status: "exited", exitCode: 2, startProblem: "no space left on device" },
       message:
-        "bad kafka1 on k1: exited, exit status 2; Docker cannot start the container: no space left on device; fix the cause, then run npx consortium start",
+        "bad kafka1 on k1: exited, exit status 2; Docker cannot start the container: no space left on device; fix the cause, then run npx consortium service start",
     },
     { as: { status: "restarting", exitCode: 1 }, message: "bad kafka1 on k1: restarting, exit status 1" },
     { as: { health: "unhealthy" }, message: "bad kafka1 on k1: Docker's health check fails" },

@@ -8,7 +8,7 @@ import { leafLifetime, networkTypes } from "../networks.js";
 import { isUnconfirmed, isUnobserved, isUp } from "../quorum/health.js";
 import { heightsOf } from "../quorum/heights.js";
 import { unmetQuorumConditions } from "../quorum/in-sync.js";
-import { type Alarms, commonAlarms } from "./alarms.js";
+import { type Alarms, actionFor, commonAlarms } from "./alarms.js";
 import { hibernationOf, type Observation, type ObservedQuorum } from "./observed.js";
 import type {
   CertificateStatus,
@@ -86,7 +86,13 @@ export function statusOf(
     disks,
     findings,
     alarms: Object.fromEntries(
-      Object.entries(alarms).filter(([name]) => findings.some(({ alarm }) => alarm === name)),
+      Object.entries(alarms).flatMap(([name, { cause, action }]) => {
+        const subjects = findings.filter(({ alarm }) => alarm === name).map(({ subject }) => subject);
+        const affected = statuses.map(({ service }) => service).filter((one) => subjects.includes(one));
+        return subjects.length > 0
+          ? [[name, { cause, action: actionFor(action, affected, plan.stack) }]]
+          : [];
+      }),
     ),
     skippedChecks: skipped,
   };

@@ -55,8 +55,8 @@ describe("a hibernated network", () => {
     ).toEqual([
       "unknown k1: cannot be reached",
       "bad kafka2 on k2: its container is absent",
-      "bad peer0.org1.example.com on p1: is running although the network is hibernated; run npx consortium wake",
-      "bad mycc-mychannel-peer0.org1.example.com on p1: is running although the network is hibernated; run npx consortium wake",
+      "bad peer0.org1.example.com on p1: is running although the network is hibernated; run npx consortium network wake",
+      "bad mycc-mychannel-peer0.org1.example.com on p1: is running although the network is hibernated; run npx consortium network wake",
     ]);
   });
 });

@@ -49,7 +49,7 @@ function evaluateService(
   if (isHibernated)
     return {
       level: "bad",
-      message: "is running although the network is hibernated; run npx consortium wake",
+      message: "is running although the network is hibernated; run npx consortium network wake",
     };
   if (container.obstacle)
     return { level: "bad", message: container.obstacle.message, alarm: container.obstacle.kind };
@@ -67,7 +67,7 @@ function evaluateService(
     const next =
       problem === undefined
         ? ""
-        : `; Docker cannot start the container: ${problem}; fix the cause, then run npx consortium start`;
+        : `; Docker cannot start the container: ${problem}; fix the cause, then run npx consortium service start`;
     return {
       level: "bad",
       message: `${container.status}, exit status ${container.exitCode ?? 0}${why}${next}`,

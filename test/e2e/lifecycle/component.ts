@@ -32,7 +32,7 @@ export async function operateComponent({ user }: Environment): Promise<void> {
   await writeFile(join(home, "platform/index.js"), program("one"));
   await user.shell("platform", "pulumi stack init prod");
   await user.shell("platform", "pulumi up --yes --skip-preview");
-  expect(await user.shell("platform", "npx consortium verify --write")).toContain(
+  expect(await user.shell("platform", "npx consortium ledger verify --write")).toContain(
     "committed a transaction of mycc",
   );
   await user.shell(
@@ -42,13 +42,13 @@ export async function operateComponent({ user }: Environment): Promise<void> {
 
   // An untargeted update would now fail, because it would replace the protected resource.
   await writeFile(join(home, "platform/index.js"), program("two"));
-  await user.shell("platform", "npx consortium replace orderer2.example.com --with-data --yes");
+  await user.shell("platform", "npx consortium recover node orderer2.example.com --with-data --yes");
   for (const refusal of [/Remove the workloads first: (.*)/, /Destroy them first:\s+(.*::dependent.*)/]) {
-    const text = await user.shell("platform", "! npx consortium purge --stack prod --yes");
+    const text = await user.shell("platform", "! npx consortium network purge --stack prod --yes");
     expect(text).toMatch(refusal);
     await user.shell("platform", `${refusal.exec(text)?.[1]} --yes --skip-preview`);
   }
-  await user.shell("platform", "npx consortium purge --stack prod --yes");
+  await user.shell("platform", "npx consortium network purge --stack prod --yes");
   const state = JSON.parse(await user.shell("platform", "pulumi stack export")).deployment.resources;
   expect(state.filter(({ type }: { type: string }) => !/^pulumi:(pulumi|providers):/.test(type))).toEqual([
     expect.objectContaining({ urn: expect.stringMatching(/::database$/), protect: true }),

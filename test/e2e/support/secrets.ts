@@ -68,9 +68,10 @@ export async function searchForSecrets({ stack, registryLogin, processes }: Run)
 /** Runs a program with a secret argument. The audit file must record only the program name. */
 async function runWithSecretArgument(stack: LabStack): Promise<Canary> {
   const value = newCanaryValue("exec-argument");
-  const words = ["exec", ...stack.stackOptions, "kafka1", "--", "sh", "-c", `: ${value}`];
+  const words = ["service", "exec", ...stack.stackOptions, "kafka1", "--", "sh", "-c", `: ${value}`];
   const { code, stderr } = await stack.consortiumUnlogged(...words);
-  if (code !== 0) throw new Error(`consortium exec: exit status ${code}\n${stderr.replaceAll(value, "…")}`);
+  if (code !== 0)
+    throw new Error(`consortium service exec: exit status ${code}\n${stderr.replaceAll(value, "…")}`);
   return canaryOf("exec-argument", "argument of exec", [value]);
 }
 
@@ -112,8 +113,9 @@ async function writeEvidence(
     string,
     () => Promise<{ readonly stdout: string; readonly stderr: string }>,
   ])[] = [
-    ...["status", "ps", "stats", "check", "drift", "events", "plan"].map(
-      (command) => [`npx consortium ${command} --json`, () => stack.tryConsortium(command)] as const,
+    ...["status", "service list", "service stats", "check", "drift", "audit", "plan"].map(
+      (command) =>
+        [`npx consortium ${command} --json`, () => stack.tryConsortium(...command.split(" "))] as const,
     ),
     ["npx consortium logs --json", () => stack.tryConsortium("logs", "--tail", "500")],
     ["npx consortium render", () => stack.consortiumRaw("render", ...stack.stackOptions)],

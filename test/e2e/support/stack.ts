@@ -89,7 +89,7 @@ export class LabStack {
 
   /** Command-line options that select this stack. */
   get stackOptions(): readonly string[] {
-    return ["--file", this.file];
+    return ["--cwd", this.folder, "--stack", this.name];
   }
 
   /** Path of the stack's audit file. */
@@ -140,7 +140,7 @@ export class LabStack {
     return this.#spawn("pulumi", args);
   }
 
-  /** Starts `npx consortium ARGS --file FILE` without waiting, like {@link spawnPulumi}. */
+  /** Starts `npx consortium ARGS --stack NAME` without waiting, like {@link spawnPulumi}. */
   spawnConsortium(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
     return this.#spawn("consortium", [...args, ...this.stackOptions]);
   }
@@ -174,14 +174,14 @@ export class LabStack {
     return { text, summary: parseUpdateSummary(text) };
   }
 
-  /** Runs `npx consortium ARGS --file FILE --json` and parses the output. @throws Error on a non-zero exit status */
+  /** Runs `npx consortium ARGS --stack NAME --json` and parses the output. @throws Error on a non-zero exit status */
   async consortium<T>(...args: string[]): Promise<T> {
     const { code, stdout, stderr } = await this.tryConsortium(...args);
     if (code !== 0) throw new Error(`consortium ${args.join(" ")}: exit status ${code}\n${stdout}${stderr}`);
     return JSON.parse(stdout) as T;
   }
 
-  /** Runs `npx consortium ARGS --file FILE --json`. Does not throw on a non-zero exit status. */
+  /** Runs `npx consortium ARGS --stack NAME --json`. Does not throw on a non-zero exit status. */
   tryConsortium(...args: string[]): Promise<ProcessResult> {
     return this.consortiumRaw(...args, ...this.stackOptions, "--json");
   }
@@ -264,7 +264,10 @@ export async function balances(stack: LabStack, write?: "write") {
       "--org=Org1",
       "--user=User1",
     );
-  const { channels } = await stack.consortium<{ readonly channels: readonly ChannelReport[] }>("verify");
+  const { channels } = await stack.consortium<{ readonly channels: readonly ChannelReport[] }>(
+    "ledger",
+    "verify",
+  );
   return (channels[0]?.readings ?? []).map(({ peer, height, responses }) => ({
     peer,
     height,
@@ -274,12 +277,14 @@ export async function balances(stack: LabStack, write?: "write") {
 
 /** Commits a test transaction on a FISCO BCOS chain, and returns it as `block` and `tx` show it. */
 export async function showTestTransaction(stack: LabStack) {
-  const { chain } = await stack.consortium<{ chain: { block: number } }>("verify", "--write");
+  const { chain } = await stack.consortium<{ chain: { block: number } }>("ledger", "verify", "--write");
   const [block, previous] = await Promise.all(
-    [chain.block, chain.block - 1].map((number) => stack.consortium<DescribedBlock>("block", String(number))),
+    [chain.block, chain.block - 1].map((number) =>
+      stack.consortium<DescribedBlock>("ledger", "block", String(number)),
+    ),
   );
   if (block?.previousHash !== previous?.hash)
     throw new Error(`block ${chain.block} does not follow its predecessor`);
-  const shown = await stack.consortium<{ block: number }>("tx", block?.transactions[0]?.id ?? "");
+  const shown = await stack.consortium<{ block: number }>("ledger", "tx", block?.transactions[0]?.id ?? "");
   return { ...shown, inVerifiedBlock: shown.block === chain.block };
 }

@@ -64,7 +64,7 @@ const twoDown: Episode = {
     await keepDown(testEnv, "node3");
     const { touched } = await watchChain(testEnv, async () => {
       await expectFailure(stage, "quorum lost", "status");
-      await expectFailure(stage, "must agree on a block", "restart", "node0", "--yes");
+      await expectFailure(stage, "must agree on a block", "service", "restart", "node0", "--yes");
       await expectRefusal(
         stage,
         { ...initialNodes, node1: { ...node1, weight: 2 } },
@@ -72,7 +72,7 @@ const twoDown: Episode = {
       );
     });
     findings.expect(touched.length === 0, `a refused command started or stopped ${touched.join(", ")}`);
-    await testEnv.stack.consortium("start", "node2", "node3");
+    await testEnv.stack.consortium("service", "start", "node2", "node3");
     await testEnv.waitUntilHealthy();
     await requireDeclaredChain(testEnv);
   },
@@ -93,7 +93,7 @@ async function leaveOneSealer({ testEnv }: ScenarioContext): Promise<void> {
   for (const name of ["node1", "node3"]) await keepDown(testEnv, name);
 }
 
-const remedy = "can adopt; run npx consortium restart node0";
+const remedy = "can adopt; run npx consortium service restart node0";
 
 const twoReturn: Episode = {
   title: "three sealers are killed, two start at view 0, and the remaining one is restarted as advised",
@@ -101,11 +101,11 @@ const twoReturn: Episode = {
   async run(stage, load) {
     const { testEnv } = stage;
     await leaveOneSealer(stage);
-    await expectFailure(stage, remedy, "start", "node1", "node2");
+    await expectFailure(stage, remedy, "service", "start", "node1", "node2");
     await expectFailure(stage, remedy, "status");
-    await testEnv.stack.consortium("restart", "node0", "--yes");
+    await testEnv.stack.consortium("service", "restart", "node0", "--yes");
     await load.waitForCommits(10, 60);
-    await testEnv.stack.consortium("start", "node3");
+    await testEnv.stack.consortium("service", "start", "node3");
     await testEnv.waitUntilHealthy();
   },
 };
@@ -116,9 +116,9 @@ const threeReturn: Episode = {
   async run(stage) {
     const { testEnv } = stage;
     await leaveOneSealer(stage);
-    await testEnv.stack.consortium("start", "node1", "node2", "node3");
-    await expectFailure(stage, remedy, "restart", "node1", "--yes");
-    await testEnv.stack.consortium("restart", "node0", "--yes");
+    await testEnv.stack.consortium("service", "start", "node1", "node2", "node3");
+    await expectFailure(stage, remedy, "service", "restart", "node1", "--yes");
+    await testEnv.stack.consortium("service", "restart", "node0", "--yes");
     await testEnv.waitUntilHealthy();
     await requireDeclaredChain(testEnv);
   },

@@ -56,7 +56,7 @@ async function send(from: LabStack, to: LabStack, file: string): Promise<void> {
 
 /** Connects to the agency's nodes with its own SDK certificate. */
 async function connectToAgency(stack: LabStack) {
-  const { networks } = await loadPlan(await resolveStack({ file: stack.file }));
+  const { networks } = await loadPlan(await resolveStack({ cwd: stack.folder, stack: stack.name }));
   const { stdout } = await stack.pulumiUnlogged(
     "stack",
     "output",
@@ -125,12 +125,12 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
         "a container changed",
       );
       for (const { stack } of owners) await expectHealthy(stack);
-      await agency.consortium("verify", "--write");
+      await agency.consortium("ledger", "verify", "--write");
       await requireNoChanges(owners, findings);
     },
     async "each owner restarts its nodes"() {
-      await agency.consortium("restart", "node*", "--yes");
-      await founder.consortium("restart", "node0", "node1", "--yes");
+      await agency.consortium("service", "restart", "node*", "--yes");
+      await founder.consortium("service", "restart", "node0", "node1", "--yes");
     },
     async "the founder raises compatibility_version once the agency has confirmed its version"() {
       const { partners, version } = Object(
@@ -143,7 +143,7 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       findings.expectOutput(await testEnv.pulumiError("up", "--yes"), `${founder.name}:partner-version`);
       const { text } = await withAccepted(founder.name, ["partner-version"], () => testEnv.up());
       findings.expectOutput(text, `→ ${version} (IRREVERSIBLE) (block`);
-      await agency.consortium("verify", "--write");
+      await agency.consortium("ledger", "verify", "--write");
     },
     async "only its owner can replace a file"() {
       for (const [stack, copy] of [
@@ -161,22 +161,32 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
     },
     async "while a sealer of one owner is down, the other cannot stop one"() {
       await keepDown(testEnv, "node3");
-      await expectOutput(agency, "restart node0 --yes", "3 of 5 sealers would be left", "exit status 1");
       await expectOutput(
         agency,
-        "hibernate --yes",
+        "service restart node0 --yes",
+        "3 of 5 sealers would be left",
+        "exit status 1",
+      );
+      await expectOutput(
+        agency,
+        "network hibernate --yes",
         "the other owners would lose their quorum",
         "exit status 1",
       );
-      await founder.consortium("start", "--yes");
+      await founder.consortium("service", "start", "--yes");
       await expectHealthy(agency);
-      await agency.consortium("stop", "node0", "--yes");
-      await expectOutput(founder, "restart node0 --yes", "3 of 5 sealers would be left", "exit status 1");
-      await agency.consortium("start", "--yes");
+      await agency.consortium("service", "stop", "node0", "--yes");
+      await expectOutput(
+        founder,
+        "service restart node0 --yes",
+        "3 of 5 sealers would be left",
+        "exit status 1",
+      );
+      await agency.consortium("service", "start", "--yes");
       await expectHealthy(founder);
       await expectOutput(
         founder,
-        "hibernate --yes",
+        "network hibernate --yes",
         "the other owners would lose their quorum",
         "exit status 1",
       );
@@ -189,23 +199,23 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       await inFounderVolumes(
         (node) => `find . -mindepth 1 -delete; cp -a /tmp/${node}/. .; rm -r /tmp/${node}`,
       );
-      await agency.consortium("stop", "node*", "--accept=outage", "--yes");
-      await expectOutput(founder, "start --yes", "is not connected to shop/node0", "exit status 1");
+      await agency.consortium("service", "stop", "node*", "--accept=outage", "--yes");
+      await expectOutput(founder, "service start --yes", "is not connected to shop/node0", "exit status 1");
       findings.expectOutput(
         await testEnv.pulumiError("up", "--refresh", "--yes"),
         "is not connected to shop/node0",
       );
       // The agency's command starts its nodes, and then waits for the founder's.
-      const started = run(agency, "start", "--yes");
+      const started = run(agency, "service", "start", "--yes");
       await retryUntil(Date.now() + 120_000, () => testEnv.up("--refresh"));
       findings.expectOutput(await started, "exit status 0");
       await expectHealthy(founder);
     },
     async "outage: the founder starts its intact nodes while the agency is down"() {
       await stopFounder();
-      await agency.consortium("stop", "node*", "--accept=outage", "--yes");
-      await ignoringPartners(founder.name, () => founder.consortium("start", "--yes"));
-      await agency.consortium("start", "--yes");
+      await agency.consortium("service", "stop", "node*", "--accept=outage", "--yes");
+      await ignoringPartners(founder.name, () => founder.consortium("service", "start", "--yes"));
+      await agency.consortium("service", "start", "--yes");
       await expectHealthy(founder);
     },
     async "neither owner can destroy its stack"() {

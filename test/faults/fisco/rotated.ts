@@ -35,7 +35,7 @@ export const fiscoRotated: Scenario = {
           const when = (line: string) => /-in-sync updated/.test(line);
           const { at } = await interruptUp(testEnv.stack, { when, delayMs: 0, how: "kill" });
           findings.expect(at !== undefined, "the update was not killed");
-          await testEnv.stack.consortium("repair", "--yes");
+          await testEnv.stack.consortium("recover", "update", "--yes");
         }
         await testEnv.up("--skip-preview=false");
       });
@@ -74,7 +74,7 @@ async function rotateKeys(stage: ScenarioContext): Promise<void> {
     const when = (line: string) => /node[14] (created|replaced|deleted)/.test(line);
     const { at } = await interruptUp(testEnv.stack, { when, delayMs: 0, how: "kill" });
     findings.expect(at !== undefined, "the update was not killed");
-    await testEnv.stack.consortium("repair", "--yes");
+    await testEnv.stack.consortium("recover", "update", "--yes");
     await testEnv.up("--skip-preview=false");
   });
   await runEpisodes("fisco-keys", stage, [update]);

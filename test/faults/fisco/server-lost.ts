@@ -13,7 +13,7 @@ const swapped = { ...others, node6: { ...node2, server: "f6" } };
 async function loseServer({ testEnv, findings }: ScenarioContext, server: string, nodes: Nodes) {
   await downHosts(testEnv.lab, [server], findings.logProgress);
   await testEnv.configurePermanently(useNodes(nodes));
-  await testEnv.stack.consortium("forget", server, "--yes");
+  await testEnv.stack.consortium("recover", "server", server, "--yes");
   // The teardown inspects every host. This one is empty and no longer in use.
   await labUp(testEnv.lab, {
     names: [server],
@@ -29,7 +29,7 @@ export const fiscoServerLost: Scenario = episodeScenario(
     name: "fisco-server-lost",
     title: "two servers of a FISCO BCOS chain are lost permanently, one after the other",
     holds:
-      "after `forget`, a sealer can be rebuilt on another server or replaced by a new one; nothing is lost",
+      "after `recover server`, a sealer can be rebuilt on another server or replaced by a new one; nothing is lost",
     testEnv: "fiscoLosingHosts",
   },
   [
@@ -38,7 +38,7 @@ export const fiscoServerLost: Scenario = episodeScenario(
       maxGapSeconds,
       async run(stage) {
         await loseServer(stage, "f2", moved);
-        await stage.testEnv.stack.consortium("replace", "node1", "--yes");
+        await stage.testEnv.stack.consortium("recover", "node", "node1", "--yes");
         await requireDeclaredChain(stage.testEnv);
       },
     },

@@ -111,8 +111,11 @@ function upgradeTo(archive: string): Episode[] {
       const { testEnv, findings } = stage;
       for (const name of ["node2", "node3"]) await keepDown(testEnv, name);
       await testEnv.configure(await upgrade(stage));
-      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "Next: run npx consortium start");
-      await testEnv.stack.consortium("start");
+      findings.expectOutput(
+        await testEnv.pulumiError("up", "--yes"),
+        "Next: run npx consortium service start",
+      );
+      await testEnv.stack.consortium("service", "start");
     },
   };
   const upgraded = chainEpisode("all nodes are upgraded", allNodes, async (stage) => {
@@ -139,7 +142,7 @@ function upgradeTo(archive: string): Episode[] {
       await keepDown(testEnv, "node4");
       await testEnv.configure(raise);
       findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "compatibility_version was not raised");
-      await testEnv.stack.consortium("start");
+      await testEnv.stack.consortium("service", "start");
       await requireSettings(testEnv, { compatibility_version: await initialCompatibility() });
     },
   };
@@ -158,7 +161,7 @@ function upgradeTo(archive: string): Episode[] {
   const rebuilt = chainEpisode(
     "the observer is rebuilt from the blocks of both versions",
     ["node4"],
-    ({ testEnv }) => testEnv.stack.consortium("replace", "node4", "--with-data", "--yes"),
+    ({ testEnv }) => testEnv.stack.consortium("recover", "node", "node4", "--with-data", "--yes"),
   );
   return [halted, upgraded, downgraded, postponed, raised, rebuilt];
 }

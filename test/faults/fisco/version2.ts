@@ -43,8 +43,8 @@ const sealersLost: Scenario = {
     for (const node of nodes) await testEnv.loseDisk(node);
     const refusal = await testEnv.pulumiError("up", "--yes", "--skip-preview", "--refresh");
     for (const node of nodes) {
-      findings.expectOutput(refusal, `npx consortium replace ${node}`);
-      await testEnv.stack.consortium("replace", node, "--yes");
+      findings.expectOutput(refusal, `npx consortium recover node ${node}`);
+      await testEnv.stack.consortium("recover", "node", node, "--yes");
     }
     assert.equal((await status(testEnv)).chain?.summary, healthy);
   },
@@ -100,8 +100,8 @@ const restored: Scenario = {
   async run({ testEnv: { stack, hosts }, testEnv, findings }) {
     const stale = [0, 1, 2];
     const all = [...stale, 3];
-    const stop = () => stack.consortium("stop", "role:fisco-node", "--accept=outage", "--yes");
-    const refusal = (command: string) => stack.consortium(command).then(() => "", String);
+    const stop = () => stack.consortium("service", "stop", "role:fisco-node", "--accept=outage", "--yes");
+    const refusal = (command: string) => stack.consortium(...command.split(" ")).then(() => "", String);
     const containersNamed = async (name: string) =>
       Object.values(await onHosts(`docker ps -aq -f 'name=${name}'`, hosts)).join("");
     let versions = 0;
@@ -121,11 +121,11 @@ const restored: Scenario = {
 
     await stop();
     await inVolumes(stale, "rm -rf ./*");
-    findings.expectOutput(await refusal("start"), "too many nodes have no data");
+    findings.expectOutput(await refusal("service start"), "too many nodes have no data");
     await restore(stale, "old");
-    await stack.consortium("start", "node0", "node1", "node2");
+    await stack.consortium("service", "start", "node0", "node1", "node2");
     await commit();
-    await stack.consortium("start");
+    await stack.consortium("service", "start");
     await expectNothingLost("a start while the node with the newest blocks is stopped");
 
     await Promise.all(hosts.map((host, node) => onHost(host, `docker rm -fv fisco4-node${node}`)));
@@ -146,20 +146,20 @@ const restored: Scenario = {
     await commit();
     await expectNothingLost("an update while no node has a container");
 
-    await stack.consortium("hibernate", "--yes");
+    await stack.consortium("network", "hibernate", "--yes");
     await archive([3], "new");
     await restore(all, "old");
-    findings.expectOutput(await refusal("wake"), "their data is older than the hibernation");
+    findings.expectOutput(await refusal("network wake"), "their data is older than the hibernation");
     await inVolumes([3], "echo damaged >group1/blocks");
-    findings.expectOutput(await refusal("wake"), "node3: the node exits on start");
+    findings.expectOutput(await refusal("network wake"), "node3: the node exits on start");
     await restore([3], "new");
-    await stack.consortium("wake");
+    await stack.consortium("network", "wake");
     await expectNothingLost("a hibernation");
 
     await stop();
     const [copy] = await inVolumes([3], "tar cz . | base64 -w0");
     await inVolumes(stale, `rm -rf ./* && echo ${copy} | base64 -d | tar xz`);
-    await stack.consortium("start");
+    await stack.consortium("service", "start");
     await expectNothingLost("copying the newest node's volume");
 
     await stop();
@@ -168,7 +168,7 @@ const restored: Scenario = {
     assert.equal(commands.length, 3);
     for (const [, host = "", command = ""] of commands) await onHost(host, command);
     await restore([3], "old");
-    await stack.consortium("start");
+    await stack.consortium("service", "start");
     await expectNothingLost("starting the undamaged nodes as the error recommends");
   },
 };

@@ -246,7 +246,7 @@ async function renewInvitation({ bank, insurer, findings }: Owners): Promise<voi
     "fabric.trustedBlocks",
   );
   const [, number = "", hash = "missing"] = /block (\d+) has the hash (\w+)/.exec(refusal) ?? [];
-  findings.expectOutput(await bank.run("consortium", "block", number, "--channel", "trade"), hash);
+  findings.expectOutput(await bank.run("consortium", "ledger", "block", number, "--channel", "trade"), hash);
   await insurer.set("trustedBlocks", [hash]);
   await insurer.up();
 

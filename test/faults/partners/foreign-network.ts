@@ -159,7 +159,8 @@ export const foreignNetwork: Scenario = {
     await cli.run(`peer channel update -f update.pb -c trade ${ordererFlags}`);
     await fetchConfig(4);
     await expectNoChanges([insurer], findings);
-    for (const command of ["status", "drift", "verify"]) await insurer.run("consortium", command);
+    for (const command of ["status", "drift", "ledger verify"])
+      await insurer.run("consortium", ...command.split(" "));
     await expectDestroyRefused(insurer, findings);
 
     const leaving = await fromGuide(insurer, /^channel remove/, { AuditorMSP: "InsurerMSP" }, "--yes");

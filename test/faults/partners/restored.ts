@@ -53,29 +53,36 @@ export const partnersRestored: Scenario = {
       for (const owner of [bank, insurer]) await owner.run("consortium", "backup", "create", "--yes");
 
       findings.expectOutput(
-        (await bank.attempt("consortium", "hibernate", "--yes")).stderr,
+        (await bank.attempt("consortium", "network", "hibernate", "--yes")).stderr,
         "--accept partner-outage",
       );
-      await bank.run("consortium", "hibernate", "--accept=partner-outage", "--yes");
-      const unconfirmed = await bank.attempt("consortium", "wake", "--yes");
+      await bank.run("consortium", "network", "hibernate", "--accept=partner-outage", "--yes");
+      const unconfirmed = await bank.attempt("consortium", "network", "wake", "--yes");
       findings.expectOutput(unconfirmed.stdout + unconfirmed.stderr, "channel trade: their height is");
-      await ignoringPartners("bank", () => bank.run("consortium", "wake", "--yes"));
-      await bank.run("consortium", "stop", "orderer*", "--accept=outage", "--yes");
+      await ignoringPartners("bank", () => bank.run("consortium", "network", "wake", "--yes"));
+      await bank.run("consortium", "service", "stop", "orderer*", "--accept=outage", "--yes");
       // Deleting the partner from the stack file does not skip the check.
       const stackFile = join(bank.folder, "Pulumi.bank.yaml");
       const written = await readFile(stackFile);
       await bank.set("partners", undefined);
       await bank.set("channels.trade.organizations", ["Bank"]);
-      const started = await bank.attempt("consortium", "start", "--yes");
+      const started = await bank.attempt("consortium", "service", "start", "--yes");
       findings.expectOutput(started.stdout + started.stderr, "channel trade: their height is");
       await writeFile(stackFile, written);
       const update = await bank.up("--refresh").then(() => "", String);
       findings.expectOutput(update, "CONSORTIUM_ACCEPT=bank:partner-fork");
       await ignoringPartners("bank", () => bank.up("--refresh"));
-      await insurer.run("consortium", "hibernate", "--yes");
+      await insurer.run("consortium", "network", "hibernate", "--yes");
       await transfer(bank);
-      await insurer.run("consortium", "wake", "--yes");
-      const restore = ["restore", "latest", "--discard-data", "--accept=unreachable-servers", "--yes"];
+      await insurer.run("consortium", "network", "wake", "--yes");
+      const restore = [
+        "backup",
+        "restore",
+        "latest",
+        "--discard-data",
+        "--accept=unreachable-servers",
+        "--yes",
+      ];
       await insurer.run("consortium", ...restore);
       const height = await heightOf(insurer);
       findings.expect(height === (await heightOf(bank)), "the insurer's peer has not caught up");

@@ -83,7 +83,7 @@ export const rotationWithPartner: Scenario = {
       await requireRevoked(await operations(), [eve], "trade").catch((error) =>
         findings.problem(messageOf(error)),
       );
-      const restart = await bank.attempt("consortium", "restart", "role:orderer", "--dry-run");
+      const restart = await bank.attempt("consortium", "service", "restart", "role:orderer", "--dry-run");
       findings.expect(restart.code === 0, `a restart is refused: ${restart.stdout}${restart.stderr}`);
       await complete(bank, insurer);
       await expectAllVote("after the bank's rotation");

@@ -187,13 +187,19 @@ async function addOrderer({ bank, insurer, findings }: Owners): Promise<void> {
   findings.expectOutput(await bank.run("consortium", "status"), "connected to 4 of 4");
   for (const owner of [bank, insurer]) await expectDestroyRefused(owner, findings);
 
-  await bank.run("consortium", "stop", "orderer2.example.com", "--yes");
+  await bank.run("consortium", "service", "stop", "orderer2.example.com", "--yes");
   await untilStatus(insurer, "connected to 3 of 4");
-  const restart = await insurer.attempt("consortium", "restart", "orderer0.insurer.example.com", "--yes");
+  const restart = await insurer.attempt(
+    "consortium",
+    "service",
+    "restart",
+    "orderer0.insurer.example.com",
+    "--yes",
+  );
   findings.expectOutput(restart.stdout + restart.stderr, "2 of 4 consenters of trade would be left");
-  await bank.run("consortium", "start", "orderer2.example.com", "--yes");
+  await bank.run("consortium", "service", "start", "orderer2.example.com", "--yes");
   await untilStatus(insurer, "connected to 4 of 4");
-  await insurer.run("consortium", "restart", "orderer0.insurer.example.com", "--yes");
+  await insurer.run("consortium", "service", "restart", "orderer0.insurer.example.com", "--yes");
 }
 
 async function untilStatus(owner: Owner, words: string): Promise<void> {

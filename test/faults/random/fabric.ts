@@ -142,7 +142,7 @@ class FabricRun extends Run<Step> {
 
   async #recover(survivor: string | undefined): Promise<string> {
     if (survivor === undefined) return "skipped: the network is not healthy";
-    await this.testEnv.stack.consortium("recover-quorum", "--from", survivor, "--yes");
+    await this.testEnv.stack.consortium("recover", "quorum", "--from", survivor, "--yes");
     return `recovered from ${survivor}`;
   }
 }

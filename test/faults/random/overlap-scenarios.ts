@@ -26,7 +26,7 @@ const cli = (args: string) => `npx consortium ${args}`;
 const applied = (args: string) => [cli(args), "pulumi up"];
 
 const common = [
-  [cli("restart role:orderer")],
+  [cli("service restart role:orderer")],
   [cli("replace MEMBER --with-data")],
   applied("certs rotate orderer1.example.com"),
 ];
@@ -100,7 +100,7 @@ function overlapping(on: EnvironmentName): Scenario {
         operations: [
           ...common,
           [cli("backup create")],
-          [cli("hibernate")],
+          [cli("network hibernate")],
           applied("certs rotate-ca OrdererOrg"),
           applied("certs revoke Eve@org5.example.com"),
         ],
@@ -170,6 +170,7 @@ const onLedgers: Scenario = {
       await testEnv.stack.consortium("backup", "create", "--yes");
       await placePeers({ foo27: "s3" });
       await testEnv.stack.consortium(
+        "backup",
         "restore",
         "latest",
         foo,
@@ -211,10 +212,10 @@ const onFisco: Scenario = {
         raise: async () => set({ compatibilityVersion: (await labNode()).version }),
       },
       operations: [
-        [cli("restart role:fisco-air-node")],
+        [cli("service restart role:fisco-air-node")],
         [cli("replace MEMBER --with-data")],
         [cli("backup create")],
-        [cli("hibernate")],
+        [cli("network hibernate")],
         applied("certs rotate MEMBER"),
         ["change settings", "pulumi up"],
         ["renew", "pulumi up"],
@@ -272,7 +273,7 @@ const replaceAbandoned: Scenario = {
   async run(stage) {
     const { testEnv, findings } = stage;
     const { stack } = testEnv;
-    const replace = ["replace", "orderer2.example.com", "--yes"];
+    const replace = ["recover", "node", "orderer2.example.com", "--yes"];
     const countRevoked = async () => {
       const counts = await queryEachOrderer(testEnv, async (client) => {
         const { root } = configOf(requireBlock(await client.configBlock("mychannel")));
@@ -326,7 +327,7 @@ const volumePruned: Scenario = {
         `setsid -f timeout 300 sh -c 'docker events -f event=destroy | { until docker volume rm ${volumes[0]?.name}; do read -r _; done; }' >/dev/null 2>&1`,
       );
       await testEnv.stack.consortium("certs", "revoke", "orderer0.example.com", "--yes");
-      const remedy = `replace ${name} --with-data`;
+      const remedy = `recover node ${name} --with-data`;
       findings.expectOutput(
         await testEnv.up().then(({ text }) => text, messageOf),
         `npx consortium ${remedy}`,

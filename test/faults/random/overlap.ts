@@ -32,10 +32,10 @@ export interface OperatedStack {
 export type StackCommands = Pick<OperatedStack, "log" | "spawn" | "answer">;
 
 const secondOperations = [
-  "npx consortium restart MEMBER",
-  "npx consortium stop MEMBER",
-  "npx consortium start",
-  "npx consortium replace MEMBER --with-data",
+  "npx consortium service restart MEMBER",
+  "npx consortium service stop MEMBER",
+  "npx consortium service start",
+  "npx consortium recover node MEMBER --with-data",
   "pulumi up",
 ];
 
@@ -63,7 +63,9 @@ async function execute(stack: StackCommands, line: string, interruption?: Interr
   );
   const report = parseJsonFields(stdout) as Partial<StatusReport>;
   // Pulumi's own error has no JSON. docs/guides/troubleshooting.md gives this remedy.
-  const next = run.text.includes("is currently locked") ? ["npx consortium repair"] : (report.next ?? []);
+  const next = run.text.includes("is currently locked")
+    ? ["npx consortium recover update"]
+    : (report.next ?? []);
   return { ...run, report, next };
 }
 

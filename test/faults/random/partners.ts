@@ -31,7 +31,7 @@ function withInterruptions(owner: Owner, { chance, findings }: ScenarioContext):
       const run = await interruptProcess(child, { how, delayMs, when }, logOf(owner.name));
       if (run.at !== undefined) findings.note(`${owner.name}: up got ${how} at ${run.at.slice(0, 120)}`);
       if (run.at !== undefined && how === "kill")
-        await retryUntil(Date.now() + 60_000, () => owner.run("consortium", "repair", "--yes"));
+        await retryUntil(Date.now() + 60_000, () => owner.run("consortium", "recover", "update", "--yes"));
     }
     return Owner.prototype.up.apply(owner, args);
   };

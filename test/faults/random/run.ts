@@ -112,7 +112,7 @@ export abstract class Run<OwnStep extends Step> {
     if (run.at === undefined && mustSucceed) throw new Error(`pulumi up failed:\n${run.text.slice(-3000)}`);
     if (run.at === undefined) return "failed";
     // An update outlives its provider, and releases its lock.
-    if (how === "kill") await this.testEnv.stack.consortium("repair", "--yes");
+    if (how === "kill") await this.testEnv.stack.consortium("recover", "update", "--yes");
     return `interrupted at ${run.at.slice(0, 200)}`;
   }
 
@@ -144,7 +144,12 @@ export abstract class Run<OwnStep extends Step> {
   async #command(command: string, member: string): Promise<string> {
     if (command === "up --replace")
       return this.up(undefined, "--replace", `**::${(await this.testEnv.service(member)).container}`);
-    const { code, stdout, stderr } = await this.testEnv.stack.tryConsortium(command, member, "--yes");
+    const { code, stdout, stderr } = await this.testEnv.stack.tryConsortium(
+      "service",
+      command,
+      member,
+      "--yes",
+    );
     if (code !== 0 && this.healthy)
       throw new Error(`${command} failed on a healthy network:\n${stdout}${stderr}`);
     if (code === 0 && command === "stop" && !this.#faults.has(member)) this.#faults.set(member, "stop");
@@ -175,10 +180,10 @@ export abstract class Run<OwnStep extends Step> {
 
   async #restore(member: string, killAt: number | undefined): Promise<string> {
     const { stack } = this.testEnv;
-    const command = ["restore", "latest", member, "--yes"];
+    const command = ["backup", "restore", "latest", member, "--yes"];
     const killed = await this.#kill(command, /creating the volumes|: restoring |phase start/, killAt);
     // Pulumi outlives the killed command for a while.
-    if (killed) await retryUntil(Date.now() + 180_000, () => stack.consortium("repair", "--yes"));
+    if (killed) await retryUntil(Date.now() + 180_000, () => stack.consortium("recover", "update", "--yes"));
     const { code, stderr } = await stack.tryConsortium(...command);
     const isDone = code === 0 || (killed !== "" && stderr.includes("still has data"));
     if (!isDone) throw new Error(`the restore failed:\n${stderr.slice(-3000)}`);
@@ -233,7 +238,7 @@ export abstract class Run<OwnStep extends Step> {
     const [lost] = [...this.#faults].find(([, fault]) => fault === "lose disk") ?? [];
     await this.#write();
     if (lost === undefined) await testEnv.up("--refresh");
-    else await testEnv.stack.consortium("replace", lost, "--yes");
+    else await testEnv.stack.consortium("recover", "node", lost, "--yes");
     this.#faults.clear();
     this.#converged = true;
     this.onApplied();

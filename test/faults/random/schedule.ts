@@ -33,7 +33,7 @@ export interface Choices {
   /** Valid edits by name. `rolls` is the quorum whose members the edit replaces. */
   readonly edits: Readonly<Record<string, { readonly rolls?: string }>>;
   readonly mistakes: readonly string[];
-  /** Set if `recover-quorum` supports the orderers. */
+  /** Set if `recover quorum` supports the orderers. */
   readonly recoverable?: boolean;
   /** Set if the servers' addresses may change. */
   readonly movable?: boolean;

@@ -195,7 +195,7 @@ export async function checkDamage(
   await writeFile(damaged, randomBytes(300));
   backend.signal("SIGHUP");
   const refusal = async (...options: string[]) =>
-    (await testEnv.stack.tryConsortium("restore", "latest", "--dry-run", ...options)).stderr;
+    (await testEnv.stack.tryConsortium("backup", "restore", "latest", "--dry-run", ...options)).stderr;
   const first = await refusal();
   findings.expectOutput(first, "pass --accept damaged-repository");
   findings.expect(
@@ -215,7 +215,7 @@ export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegEx
   const { testEnv, findings } = stage;
   const { stack } = testEnv;
   const refusal = async (...options: string[]) => {
-    const { code, stderr } = await stack.tryConsortium("restore", "latest", "--yes", ...options);
+    const { code, stderr } = await stack.tryConsortium("backup", "restore", "latest", "--yes", ...options);
     return code === 1 ? stderr : "";
   };
   const survivors = await refusal("--accept=unreachable-servers");
@@ -252,7 +252,7 @@ export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegEx
   if (killed.at === undefined) throw new Error(`the restore was not killed\n${killed.text}`);
   findings.expectOutput(
     await testEnv.pulumiError("up", "--yes", "--skip-preview"),
-    "Next: npx consortium restore",
+    "Next: npx consortium backup restore",
   );
   const started = Object.keys(await running(testEnv)).filter((name) => name !== "registry");
   findings.expect(started.length === 0, `${started.join(", ")} started before the volumes were restored`);
@@ -273,7 +273,7 @@ export async function loseAndRestoreService(
   name: string,
 ): Promise<void> {
   const { stack } = testEnv;
-  const restore = documented("disaster-recovery.md", /^restore latest peer/, {
+  const restore = documented("disaster-recovery.md", /^backup restore latest peer/, {
     "peer0.org1.example.com": name,
   });
   const { stderr } = await stack.tryConsortium(...restore);
@@ -288,7 +288,7 @@ export async function loseAndRestoreService(
     if (killed.at === undefined) throw new Error(`the restore of ${name} was not killed\n${killed.text}`);
     findings.expectOutput(
       await testEnv.pulumiError("up", "--yes", "--skip-preview"),
-      "Next: npx consortium restore",
+      "Next: npx consortium backup restore",
     );
   };
   await interrupt();

@@ -164,7 +164,7 @@ async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContex
       Object.assign(config["consortium:fabric"].ordering, { batch: { timeout: "1s" } }),
     );
     await testEnv.up();
-    const { stderr } = await stack.tryConsortium("restore", "latest", "--dry-run");
+    const { stderr } = await stack.tryConsortium("backup", "restore", "latest", "--dry-run");
     findings.expectOutput(stderr, "with the configuration changes in blocks");
     findings.expectOutput(stderr, "Revert them until the recovery is complete");
     await restoreNode();
@@ -243,17 +243,17 @@ const restoreRestarted: Scenario = {
 
         const repair = await damageLargestFile(join(backend.directory, "owner-Org5", "data"));
         findings.expectOutput(await failure(...restoreInPlace(damaged)), "restoring bar.org5");
-        await stack.consortium("restore", damaged, "--abandon", "--yes");
+        await stack.consortium("backup", "restore", damaged, "--abandon", "--yes");
         await testEnv.up();
         await expectAccess(stage, stolen, ["mychannel"], "denied");
 
         await testEnv.replaceHosts(findings.logProgress);
         findings.expectOutput(
-          await failure("restore", damaged, "--accept=unreachable-servers", "--yes"),
+          await failure("backup", "restore", damaged, "--accept=unreachable-servers", "--yes"),
           "restoring bar.org5",
         );
         findings.expectOutput(
-          await failure("restore", older, "--accept=unreachable-servers", "--yes"),
+          await failure("backup", "restore", older, "--accept=unreachable-servers", "--yes"),
           "with --discard-data",
         );
         await stack.consortium(...restoreInPlace(older), "--accept=pending-changes");
@@ -295,7 +295,7 @@ const restoredWithoutState: Scenario = {
       // Follows "Restore only the state" and "Stale state".
       await stack.tryConsortium(...documented("disaster-recovery.md", /--state/));
       await stack.pulumi("refresh", "--yes", "--skip-preview", "--stack", stack.name);
-      await stack.consortium("repair", "--accept=stale-state", "--yes");
+      await stack.consortium("recover", "update", "--accept=stale-state", "--yes");
       await testEnv.up();
       // No node runs, the orderers' volumes are gone, and one peer's block file is damaged.
       const { services } = await testEnv.plan();
@@ -326,7 +326,7 @@ const restoredWithoutState: Scenario = {
       );
       findings.expect(at !== undefined, "the restore was not killed");
       await testEnv.pulumiError("up", "--yes", "--skip-preview");
-      await stack.consortium("restore", "latest", "--accept=unreachable-servers", "--yes");
+      await stack.consortium("backup", "restore", "latest", "--accept=unreachable-servers", "--yes");
       await expectAccess(stage, stolen, ["mychannel"], "denied");
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
     }),
@@ -347,7 +347,10 @@ const restoredInNamespace: Scenario = {
       const { transactionId } = await stack.consortium<{ transactionId: string }>(...write);
       await kubectlInNamespace("create secret generic own");
       await stack.consortium(...restoreInPlace("latest"));
-      findings.expectOutput((await stack.tryConsortium("tx", transactionId)).stderr, "is not in the ledger");
+      findings.expectOutput(
+        (await stack.tryConsortium("ledger", "tx", transactionId)).stderr,
+        "is not in the ledger",
+      );
       await kubectlInNamespace("delete secret own");
       await stack.consortium(...write);
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));

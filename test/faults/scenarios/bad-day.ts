@@ -26,7 +26,7 @@ export const diskLostInRotation: Scenario = {
   title:
     "during a CA rotation, an orderer loses its disk just after another one has restarted with its new key",
   holds:
-    "recover-quorum restores both channels with the deployed keys; the next update continues the rotation",
+    "recover quorum restores both channels with the deployed keys; the next update continues the rotation",
   starts: "nothing",
   testEnv: "onePeer",
   async run(stage) {
@@ -56,13 +56,13 @@ export const diskLostInRotation: Scenario = {
       };
       await interruptUp(stack, { when, delayMs: 20_000, how: "kill" });
       await loss;
-      await retryUntil(Date.now() + 60_000, () => stack.consortium("repair", "--yes"));
+      await retryUntil(Date.now() + 60_000, () => stack.consortium("recover", "update", "--yes"));
       findings.expectOutput((await stack.tryConsortium("status")).stdout, "quorum-lost");
       const keyOfSurvivor = async () =>
         (await servedCertificates(testEnv, (node) => node === survivor)).get(survivor)?.publicKey;
       const before = await keyOfSurvivor();
       const hasOldKey = async () => before !== undefined && (await keyOfSurvivor())?.equals(before) === true;
-      await stack.consortium("recover-quorum", "--from", survivor, "--yes");
+      await stack.consortium("recover", "quorum", "--from", survivor, "--yes");
       await load.waitForCommits(5, 180);
       findings.expect(await hasOldKey(), "the recovery has continued the rotation");
       findings.expectOutput((await stack.tryConsortium("status")).stdout, "new TLS key");
@@ -177,12 +177,12 @@ export const badDay: Scenario = {
         await dishonestServer(stage);
         await serverDown(stage, stolen);
         await appendOnly(stage, backend);
-        const restore = ["restore", "latest", "--discard-data", "--yes"];
+        const restore = ["backup", "restore", "latest", "--discard-data", "--yes"];
         await underLoad("bad-day", stage, async () => {
           const when = (line: string) => line.includes(": restoring ");
           const { at, text } = await interruptCommand(stack, { when, delayMs: 0, how: "kill" }, ...restore);
           if (at === undefined) throw new Error(`the restore was not killed:\n${text}`);
-          await stack.consortium("restore", "latest", "--abandon", "--yes");
+          await stack.consortium("backup", "restore", "latest", "--abandon", "--yes");
           await testEnv.up();
         });
         await stack.consortium(...restore);
@@ -217,7 +217,7 @@ export const refusedInTime: Scenario = {
 
       const peer = "peer0.org1.example.com";
       await testEnv.loseDisk(peer);
-      const { code, stderr } = await stack.tryConsortium("restore", "latest", peer, "--yes");
+      const { code, stderr } = await stack.tryConsortium("backup", "restore", "latest", peer, "--yes");
       findings.expect(
         code === 0 && !stderr.includes("cannot be read"),
         `the restore of ${peer}: ${stderr.slice(0, 2000)}`,
@@ -234,7 +234,7 @@ export const refusedInTime: Scenario = {
       await stack.consortium("certs", "rotate-ca", "Org5", "--yes");
       await testEnv.up();
 
-      const restore = ["restore", "latest", "--discard-data"];
+      const restore = ["backup", "restore", "latest", "--discard-data"];
       for (const option of ["--dry-run", "--yes"])
         await expectRefusal(
           async () => (await stack.tryConsortium(...restore, option)).stderr,

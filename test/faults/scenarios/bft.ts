@@ -10,12 +10,13 @@ import type { Scenario } from "../scenario.js";
 const leaderStopped: Episode = {
   title: "the leader is stopped, and three of four orderers continue",
   interrupts: true,
-  run: async ({ testEnv }) => testEnv.stack.consortium("stop", await findOrdererLeader(testEnv), "--yes"),
+  run: async ({ testEnv }) =>
+    testEnv.stack.consortium("service", "stop", await findOrdererLeader(testEnv), "--yes"),
 };
 
 const startedAgain: Episode = {
   title: "the stopped orderer is started",
-  run: ({ testEnv }) => testEnv.stack.consortium("start", "role:orderer"),
+  run: ({ testEnv }) => testEnv.stack.consortium("service", "start", "role:orderer"),
 };
 
 const withoutBlockValidation: Episode = {

@@ -77,7 +77,8 @@ const builds: readonly Episode[] = [
       const before = await list();
       await writeSource("tlsProps()\n", "missing()\n");
       const rebuild = await testEnv.stack.tryConsortium(
-        "replace",
+        "recover",
+        "node",
         "orderer1.example.com",
         "--with-data",
         "--yes",
@@ -99,7 +100,7 @@ const builds: readonly Episode[] = [
       await writeSource("func main() {", 'func main() {\nlog.Fatal("bad build")');
       findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "bad build");
       findings.expectOutput(await answer(stage), "edited function");
-      await testEnv.stack.consortium("verify");
+      await testEnv.stack.consortium("ledger", "verify");
       await edited();
       await testEnv.up();
     },
@@ -132,7 +133,7 @@ const definitions: readonly Episode[] = [
       const when = (line: string) => /mycc-commit updating/.test(line);
       const { at } = await interruptUp(testEnv.stack, { when, delayMs: 2500, how: "kill" });
       findings.expect(at !== undefined, "the definition was not committed");
-      await testEnv.stack.consortium("repair", "--yes");
+      await testEnv.stack.consortium("recover", "update", "--yes");
       const [{ sequence = 0 } = {}] = await testEnv.stack.consortium<{ sequence: number }[]>(
         "chaincode",
         "list",

@@ -33,14 +33,14 @@ const joinRefusedWhileMemberDown: Episode = {
   title: "adding a fourth consenter is refused while one of the three consenters is stopped",
   interrupts: true,
   async run({ testEnv, findings }) {
-    await testEnv.stack.consortium("stop", "orderer1.example.com", "--yes");
+    await testEnv.stack.consortium("service", "stop", "orderer1.example.com", "--yes");
     await testEnv.configure(consenterAdded(4).edit);
     findings.expectOutput(
       await testEnv.pulumiError("up", "--skip-preview"),
       "cannot join while a member is down",
     );
     await testEnv.configure();
-    await testEnv.stack.consortium("start", "orderer1.example.com");
+    await testEnv.stack.consortium("service", "start", "orderer1.example.com");
   },
 };
 

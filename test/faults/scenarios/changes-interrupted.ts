@@ -37,7 +37,7 @@ export const raftChangesInterrupted: Scenario = {
   name: "raft-changes-cut",
   title: `configuration changes are interrupted with \`kill -9\` or Ctrl-C at ${interruptionCount} points under load`,
   holds:
-    "the next update resumes the change (after a kill, `npx consortium repair --yes` runs first); nothing is lost",
+    "the next update resumes the change (after a kill, `npx consortium recover update --yes` runs first); nothing is lost",
   starts: "network",
   testEnv: "raft",
   async run(stage) {
@@ -84,6 +84,6 @@ async function interruptAt(
   });
   if (code === 0) return undefined;
   if (at === undefined) throw new Error(`pulumi up: exit status ${code}\n${text.slice(-2000)}`);
-  if (how === "kill") await testEnv.stack.consortium("repair", "--yes");
+  if (how === "kill") await testEnv.stack.consortium("recover", "update", "--yes");
   return changingResource(at);
 }

@@ -62,14 +62,14 @@ const indexed: Episode = {
 
 const restarted: Episode = {
   title: "every CouchDB is restarted",
-  run: ({ testEnv }) => testEnv.stack.consortium("restart", "role:couchdb", "--yes"),
+  run: ({ testEnv }) => testEnv.stack.consortium("service", "restart", "role:couchdb", "--yes"),
 };
 
 /** A peer that is rebuilding its state database accepts connections before it is ready, so calls may time out. */
 const rebuilt: Episode = {
   title: "a state database is rebuilt from the blocks",
   interrupts: true,
-  run: ({ testEnv }) => testEnv.stack.consortium("restart", peer, "--rebuild-state", "--yes"),
+  run: ({ testEnv }) => testEnv.stack.consortium("service", "restart", peer, "--rebuild-state", "--yes"),
 };
 
 const volumeLost: Episode = {
@@ -89,7 +89,7 @@ const unknownDatabase: Episode = {
   title: "a CouchDB with an unknown database is rejected, then emptied as the error advises",
   async run({ testEnv, findings }) {
     const { server, container } = await testEnv.service(database);
-    await testEnv.stack.consortium("stop", peer, "--yes");
+    await testEnv.stack.consortium("service", "stop", peer, "--yes");
     await queryCouchdb(testEnv, "DELETE", "/fabric__internal");
     await queryCouchdb(testEnv, "PUT", "/orders");
     await onHost(server, `docker rm -f ${container}`);

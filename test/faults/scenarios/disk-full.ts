@@ -17,7 +17,7 @@ export const diskFull: Scenario = {
   name,
   title: "the disk of a host with a broker and a peer is full for a minute under load",
   holds:
-    "status reports the host; nothing is lost; once space is freed, npx consortium start starts the containers that Docker no longer restarts, the others recover automatically, and a re-run has no changes",
+    "status reports the host; nothing is lost; once space is freed, npx consortium service start starts the containers that Docker no longer restarts, the others recover automatically, and a re-run has no changes",
   starts: "network",
   testEnv: "kafka",
   async run(stage) {
@@ -41,9 +41,9 @@ export const diskFull: Scenario = {
       await load.waitForCommits(1, 120);
       await healFaults(testEnv.lab, [host]);
       // Docker stops restarting a container after it fails to write the container's own files.
-      const { started } = await testEnv.stack.consortium<{ started: ServiceResult[] }>("start");
+      const { started } = await testEnv.stack.consortium<{ started: ServiceResult[] }>("service", "start");
       findings.note(
-        `npx consortium start started: ${started.map((one) => one.service).join(", ") || "nothing"}`,
+        `npx consortium service start started: ${started.map((one) => one.service).join(", ") || "nothing"}`,
       );
       findings.note(`healthy ${(await testEnv.waitUntilHealthy()).toFixed(0)} s after the disk was freed`);
       const after = await readStatus(testEnv);

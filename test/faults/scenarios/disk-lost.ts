@@ -26,11 +26,12 @@ export const raftDisksLost: Scenario = {
         if (index === 0)
           findings.expectOutput(
             await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
-            `npx consortium replace ${name}`,
+            `npx consortium recover node ${name}`,
           );
         const begun = Date.now();
         const { done } = await testEnv.stack.consortium<ReplaceReport & OperationReport>(
-          "replace",
+          "recover",
+          "node",
           name,
           "--yes",
         );
@@ -61,8 +62,8 @@ export const brokerDisksLost: Scenario = episodeScenario(
         await Promise.all(brokers.map((name) => testEnv.loseDisk(name)));
         const refusal = await testEnv.pulumiError("up", "--skip-preview", "--refresh");
         for (const name of brokers) {
-          findings.expectOutput(refusal, `npx consortium replace ${name}`);
-          await testEnv.stack.consortium("replace", name, "--yes");
+          findings.expectOutput(refusal, `npx consortium recover node ${name}`);
+          await testEnv.stack.consortium("recover", "node", name, "--yes");
         }
       },
     },
@@ -81,7 +82,7 @@ export const raftMachineLost: Scenario = episodeScenario(
   {
     name: "raft-machine-lost",
     title: "a Raft orderer's machine is lost permanently under load, and a new machine replaces it",
-    holds: "`npx consortium forget` and `replace` restore the orderer; nothing is lost",
+    holds: "`npx consortium recover server` and `recover node` restore the orderer; nothing is lost",
     testEnv: "raft",
   },
   [
@@ -97,12 +98,12 @@ export const raftMachineLost: Scenario = episodeScenario(
           promise: undefined,
           logProgress: findings.logProgress,
         });
-        await testEnv.stack.consortium("forget", "s3", "--accept=data-loss", "--yes");
+        await testEnv.stack.consortium("recover", "server", "s3", "--accept=data-loss", "--yes");
         findings.expectOutput(
           await testEnv.pulumiError("up", "--skip-preview"),
-          "npx consortium replace orderer2.example.com",
+          "npx consortium recover node orderer2.example.com",
         );
-        await testEnv.stack.consortium("replace", "orderer2.example.com", "--yes");
+        await testEnv.stack.consortium("recover", "node", "orderer2.example.com", "--yes");
       },
     },
   ],
@@ -128,7 +129,7 @@ export const raftOrdererMoved: Scenario = episodeScenario(
           });
         await downHosts(testEnv.lab, ["s3"], findings.logProgress);
         await adding({ orderer3: "s4" });
-        await testEnv.stack.consortium("forget", "s3", "--accept=data-loss", "--yes");
+        await testEnv.stack.consortium("recover", "server", "s3", "--accept=data-loss", "--yes");
         findings.expectOutput(
           await testEnv.pulumiError("up", "--skip-preview"),
           "run pulumi up without orderer3.example.com first",

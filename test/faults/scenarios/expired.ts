@@ -88,7 +88,7 @@ export const podsExpired = expired("pods-expired", "kubernetes", "5m");
 export const expiredInHibernation: Scenario = {
   name: "expired-in-hibernation",
   title: "all leaf certificates expire while the network is hibernated",
-  holds: "wake --accept lower-heights and pulumi up --refresh restore the network; nothing is lost",
+  holds: "network wake --accept lower-heights and pulumi up --refresh restore the network; nothing is lost",
   starts: "nothing",
   testEnv: "raftKept",
   async run(stage) {
@@ -96,9 +96,9 @@ export const expiredInHibernation: Scenario = {
     const { last } = await deployWithShortCertificates(testEnv, "4m");
     await underLoad("expired-in-hibernation", stage, (load) =>
       load.interrupt(async () => {
-        await testEnv.stack.consortium("hibernate", "--yes");
+        await testEnv.stack.consortium("network", "hibernate", "--yes");
         await sleepUntil(last + 2000);
-        await testEnv.stack.tryConsortium("wake", "--accept=lower-heights");
+        await testEnv.stack.tryConsortium("network", "wake", "--accept=lower-heights");
         await renew(stage, "--refresh");
       }),
     );
@@ -119,7 +119,7 @@ export const expiredWithLostDisk: Scenario = {
         await sleepUntil(last + 2000);
         await testEnv.loseDisk("orderer1.example.com");
         await testEnv.configure();
-        await testEnv.stack.consortium("replace", "orderer1.example.com", "--yes");
+        await testEnv.stack.consortium("recover", "node", "orderer1.example.com", "--yes");
       }),
     );
   },

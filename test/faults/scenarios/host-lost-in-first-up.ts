@@ -49,7 +49,7 @@ export const hostLostInFirstUp: Scenario = {
     const done = await testEnv.up("--refresh");
     findings.rerun(summaryText(done.text));
     await testEnv.waitUntilHealthy();
-    await testEnv.stack.consortium("verify", "--write", "--org", "Org1");
+    await testEnv.stack.consortium("ledger", "verify", "--write", "--org", "Org1");
     await testEnv.up("--expect-no-changes");
     findings.note("all peers returned the result of a test transfer; the next update had no changes");
   },

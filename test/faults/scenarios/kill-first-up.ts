@@ -21,7 +21,7 @@ const noticeMs = 1_000;
  */
 export const killFirstUp: Scenario = {
   name: "kill-first-up",
-  title: `pulumi is killed (\`kill -9\`) at ${kills} points of the initial deployment, and each kill is followed by \`npx consortium repair --yes\` and a re-run`,
+  title: `pulumi is killed (\`kill -9\`) at ${kills} points of the initial deployment, and each kill is followed by \`npx consortium recover update --yes\` and a re-run`,
   holds: "every repair succeeds; the last run completes the network; no resource is duplicated or orphaned",
   starts: "nothing",
   testEnv: "kafka",
@@ -67,7 +67,7 @@ export function killPoints(round: number, total: number, chance: Random): number
     .map((index) => Math.max(1, Math.floor((total * (index + chance())) / kills)));
 }
 
-/** Kills the update once `moment` server resources have been started in total, then runs `repair`. */
+/** Kills the update once `moment` server resources have been started in total, then runs `recover update`. */
 async function killAt(
   testEnv: TestEnvironment,
   moment: number,
@@ -100,7 +100,7 @@ async function killAt(
     resource.urn.slice(resource.urn.lastIndexOf("::") + 2),
   );
   const repairBegun = Date.now();
-  const { code, stdout, stderr } = await testEnv.stack.tryConsortium("repair", "--yes");
+  const { code, stdout, stderr } = await testEnv.stack.tryConsortium("recover", "update", "--yes");
   const repairSeconds = (Date.now() - repairBegun) / 1000;
   findings.expect(code === 0, `repair: exit status ${code}: ${stderr.slice(-800)}`);
   const removed =

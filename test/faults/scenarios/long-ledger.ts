@@ -66,7 +66,7 @@ function peerSteps({ testEnv, findings }: Stage): Steps {
   const status = async () => (await stack.tryConsortium("status")).stdout;
   const restore = async (...options: string[]) => {
     await testEnv.loseDisk(foo);
-    await stack.consortium("restore", "latest", foo, ...options, "--yes");
+    await stack.consortium("backup", "restore", "latest", foo, ...options, "--yes");
     const log = await onHost(
       "s3",
       `docker logs ${stack.name}-${foo} 2>&1 | grep -F -e 'Recommitting block [0]' -e 'Committed block [1]' || true`,
@@ -80,7 +80,7 @@ function peerSteps({ testEnv, findings }: Stage): Steps {
     "restore of a peer": restore,
     "peer from its sibling": () => restore("--from", bar),
     async "state rebuild"() {
-      const rebuild = ["restart", foo, "--rebuild-state", "--yes"];
+      const rebuild = ["service", "restart", foo, "--rebuild-state", "--yes"];
       findings.note(
         await killAt(/is replaying its blocks/, (options) => interruptCommand(stack, options, ...rebuild)),
       );
@@ -109,7 +109,15 @@ function peerSteps({ testEnv, findings }: Stage): Steps {
       await listPeers("bar");
       await stack.consortium("channel", "unjoin", "mychannel", foo, "--yes");
       findings.expect((await retained()) === undefined, "the ledger is retained after the unjoin");
-      const { stderr } = await stack.tryConsortium("restore", "latest", foo, "--from", bar, "--dry-run");
+      const { stderr } = await stack.tryConsortium(
+        "backup",
+        "restore",
+        "latest",
+        foo,
+        "--from",
+        bar,
+        "--dry-run",
+      );
       findings.expectOutput(stderr, `its backup has mychannel, which ${foo} must not get`);
     },
   };
@@ -129,14 +137,14 @@ function ordererSteps({ testEnv, findings }: Stage): Steps {
       findings.note(
         await killAt(/orderer3\S+ height \d+ of \d+ \(/, (options) => interruptUp(stack, options)),
       );
-      await stack.consortium("repair", "--yes");
+      await stack.consortium("recover", "update", "--yes");
       await testEnv.up();
     },
-    async "recover-quorum"() {
+    async "recover quorum"() {
       // Stopped first, so that the survivor has every committed block.
-      await stack.consortium("stop", "orderer1.example.com", "--yes");
+      await stack.consortium("service", "stop", "orderer1.example.com", "--yes");
       for (const name of ["orderer1", "orderer3"]) await testEnv.loseDisk(`${name}.example.com`);
-      const recover = ["recover-quorum", "--from", "orderer0.example.com", "--yes"];
+      const recover = ["recover", "quorum", "--from", "orderer0.example.com", "--yes"];
       findings.note(
         await killAt(/through the backup repository/, (options) =>
           interruptCommand(stack, options, ...recover),

@@ -12,7 +12,7 @@ import type { Scenario, ScenarioContext } from "../scenario.js";
 import { pickRandom } from "../seeded-random.js";
 
 const kills = 10;
-const migrate = ["migrate", "raft", "--yes"];
+const migrate = ["network", "migrate", "raft", "--yes"];
 
 /** The migration phases in order. Each value is the longest delay (ms) at which a kill still hits that phase. */
 const phases = Object.entries({
@@ -92,7 +92,7 @@ const migrationKilledRepeatedly = preservingBlocks(
     const peer = await testEnv.service("foo27.org5.example.com");
     await onHost(peer.server, `docker stop ${peer.container}`);
     await testEnv.stack.consortium(...migrate, `--accept=unread-ledger:${peer.name}`);
-    await testEnv.stack.consortium("start", peer.name);
+    await testEnv.stack.consortium("service", "start", peer.name);
   },
 );
 

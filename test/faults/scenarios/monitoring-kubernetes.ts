@@ -100,13 +100,13 @@ export const kubernetesMonitored: Scenario = {
       nodes.length > 1 && nodes.every((body) => body.includes("ledger_blockchain_height")),
       "a node's metrics are missing",
     );
-    await testEnv.stack.consortium("stop", "orderer0.example.com", "--accept=outage", "--yes");
+    await testEnv.stack.consortium("service", "stop", "orderer0.example.com", "--accept=outage", "--yes");
     const begun = Date.now();
     await expectMetrics(/tolerance\{quorum="orderers"\} -1/, /planned_outage\{quorum="orderers"\} 1/);
     findings.note(
       `the exporter reported the announced outage after ${Math.round((Date.now() - begun) / 1000)} s`,
     );
-    await testEnv.stack.consortium("start", "orderer0.example.com", "--yes");
+    await testEnv.stack.consortium("service", "start", "orderer0.example.com", "--yes");
     await expectMetrics(/tolerance\{quorum="orderers"\} 0/, /planned_outage\{quorum="orderers"\} 0/);
   },
 };

@@ -123,8 +123,8 @@ const kafkaMonitored: Scenario = {
 
       // Follows "Remove a lost monitoring server" in docs/guides/monitoring.md.
       await injectFault(testEnv.lab, "stop", ["b5"], {});
-      await testEnv.stack.consortium("restart", "kafka2", "--yes");
-      await testEnv.stack.consortium("replace", "kafka2", "--with-data", "--yes");
+      await testEnv.stack.consortium("service", "restart", "kafka2", "--yes");
+      await testEnv.stack.consortium("recover", "node", "kafka2", "--with-data", "--yes");
       const peer = await testEnv.service("bar.org5.example.com");
       await onHost(peer.server, `docker rm -fv ${peer.container}`);
       const guide = await readFile("docs/guides/monitoring.md", "utf8");
@@ -136,7 +136,7 @@ const kafkaMonitored: Scenario = {
       await testEnv.configurePermanently((config) => {
         delete config["consortium:monitoring"];
       });
-      await testEnv.stack.consortium("forget", "b5", "--yes");
+      await testEnv.stack.consortium("recover", "server", "b5", "--yes");
       await testEnv.up();
       await testEnv.stack.consortium("status");
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
@@ -200,7 +200,7 @@ const fiscoMonitored: Scenario = {
       await restart();
       await webhook.expectQuiet("a rolling restart", () =>
         underLoad("fisco-monitored", stage, async () => {
-          await stage.testEnv.stack.consortium("restart", "role:fisco-air-node", "--yes");
+          await stage.testEnv.stack.consortium("service", "restart", "role:fisco-air-node", "--yes");
           await sleep(30_000);
         }),
       );

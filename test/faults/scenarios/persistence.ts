@@ -9,16 +9,16 @@ const episodes: readonly Episode[] = [
   {
     title: "a peer is stopped and started",
     async run({ testEnv }) {
-      await testEnv.stack.consortium("stop", peer, "--yes");
-      await testEnv.stack.consortium("start", peer);
+      await testEnv.stack.consortium("service", "stop", peer, "--yes");
+      await testEnv.stack.consortium("service", "start", peer);
     },
   },
   {
     title: "the network hibernates and wakes",
     interrupts: true,
     async run({ testEnv }) {
-      await testEnv.stack.consortium("hibernate", "--yes");
-      await testEnv.stack.consortium("wake");
+      await testEnv.stack.consortium("network", "hibernate", "--yes");
+      await testEnv.stack.consortium("network", "wake");
     },
   },
   {
@@ -53,7 +53,7 @@ const episodes: readonly Episode[] = [
     interrupts: true,
     async run({ testEnv }) {
       await testEnv.loseDisk(peer);
-      await testEnv.stack.consortium("replace", peer, "--yes");
+      await testEnv.stack.consortium("recover", "node", peer, "--yes");
     },
   },
   {
@@ -73,7 +73,7 @@ export const persistence: Scenario = {
   name: "persistence",
   title:
     "a network with `data: keep` is stopped, is restarted, loses its containers and is destroyed under load",
-  holds: "nothing is lost until `npx consortium purge`, which leaves nothing",
+  holds: "nothing is lost until `npx consortium network purge`, which leaves nothing",
   starts: "nothing",
   testEnv: "couchdb",
   async run(stage) {

@@ -50,7 +50,7 @@ export const quorumCheck: Scenario = {
       await docker("kill", first);
       await refused();
       await load.waitForCommits(2, 60);
-      await testEnv.stack.consortium("start", first);
+      await testEnv.stack.consortium("service", "start", first);
       findings.note("a resumed update is refused while the updated orderer is stopped");
 
       await docker("rm -fv", last);
@@ -60,16 +60,16 @@ export const quorumCheck: Scenario = {
       await docker("kill", first);
       const urn = `**::${(await testEnv.service(second)).container}`;
       await refused("--replace", urn);
-      await testEnv.stack.consortium("start", first);
+      await testEnv.stack.consortium("service", "start", first);
       await testEnv.up("--target-replace", urn);
       await testEnv.up();
-      findings.note("--replace is refused while another orderer is stopped");
+      findings.note("--recover node is refused while another orderer is stopped");
 
       await testEnv.configure();
       const [, , lost] = await interrupt();
       await testEnv.loseDisk(lost);
       await load.waitForCommits(8, 60);
-      await testEnv.stack.consortium("replace", lost, "--yes");
+      await testEnv.stack.consortium("recover", "node", lost, "--yes");
       findings.note("replace rebuilds an orderer during an unfinished update, then finishes the update");
 
       await testEnv.configure(changeOrdererLogLevel);
@@ -81,10 +81,10 @@ export const quorumCheck: Scenario = {
         await docker("restart", isolated);
         await load.waitForCommits(16, 90);
         for (const member of orderers) {
-          const { code } = await testEnv.stack.tryConsortium("restart", member, "--dry-run");
+          const { code } = await testEnv.stack.tryConsortium("service", "restart", member, "--dry-run");
           findings.expect(
             code === (member === isolated ? 0 : 1),
-            `restart ${member} --dry-run: exit status ${code}`,
+            `service restart ${member} --dry-run: exit status ${code}`,
           );
         }
         await testEnv.configurePermanently(changeOrdererLogLevel);
@@ -134,7 +134,7 @@ export const peerRemoved: Scenario = episodeScenario(
         findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "must serve chaincode");
         const deleted = changedContainers(before, await testEnv.containers());
         findings.expect(deleted.length === 0, `deleted despite the refusal: ${deleted.join(", ")}`);
-        await testEnv.stack.consortium("start", "role:chaincode");
+        await testEnv.stack.consortium("service", "start", "role:chaincode");
 
         const waitsFor = async (text: string, server: string, match: string) => {
           const rule = `INPUT ${match} -j REJECT --reject-with tcp-reset`;

@@ -72,8 +72,8 @@ const membershipChanged: Episode = {
   title: "an orderer is replaced, which changes the Raft membership, and Raft takes snapshots",
   interrupts: true,
   async run(stage, load) {
-    await expectFailure(stage, `recover-quorum --from ${orderers[0]} --yes`, "have a quorum");
-    await stage.testEnv.stack.consortium("replace", orderers[1], "--with-data", "--yes");
+    await expectFailure(stage, `recover quorum --from ${orderers[0]} --yes`, "have a quorum");
+    await stage.testEnv.stack.consortium("recover", "node", orderers[1], "--with-data", "--yes");
     await load.waitForCommits(24, 120);
     await runInVolumes(stage.testEnv, orderers, "ls etcdraft/snapshot/mychannel/*.snap");
   },
@@ -84,11 +84,11 @@ const laggingSurvivor: Episode = {
   interrupts: true,
   async run(stage, load) {
     const { stack } = stage.testEnv;
-    await stack.consortium("stop", orderers[2], "--yes");
+    await stack.consortium("service", "stop", orderers[2], "--yes");
     await load.waitForCommits(8, 120);
-    await stack.consortium("stop", "role:orderer", "--accept=outage", "--yes");
-    await expectFailure(stage, `recover-quorum --from ${orderers[2]} --yes`, `${peer} has blocks`);
-    await stack.consortium("start");
+    await stack.consortium("service", "stop", "role:orderer", "--accept=outage", "--yes");
+    await expectFailure(stage, `recover quorum --from ${orderers[2]} --yes`, `${peer} has blocks`);
+    await stack.consortium("service", "start");
   },
 };
 
@@ -97,14 +97,14 @@ export const disksLost = (
   lose: (testEnv: TestEnvironment, orderer: string) => Promise<unknown>,
 ): Episode => ({
   title:
-    "two of three orderers lose their disks; recover-quorum is killed while copying data and is then run again",
+    "two of three orderers lose their disks; recover quorum is killed while copying data and is then run again",
   interrupts: true,
   async run(stage) {
     const { testEnv, findings } = stage;
     // Only the leader is sure to have every committed block.
     const survivor = await findOrdererLeader(testEnv);
     await Promise.all(orderers.filter((name) => name !== survivor).map((name) => lose(testEnv, name)));
-    const command = ["recover-quorum", "--from", survivor, "--yes"];
+    const command = ["recover", "quorum", "--from", survivor, "--yes"];
     if (testEnv.hosts.length > 0)
       await expectFailure(stage, "pulumi up --refresh", command.slice(0, 3).join(" "));
     const child = testEnv.stack.spawnConsortium(...command);
@@ -114,35 +114,35 @@ export const disksLost = (
       if (output.match(/^copying/gm)?.length === 2 && child.pid) process.kill(-child.pid, "SIGKILL");
     });
     const [, signal] = await once(child, "exit");
-    if (signal !== "SIGKILL") throw new Error(`recover-quorum exited before the second copy:\n${output}`);
-    await expectFailure(stage, `start ${survivor}`, "recover-quorum is not finished");
+    if (signal !== "SIGKILL") throw new Error(`recover quorum exited before the second copy:\n${output}`);
+    await expectFailure(stage, `service start ${survivor}`, "recover quorum is not finished");
     const begun = Date.now();
     await testEnv.stack.consortium(...command);
-    findings.note(`recover-quorum took ${Math.round((Date.now() - begun) / 1000)} s`);
+    findings.note(`recover quorum took ${Math.round((Date.now() - begun) / 1000)} s`);
   },
 });
 
 /** Restores two orderers' volumes from older backups. */
 export const majorityRestored: Episode = {
-  title: "two orderers are restored from backups: no command starts them, and recover-quorum rebuilds them",
+  title: "two orderers are restored from backups: no command starts them, and recover quorum rebuilds them",
   interrupts: true,
   async run(stage, load) {
     const { testEnv } = stage;
     const stop = (...names: string[]) =>
-      testEnv.stack.consortium("stop", ...names, "--accept=outage", "--yes");
+      testEnv.stack.consortium("service", "stop", ...names, "--accept=outage", "--yes");
     await stop("role:orderer");
     await runInVolumes(testEnv, orderers, backUp);
-    await testEnv.stack.consortium("start");
+    await testEnv.stack.consortium("service", "start");
     await load.waitForCommits(8, 180);
     const survivor = await findOrdererLeader(testEnv);
     const restored = orderers.filter((name) => name !== survivor);
     await stop(...restored);
     await runInVolumes(testEnv, restored, restore);
-    await expectFailure(stage, `restart ${restored[0]} --yes`, wouldFork);
+    await expectFailure(stage, `service restart ${restored[0]} --yes`, wouldFork);
     // On a cluster, `up` does not start a stopped StatefulSet.
     if (testEnv.hosts.length > 0) await expectFailure(stage, "pulumi up --refresh", wouldFork);
-    const refusal = await expectFailure(stage, "start", wouldFork);
-    await testEnv.stack.consortium(...recommended(refusal, "recover-quorum"), "--yes");
+    const refusal = await expectFailure(stage, "service start", wouldFork);
+    await testEnv.stack.consortium(...recommended(refusal, "recover quorum"), "--yes");
     await load.waitForCommits(8, 180);
     await expectOneChain(stage);
   },
@@ -154,7 +154,7 @@ export const raftQuorumLost: Scenario = episodeScenario(
     name: "raft-quorum-lost",
     title: "a majority of the Raft orderers lose their disks, or are restored from backups, under load",
     holds:
-      "no command forks the chain; recover-quorum refuses a lagging survivor, resumes after a kill, and loses nothing",
+      "no command forks the chain; recover quorum refuses a lagging survivor, resumes after a kill, and loses nothing",
     testEnv: "onePeer",
   },
   [
@@ -176,35 +176,38 @@ export const raftRestored: Scenario = {
   async run(stage) {
     const { testEnv } = stage;
     const { stack } = testEnv;
-    await stack.consortium("hibernate", "--yes");
+    await stack.consortium("network", "hibernate", "--yes");
     await runInVolumes(testEnv, [...orderers, peer], backUp);
-    await stack.consortium("wake");
-    await stack.consortium("verify", "--write", "--org", "Org1");
-    await stack.consortium("hibernate", "--yes");
+    await stack.consortium("network", "wake");
+    await stack.consortium("ledger", "verify", "--write", "--org", "Org1");
+    await stack.consortium("network", "hibernate", "--yes");
     await runInVolumes(testEnv, orderers, restore);
-    await expectFailure(stage, "wake", wouldFork);
+    await expectFailure(stage, "network wake", wouldFork);
     await runInVolumes(testEnv, [peer], restore);
     await stack.consortium(
-      ...recommended(await expectFailure(stage, "wake", "older than"), "wake --accept lower-heights"),
+      ...recommended(
+        await expectFailure(stage, "network wake", "older than"),
+        "network wake --accept lower-heights",
+      ),
     );
-    await stack.consortium("verify", "--write", "--org", "Org1");
+    await stack.consortium("ledger", "verify", "--write", "--org", "Org1");
 
-    await stack.consortium("stop", "role:orderer", "--accept=outage", "--yes");
+    await stack.consortium("service", "stop", "role:orderer", "--accept=outage", "--yes");
     await runInVolumes(testEnv, orderers, restore);
     for (const name of orderers) {
       const { server, container } = await testEnv.service(name);
       await onHost(server, `docker start ${container}`);
     }
     await expectFailure(stage, "status", '"alarm": "ledger-fork"');
-    await stack.consortium("replace", peer, "--with-data", "--yes");
+    await stack.consortium("recover", "node", peer, "--with-data", "--yes");
     await underLoad("raft-restored", stage, () => expectOneChain(stage));
 
-    await stack.consortium("stop", "role:orderer", "role:peer", "--accept=outage", "--yes");
+    await stack.consortium("service", "stop", "role:orderer", "role:peer", "--accept=outage", "--yes");
     await runInVolumes(testEnv, orderers, restore);
-    await expectFailure(stage, "start", "A peer is ahead");
+    await expectFailure(stage, "service start", "A peer is ahead");
     await testEnv.loseDisk(peer);
-    await stack.consortium("start", "role:orderer");
-    await stack.consortium("replace", peer, "--yes");
+    await stack.consortium("service", "start", "role:orderer");
+    await stack.consortium("recover", "node", peer, "--yes");
     // The organisation's chaincode approval was private data on the lost peer. A new sequence is approved from scratch.
     await testEnv.configurePermanently((config) => redefineChaincode(config, {}));
     await testEnv.up();

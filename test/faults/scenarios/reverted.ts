@@ -55,7 +55,7 @@ const interruptedApproval: Episode = {
     const when = (line: string) => /-approve-\S+ updating/.test(line);
     const { at } = await interruptUp(testEnv.stack, { when, delayMs: 2000, how: "kill" });
     findings.expect(at !== undefined, "the new build was not approved");
-    await testEnv.stack.consortium("repair", "--yes");
+    await testEnv.stack.consortium("recover", "update", "--yes");
     await revert(stage);
   },
 };

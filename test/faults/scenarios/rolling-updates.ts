@@ -78,7 +78,7 @@ export const raftOrderersRolled: Scenario = rollingUpdateScenario(
 
 export const restartedByCommand: Scenario = {
   name: "restarted-by-command",
-  title: "`npx consortium restart` restarts every service under load",
+  title: "`npx consortium service restart` restarts every service under load",
   holds: "nothing is lost, each quorum's leader restarts last, and the next update has no changes",
   starts: "network",
   testEnv: "kafka13",
@@ -88,7 +88,7 @@ export const restartedByCommand: Scenario = {
       const begun = Date.now();
       const { order, restarted } = await testEnv.stack.consortium<
         RestartPlan & { restarted: ServiceResult[] }
-      >("restart", "*", "--yes");
+      >("service", "restart", "*", "--yes");
       findings.note(
         `order: ${order.map(({ service, reason }) => `${service} (${reason})`).join(", ")}; ${Math.round((Date.now() - begun) / 1000)} s`,
       );

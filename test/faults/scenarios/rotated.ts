@@ -104,7 +104,7 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
           how: "kill",
         });
         findings.expect(at !== undefined, "the update was not killed");
-        await testEnv.stack.consortium("repair", "--yes");
+        await testEnv.stack.consortium("recover", "update", "--yes");
       }
       await testEnv.up("--skip-preview=false");
     });
@@ -139,7 +139,7 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
       Object.assign(organizationOf(config, "Org1").peers ?? {}, { peer1: { server: "b5" } });
   });
   await testEnv.up();
-  await testEnv.stack.consortium("verify");
+  await testEnv.stack.consortium("ledger", "verify");
   await testEnv.stack.consortium("drift");
   findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
 }

@@ -1,6 +1,7 @@
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { withAccepted } from "../../../src/actions/risks.js";
+import { selecting } from "../../../src/cli/testing.js";
 import { startFabricCa } from "../../support/fabric-ca.js";
 import { FabricTarget } from "../../support/load/fabric.js";
 import { createSoftHsm, type KeyStore, keysInState, startVault } from "../../support/signers.js";
@@ -161,7 +162,7 @@ async function expectKeys(
 async function expectEvents({ testEnv: { stack }, findings }: ScenarioContext): Promise<void> {
   const copy = await mkdtemp(`${stack.folder}-`);
   await cp(stack.folder, copy, { recursive: true, filter: (path) => basename(path) !== ".consortium" });
-  const { stdout } = await stack.consortiumRaw("events", "--file", join(copy, basename(stack.file)));
+  const { stdout } = await stack.consortiumRaw("audit", ...selecting(join(copy, basename(stack.file))));
   await rm(copy, { recursive: true });
   for (const row of [
     /export +sdk +s1,s2 +- +organization=Org5 user=Eve/,

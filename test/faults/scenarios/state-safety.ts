@@ -68,15 +68,15 @@ async function refusesStaleState({ testEnv, findings }: ScenarioContext): Promis
   const onServers =
     testEnv.hosts.length > 0
       ? [
-          ["forget", "s2"],
-          ["migrate", "bft"],
-          ["recover-quorum", "--from", "orderer0.example.com"],
+          ["recover", "server", "s2"],
+          ["network", "migrate", "bft"],
+          ["recover", "quorum", "--from", "orderer0.example.com"],
         ]
       : [];
   for (const command of [
-    ["repair"],
-    ["purge"],
-    ["replace", "orderer0.example.com", "--with-data"],
+    ["recover", "update"],
+    ["network", "purge"],
+    ["recover", "node", "orderer0.example.com", "--with-data"],
     ...onServers,
   ]) {
     const { code, stderr } = await testEnv.stack.consortiumRaw(
@@ -128,11 +128,11 @@ const staleState: Episode = {
 
     await restoreOlder();
     await pulumi(testEnv, "refresh", "--yes", "--skip-preview");
-    await testEnv.stack.consortium("repair", "--accept=stale-state", "--dry-run");
-    await testEnv.stack.consortium("repair", "--accept=stale-state", "--yes");
+    await testEnv.stack.consortium("recover", "update", "--accept=stale-state", "--dry-run");
+    await testEnv.stack.consortium("recover", "update", "--accept=stale-state", "--yes");
     await testEnv.configurePermanently(organizationRemoved.edit);
     await testEnv.up();
-    await testEnv.stack.consortium("repair", "--dry-run");
+    await testEnv.stack.consortium("recover", "update", "--dry-run");
   },
 };
 

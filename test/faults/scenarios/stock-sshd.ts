@@ -36,7 +36,7 @@ export const stockSshd: Scenario = {
     const parallel = ["--parallel", parallelism];
     await counted("initial deployment", async () => summaryText((await testEnv.up(...parallel)).text));
     await counted("up --refresh", async () => summaryText((await testEnv.up("--refresh", ...parallel)).text));
-    await testEnv.stack.consortium("verify", "--write", "--org", "Org1");
+    await testEnv.stack.consortium("ledger", "verify", "--write", "--org", "Org1");
     await counted("destroy", async () => {
       await testEnv.destroy(...parallel);
       return "all resources deleted";

@@ -94,7 +94,7 @@ export const totalLoss: Scenario = {
       );
       await second.shell(
         project,
-        "npx consortium verify --write --org Org1 && pulumi up --yes --skip-preview --expect-no-changes",
+        "npx consortium ledger verify --write --org Org1 && pulumi up --yes --skip-preview --expect-no-changes",
       );
     } finally {
       await backend.close();

@@ -159,41 +159,41 @@ export const examples: readonly Example[] = [
   deleteChannelExample,
   unjoinExample,
   {
-    line: "start",
+    line: "service start",
     operation: startOperation,
     given: ({ nodes }) => Object.assign(nodes.get("peer1"), { status: "exited" }),
   },
-  { line: "stop peer1.org1.example.com", operation: stopOperation },
-  { line: "restart role:orderer", operation: restartOperation },
-  { line: "hibernate", operation: hibernateOperation },
+  { line: "service stop peer1.org1.example.com", operation: stopOperation },
+  { line: "service restart role:orderer", operation: restartOperation },
+  { line: "network hibernate", operation: hibernateOperation },
   {
-    line: "wake",
+    line: "network wake",
     operation: wakeOperation,
     given(stack) {
       // The fake volumes have no block files.
       vi.spyOn(startChecks, "checkStart").mockResolvedValue();
-      return stack.expectSuccess("hibernate");
+      return stack.expectSuccess("network hibernate");
     },
   },
   { line: "backup create", operation: backupOperation },
   { line: "backup prune", operation: pruneOperation, given: backUp },
-  { line: "restore latest --discard-data", operation: restoreOperation, given: backUp },
+  { line: "backup restore latest --discard-data", operation: restoreOperation, given: backUp },
   {
-    line: "restore latest --abandon",
+    line: "backup restore latest --abandon",
     operation: restoreOperation,
     async given(stack) {
       await backUp(stack);
       stack.effects.fail("up");
-      await stack.run("restore latest --discard-data");
+      await stack.run("backup restore latest --discard-data");
     },
   },
   {
-    line: "restore latest peer0.org1.example.com",
+    line: "backup restore latest peer0.org1.example.com",
     operation: restoreServiceOperation,
     given: (stack) => backUp(stack).then(() => stack.storage.contents.delete("peer0")),
   },
   {
-    line: "restore latest --state",
+    line: "backup restore latest --state",
     operation: restoreStateOperation,
     async given(stack) {
       vi.spyOn(labelled, "withCurrentContainerIds").mockImplementation(async (state) => state);
@@ -201,15 +201,15 @@ export const examples: readonly Example[] = [
       stack.resources = [];
     },
   },
-  { line: "replace orderer2.example.com", operation: replaceOperation, given: loseDisk },
+  { line: "recover node orderer2.example.com", operation: replaceOperation, given: loseDisk },
   {
-    line: "recover-quorum --from orderer0.example.com",
+    line: "recover quorum --from orderer0.example.com",
     operation: recoverQuorumOperation,
     given: loseQuorum,
   },
-  { line: "migrate raft", operation: migrateOperation, input: stacks.kafka, given: allowMigration },
+  { line: "network migrate raft", operation: migrateOperation, input: stacks.kafka, given: allowMigration },
   {
-    line: "migrate raft --back",
+    line: "network migrate raft --back",
     operation: migrateOperation,
     input: stacks.kafka,
     given(stack) {
@@ -218,7 +218,7 @@ export const examples: readonly Example[] = [
     },
   },
   {
-    line: "forget lost",
+    line: "recover server lost",
     operation: forgetOperation,
     given(stack) {
       stack.resources.push(
@@ -231,12 +231,12 @@ export const examples: readonly Example[] = [
     },
   },
   {
-    line: "repair",
+    line: "recover update",
     operation: repairOperation,
     given: () => vi.spyOn(labelled, "listLabelled").mockResolvedValue([]),
   },
   {
-    line: "purge --stack dev",
+    line: "network purge --stack dev",
     operation: purgeOperation,
     given: ({ storage }) =>
       withTarget({

@@ -9,6 +9,7 @@ import type { StoredQuorumState } from "../../../src/actions/records/bootstrap-m
 import type { RecordStore, SharedEvent } from "../../../src/actions/records/record-store.js";
 import * as records from "../../../src/actions/records/servers.js";
 import { createProgram } from "../../../src/cli/program.js";
+import { selecting } from "../../../src/cli/testing.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import * as status from "../../../src/operations/inspect/collect-status.js";
 import type { OperationReport } from "../../../src/operations/runner.js";
@@ -123,7 +124,7 @@ export class FakeStack {
     const error = await createProgram((code) => {
       status = code;
     })
-      .parseAsync([...line.split(" "), "--file", this.file, "--yes"], { from: "user" })
+      .parseAsync([...line.split(" "), ...selecting(this.file), "--yes"], { from: "user" })
       .then(() => "", messageOf);
     const output = `${this.#output()}${error}`;
     const report: OperationReport & Record<string, unknown> = JSON.parse(
@@ -186,7 +187,7 @@ export class FakeStack {
   #recordStore(servers: readonly string[]): RecordStore {
     const holder = {
       id: "other",
-      command: "restart",
+      command: "service restart",
       user: "ann",
       host: "laptop",
       time: "2026-01-01T00:00:00Z",

@@ -26,7 +26,7 @@ export function findOutage(record: LoadRecord, gateways: number): string | undef
 export function announcedOutages(log: string): string[] {
   const channels = log
     .split(/^\$ /m)
-    .filter((entry) => /^.*\b(pulumi up|consortium (restart|backup create)) /.test(entry))
+    .filter((entry) => /^.*\b(pulumi up|consortium (service restart|backup create)) /.test(entry))
     .flatMap((entry) =>
       [...entry.matchAll(/channel (\S+) is unavailable/g)].flatMap(([, name]) => name ?? []),
     );

@@ -18,4 +18,4 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/prepare
       - name: validate the stack files
-        run: for file in Pulumi.*.yaml; do npx consortium validate "$file"; done
+        run: for file in Pulumi.*.yaml; do name=${file#Pulumi.}; npx consortium validate --stack "${name%.yaml}"; done

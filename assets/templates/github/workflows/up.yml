@@ -73,7 +73,7 @@ jobs:
             push --force origin HEAD:refs/heads/approved
       - uses: ./.github/actions/prepare
       - name: validate
-        run: npx consortium validate "Pulumi.$STACK.yaml"
+        run: npx consortium validate --stack "$STACK"
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -105,7 +105,7 @@ jobs:
           if-no-files-found: ignore
       - name: print recovery instructions
         if: failure() || cancelled()
-        run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run npx consortium repair --stack $STACK on an operator's machine (node_modules/consortium/docs/guides/troubleshooting.md)"
+        run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run npx consortium recover update --stack $STACK on an operator's machine (node_modules/consortium/docs/guides/troubleshooting.md)"
       - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

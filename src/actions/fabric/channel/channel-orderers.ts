@@ -456,7 +456,7 @@ export function ordererJoin({
   if (listed && (channel === "existing" || highest > 1))
     return {
       action: "refuse",
-      reason: `${name} is a consenter and has lost the channel's blocks. It must not rejoin with its existing keys: run npx consortium replace ${name} --with-data`,
+      reason: `${name} is a consenter and has lost the channel's blocks. It must not rejoin with its existing keys: run npx consortium recover node ${name} --with-data`,
     };
   return { action: "join" };
 }

@@ -24,7 +24,7 @@ test.each<[string, Stored[], Stored[], string]>([
     "a majority restored",
     [old, current, old],
     [current],
-    "npx consortium recover-quorum --from o1 --stack prod",
+    "npx consortium recover quorum --from o1 --stack prod",
   ],
   ["a longer fork", [fork, fork, fork], [current], "block 5 of p0 differs from that of o0"],
   ["an unreadable majority", [old, "unreachable", "unreachable"], [current], "cannot be compared"],

@@ -70,7 +70,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
       return refusal(
         `the ledger copy into ${orderer.name} is incomplete`,
         [],
-        "run the same npx consortium recover-quorum command again.",
+        "run the same npx consortium recover quorum command again.",
       );
   const unreadable = orderers.filter(({ problem }) => problem);
   if (unreadable.length >= raftQuorum(orderers.length) && unreadable.some(starts))
@@ -94,7 +94,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
         ...unreadable.map(({ name, problem }) => `${name} cannot be read: ${problem}`),
       ],
       survivor && stale.every(hasRaftLog)
-        ? `npx consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
+        ? `npx consortium recover quorum --from ${survivor.name} --stack ${spec.stack}`
         : unreadable.length > 0
           ? "restore access to the orderers that cannot be read, which may have these blocks, and run the command again."
           : 'restore a newer backup of the ordering service, or see "A peer is ahead" in docs/guides/recover-quorum.md.',
@@ -114,7 +114,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
   return refusal(
     "their data is older than the hibernation",
     lower,
-    `if you restored a backup and accept losing the later blocks, run: npx consortium wake --accept lower-heights --stack ${spec.stack}`,
+    `if you restored a backup and accept losing the later blocks, run: npx consortium network wake --accept lower-heights --stack ${spec.stack}`,
   );
 }
 

@@ -136,7 +136,7 @@ function Alarms({ findings, alarms, skippedChecks, hibernated }: StatusReport) {
     <>
       {hibernated && (
         <p class="notice warn">
-          {hibernated.by} hibernated the network at {hibernated.since}. Run npx consortium wake.
+          {hibernated.by} hibernated the network at {hibernated.since}. Run npx consortium network wake.
         </p>
       )}
       {rows.length > 0 ? (

@@ -5,7 +5,7 @@ import type { ForwardDirection } from "../../../topology/fabric/migration/phases
 /** The volumes to back up on one server, and their owner. */
 export interface BackupSpec {
   readonly stack: string;
-  /** Network ID, so that `npx consortium purge` removes the backups with the other volumes. */
+  /** Network ID, so that `npx consortium network purge` removes the backups with the other volumes. */
   readonly network: string;
   /** Part of the backup name, so that backups of different migrations can coexist. */
   readonly direction: ForwardDirection;

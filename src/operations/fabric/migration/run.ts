@@ -27,7 +27,7 @@ import {
   ordererQuorumOf,
 } from "./migration.js";
 
-const again = "run npx consortium migrate again to resume, or with --back to roll back";
+const again = "run npx consortium network migrate again to resume, or with --back to roll back";
 
 /** Returns the orderers and, with Kafka ordering, the ZooKeeper servers and brokers. */
 function orderingServices({ context }: Pick<Migration, "context">): PlannedService[] {

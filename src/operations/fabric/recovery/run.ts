@@ -39,7 +39,7 @@ export interface RecoveryArgs {
 
 /** Copies a surviving orderer's volume to the others, and starts them with the keys that the channels know. */
 export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
-  kind: "recover-quorum",
+  kind: "recover quorum",
   allowedDuring: whileServing,
   async plan(request, { from, partnerHeight, abandon }) {
     if (abandon) return abandonment(request);
@@ -75,7 +75,7 @@ export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
       return {
         report,
         refusals: [
-          "the orderers have a quorum. To rebuild a single orderer, run npx consortium replace ORDERER",
+          "the orderers have a quorum. To rebuild a single orderer, run npx consortium recover node ORDERER",
         ],
       };
     if (!works && found.refused.length > 0) return { report, refusals: found.refused };
@@ -127,7 +127,7 @@ export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
       },
       audit: { from, rebuilt },
       lease: reachableQuorums,
-      journal: { command: `recover-quorum --from ${from}${partnerHeightArgs(partnerHeight)}`, facts: {} },
+      journal: { command: `recover quorum --from ${from}${partnerHeightArgs(partnerHeight)}`, facts: {} },
       phases: rebuilt.length === 0 ? [start] : exist.every(Boolean) ? [copy, start] : [create, copy, start],
       finish: async () => ({ notice: "the orderer quorum is restored\n" }),
     };

@@ -42,7 +42,7 @@ function otherBuilds({ channel, name, build }: PlannedChaincode, state: readonly
   const approvals = appliedSpecs<Approval>(state, "fabric:ChaincodeApproval").filter(
     (spec) => spec.channel === channel && spec.chaincode.name === name,
   );
-  // `forget` removes the approvals while the other servers still run the build. Nothing runs during a restore.
+  // `recover server` removes the approvals while the other servers still run the build. Nothing runs during a restore.
   const record = readRecords(state, chaincodeRecord).get(chaincodeSubject(channel, name));
   const recorded = record?.approved && !record.removed && !restoreIn(state) ? [record.approved] : [];
   return (approvals.length > 0 ? approvals : recorded).filter((one) => one.build !== build);

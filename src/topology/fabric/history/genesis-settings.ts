@@ -48,7 +48,7 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
     what: "broker",
     grows: true,
     alternative:
-      "partitions reference a broker by its id; to replace the broker's machine, use npx consortium forget",
+      "partitions reference a broker by its id; to replace the broker's machine, use npx consortium recover server",
   },
   orderers: {
     path: "fabric.ordering.orderers",
@@ -108,7 +108,7 @@ export function compareGenesisSettings(
       "the consensus type of a running network changes only through a migration",
       runs,
       ran,
-      `restore type: ${ran}; use npx consortium migrate raft for Kafka to Raft, and npx consortium migrate bft for Raft to BFT`,
+      `restore type: ${ran}; use npx consortium network migrate raft for Kafka to Raft, and npx consortium network migrate bft for Raft to BFT`,
     );
     return findings;
   }
@@ -190,7 +190,7 @@ export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
         message: "the network has not been migrated to this consensus type",
         found: desired.consensus ?? "kafka",
         allowed: initialValues.consensus ?? "kafka",
-        remedy: `restore the type, and run npx consortium migrate ${type} (docs/guides/migrate-raft.md)`,
+        remedy: `restore the type, and run npx consortium network migrate ${type} (docs/guides/migrate-raft.md)`,
       }));
     return { transitions, findings };
   },

@@ -11,8 +11,8 @@ export interface Target {
   readonly to: string;
 }
 
-/** The targets of `npx consortium migrate`. */
+/** The targets of `npx consortium network migrate`. */
 export const targets: Readonly<Record<ForwardDirection, Target>> = {
-  "to raft": { command: "migrate raft", type: "kafka", from: "Kafka", to: "Raft" },
-  "to bft": { command: "migrate bft", type: "etcdraft", from: "Raft", to: "BFT" },
+  "to raft": { command: "network migrate raft", type: "kafka", from: "Kafka", to: "Raft" },
+  "to bft": { command: "network migrate bft", type: "etcdraft", from: "Raft", to: "BFT" },
 };

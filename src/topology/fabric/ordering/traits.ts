@@ -32,7 +32,7 @@ export const hasSystemChannel = guardFor("systemChannel");
 /** Checks whether brokers order the transactions. Otherwise the orderers do, as consenters of each channel. */
 export const usesBrokers = guardFor("brokers");
 
-/** Checks whether each consenter keeps a Raft log, from which `recover-quorum` can rebuild a lost majority. */
+/** Checks whether each consenter keeps a Raft log, from which `recover quorum` can rebuild a lost majority. */
 export const hasRaftLog = guardFor("raftLog");
 
 /**

@@ -176,7 +176,7 @@ export function cannotRekeyOrderer(fabric: FabricPlan, issued: Issued) {
       remedy: "replace the orderers by orderers of a new organisation (docs/networks/fabric-bft.md)",
     };
   const planned = ordering.organizations.flatMap(({ orderers }) => orderers);
-  // `forget` and `restore` remove the channels' updates from the state, but not the keys.
+  // `recover server` and `restore` remove the channels' updates from the state, but not the keys.
   const deployed =
     issued.orderers.length > 0 ? issued.orderers : issued.tlsKeys.map(({ identity }) => identity);
   const [foreign = 0] = foreignOrdererCounts(fabric).sort((a, b) => a - b);

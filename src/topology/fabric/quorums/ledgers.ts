@@ -202,7 +202,7 @@ function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<P
       if (expected.length > 0)
         return {
           ...refusal(`no other peer serves chaincode ${name}`),
-          remedy: `make sure that ${expected.join(" or ")} has caught up and that its state database and this chaincode are running (npx consortium start 'role:chaincode'). To accept the outage instead: npx consortium stop ${peer} --accept outage`,
+          remedy: `make sure that ${expected.join(" or ")} has caught up and that its state database and this chaincode are running (npx consortium service start 'role:chaincode'). To accept the outage instead: npx consortium service stop ${peer} --accept outage`,
         };
       warnings.push(`only ${peer} has chaincode ${name}, which is interrupted while that peer is down`);
     }
@@ -254,6 +254,6 @@ function missingChaincodes(
     .filter(({ chaincode }) => !containers.some((one) => one.ready && one.chaincode === chaincode))
     .map(({ peer, chaincode }) => ({
       member: peer,
-      condition: `must serve chaincode ${chaincode} before ${removed} is removed (npx consortium start 'role:chaincode'). If this update repairs the chaincode, remove the peer in a later one`,
+      condition: `must serve chaincode ${chaincode} before ${removed} is removed (npx consortium service start 'role:chaincode'). If this update repairs the chaincode, remove the peer in a later one`,
     }));
 }

@@ -75,7 +75,7 @@ test("a lagging orderer is reported as behind, and a consenter without the chann
   const health = { ...quorum.health, members: { ...quorum.health.members, orderer2: without } };
   expect(evaluateStatus({ ...quorum, health }).message).toEqual([
     "warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum",
-    "warn orderer2: runs without the ledger of channel mychannel; run npx consortium replace orderer2 --with-data",
+    "warn orderer2: runs without the ledger of channel mychannel; run npx consortium recover node orderer2 --with-data",
   ]);
 });
 

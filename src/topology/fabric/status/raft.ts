@@ -59,7 +59,7 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
   return quorum.members
     .filter((member) => isUp(member, health))
     .flatMap((member) => {
-      const command = `npx consortium replace ${member.name}`;
+      const command = `npx consortium recover node ${member.name}`;
       const warning = (problem: string, next: string): StatusFinding => ({
         level: "warn",
         subject: member.name,

@@ -74,12 +74,12 @@ const fabricAlarms = {
   "orderer-unreachable": {
     cause: "the orderers are down, or a firewall or policy blocks them; the peer receives no new blocks",
     action:
-      "start the orderers or restore connectivity. Do not restore a backup, because that can fork the chain. After a long outage, run npx consortium restart PEER to reconnect immediately",
+      "start the orderers or restore connectivity. Do not restore a backup, because that can fork the chain. After a long outage, run npx consortium service restart SERVICE to reconnect immediately",
   },
   "state-database": {
     cause: "the peer's CouchDB is down, or its state database is corrupt",
     action:
-      "run npx consortium restart 'couchdb-PEER'; if the state database is corrupt, run npx consortium restart PEER --rebuild-state",
+      "run npx consortium service restart couchdb-SERVICE; if the state database is corrupt, run npx consortium service restart SERVICE --rebuild-state",
   },
   "chaincode-failures": {
     cause: "the peer could not connect to a chaincode, or a call of it timed out",

@@ -114,7 +114,7 @@ export function restoreRefusal(
     ...remaining.map(({ agency }) => agency),
   ]);
   if (names.size > 0)
-    return `${[...names].join(", ")} may have later blocks, so restored sealers could fork the chain. To rebuild one node, run npx consortium replace NODE. If all are lost, see docs/guides/partners-fisco.md`;
+    return `${[...names].join(", ")} may have later blocks, so restored sealers could fork the chain. To rebuild one node, run npx consortium recover node NODE. If all are lost, see docs/guides/partners-fisco.md`;
   return scope === "network" && now && !isDeepStrictEqual(then, now)
     ? "a partner was removed after the backup, and the restore would undo that. Select a later backup"
     : undefined;

@@ -109,7 +109,7 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
   for (const name of ahead)
     idle.set(
       name,
-      `has a higher view than the restarted sealers can adopt; run npx consortium restart ${name}`,
+      `has a higher view than the restarted sealers can adopt; run npx consortium service restart ${name}`,
     );
   const working = responding.filter(isWorking);
   const others = Object.keys(chain.sealers)

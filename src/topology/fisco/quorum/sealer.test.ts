@@ -139,7 +139,8 @@ describe("after most sealers have restarted", () => {
 
   test("a start that needs the remaining sealer asks for its restart, which is allowed", () => {
     const health = observedChain("1 1 1 1x", { but: one });
-    const condition = "has a higher view than the restarted sealers can adopt; run npx consortium restart 1";
+    const condition =
+      "has a higher view than the restarted sealers can adopt; run npx consortium service restart 1";
     expect(notInSync(membersOf(health), "2", health, {})).toEqual([
       { member: "1", condition, needsAction: true },
     ]);

@@ -91,7 +91,7 @@ export function planStart(
       [`the current height is ${newest}, but the height at hibernation was ${before}`, ...problems],
       unreadable.length > 0
         ? "restore access to the nodes that cannot be read, which may have the later blocks, and run the command again."
-        : `if you restored a backup and accept losing the later blocks: npx consortium wake --accept lower-heights --stack ${stack}`,
+        : `if you restored a backup and accept losing the later blocks: npx consortium network wake --accept lower-heights --stack ${stack}`,
     );
 
   const runningFirst = nodes.toSorted((a, b) => Number(b.running) - Number(a.running));

@@ -38,7 +38,7 @@ export const packageRules = [
   {
     id: "compose-file-unread",
     severity: "warning",
-    holds: "`wefe-package` should be able to read every Compose file of the package",
+    holds: "`images wefe-package` should be able to read every Compose file of the package",
     source: "project rule: only those at the top level and one level below are read and deployed",
   },
   {

@@ -58,7 +58,7 @@ describe("an invalid pin is reported with its path in the stack file", () => {
           path: "wefe.package.images.amd64[0].sha256",
           found: "no checksum here, and no line for it in vendor/SHA256SUMS",
           remedy:
-            "add the checksum to vendor/SHA256SUMS, with a path relative to that file, or set wefe.package.images.amd64[0].sha256; npx consortium wefe-package PATH prints both forms for a reviewed file",
+            "add the checksum to vendor/SHA256SUMS, with a path relative to that file, or set wefe.package.images.amd64[0].sha256; npx consortium images wefe-package PATH prints both forms for a reviewed file",
         },
       ],
     },

@@ -71,7 +71,7 @@ function unpinned({ path, at }: Pinnable, file: string | undefined): Finding {
   const problem = {
     message: `${path} is not pinned`,
     found: file === undefined ? "no checksum" : `no checksum here, and no line for it in ${file}`,
-    remedy: `${inFile}, or set ${at}; npx consortium wefe-package PATH prints both forms for a reviewed file`,
+    remedy: `${inFile}, or set ${at}; npx consortium images wefe-package PATH prints both forms for a reviewed file`,
   };
   return packageFinding("package-pin", problem, at);
 }

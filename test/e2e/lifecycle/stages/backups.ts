@@ -58,6 +58,7 @@ export const restore: Stage = {
     // Only the state now records the later revocation.
     await writeFile(stack.file, stackFile);
     const command = (partnerHeight: number) => [
+      "backup",
       "restore",
       "latest",
       "--yes",
@@ -88,6 +89,6 @@ export const restore: Stage = {
     await stack.consortium(...command(0), "--accept=unreachable-servers");
     // A restored network needs a new backup, and `status` says so.
     delete history.backup;
-    await owner.run("consortium", "replace", "peer0.insurer.example.com", "--yes");
+    await owner.run("consortium", "recover", "node", "peer0.insurer.example.com", "--yes");
   },
 };

@@ -57,7 +57,7 @@ export const caRotation: readonly Stage[] = [
         /Container \S*peer0\.org5\S* created replacement/,
       ];
       await killAtOneOf(context, lines, (options) => interruptUp(stack, options));
-      await stack.consortium("repair", "--yes");
+      await stack.consortium("recover", "update", "--yes");
       await testEnv.up();
     });
     expect(rekeyed).toEqual(["peer0.org5.example.com"]);

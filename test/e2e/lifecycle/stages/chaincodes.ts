@@ -72,15 +72,16 @@ export const chaincodeFromSource: Stage = {
       args: ["n1"],
       privateWrites: [{ collection: "notes" }],
     };
-    expect(await stack.consortium("tx", transactionId, "--org", "Org5", ...channel)).toMatchObject({
+    expect(await stack.consortium("ledger", "tx", transactionId, "--org", "Org5", ...channel)).toMatchObject({
       block,
       status: "VALID",
       details,
     });
-    expect(await stack.consortium("block", String(block), ...channel)).toMatchObject({
+    expect(await stack.consortium("ledger", "block", String(block), ...channel)).toMatchObject({
       transactions: expect.arrayContaining([expect.objectContaining({ id: transactionId })]),
     });
     const { code, stderr } = await stack.tryConsortium(
+      "ledger",
       "verify",
       "--write",
       ...asUser1,

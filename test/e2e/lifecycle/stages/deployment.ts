@@ -24,7 +24,7 @@ export const deployment: Stage = {
       orderers: 3,
       channels: { mychannel: led, trade: led },
     });
-    await stack.consortium("verify", "--write", "--org", "Org1", "--user", "User1");
+    await stack.consortium("ledger", "verify", "--write", "--org", "Org1", "--user", "User1");
 
     // The client has only the SDK bundle, and its peer is behind NAT.
     const publicAddress = inventory.s2?.address;

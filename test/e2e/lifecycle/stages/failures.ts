@@ -72,22 +72,25 @@ export const serverLost: Stage = {
     const { testEnv, stack } = context;
     await downHosts(testEnv.lab, ["s3"], console.log);
     await writeServers(context, await startHosts());
-    expect(await stack.tryConsortium("forget", "s3", "--yes")).toMatchObject({
+    expect(await stack.tryConsortium("recover", "server", "s3", "--yes")).toMatchObject({
       code: 1,
       stderr: expect.stringContaining("no other server has a replica of peers-Org5"),
     });
-    await stack.consortium("forget", "s3", "--accept=data-loss", "--yes");
+    await stack.consortium("recover", "server", "s3", "--accept=data-loss", "--yes");
     const orderer = "orderer1.example.com";
     expect(await testEnv.pulumiError("up", "--yes", "--skip-preview")).toContain(
-      `npx consortium replace ${orderer}`,
+      `npx consortium recover node ${orderer}`,
     );
     expect(
-      await context.vault.whileSealed(() => stack.tryConsortium("replace", orderer, "--yes")),
+      await context.vault.whileSealed(() => stack.tryConsortium("recover", "node", orderer, "--yes")),
     ).toMatchObject({
       code: 1,
       stderr: expect.stringMatching(/nothing was changed.*Vault is sealed/s),
     });
-    expect(await stack.consortium("replace", orderer, "--yes")).toMatchObject({ refused: [], done: true });
+    expect(await stack.consortium("recover", "node", orderer, "--yes")).toMatchObject({
+      refused: [],
+      done: true,
+    });
     const voting = { active: 3, size: 3 };
     expect((await status(context)).raft?.channels).toMatchObject({ mychannel: voting, trade: voting });
   },

@@ -28,7 +28,7 @@ async function whileStopped(
   script: (volume: string) => string,
 ): Promise<void> {
   const [node, volume] = [await findNode(member), await findVolumePath(member)];
-  await testEnv.stack.consortium("stop", member, "--accept=outage", "--yes");
+  await testEnv.stack.consortium("service", "stop", member, "--accept=outage", "--yes");
   await runOnMachine(node, script(volume));
   await kubectlInNamespace(`scale statefulset/${(await testEnv.service(member)).server} --replicas=1`);
 }
@@ -45,8 +45,8 @@ const alarmCases: readonly AlarmCase[] = [
     title: "an orderer is stopped",
     alarms: ["stopped"],
     async inject(testEnv) {
-      await testEnv.stack.consortium("stop", orderer, "--yes");
-      return () => testEnv.stack.consortium("start", orderer);
+      await testEnv.stack.consortium("service", "stop", orderer, "--yes");
+      return () => testEnv.stack.consortium("service", "start", orderer);
     },
   },
   {
@@ -73,7 +73,7 @@ const alarmCases: readonly AlarmCase[] = [
     alarms: ["state-database", "unhealthy"],
     async inject(testEnv) {
       await runOnMachine(await findNode(withCouchdb), "kill -STOP $(pidof beam.smp)");
-      return () => testEnv.stack.consortium("restart", `couchdb-${withCouchdb}`, "--yes");
+      return () => testEnv.stack.consortium("service", "restart", `couchdb-${withCouchdb}`, "--yes");
     },
   },
   {
@@ -86,7 +86,7 @@ const alarmCases: readonly AlarmCase[] = [
         (volume) =>
           `for file in ${volume}/data/ledgersData/stateLeveldb/MANIFEST-*; do echo damaged > $file; done`,
       );
-      return () => testEnv.stack.consortium("restart", peer, "--rebuild-state", "--yes");
+      return () => testEnv.stack.consortium("service", "restart", peer, "--rebuild-state", "--yes");
     },
   },
   ...[peer, orderer].map(
@@ -115,7 +115,7 @@ const alarmCases: readonly AlarmCase[] = [
     alarms: ["image-pull"],
     async inject(testEnv) {
       await kubectlInNamespace(`set image ${podNamed(orderer)} orderer=registry.invalid/fabric-orderer:9`);
-      return () => testEnv.stack.consortium("restart", orderer, "--yes");
+      return () => testEnv.stack.consortium("service", "restart", orderer, "--yes");
     },
   },
   {
@@ -140,7 +140,7 @@ const alarmCases: readonly AlarmCase[] = [
     alarms: ["restarted"],
     async inject(testEnv) {
       await runOnMachine(await findNode(orderer), "kill -KILL $(pidof orderer)");
-      return () => testEnv.stack.consortium("restart", orderer, "--yes");
+      return () => testEnv.stack.consortium("service", "restart", orderer, "--yes");
     },
   },
   {
@@ -167,7 +167,9 @@ const alarmCases: readonly AlarmCase[] = [
       await healCluster();
       // The alarm clears after 10 minutes, or when the affected pods are replaced.
       return () =>
-        waitForHealthyStatus(testEnv).then(() => testEnv.stack.consortium("restart", "*", "--yes"));
+        waitForHealthyStatus(testEnv).then(() =>
+          testEnv.stack.consortium("service", "restart", "*", "--yes"),
+        );
     },
   },
   {

@@ -70,7 +70,7 @@ const hibernated: Episode = {
   title: "the network hibernates and wakes",
   interrupts: true,
   async run({ testEnv, findings }) {
-    await testEnv.stack.consortium("hibernate", "--yes");
+    await testEnv.stack.consortium("network", "hibernate", "--yes");
     findings.expect(
       (await kubectlInNamespace("get pods --output=name")) === "",
       "pods are still running although the network is hibernated",
@@ -83,7 +83,7 @@ const hibernated: Episode = {
       (await testEnv.stack.tryConsortium("drift")).code === 0,
       "the hibernated network has drift",
     );
-    const { heights } = await testEnv.stack.consortium<WakeReport>("wake");
+    const { heights } = await testEnv.stack.consortium<WakeReport>("network", "wake");
     findings.expect(
       heights.length >= 6 && heights.every(({ kept }) => kept),
       "wake did not verify every ledger's height",
@@ -216,7 +216,7 @@ export const kafkaInPods: Scenario = {
   async run(stage) {
     const { testEnv, findings } = stage;
     await onKafka.run(stage);
-    const before = await testEnv.stack.tryConsortium("verify");
+    const before = await testEnv.stack.tryConsortium("ledger", "verify");
     findings.expectOutput(await testEnv.pulumiError("destroy", "--yes"), "protected");
     await testEnv.destroyUnprotected();
     findings.expect(
@@ -225,7 +225,7 @@ export const kafkaInPods: Scenario = {
     );
     await testEnv.up();
     await waitForHealthyStatus(testEnv);
-    const after = await testEnv.stack.tryConsortium("verify");
+    const after = await testEnv.stack.tryConsortium("ledger", "verify");
     findings.expect(
       after.code === 0 && after.stdout === before.stdout,
       `verify printed ${before.stdout} before the teardown and ${after.stdout} after it`,

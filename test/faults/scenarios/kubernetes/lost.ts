@@ -98,22 +98,22 @@ export const nodeLost: Scenario = episodeScenario(
 );
 
 const emptied: Episode = {
-  title: "an orderer's volume is emptied, and its pod does not start until npx consortium replace runs",
+  title: "an orderer's volume is emptied, and its pod does not start until npx consortium recover node runs",
   interrupts: true,
   async run({ testEnv }) {
     const member = "orderer1.example.com";
     const [node, volume] = [await findNode(member), await findVolumePath(member)];
-    await testEnv.stack.consortium("stop", member, "--yes");
+    await testEnv.stack.consortium("service", "stop", member, "--yes");
     await runOnMachine(node, `rm -r ${volume}/data`);
     await kubectlInNamespace("scale statefulset/orderer1-example-com --replicas=1");
     await waitForStatus(testEnv, "the alarm volume-emptied", ({ alarms }) => "volume-emptied" in alarms);
-    await testEnv.stack.consortium("replace", member, "--yes");
+    await testEnv.stack.consortium("recover", "node", member, "--yes");
     await waitForHealthyStatus(testEnv);
   },
 };
 
 const claimDeleted: Episode = {
-  title: "a peer's PVC is deleted, and pulumi up fails until npx consortium replace runs",
+  title: "a peer's PVC is deleted, and pulumi up fails until npx consortium recover node runs",
   interrupts: true,
   async run({ testEnv, findings }) {
     const member = "foo27.org5.example.com";
@@ -124,7 +124,7 @@ const claimDeleted: Episode = {
       await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
       "members have lost their data",
     );
-    await testEnv.stack.consortium("replace", member, "--yes");
+    await testEnv.stack.consortium("recover", "node", member, "--yes");
     await waitForHealthyStatus(testEnv);
   },
 };
@@ -134,7 +134,8 @@ export const volumesLost: Scenario = episodeScenario(
   {
     name: "kubernetes-volumes-lost",
     title: "a volume is emptied; a PVC is deleted",
-    holds: "no member starts with an empty volume until npx consortium replace runs, and nothing is lost",
+    holds:
+      "no member starts with an empty volume until npx consortium recover node runs, and nothing is lost",
     testEnv: "kubernetes",
   },
   [emptied, claimDeleted],

@@ -16,11 +16,15 @@ const chaincodeStopped: Episode = {
   interrupts: true,
   async run(stage) {
     const { stack } = stage.testEnv;
-    await stack.consortium("stop", "mycc-*-bar.org5.example.com", "--yes");
-    await expectFailure(stage, `restart ${peer} --yes`, "npx consortium start 'role:chaincode'");
+    await stack.consortium("service", "stop", "mycc-*-bar.org5.example.com", "--yes");
+    await expectFailure(
+      stage,
+      `service restart ${peer} --yes`,
+      "npx consortium service start 'role:chaincode'",
+    );
     await expectFailure(stage, `stop mycc-*-${peer} --yes`, "no other peer serves chaincode mycc");
-    await stack.consortium("start", "role:chaincode");
-    await stack.consortium("restart", peer, "--dry-run");
+    await stack.consortium("service", "start", "role:chaincode");
+    await stack.consortium("service", "restart", peer, "--dry-run");
   },
 };
 
@@ -33,11 +37,11 @@ const claimTerminating: Episode = {
     const volume = await findVolumePath(peer);
     await kubectlInNamespace(`delete pvc/${testEnv.stack.name}-${objectName(peer)}-ledger --wait=false`);
     const commands = [
-      `restart ${peer} --yes`,
-      `stop ${peer} --accept outage --yes`,
-      `replace ${peer} --with-data --yes`,
+      `service restart ${peer} --yes`,
+      `service stop ${peer} --accept outage --yes`,
+      `recover node ${peer} --with-data --yes`,
     ];
-    for (const command of [...commands, "hibernate --yes", "drift", "check"])
+    for (const command of [...commands, "network hibernate --yes", "drift", "check"])
       await expectFailure(stage, command, "being deleted");
     await testEnv.configure((config) => {
       organizationOf(config, "Org5").peers = {
@@ -80,7 +84,7 @@ export const podQuorumLost: Scenario = episodeScenario(
   {
     name: "kubernetes-quorum-lost",
     title: "a majority of the Raft orderers lose their PVCs, or are restored from backups, under load",
-    holds: "no command forks the chain; recover-quorum resumes after a kill and loses nothing",
+    holds: "no command forks the chain; recover quorum resumes after a kill and loses nothing",
     testEnv: "kubernetes",
   },
   [

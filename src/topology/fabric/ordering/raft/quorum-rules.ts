@@ -94,7 +94,7 @@ export const raftRules = consenterRules<ConsenterView>(
       "it gets new keys, leaves every channel's consenter set, replicates the blocks from the other orderers and rejoins as a new consenter.",
     afterLoss: "rejoin",
     backup: "one member",
-    recovery: (survivor) => `npx consortium recover-quorum --from ${survivor}`,
+    recovery: (survivor) => `npx consortium recover quorum --from ${survivor}`,
     ...participationRules(connections, "has no connection to a Raft leader"),
     tolerance(quorum, health, only) {
       const down = downMembers(quorum, health).length;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { eventsText, mergedEvents } from "./events.js";
+import { eventsText, mergedEvents } from "./audit.js";
 
 describe("server events", () => {
   const at = (server: string, time: string, quorums: string, command = "restart") => ({

@@ -29,10 +29,10 @@ Secrets are never recorded. For exec, the program name is recorded but its argum
 operations, run pulumi stack history.
 
 Examples:
-  npx consortium events --stack prod
-  npx consortium events --stack prod --since 24h
-  npx consortium events --stack prod --json | jq 'select(.command == "exec")'
-  npx consortium events --stack prod --local
+  npx consortium audit --stack prod
+  npx consortium audit --stack prod --since 24h
+  npx consortium audit --stack prod --json | jq 'select(.command == "service exec")'
+  npx consortium audit --stack prod --local
 
 Exit status:
   0  success
@@ -44,8 +44,8 @@ interface EventsOptions {
   readonly local?: true;
 }
 
-export const events: CliCommand<EventsOptions> = {
-  name: "events",
+export const audit: CliCommand<EventsOptions> = {
+  name: "audit",
   summary: "Show the audit log",
   description: "Show the audit log: which commands changed the stack, who ran them and when.",
   details,
