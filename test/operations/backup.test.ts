@@ -5,7 +5,7 @@ import { stacks } from "./support/stacks.js";
 const create = "backup create";
 const consistentPass = /^(stop|start|restart|save stopped|save manifest)/;
 const inTurn = (...names: string[]) =>
-  names.flatMap((name) => [`service stop ${name}`, `save stopped ${name}`, `service start ${name}`]);
+  names.flatMap((name) => [`stop ${name}`, `save stopped ${name}`, `start ${name}`]);
 
 function expectNoBackup({ effects, nodes }: FakeStack): void {
   expect(effects.matching(/manifest|record backup on/)).toEqual([]);
@@ -34,9 +34,9 @@ test("on Kafka, the ordering service is saved after the peers, while all of it i
   const byRole = stack.effects.matching(consistentPass).map((effect) => effect.replace(/\d$/, ""));
   expect(byRole.filter((effect, index) => effect !== byRole[index - 1])).toEqual([
     ...inTurn("peer", "peer"),
-    ...["service stop orderer", "service stop kafka", "service stop zookeeper"],
+    ...["stop orderer", "stop kafka", "stop zookeeper"],
     ...["save stopped orderer", "save stopped kafka", "save stopped zookeeper"],
-    ...["service start zookeeper", "service start kafka", "service start orderer", "save manifest"],
+    ...["start zookeeper", "start kafka", "start orderer", "save manifest"],
   ]);
 });
 
@@ -61,8 +61,8 @@ test("a node's server has a record for as long as a backup keeps the node stoppe
   const { effects } = await stackWithBackup();
   expect(effects.matching(/backup-stopped on p1|^(stop|start) peer0/)).toEqual([
     "write record backup-stopped on p1",
-    "service stop peer0",
-    "service start peer0",
+    "stop peer0",
+    "start peer0",
     "delete record backup-stopped on p1",
   ]);
 });
@@ -161,7 +161,7 @@ test("the next backup first starts a node that an earlier one left stopped", asy
   await stack.expectSuccess(create);
   expect(stack.effects.all.slice(0, 3)).toEqual([
     "end job peer1",
-    "service start peer1",
+    "start peer1",
     "delete record backup-stopped on p2",
   ]);
 });

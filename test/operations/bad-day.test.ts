@@ -32,19 +32,19 @@ test.each([
     node: "peer1",
     fault: { status: "exited" },
     gaps: ["peer1", "peer0"],
-    stopped: ["service stop orderer2"],
+    stopped: ["stop orderer2"],
   },
   {
     node: "orderer1",
     fault: { status: "absent" },
     gaps: ["orderer0", "orderer1", "orderer2"],
-    stopped: ["service stop peer0", "service stop peer1"],
+    stopped: ["stop peer0", "stop peer1"],
   },
   {
     node: "orderer1",
     fault: { isBroken: true },
     gaps: ["orderer0", "orderer1", "orderer2"],
-    stopped: ["service stop peer0", "service stop peer1"],
+    stopped: ["stop peer0", "stop peer1"],
   },
 ])(
   "with $node $fault, a backup stops only what the network can spare, and names $gaps",

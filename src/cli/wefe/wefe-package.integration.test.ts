@@ -100,7 +100,7 @@ test("the lab's fixture has no errors, and its checksum matches sha256sum", asyn
 
 describe("the wefe-package command", () => {
   const call = async (...args: string[]) => {
-    const { ended, printed } = spawnCli(["wefe-package", ...args], {});
+    const { ended, printed } = spawnCli(["images", "wefe-package", ...args], {});
     return { code: await ended, ...printed };
   };
 

@@ -27,7 +27,7 @@ test.each([
       plan,
       plan.services,
     );
-    expect(statusText(report)).not.toMatch(/unhealthy|lost|recover quorum|replace|forget/);
+    expect(statusText(report)).not.toMatch(/unhealthy|lost|recover|replace/);
     expect(report.alarms).toHaveProperty("quorum-unknown");
     expect(exitStatusOf(report)).toBe(2);
   },

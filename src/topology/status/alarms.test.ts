@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { alertRules, alertSubjectOf } from "../monitoring/alerts.js";
 import { fabricPlanOf, referenceStack } from "../testing/stack.js";
+import { actionFor } from "./alarms.js";
 import { machinesAtRisk, statusOf } from "./evaluate.js";
 import type { ObservedServer } from "./observed.js";
 import { container, healthyObservation, observedServer, plan, withServer } from "./testing.js";
@@ -30,6 +31,20 @@ test.each<[Partial<ObservedServer>, ...string[]]>([
   );
   expect(findings.map(({ level, alarm }) => `${level} ${alarm}`)).toEqual(expected);
   expect(Object.keys(alarms)).toEqual(expected.map((one) => one.split(" ")[1]));
+});
+
+test("an alarm's action names its service and stack", () => {
+  const observed = healthyObservation({ servers: withServer("k2", broker({ status: "exited" })) });
+  expect(statusOf(plan, plan.services, observed).alarms.stopped?.action).toBe(
+    "run npx consortium service start kafka2 --stack dev",
+  );
+});
+
+test.each([
+  ["service restart couchdb-SERVICE;", "service restart couchdb-a couchdb-b --stack dev;"],
+  ["recover node SERVICE", "recover node a --stack dev"],
+])("for two services, %s becomes %s", (action, expected) => {
+  expect(actionFor(action, ["a", "b"], "dev")).toBe(expected);
 });
 
 test("a node is reported only once, even if it runs several pods", () => {

@@ -26,7 +26,7 @@ test.each<QuorumRules>([raftRules, bftRules, ordererRules, brokerRules, zookeepe
       const report = statusOf(plan, plan.services, healthyObservation(observed));
       expect(report).toMatchObject({ healthy: false, quorums: [{ tolerates: null }] });
       expect(Object.keys(report.alarms)).toEqual(["quorum-unknown", "unreachable"]);
-      expect(JSON.stringify(report)).not.toMatch(/"bad"|lost|recover quorum|replace|forget/);
+      expect(JSON.stringify(report)).not.toMatch(/"bad"|lost|recover|replace/);
     }
   },
 );
