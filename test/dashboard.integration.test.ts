@@ -25,6 +25,23 @@ const services = Array.from({ length: 50 }, (_, index): ServiceStatus[] => {
   }));
 }).flat();
 
+/** Its transactions have the same ID, and one claims a time in the far future. */
+const block = {
+  ...{ ledger: "trade", number: 900, hash: id, previousHash: id, transactionCount: 5000 },
+  transactions: [
+    { sender: "Org1MSP", status: "VALID", time: "2020-01-01T00:00:00Z" },
+    { sender: "Org1MSP", status: "DUPLICATE_TXID", time: "2020-01-01T00:00:00Z" },
+    { sender: hostilePayload, status: "VALID", time: "9999-01-01T00:00:00Z" },
+  ].map((one, index) => ({
+    ...one,
+    index,
+    id,
+    isValid: one.status === "VALID",
+    summary: hostilePayload,
+    details: {},
+  })),
+};
+
 const source: DashboardSource = {
   network: async () => ({
     stack: "prod",
@@ -53,15 +70,14 @@ const source: DashboardSource = {
     ],
     findings: [{ level: "bad", subject: "s18", message: hostilePayload, alarm: "unreachable" }],
   }),
-  blocks: () => Promise.reject(new Error("no peer responds")),
+  window: async () => ({ node: "peer0", latest: 900, senders: "organisation", blocks: [block] }),
+  configuration: () => Promise.reject(new Error("no peer responds")),
   block: async () => undefined,
-  tx: async () => ({
-    id,
+  tx: async ({ index }) => ({ id, reads: [{ key: `read by ${index}`, versionBlock: 17 }] }),
+  search: async () => ({
     ledger: "fabric/trade",
     block: 3,
-    status: "VALID",
-    summary: "",
-    details: { args: [hostilePayload, "a\u202eb"] },
+    fields: { id, args: [hostilePayload, "a\u202eb"] },
   }),
 };
 
@@ -111,7 +127,23 @@ describe.skipIf(!hasChromium)("the page", { timeout: 180_000 }, () => {
       await page.getByRole("link", { name: "3 of trade" }).press("Enter");
       await page.getByText("The ledger has no such block.").waitFor();
       await page.getByRole("navigation").getByRole("link", { name: "trade" }).press("Enter");
+      await page.getByRole("link", { name: "Configuration" }).press("Enter");
       await page.getByRole("alert").getByText("no peer responds").waitFor();
+    }));
+
+  test("states its window, charts it, and opens an invalid transaction by its position", () =>
+    withPage(served.url, async (page) => {
+      await page.getByRole("link", { name: "trade" }).click();
+      await page.getByText("blocks 900 to 900 of the 901 on peer0").waitFor();
+      await page.getByText("Only the first 3 of the 5000 transactions").waitFor();
+      await page.getByRole("img", { name: "2020-01-01 00:00:00: 2, 1 invalid" }).waitFor();
+      await page.getByText("1 outside this period").waitFor();
+      expect(await page.getByRole("region", { name: "By organisation" }).innerText()).toContain(
+        `Org1MSP\n2 (66.7 %)\n${hostilePayload}\n1 (33.3 %)`,
+      );
+      await page.getByLabel("Invalid only (1)").check();
+      await page.getByRole("link", { name: /^abab/ }).click();
+      await page.getByRole("row", { name: "read by 1" }).getByRole("link", { name: "17" }).waitFor();
     }));
 
   test("says how to get a token", () =>

@@ -28,13 +28,15 @@ export async function benchMonitoring(runs: number): Promise<string> {
       );
       const openAt = async (height: number) => {
         const load = await Load.start(`height-${height}`, testEnv.loadTarget());
-        while (((await source.blocks({ ledger }))?.[0]?.number ?? 0) < height)
+        while (((await source.window({ ledger, last: "0" }))?.latest ?? 0) < height)
           await load.waitForCommits(height / 20, 300);
         await load.stop();
         load.close();
         const seconds: number[] = [];
         for (let nth = 0; nth < runs; nth++)
-          seconds.push((await timed(() => source.block({ ledger, number: String(height) }))).seconds);
+          seconds.push(
+            (await timed(() => source.block({ ledger, number: String(height), from: "0" }))).seconds,
+          );
         return median(seconds);
       };
       const [low, high] = [await openAt(10), await openAt(2000)];

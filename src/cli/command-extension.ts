@@ -10,7 +10,13 @@ import { readSettings } from "../operations/stack/project.js";
 import { loadPlan, type StackRef } from "../operations/stack/stack-ref.js";
 import type { RotationRefusal } from "../topology/ca-rotation.js";
 import type { CertificateSummary } from "../topology/formats/certificate-summary.js";
-import type { BlockRange, BlockSummary, DescribedBlock } from "../topology/model/ledger.js";
+import type {
+  DescribedBlock,
+  Details,
+  LedgerWindow,
+  Selection,
+  WindowRequest,
+} from "../topology/model/ledger.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";
 import type { Starter } from "../topology/starter/text.js";
@@ -84,16 +90,21 @@ export interface Verifier<Options = never> extends CommandExtension {
 
 /** A network type's part of `block`, `tx` and `dashboard`. A method returns undefined if the ledger has no such block. */
 export interface LedgerReader<Options = never> extends CommandExtension {
+  /** What the `sender` of a transaction is. */
+  readonly senders: "organisation" | "account";
   /** @param number undefined for the latest block @throws UsageError */
   block(
     stackRef: StackRef,
     number: number | undefined,
+    selection: Selection,
     options: Options,
   ): Promise<DescribedBlock | undefined>;
   /** Returns the stack's ledgers, each with the options that select it. */
   ledgersOf(plan: Plan): { readonly name: string; readonly options: object }[];
-  /** Lists blocks over one connection, newest first. @throws UsageError */
-  summaries(stackRef: StackRef, range: BlockRange, options: Options): Promise<BlockSummary[]>;
+  /** Reads a limited number of blocks over one connection. @throws UsageError */
+  window(stackRef: StackRef, request: WindowRequest, options: Options): Promise<LedgerWindow>;
+  /** Returns a ledger's current members and rules. @throws UsageError */
+  configuration(stackRef: StackRef, options: Options): Promise<Details>;
   /**
    * Returns the block of a transaction. Other transactions may be omitted.
    * @param id 64 hex digits in lower case @throws UsageError

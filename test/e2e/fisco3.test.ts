@@ -108,6 +108,8 @@ test.skipIf(!hasChromium)("the dashboard shows the sealers' tolerance, and finds
     await page.getByText("Tolerates 1 failure").waitFor();
     expect(await findTransaction(page, `0x${transactions[0]?.id}`)).toContain(`${number} of group0`);
     await page.getByRole("navigation").getByRole("link", { name: "group0", exact: true }).click();
+    await page.getByRole("region", { name: "By account" }).getByText(/^0x/).first().waitFor();
+    await page.getByRole("link", { name: "Blocks", exact: true }).click();
     await page.getByRole("cell").getByRole("link", { name: "0", exact: true }).waitFor();
   }),
 );

@@ -7,7 +7,6 @@ import { scaled } from "../../runtime/limits.js";
 import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { readBlock } from "../../topology/fabric/blocks/block.js";
-import { validationName } from "../../topology/fabric/blocks/describe.js";
 import {
   type ChaincodeCall,
   configSignature,
@@ -23,6 +22,7 @@ import {
 } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
 import { commonName } from "../../topology/fabric/blocks/policy/identity.js";
+import { validationName } from "../../topology/fabric/browser/block.js";
 import type { Action } from "../action.js";
 import { recordSignature } from "../records/audit.js";
 import type { EventArguments } from "../records/record-store.js";

@@ -4,7 +4,15 @@ import type { Outcome } from "../../operations/outcome.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
-import type { DescribedBlock } from "../../topology/model/ledger.js";
+import {
+  abridged,
+  type DescribedBlock,
+  type Details,
+  filledEntries,
+  isRecord,
+  labelOf,
+  transactionFields,
+} from "../../topology/model/ledger.js";
 import type { CliCommand } from "../command.js";
 import {
   addExtensionOptions,
@@ -56,27 +64,44 @@ export const block: CliCommand<LedgerOptions> = {
     });
     addOptions(command);
   },
-  json: "print the block as JSON {ledger, number, hash, previousHash, transactions: [{id, status, summary, details}]}",
+  json: "print the block as JSON {ledger, number, hash, previousHash, transactions: [{index, id, status, isValid, time, sender, summary, details}]}",
   async run({ stackRef, options }, number: number | undefined) {
     const [reader, ...others] = await readersOf(stackRef, options);
     if (others.length > 0)
       throw new UsageError(
         `select a network with --network: ${[reader, ...others].map(({ key }) => key).join(", ")}`,
       );
-    const found = await reader.block(stackRef, number, options as never);
+    const found = await reader.block(stackRef, number, { depth: "details" }, options as never);
     return found
       ? { report: found, text: blockText(found) }
       : missing(`there is no block ${number}; omit the number to see the latest`);
   },
 };
 
-function blockText({ ledger, number, hash, previousHash, time, transactions }: DescribedBlock): string {
-  const rows = transactions.map(({ id, status, summary }) => [id || "-", status, summary]);
+function blockText({
+  ledger,
+  number,
+  hash,
+  previousHash,
+  time,
+  lastConfig,
+  transactions,
+}: DescribedBlock): string {
+  const rows = transactions.map(({ id, status, sender, summary }) => [
+    id || "-",
+    status,
+    sender || "-",
+    summary,
+  ]);
   return joinLines(
     `block ${number} of ${ledger}`,
     table([["hash", hash], ["previous", previousHash || "-"], ...(time ? [["time", time]] : [])]),
     "",
-    rows.length > 0 ? table([["TRANSACTION", "STATUS", "SUMMARY"], ...rows]) : "no transactions",
+    rows.length > 0 ? table([["TRANSACTION", "STATUS", "SENDER", "SUMMARY"], ...rows]) : "no transactions",
+    lastConfig === number && [
+      "",
+      ...fieldLines(abridged({ time: transactions[0]?.time, ...transactions[0]?.details })),
+    ],
   );
 }
 
@@ -84,7 +109,7 @@ export const tx: CliCommand<LedgerOptions> = {
   name: "tx",
   summary: "Show a transaction",
   details: extendedHelp(
-    "\nShows a transaction's block, status, sender, input and effects.",
+    "\nShows a transaction's block, status, sender, input and effects. Long values are complete only with --json.",
     ledgerReaders,
     exits("transaction"),
     ["ledger tx ID --stack prod", "ledger tx ID --stack prod --json"],
@@ -98,34 +123,35 @@ export const tx: CliCommand<LedgerOptions> = {
     });
     addOptions(command);
   },
-  json: "print the transaction as JSON {ledger, block, id, status, summary, details}",
+  json: "print the transaction as JSON {ledger, block, index, id, status, isValid, time, sender, summary, details}",
   async run({ stackRef, options }, id: string) {
     for (const reader of await readersOf(stackRef, options)) {
       const found = await reader.blockOf(stackRef, id, options as never);
       const transaction = found?.transactions.find((one) => one.id === id);
       if (!found || !transaction) continue;
-      const fields = {
-        id,
-        ledger: found.ledger,
-        block: found.number,
-        status: transaction.status,
-        ...transaction.details,
-      };
+      const fields = { ledger: found.ledger, block: found.number, ...transactionFields(transaction) };
       return {
         report: { ledger: found.ledger, block: found.number, ...transaction },
-        text: joinLines(table(fieldRows(fields))),
+        text: joinLines(fieldLines(abridged(fields))),
       };
     }
     return missing(`transaction ${id} is not in the ledger`);
   },
 };
 
-/** Returns one row for each value, and for each item of a list. */
-function fieldRows(fields: Readonly<Record<string, unknown>>): string[][] {
-  return Object.entries(fields).flatMap(([name, value]) =>
-    (value === undefined || value === "" ? [] : [value].flat()).map((item, index) => [
-      index === 0 ? name : "",
-      typeof item === "string" ? item : JSON.stringify(item),
-    ]),
+/** Returns each field's name beside the lines of its value. */
+function fieldLines(fields: Details): string[] {
+  return table(
+    filledEntries(fields).flatMap(([name, value]) =>
+      valueLines(value).map((line, index) => [index === 0 ? labelOf(name) : "", line]),
+    ),
   );
+}
+
+function valueLines(value: unknown): string[] {
+  if (isRecord(value)) return fieldLines(value);
+  const items = [value].flat();
+  if (!items.every(isRecord)) return items.map(String);
+  const head = Object.keys(items[0] ?? {}).map((name) => labelOf(name).toUpperCase());
+  return table([head, ...items.map((item) => Object.values(item).map((cell) => String(cell ?? "(none)")))]);
 }

@@ -1,5 +1,5 @@
 /** The JSON that the dashboard's server sends to its page. */
-import type { BlockSummary, DescribedBlock, DescribedTransaction } from "../../topology/model/ledger.js";
+import type { DescribedBlock, Details, LedgerWindow } from "../../topology/model/ledger.js";
 import type { StatusReport } from "../../topology/status/report.js";
 
 /** The answer of each path below `/api/`, with its query parameters. A missing block or transaction is status 404. */
@@ -13,12 +13,22 @@ export interface Api {
   };
   status(query: Record<string, never>): StatusReport & { readonly checkedAt: string };
   /** @param query.last default: the latest block */
-  blocks(query: { readonly ledger: string; readonly last?: string }): readonly BlockSummary[];
-  block(query: { readonly ledger: string; readonly number: string }): DescribedBlock;
-  tx(query: {
-    readonly id: string;
-  }): DescribedTransaction & { readonly ledger: string; readonly block: number };
+  window(query: {
+    readonly ledger: string;
+    readonly last?: string;
+  }): LedgerWindow & { readonly senders: string };
+  configuration(query: { readonly ledger: string }): Details;
+  /** A block with one page of transactions, from the index `from`. */
+  block(query: Readonly<Record<"ledger" | "number" | "from", string>>): DescribedBlock;
+  /** The fields of the transaction at a position. */
+  tx(query: Readonly<Record<"ledger" | "number" | "index", string>>): Details;
+  /** The first transaction with an ID, in any ledger. */
+  search(query: { readonly id: string }): {
+    readonly ledger: string;
+    readonly block: number;
+    readonly fields: Details;
+  };
 }
 
-/** The number of blocks on one page. */
-export const pageSize = 10;
+/** The number of rows on one page. */
+export const pageSize = 25;

@@ -1,6 +1,7 @@
 import { UsageError } from "../../operations/errors.js";
 import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { loadDeployedPlan, type StackRef, withSharedState } from "../../operations/stack/stack-ref.js";
+import { abridged, type DescribedBlock, transactionFields } from "../../topology/model/ledger.js";
 import { ledgerReaders } from "../networks.js";
 import { pageSize } from "./api.js";
 import type { DashboardSource } from "./server.js";
@@ -19,8 +20,8 @@ function reused<T>(ms: number, read: () => Promise<T>): () => Promise<T> {
   };
 }
 
-function blockNumber(text: string | undefined): number {
-  if (!/^\d{1,15}$/.test(text ?? "")) throw new UsageError("expected a block number, such as 0 or 12");
+function parseNumber(text: string | undefined): number {
+  if (!/^\d{1,15}$/.test(text ?? "")) throw new UsageError("expected a number, such as 0 or 12");
   return Number(text);
 }
 
@@ -37,6 +38,7 @@ export function stackSource(stack: StackRef): DashboardSource {
     );
     return { stackRef, plan, ledgers };
   });
+  const lastWindows = new Map<string, readonly DescribedBlock[]>();
   const open = async (id: string | undefined) => {
     const { stackRef, ledgers } = await load();
     const found = ledgers.find((one) => one.id === id);
@@ -53,19 +55,32 @@ export function stackSource(stack: StackRef): DashboardSource {
       const { stackRef, plan } = await load();
       return { ...(await collectStatus(stackRef, plan, plan.services)), checkedAt: new Date().toISOString() };
     }),
-    async blocks({ ledger, last }) {
-      const { stackRef, reader, options } = await open(ledger);
-      return reader.summaries(
-        stackRef,
-        { last: last === undefined ? last : blockNumber(last), count: pageSize },
-        options,
-      );
+    async window({ ledger, last }) {
+      const { stackRef, id, reader, options } = await open(ledger);
+      const request = {
+        last: last === undefined ? last : parseNumber(last),
+        known: lastWindows.get(id) ?? [],
+      };
+      const window = await reader.window(stackRef, request, options);
+      lastWindows.set(id, window.blocks);
+      return { ...window, senders: reader.senders };
     },
-    async block({ ledger, number }) {
+    async configuration({ ledger }) {
       const { stackRef, reader, options } = await open(ledger);
-      return reader.block(stackRef, blockNumber(number), options);
+      return abridged(await reader.configuration(stackRef, options));
     },
-    async tx({ id: written = "" }) {
+    async block({ ledger, number, from }) {
+      const { stackRef, reader, options } = await open(ledger);
+      const selection = { depth: "summary", from: parseNumber(from), count: pageSize } as const;
+      return reader.block(stackRef, parseNumber(number), selection, options);
+    },
+    async tx({ ledger, number, index }) {
+      const { stackRef, reader, options } = await open(ledger);
+      const selection = { depth: "details", from: parseNumber(index), count: 1 } as const;
+      const found = (await reader.block(stackRef, parseNumber(number), selection, options))?.transactions[0];
+      return found && abridged(transactionFields(found));
+    },
+    async search({ id: written = "" }) {
       const id = /^(?:0x)?([0-9a-f]{64})$/.exec(written.toLowerCase())?.[1];
       if (id === undefined) throw new UsageError("a transaction ID has 64 hexadecimal digits");
       const { stackRef, ledgers } = await load();
@@ -75,7 +90,8 @@ export function stackSource(stack: StackRef): DashboardSource {
           .blockOf(stackRef, id, options)
           .catch((error: unknown) => void errors.push(error));
         const found = block?.transactions.find((one) => one.id === id);
-        if (block && found) return { ...found, ledger, block: block.number };
+        if (block && found)
+          return { ledger, block: block.number, fields: abridged(transactionFields(found)) };
       }
       // It may be in a ledger that could not be read.
       if (errors.length > 0) throw errors[0];

@@ -1,11 +1,5 @@
-import {
-  concurrentRequests,
-  describeChainBlock,
-  readChainBlock,
-  withHighestNode,
-} from "../../operations/fisco/blocks.js";
-import { inParallel } from "../../runtime/in-parallel.js";
-import { numbersIn } from "../../topology/model/ledger.js";
+import { describeChainBlock, readChainBlock, withHighestNode } from "../../operations/fisco/blocks.js";
+import { readWindow } from "../../operations/inspect/ledger-window.js";
 import type { LedgerReader } from "../command-extension.js";
 
 /** `block` and `tx` for a FISCO BCOS chain. */
@@ -17,18 +11,27 @@ Reads from the responding node with the highest block. The status is that of the
 needs no Pulumi secrets.`,
   examples: [],
   options: [],
+  senders: "account",
   block: readChainBlock,
   ledgersOf: ({ networks: { fisco } }) => (fisco ? [{ name: String(fisco.groupId), options: {} }] : []),
-  summaries: (stackRef, range) =>
-    withHighestNode(stackRef, ({ rpc, height }) =>
-      inParallel(concurrentRequests, numbersIn(range, height), async (number) => {
-        const { hash, timestamp, transactions } = await rpc.block(number);
-        return { number, hash, time: new Date(timestamp).toISOString(), transactions: transactions.length };
-      }),
+  window: (stackRef, request) =>
+    withHighestNode(stackRef, (node) =>
+      readWindow(request, { node: node.name, latest: node.height }, (number, selection) =>
+        describeChainBlock(node, number, selection),
+      ),
     ),
+  configuration: (stackRef) =>
+    withHighestNode(stackRef, async ({ name, rpc }) => {
+      const { sealers, observers } = await rpc.state();
+      const members = [
+        ...Object.entries(sealers).map(([node, weight]) => ({ role: "sealer", weight, node })),
+        ...observers.map((node) => ({ role: "observer", weight: 0, node })),
+      ];
+      return { readFrom: name, members };
+    }),
   blockOf: (stackRef, id) =>
     withHighestNode(stackRef, async (node) => {
       const receipt = await node.rpc.receipt(`0x${id}`);
-      return receipt && describeChainBlock(node, receipt.block, (hash) => hash === id);
+      return receipt && describeChainBlock(node, receipt.block, { depth: "details", id, count: 1 });
     }),
 };

@@ -3,7 +3,12 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
-import type { DescribedBlock, DescribedTransaction } from "../../topology/model/ledger.js";
+import {
+  clipped,
+  type DescribedBlock,
+  type DescribedTransaction,
+  type Selection,
+} from "../../topology/model/ledger.js";
 import { UsageError } from "../errors.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { listText } from "../text/lines.js";
@@ -11,6 +16,7 @@ import { loadChain, nodesOf } from "./load-chain.js";
 
 /** A node that responds, with the number of its last block. */
 interface LedgerNode {
+  readonly name: string;
   readonly ledger: string;
   readonly rpc: NodeRpc;
   readonly height: number;
@@ -26,7 +32,7 @@ export async function withHighestNode<T>(
     const states = nodesOf(plan, chain.nodes, runtime).map(async (node) => {
       try {
         const rpc = await node.rpc();
-        return [{ rpc, height: (await rpc.state()).height }];
+        return [{ name: node.name, rpc, height: (await rpc.state()).height }];
       } catch (error) {
         problems.push(`${node.name}: ${shortReason(error)}`);
         return [];
@@ -40,33 +46,43 @@ export async function withHighestNode<T>(
   }, interactiveDialPolicy);
 }
 
-/** Blocks or receipts that are requested at the same time. */
-export const concurrentRequests = 8;
+/** Receipts that are requested at the same time. */
+const concurrentRequests = 8;
 
 /** Reads a block, with the receipts of the selected transactions. */
 export async function describeChainBlock(
   { ledger, rpc }: LedgerNode,
   number: number,
-  isSelected: (hash: string) => boolean,
+  { id: only, from = 0, count = Infinity, depth }: Selection,
 ): Promise<DescribedBlock> {
   const { transactions: hashes, timestamp, ...header } = await rpc.block(number);
+  const time = new Date(timestamp).toJSON() ?? undefined;
   const transactions = await inParallel(
     concurrentRequests,
-    hashes.filter(isSelected),
-    async (id): Promise<DescribedTransaction> => {
+    [...hashes.entries()].filter(([, id]) => id === (only ?? id)).slice(from, from + count),
+    async ([index, id]): Promise<DescribedTransaction> => {
       const receipt = await rpc.receipt(`0x${id}`);
       if (!receipt) throw new Error(`the node has no receipt for transaction ${id}`);
       const { block: _, status, call = {}, ...result } = receipt;
       const summary = call.contractAddress ? `deploy ${call.contractAddress}` : `call ${call.to}`;
-      return { id, status: String(status), summary, details: { ...call, ...result } };
+      return {
+        index,
+        id,
+        status: String(status),
+        isValid: status === 0,
+        summary: clipped(summary, 100),
+        time,
+        sender: clipped(call.from ?? "", 64),
+        details: depth === "details" ? { ...call, ...result } : {},
+      };
     },
   );
-  return { ledger, number, ...header, time: new Date(timestamp).toISOString(), transactions };
+  return { ledger, number, ...header, time, transactionCount: hashes.length, transactions };
 }
 
 /** Reads a block from the node with the highest one. @param number default: the latest */
-export function readChainBlock(stackRef: StackRef, number: number | undefined) {
+export function readChainBlock(stackRef: StackRef, number: number | undefined, selection: Selection) {
   return withHighestNode(stackRef, async (node) =>
-    (number ?? 0) > node.height ? undefined : describeChainBlock(node, number ?? node.height, () => true),
+    (number ?? 0) > node.height ? undefined : describeChainBlock(node, number ?? node.height, selection),
   );
 }

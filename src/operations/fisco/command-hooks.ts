@@ -18,6 +18,7 @@ import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/cons
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import { compatibilityKey } from "../../topology/fisco/quorum/system-config.js";
 import { nodeKind } from "../../topology/fisco/roles.js";
+import { headerOnly } from "../../topology/model/ledger.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import type { CommandHooks, FailedQuery } from "../command-hooks.js";
 import { findForks, type Replica } from "../inspect/forks.js";
@@ -32,7 +33,7 @@ declare module "../../topology/drift/types.js" {
 /** FISCO BCOS's hooks for the generic commands. */
 export const fiscoCommandHooks: CommandHooks = {
   key: "fisco",
-  blockIn: (stackRef, _ledger, number) => readChainBlock(stackRef, number),
+  blockIn: (stackRef, _ledger, number) => readChainBlock(stackRef, number, headerOnly),
   async examine(plan, services, runtime) {
     const members = plan.quorums
       .filter(({ kind }) => kind === sealerRules.kind)

@@ -2,7 +2,15 @@ import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Api } from "../api.js";
 import { Empty, Loaded, link, takeToken, useApi } from "./data.js";
-import { Block, Blocks, nameOf, Transaction } from "./ledger.js";
+import {
+  Block,
+  Blocks,
+  Configuration,
+  FoundTransaction,
+  nameOf,
+  Transaction,
+  Transactions,
+} from "./ledger.js";
 import { Mark, Overview, verdictOf } from "./overview.js";
 
 /** Returns the parts of the address's fragment, e.g. `block`, a ledger and a number. */
@@ -16,14 +24,15 @@ function readRoute(): string[] {
 }
 
 function App({ network }: { network: ReturnType<Api["network"]> }) {
-  const [[page = "", subject = "", number], setRoute] = useState(readRoute);
+  const [[page = "", subject = "", number, index = "0"], setRoute] = useState(readRoute);
   const status = useApi("status", {}, 10_000);
   const main = useRef<HTMLElement>(null);
   useEffect(() => {
     document.title = `${network.stack} · consortium`;
     addEventListener("hashchange", () => {
       setRoute(readRoute());
-      main.current?.focus();
+      main.current?.focus({ preventScroll: true });
+      scrollTo(0, 0);
     });
   }, [network]);
   const ledger = network.ledgers.includes(subject) ? subject : undefined;
@@ -38,9 +47,12 @@ function App({ network }: { network: ReturnType<Api["network"]> }) {
         {(report) => <Overview report={report} network={network} />}
       </Loaded>
     ),
+    transactions: () => <Transactions ledger={subject} last={number} />,
     blocks: () => <Blocks ledger={subject} last={number} />,
-    block: () => <Block ledger={subject} number={number ?? ""} />,
-    tx: () => <Transaction id={subject} />,
+    configuration: () => <Configuration ledger={subject} />,
+    block: () => <Block ledger={subject} number={number ?? ""} from={index} />,
+    tx: () => <Transaction ledger={subject} number={number ?? ""} index={index} />,
+    search: () => <FoundTransaction id={subject} />,
   };
   return (
     <>
@@ -53,7 +65,7 @@ function App({ network }: { network: ReturnType<Api["network"]> }) {
             Overview
           </a>
           {network.ledgers.map((one) => (
-            <a key={one} href={link("blocks", one)} aria-current={one === ledger && "page"}>
+            <a key={one} href={link("transactions", one)} aria-current={one === ledger && "page"}>
               {nameOf(one)}
             </a>
           ))}
@@ -87,7 +99,7 @@ function Search({ ledger }: { ledger: string }) {
   const submit = (event: Event) => {
     event.preventDefault();
     const text = input.current?.value.trim() ?? "";
-    if (text) location.hash = /^\d{1,15}$/.test(text) ? link("block", ledger, text) : link("tx", text);
+    if (text) location.hash = /^\d{1,15}$/.test(text) ? link("block", ledger, text) : link("search", text);
   };
   const hint = `Transaction ID, or block of ${nameOf(ledger)}`;
   return (

@@ -35,7 +35,7 @@ const availabilities = {
   unavailable: ["bad", "Unavailable"],
 } as const;
 
-const Section = ({ title, children }: { title: string; children: ComponentChildren }) => (
+export const Section = ({ title, children }: { title: string; children: ComponentChildren }) => (
   <section aria-label={title}>
     <h2>{title}</h2>
     {children}

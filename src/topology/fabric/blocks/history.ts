@@ -64,17 +64,22 @@ function withGroups(root: common.ConfigGroup, groups: readonly OrganizationGroup
   return copy;
 }
 
-/** @param proven the configuration whose MSPs and policies count */
-function missingProof(
+/** Returns the update in a configuration block, with its signatures. @throws Error if it is malformed */
+export const signedUpdateIn = ({ lastUpdate }: ConfigBlock): common.ConfigUpdateEnvelope =>
+  decode.updateEnvelope(decode.payload(lastUpdate?.getPayload_asU8() ?? Buffer.of()).getData_asU8());
+
+/**
+ * Returns why a block is not the result of a sufficiently signed update, if it is not.
+ * @param proven the configuration whose MSPs and policies count
+ */
+export function missingProof(
   before: ConfigBlock,
   after: ConfigBlock,
   proven: common.ConfigGroup,
 ): string | undefined {
   let [envelope, update]: [common.ConfigUpdateEnvelope?, common.ConfigUpdate?] = [];
   try {
-    envelope = decode.updateEnvelope(
-      decode.payload(after.lastUpdate?.getPayload_asU8() ?? Buffer.of()).getData_asU8(),
-    );
+    envelope = signedUpdateIn(after);
     update = decode.update(envelope.getConfigUpdate_asU8());
   } catch {
     return "its update cannot be decoded";

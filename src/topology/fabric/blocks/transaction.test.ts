@@ -2,8 +2,6 @@ import { createHash, generateKeyPairSync, verify } from "node:crypto";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
-import { describeBlock } from "./describe.js";
-import { create, encode } from "./message.js";
 import { signLocally } from "./testing/signed.js";
 import { proposalOf, transactionOf, unexpectedLifecycleWrites } from "./transaction.js";
 
@@ -52,25 +50,6 @@ test("transient data is in the proposal, but not in the transaction", () => {
   const transaction = Buffer.from(transact(proposal, [endorsement("same")]) ?? []);
   expect(Buffer.from(proposal.signed).includes("confidential")).toBe(true);
   expect([transaction.includes("invoke"), transaction.includes("confidential")]).toEqual([true, false]);
-});
-
-test("a block with a malformed transaction is described, with each validation code", () => {
-  const valid = transact(propose(call, identity, origin), [endorsement("")]) ?? Buffer.of();
-  const block = encode(common.Block, {
-    header: create(common.BlockHeader, { number: 4 }),
-    data: create(common.BlockData, { dataList: [valid, Buffer.of(10, 200, 1)] }),
-    metadata: create(common.BlockMetadata, { metadataList: [Buffer.of(), Buffer.of(), Buffer.of(11, 2)] }),
-  });
-  expect(describeBlock(block)).toMatchObject({
-    ledger: "mychannel",
-    transactions: [
-      {
-        status: "MVCC_READ_CONFLICT",
-        details: { creator: "User1 (Org1MSP)", function: "invoke", args: ["A", "B", "1"] },
-      },
-      { status: "BAD_PAYLOAD", summary: "malformed" },
-    ],
-  });
 });
 
 test("a transaction contains the common result and all endorsements", () => {

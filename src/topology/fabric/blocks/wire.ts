@@ -10,13 +10,14 @@ import { common, msp, peer } from "@hyperledger/fabric-protos";
  * A message's fields by number. A list is a repeated message, or the entries of a map. A string that Fabric validates
  * before it accepts a configuration may be given as bytes.
  */
-interface Schema {
+export interface Schema {
   readonly [field: number]: "int32" | "uint64" | "bool" | "bytes" | "string" | Schema | readonly [Schema];
 }
 
-const bytesAt = (...fields: number[]): Schema => Object.fromEntries(fields.map((one) => [one, "bytes"]));
+export const bytesAt = (...fields: number[]): Schema =>
+  Object.fromEntries(fields.map((one) => [one, "bytes"]));
 const mapOf = (value: Schema) => [{ 1: "bytes", 2: value }] as const;
-const pair = bytesAt(1, 2);
+export const pair = bytesAt(1, 2);
 const typed: Schema = { 1: "int32", 2: "bytes" };
 const named: Schema = { 1: "string", 2: "int32" };
 const group: Schema = {
@@ -39,10 +40,11 @@ const rule: Schema = {
 /** Far above any policy in use, and far below the size of the call stack. */
 const maxDepth = 100;
 
-function decoder<M>(type: { deserializeBinary(bytes: Uint8Array): M }, schema: Schema) {
+/** Returns a decoder for these fields of a message. Its `onField` may throw to limit the work. */
+export function decoder<M>(type: { deserializeBinary(bytes: Uint8Array): M }, schema: Schema) {
   /** @param onUnknown is called for each field that Fabric ignores. @throws Error if malformed or nested too deeply */
-  return (bytes: Uint8Array, onUnknown: () => unknown = () => {}): M =>
-    type.deserializeBinary(normalized(bytes, schema, onUnknown, 0));
+  return (bytes: Uint8Array, onUnknown: () => unknown = () => {}, onField?: () => void): M =>
+    type.deserializeBinary(normalized(bytes, schema, onUnknown, 0, onField));
 }
 
 /** A decoder for each message that one organisation's admin can encode alone. Source: fabric-protos. */
@@ -93,13 +95,20 @@ export function groupsWithUnknownFields(envelope: Uint8Array): { section: string
   );
 }
 
-function normalized(bytes: Uint8Array, schema: Schema, onUnknown: () => unknown, depth: number): Uint8Array {
+function normalized(
+  bytes: Uint8Array,
+  schema: Schema,
+  onUnknown: () => unknown,
+  depth: number,
+  onField?: () => void,
+): Uint8Array {
   if (depth > maxDepth) throw new Error("the message is nested too deeply");
   const written: Uint8Array[] = [];
   const merged = new Map<number, { readonly type: Schema; readonly parts: Uint8Array[] }>();
   const write = (field: number, value: Uint8Array) =>
     written.push(varint(field * 8 + 2), varint(value.length), value);
   for (const [field, value] of fieldsOf(bytes)) {
+    onField?.();
     const type: Schema[number] | undefined = schema[field];
     if (type === "int32" || type === "uint64" || type === "bool") {
       if (typeof value !== "bigint") onUnknown();
@@ -112,12 +121,12 @@ function normalized(bytes: Uint8Array, schema: Schema, onUnknown: () => unknown,
     } else if (type === undefined || typeof value !== "object") onUnknown();
     else if (type === "string" && !isUtf8(value)) throw new Error("a string is not UTF-8");
     else if (type === "bytes" || type === "string") write(field, value);
-    else if (Array.isArray(type)) write(field, normalized(value, type[0], onUnknown, depth + 1));
+    else if (Array.isArray(type)) write(field, normalized(value, type[0], onUnknown, depth + 1, onField));
     else if (merged.has(field)) merged.get(field)?.parts.push(value);
     else merged.set(field, { type, parts: [value] });
   }
   for (const [field, { type, parts }] of merged)
-    write(field, normalized(Buffer.concat(parts), type, onUnknown, depth + 1));
+    write(field, normalized(Buffer.concat(parts), type, onUnknown, depth + 1, onField));
   return new Uint8Array(Buffer.concat(written));
 }
 

@@ -116,7 +116,8 @@ function lostCollection(desired: Definition, committed: Definition): string | un
   return undefined;
 }
 
-function collectionsIn({ content }: Definition) {
+/** Returns a definition's private data collections. */
+export function collectionsIn({ content }: Definition) {
   return (JSON.parse(content) as { collections?: ReturnType<typeof normalCollection>[] }).collections ?? [];
 }
 

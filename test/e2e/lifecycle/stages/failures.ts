@@ -42,7 +42,7 @@ export const leaderRemoved: Stage = {
     }),
 };
 
-/** The dashboard finds a transaction and its block, and shows the payload as text. */
+/** The dashboard finds a transaction and its block, and shows the payload as text. It verifies the latest channel update. */
 async function browseLedger({ stack }: StageContext, page: Page): Promise<void> {
   const write = ["chaincode", "invoke", "mycc", "init", hostilePayload, "1", "--channel", "mychannel"];
   await page.getByText("Tolerates 1 failure").first().waitFor();
@@ -57,11 +57,18 @@ async function browseLedger({ stack }: StageContext, page: Page): Promise<void> 
   expect(await page.locator("main img, main script").count()).toBe(0);
   await page.screenshot({ path: cachePath("dashboard-transaction.png") });
   await page.getByRole("navigation").getByRole("link", { name: "mychannel" }).click();
+  await page.getByRole("region", { name: "By organisation" }).waitFor();
   await page.getByRole("cell").getByRole("link", { name: /^\d+$/ }).first().click();
+  await page.getByText("Data hash").waitFor();
   await page
     .getByRole("cell", { name: /^mycc (private|init)/ })
     .first()
     .waitFor();
+  await page.getByRole("navigation").getByRole("link", { name: "mychannel" }).click();
+  await page.getByRole("link", { name: "Configuration", exact: true }).click();
+  await page.getByRole("region", { name: "Chaincodes" }).getByText("mycc", { exact: true }).waitFor();
+  await page.getByRole("definition").getByRole("link").click();
+  await page.getByRole("region", { name: "Signers" }).getByText("verified (admin)").first().waitFor();
 }
 
 /** Follows "Replace a lost server" in docs/guides/teardown.md, for an orderer and the clients' own peer with its CouchDB. */

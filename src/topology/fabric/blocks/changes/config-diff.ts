@@ -141,7 +141,8 @@ function decode(type: MessageType | undefined, bytes: Uint8Array) {
   }
 }
 
-function policyEntry(policy: common.Policy): string {
+/** Formats a policy, or returns its bytes if its text could mislead. */
+export function policyEntry(policy: common.Policy): string {
   const isSignature = policy.getType() === common.Policy.PolicyType.SIGNATURE;
   const decoded = decode(
     isSignature ? common.SignaturePolicyEnvelope : common.ImplicitMetaPolicy,

@@ -1,7 +1,7 @@
 import { peer } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
-import { desiredDefinition, initRequired } from "../../../topology/fabric/chaincode/definition.js";
-import { readDefinition, writeDefinition } from "./definition.js";
+import { desiredDefinition, initRequired } from "./definition.js";
+import { readDefinition, writeDefinition } from "./definition-message.js";
 
 const chaincode = {
   name: "mycc",

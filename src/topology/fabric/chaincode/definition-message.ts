@@ -1,15 +1,15 @@
 import { peer } from "@hyperledger/fabric-protos";
 import type { CollectionSettings } from "../../../config/fabric/schema.js";
-import { readSignatureEnvelope, signatureEnvelope } from "../../../topology/fabric/blocks/policy/policies.js";
+import { readSignatureEnvelope, signatureEnvelope } from "../blocks/policy/policies.js";
 import {
+  type DefinedChaincode,
   type Definition,
   defaultPolicy,
   initRequired,
   type NormalPolicy,
   normalCollection,
   readPolicy,
-} from "../../../topology/fabric/chaincode/definition.js";
-import type { ChaincodeDefinition } from "../specs.js";
+} from "./definition.js";
 
 /** The fields shared by Fabric's chaincode definition messages. */
 interface DefinitionMessage {
@@ -25,7 +25,7 @@ interface DefinitionMessage {
  * Writes a definition into a message with the same encoding as `peer lifecycle chaincode`, because Fabric compares
  * approvals byte by byte.
  */
-export function writeDefinition<T extends DefinitionMessage>(message: T, chaincode: ChaincodeDefinition): T {
+export function writeDefinition<T extends DefinitionMessage>(message: T, chaincode: DefinedChaincode): T {
   message.setSequence(chaincode.sequence);
   message.setName(chaincode.name);
   message.setVersion(chaincode.version);
@@ -68,6 +68,7 @@ function policyOf(desired: NormalPolicy): peer.ApplicationPolicy {
 /** Normalises a definition returned by a peer. */
 export function readDefinition(
   given:
+    | peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs
     | peer.lifecycle.QueryChaincodeDefinitionResult
     | peer.lifecycle.QueryChaincodeDefinitionsResult.ChaincodeDefinition
     | peer.lifecycle.QueryApprovedChaincodeDefinitionResult,
