@@ -96,6 +96,10 @@ test("a conflict shows the versions that it read, next to a malformed transactio
   ]);
 });
 
+test("a malformed first transaction does not hide its block", () => {
+  expect(described(Buffer.of(10, 200, 1))?.summary).toBe("not decoded");
+});
+
 test("a field that Fabric ignores does not hide a transaction", () => {
   expect(described(Buffer.concat([transaction("mycc", "move", []), Buffer.of(8, 1)]))?.summary).toBe(
     "mycc move",
@@ -180,7 +184,8 @@ function updated(
 }
 
 const updateIn = async (blocks: (Uint8Array | undefined)[]) =>
-  (await readDescribed({ block: async (key) => blocks[Number(key)] }, 2, details))?.transactions[0]?.details;
+  (await readDescribed({ channel: "trade", block: async (key) => blocks[Number(key)] }, 2, details))
+    ?.transactions[0]?.details;
 
 test("a configuration block shows its changes and signers", async () => {
   expect(await updateIn(updated(addPolicy, [org1.admin]))).toEqual({

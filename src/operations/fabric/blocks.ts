@@ -48,6 +48,7 @@ const notFound = /no such (block number|transaction ID)|entry not found in index
 
 /** One peer's copy of a channel's ledger. */
 interface PeerLedger {
+  readonly channel: string;
   readonly node: string;
   latest(): Promise<number>;
   /** @param key a block number or transaction ID @returns undefined if the peer has no such block */
@@ -60,6 +61,7 @@ async function withLedger<T>(caller: Caller, work: (ledger: PeerLedger) => Promi
   const channel = caller.channel.name;
   return asCaller(caller, (client, target) =>
     work({
+      channel,
       node: target.node.name,
       latest: async () => ((await queryPeerHeight(client, target, channel)) ?? 1) - 1,
       async block(key) {
@@ -93,7 +95,7 @@ export function fetchWindow(caller: Caller, request: WindowRequest) {
 
 /** Describes a block. The details of a configuration block take two more reads. */
 export async function readDescribed(
-  ledger: Pick<PeerLedger, "block">,
+  ledger: Pick<PeerLedger, "channel" | "block">,
   key: number | string,
   selection: Selection,
 ): Promise<DescribedBlock | undefined> {
@@ -101,7 +103,7 @@ export async function readDescribed(
   const { describeUpdate } = await import("../../topology/fabric/browser/governance.js");
   const bytes = await ledger.block(key);
   if (!bytes) return undefined;
-  const block = describeBlock(bytes, selection);
+  const block = { ledger: ledger.channel, ...describeBlock(bytes, selection) };
   if (typeof key === "number" && block.number !== key)
     throw new Error(`the peer delivers block ${block.number} instead of ${key}`);
   const [first, ...others] = block.transactions;

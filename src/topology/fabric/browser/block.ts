@@ -1,13 +1,14 @@
 /** Describes a peer's block for `ledger block`, `ledger tx` and the dashboard. */
 import { isUtf8 } from "node:buffer";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
+import { sha256 } from "../../formats/sha256.js";
 import {
   clipped,
   type DescribedBlock,
   type DescribedTransaction,
   type Selection,
 } from "../../model/ledger.js";
-import { hasValidDataHash, lastConfigIn, readBlock } from "../blocks/block.js";
+import { hasValidDataHash, headerBytes, lastConfigIn } from "../blocks/block.js";
 import { bytesAt, decoder, pair, type Schema } from "../blocks/wire.js";
 import { describeLifecycleCall, identityText } from "./governance.js";
 
@@ -45,10 +46,12 @@ type Reader = ReturnType<typeof limitedReader>;
 export function describeBlock(
   bytes: Uint8Array,
   { id, from = 0, count = Infinity, depth }: Selection,
-): DescribedBlock {
-  const schema = { 1: bytesAt(2, 3), 2: bytesAt(1), 3: bytesAt(1) };
+): Omit<DescribedBlock, "ledger"> {
+  const schema: Schema = { 1: { 1: "uint64", ...bytesAt(2, 3) }, 2: bytesAt(1), 3: bytesAt(1) };
   const block = limitedReader(fieldLimits.shared)(common.Block, schema, bytes);
-  const { number, hash, channel } = readBlock(bytes);
+  // `readBlock` would decode the first transaction without a limit.
+  const header = block.getHeader() ?? new common.BlockHeader();
+  const number = header.getNumber();
   if (!hasValidDataHash(bytes)) throw new Error(`the data of block ${number} does not match its hash`);
   const codes = block.getMetadata()?.getMetadataList_asU8()[common.BlockMetadataIndex.TRANSACTIONS_FILTER];
   const envelopes = block.getData()?.getDataList_asU8() ?? [];
@@ -57,11 +60,10 @@ export function describeBlock(
     .slice(from, from + count);
   const share = Math.max(fieldLimits.least, Math.floor(fieldLimits.shared / selected.length));
   return {
-    ledger: channel,
     number,
-    hash,
-    previousHash: hex(block.getHeader()?.getPreviousHash_asU8()),
-    dataHash: hex(block.getHeader()?.getDataHash_asU8()),
+    hash: sha256(headerBytes(header)),
+    previousHash: hex(header.getPreviousHash_asU8()),
+    dataHash: hex(header.getDataHash_asU8()),
     lastConfig: lastConfigIn(bytes),
     transactionCount: envelopes.length,
     transactions: selected.map(([index, envelope]) => {
