@@ -312,7 +312,7 @@ test("a failed signer does not delay another organisation's revocation, whatever
   await expect(stack.up("--suppress-outputs")).rejects.toThrow(
     /has the revocations of .*User1@org1.*Org0.signer: the signer failed/s,
   );
-  expect(await stack.pulumi("stack", "output")).toContain("operations");
+  expect(await stack.pulumi("stack", "output", "operations", "--show-secrets")).toContain('"Ann"');
 });
 
 test("CA rotations move Org1 to Vault and replace Org0's lost CA key; another command signs nothing again", async () => {
@@ -383,4 +383,29 @@ test("a renewal keeps the keys, and its preview calls no signer", async () => {
     expect(summaryIn((await stack.plan()).stdout)?.replace(/\nunknown .*/, "")).toBe(summary);
   };
   expect(await vault.signedDuring(compare)).toEqual([]);
+});
+
+test("signers that stay down after half an update do not delay another organisation's revocation", async () => {
+  // Org0 signs Ann's CRL, which is not recorded. Org1 passes its check and signs Bob's certificate, but not its copy.
+  const script = 'echo >>calls-2; [ $(wc -l <calls-2) -le 7 ] && exec "$@"';
+  Object.assign(fabric, { certificates: {} });
+  Object.assign(Org1, {
+    signer: { command: ["sh", "-c", script, "sh", ...vault.signerFor("Org1").command] },
+    users: ["User1", { name: "Bob", attributes: { role: "clerk" } }],
+  });
+  await stack.configure(settings);
+  await expect(stack.up("--suppress-outputs")).rejects.toThrow(
+    /Bob-enrollment.*the signer of Org1 failed on "sign ca-2"/s,
+  );
+
+  const recorded = issued.revoked;
+  const [ann, monitor] = ["Ann@org0.example.com", "Monitor@example.com"].map(revocationOf);
+  Object.assign(fabric, { revoked: [ann, monitor] });
+  Object.assign(Org0, { signer: { command: ["false"] } });
+  await stack.configure(settings);
+  await expect(stack.up("--suppress-outputs")).rejects.toThrow(
+    /has the revocations of Monitor@example.com\n.*Org0.signer: the signer failed/s,
+  );
+  await readState();
+  expect(issued.revoked.map(({ key }) => key)).toEqual([...recorded, monitor].map((one) => one?.key));
 });

@@ -17,7 +17,7 @@ import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
 import { type CaDatabase, issuedIn, type RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import { retiredCertificates } from "../../src/topology/fabric/pki/rotation.js";
-import { signerKeys, withPostponedKeys } from "../../src/topology/fabric/pki/signer-keys.js";
+import { signerKeys } from "../../src/topology/fabric/pki/signer-keys.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
@@ -70,12 +70,12 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   ) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
     const keep = plan.data === "keep";
-    const { ordering, organizations } = plan.networks.fabric;
+    const { ordering, organizations, failedSigners = [] } = plan.networks.fabric;
     const planned = new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one]));
-    const issued = withPostponedKeys(issuedIn(previous), unavailable);
+    const issued = issuedIn(previous);
     const retired = retiredCertificates(plan.networks.fabric, issued);
     this.#consenterKeys = planConsenterKeys(plan, previous, retired);
-    const signing: SignerContext = { previous, unavailable, steps: [] };
+    const signing: SignerContext = { previous, unavailable, failedSigners, steps: [] };
     const keys = {
       signing,
       keys: issued.keys,

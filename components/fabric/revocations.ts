@@ -10,6 +10,7 @@ import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
 import type { CaDatabase, RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import { caDatabaseName, domainOf, issuedIn } from "../../src/topology/fabric/pki/issued.js";
+import { organizationOf } from "../../src/topology/fabric/pki/revocation.js";
 import { isCancelled, rotationOf, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
 import type { FabricPlan, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, lastRun, requireCurrentState, runAction } from "../action.js";
@@ -90,7 +91,11 @@ export async function publishCrlsBeforePreflight(
   organizations: readonly Organization[],
   previous: readonly StoredResource[],
 ): Promise<void> {
-  const { revoked, channels } = plan.networks.fabric;
+  const { fabric } = plan.networks;
+  const { channels, failedSigners = [] } = fabric;
+  const revoked = fabric.revoked.filter(
+    ({ identity }) => !failedSigners.includes(organizationOf(fabric, identity)?.name ?? ""),
+  );
   const applied = lastRun(previous, "fabric:Revocations", "fabric-revocations")?.spec;
   const pending = revoked.filter(({ serials }) => serials.some((one) => !applied?.serials.includes(one)));
   const knownCrls = applied?.organizations.flatMap(({ clientCas }) => clientCas?.crls ?? []) ?? [];

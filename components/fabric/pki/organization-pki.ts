@@ -1,17 +1,19 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
 import type { Revocation, SignerSettings } from "../../../src/config/fabric/certificates.js";
+import { certificateIn } from "../../../src/state/pki.js";
 import { type CaGenerations, caLabel } from "../../../src/topology/ca-rotation.js";
 import { certificateNames } from "../../../src/topology/fabric/certificate-names.js";
 import { material } from "../../../src/topology/fabric/material.js";
 import { monitorUser } from "../../../src/topology/fabric/organizations.js";
 import { enroll, signWithKey } from "../../../src/topology/fabric/pki/certificate.js";
 import { crlOf } from "../../../src/topology/fabric/pki/crl.js";
-import { type IdentityKey, nextGeneration } from "../../../src/topology/fabric/pki/issued.js";
+import { domainOf, type IdentityKey, nextGeneration } from "../../../src/topology/fabric/pki/issued.js";
 import type { PrivateKey } from "../../../src/topology/fabric/pki/private-key.js";
 import { hasRevokedKey } from "../../../src/topology/fabric/pki/revocation.js";
 import type { SignerKey } from "../../../src/topology/fabric/pki/signer-keys.js";
 import type { Enrollment } from "../../../src/topology/fabric/types.js";
+import { summarize } from "../../../src/topology/formats/certificate-summary.js";
 import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { defined } from "../../outputs.js";
@@ -104,9 +106,13 @@ export interface OrganizationPki extends PublicBundle {
 /** Creates an organisation's identities as children of its component. */
 export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resource): OrganizationPki {
   const { organization, mspId, domain, protect, lifetime, cas } = args;
+  const { previous, unavailable, failedSigners } = args.signing;
+  // The update then ends before its preflight and deletes nothing. It needs only an identity that can read the channels.
+  const hasFailed = failedSigners.includes(organization);
   const found = new Map<string, pulumi.Output<string>>();
   const expiry = new Map<string, pulumi.Output<string>>();
-  const externalKey = (name: string) => ({ organization, signer: args.signer, name });
+  // The revocations of others must not wait for its timeout again.
+  const externalKey = (name: string) => ({ organization, signer: hasFailed ? undefined : args.signer, name });
   const issuerOf = (name: string) => new SignerIssuer(externalKey(name), args.signing);
   const isExternal = (name: string) => args.signerKeys.some((one) => one.name === name);
   const labels = new Map<CertificateAuthority, string>();
@@ -155,8 +161,15 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   const identities: pulumi.Output<string>[] = [];
 
   const replaced = [...args.revoked.flatMap(({ key, tlsKey }) => [key, tlsKey ?? key]), ...args.retired];
-  const generationIn = (keys: readonly IdentityKey[], identity: string) =>
-    nextGeneration(keys, identity, replaced);
+  // An interrupted update may have left a key without a certificate. While a CA cannot sign, the previous key stays in use.
+  const certified = (unavailable.some((name) => domainOf(name) === domain) ? previous : [])
+    .filter(({ type }) => !ca.keyPem || type?.startsWith("tls:"))
+    .flatMap((one) => certificateIn(one) ?? [])
+    .map((pem) => summarize(pem).key);
+  const generationIn = (keys: readonly IdentityKey[], identity: string) => {
+    const usable = keys.filter((one) => one.identity === identity && certified.includes(one.fingerprint));
+    return nextGeneration(usable.length > 0 ? usable : keys, identity, hasFailed ? [] : replaced);
+  };
   const generationOf = (identity: string) => generationIn(args.keys, identity);
   const admin = args.signerKeys.find(({ kind }) => kind === "admin");
   for (const { identity, generation, resource, isExternal: inSigner } of args.keys) {
@@ -183,6 +196,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   // Both CAs of a rotation list all serial numbers. Each number was issued by only one of them.
   const crls = new Map<string, pulumi.Output<string>[]>([["[]", []]]);
   const crlsOf = (revoked: readonly Revocation[], name?: string) => {
+    if (hasFailed) return [];
     const signed =
       crls.get(JSON.stringify(revoked)) ??
       [ca, otherCa].flatMap((one) =>
@@ -214,7 +228,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       ...certificateNames(node.name, node.addresses),
     };
     const server = tlsCa.issue(`${node.name}-tls`, { ...leaf, generation: tlsGenerations.get(node.name) });
-    if (node.name === args.proposing)
+    if (node.name === args.proposing && !hasFailed)
       proposedCertificate = tlsCa.issue(`${node.name}-tls`, {
         ...leaf,
         generation: proposed,
@@ -234,10 +248,12 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     profile: profiles.identity,
     generation: generationOf(`${person}@${domain}`),
   });
-  for (const person of [...(admin ? [] : ["Admin"]), ...args.users]) {
+  const clients = hasFailed ? (admin ? [monitorUser] : []) : args.users;
+  for (const person of [...(admin ? [] : ["Admin"]), ...clients]) {
     const identity = ca.issue(`${person}@${domain}`, leafOf(person));
     identities.push(identity.certificatePem);
-    const enrollment = Object.hasOwn(args.enrollments, person) ? args.enrollments[person] : undefined;
+    const enrollment =
+      !hasFailed && Object.hasOwn(args.enrollments, person) ? args.enrollments[person] : undefined;
     if (hasRevokedKey(enrollment, args.revoked)) continue;
     const certificate = enrollment
       ? sign(
@@ -252,7 +268,8 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     expiry.set(`${person}@${domain}`, identity.notAfter);
   }
   if (admin) {
-    const { name, commonName } = admin;
+    const { commonName } = admin;
+    const name = caLabel("admin", generationOf(commonName));
     const publicKey = issuerOf(name).publicKey(keyResource(commonName, generationOf(commonName)), {
       parent: ca,
       protect,
@@ -261,8 +278,6 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     const key = pulumi.output(defined(users.get(monitorUser), `${monitorUser}@${domain}`)).apply(
       (one): PrivateKey => ({
         ...externalKey(name),
-        // The revocations of others must not wait for its timeout again.
-        ...(args.signing.unavailable.includes(commonName) && { signer: undefined }),
         monitor: { certificate: one.certificate, privateKey: String(one.key) },
       }),
     );
@@ -296,6 +311,9 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     args.revoked.filter((one) => !args.postponed.includes(one)),
     "partial-crl",
   );
+  if (hasFailed)
+    for (const nameOf of [material.crl, material.otherCrl, material.otherCa])
+      found.set(nameOf(organization), pulumi.output(""));
   if (crl) found.set(material.crl(organization), crl);
   if (otherCrl) found.set(material.otherCrl(organization), otherCrl);
 

@@ -14,6 +14,8 @@ export interface SignerContext {
   readonly previous: State;
   /** The common names of the CAs that cannot sign now. Their renewals wait. */
   readonly unavailable: readonly string[];
+  /** The organisations whose certificates stay as they are stored, wherever the last update ended. */
+  readonly failedSigners: readonly string[];
   /** Receives the resources that call a signer. */
   readonly steps: ActionResource[];
 }
@@ -97,6 +99,7 @@ export class SignerIssuer implements ExternalIssuer {
     content: Omit<Spec, "key">,
     last: Spec | undefined,
   ): Spec {
+    if (last && this.#context.failedSigners.includes(this.#key.organization)) return last;
     const withKey = (key: ExternalKey): Spec => JSON.parse(JSON.stringify({ ...content, key }));
     return last && isDeepStrictEqual(withKey(last.key), last) ? last : withKey(this.#key);
   }

@@ -47,8 +47,6 @@ export interface IdentityKey {
   readonly fingerprint: string;
   /** Set if a signer has the private key. */
   readonly isExternal?: true;
-  /** Set if it has no certificate, and cannot get one now. The identity then keeps its previous key. */
-  readonly isPostponed?: true;
 }
 
 /** The identities in a state. */
@@ -131,8 +129,7 @@ export function latestKey({ keys }: Pick<Issued, "keys">, identity: string): Ide
 
 /** Returns the generation of an identity's key after an update. @param replaced the revoked and retired keys */
 export function nextGeneration(keys: Issued["keys"], identity: string, replaced: readonly string[]): number {
-  const { generation = 1, fingerprint = "" } =
-    latestKey({ keys: keys.filter(({ isPostponed }) => !isPostponed) }, identity) ?? {};
+  const { generation = 1, fingerprint = "" } = latestKey({ keys }, identity) ?? {};
   return replaced.includes(fingerprint) ? generation + 1 : generation;
 }
 

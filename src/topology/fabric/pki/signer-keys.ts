@@ -2,12 +2,10 @@
 
 import { caLabel } from "../../ca-rotation.js";
 import { summarize } from "../../formats/certificate-summary.js";
-import type { PlannedService } from "../../model/service.js";
 import type { Rule } from "../../rules/rule.js";
-import { material } from "../material.js";
 import { hasSystemChannel } from "../ordering/traits.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
-import { domainOf, type IdentityKey, type Issued, nextGeneration } from "./issued.js";
+import { domainOf, type Issued, nextGeneration } from "./issued.js";
 import { casOf, organizationsOf, retiredCertificates, rotationOf } from "./rotation.js";
 
 /** A key that an update takes from a signer. */
@@ -65,8 +63,8 @@ export function signerKeys(
 }
 
 /**
- * Returns a plan without the revocations and rotation phases of these organisations that no update has started. Use it only
- * in an update that ends before its preflight, because their nodes lack files.
+ * Marks these organisations' signers as failed, and omits their revocations and rotation phases that no update has started.
+ * Use the plan only in an update that ends before its preflight, because their nodes lack files.
  */
 export function withoutNewSignatures(
   plan: PlanWithFabric,
@@ -84,38 +82,19 @@ export function withoutNewSignatures(
     ...Object.entries(caRotations ?? {}).filter(([name]) => !hasFailed(name)),
     ...Object.entries(issued.caRotations ?? {}).filter(([name]) => hasFailed(name)),
   ];
-  const unsigned: string[] = failed.flatMap(({ name }) => [
-    material.crl(name),
-    material.otherCrl(name),
-    material.otherCa(name),
-  ]);
-  const amend = (service: PlannedService) => ({
-    ...service,
-    files: service.files.filter(
-      ({ source }) => source.kind !== "material" || !unsigned.includes(source.name),
-    ),
-  });
+  const failedSigners = failed.map(({ name }) => name);
   return {
     ...plan,
-    services: plan.services.map(amend),
-    quorums: plan.quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(amend) })),
     networks: {
       ...plan.networks,
-      fabric: { ...fabric, revoked, ...(phases.length > 0 && { caRotations: Object.fromEntries(phases) }) },
+      fabric: {
+        ...fabric,
+        failedSigners,
+        revoked,
+        ...(phases.length > 0 && { caRotations: Object.fromEntries(phases) }),
+      },
     },
   };
-}
-
-/** Marks the keys that a failed update created, and that these unavailable CAs have not certified. */
-export function withPostponedKeys(issued: Issued, unavailable: readonly string[]): Issued {
-  if (unavailable.length === 0) return issued;
-  const certificates = [...issued.certificates, ...issued.otherCertificates].map(summarize);
-  const mark = (key: IdentityKey): IdentityKey =>
-    certificates.every((one) => one.key !== key.fingerprint) &&
-    certificates.some(({ name, issuer }) => name === key.identity && unavailable.includes(issuer))
-      ? { ...key, isPostponed: true }
-      : key;
-  return { ...issued, keys: issued.keys.map(mark), tlsKeys: issued.tlsKeys.map(mark) };
 }
 
 /** Returns the path of an organisation's `signer` below `fabric`. */
