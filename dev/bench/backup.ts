@@ -21,7 +21,7 @@ export async function benchBackup(runs: number): Promise<string> {
   const testEnv = await TestEnvironment.create("small", console.log);
   const all: Record<string, number>[] = [];
   try {
-    await testEnv.ensureNetwork();
+    await testEnv.up();
     await withBackups({ testEnv, findings: new Findings(console.log) }, async (backend) => {
       for (let nth = 0; nth < runs; nth++) {
         all.push(await measureRound(testEnv, backend));

@@ -17,7 +17,7 @@ export async function benchMonitoring(runs: number): Promise<string> {
   const testEnv = await TestEnvironment.create("small", console.log);
   const rows: [string, number][] = [];
   try {
-    await testEnv.ensureNetwork();
+    await testEnv.up();
     // The update that enables monitoring applies this too.
     await testEnv.configurePermanently((config) =>
       Object.assign(config["consortium:fabric"].ordering, { batch: { maxMessageCount: 1 } }),

@@ -12,6 +12,8 @@ test("a commit is marked as dirty by any change except a recorded result", async
   const commit = "git -c user.name=a -c user.email=a@example.com commit --no-gpg-sign -m first";
   await run(["sh", "-ec", `git init; git add .; ${commit}`], { cwd });
   writeFileSync(join(cwd, "test/faults/results.json"), "[{}]");
+  mkdirSync(join(cwd, "partners"));
+  writeFileSync(join(cwd, "partners/faults-shop.json"), "");
   expect(await currentCommit(cwd)).toMatch(/^[0-9a-f]{12}$/);
   writeFileSync(join(cwd, "test/faults/new.ts"), "");
   expect(await currentCommit(cwd)).toMatch(/^[0-9a-f]{12}-dirty$/);

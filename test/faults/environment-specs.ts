@@ -1,8 +1,7 @@
 import { existsSync } from "node:fs";
-import type { HostSettings } from "../../dev/lab/host-settings.js";
 import { buildFabricImageSet, ensureImages } from "../../dev/lab/images/build.js";
 import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
-import { referenceHostNames } from "../../dev/lab/names.js";
+import { currentLab } from "../../dev/lab/lab.js";
 import type { SimulatedCapacity } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
@@ -22,8 +21,6 @@ export interface EnvironmentSpec {
   readonly network?: "fisco";
   /** The capacity that the hosts report. Default: this machine's. */
   readonly capacity?: SimulatedCapacity;
-  /** Settings of the hosts that differ from the default, such as NAT. */
-  readonly settings?: Readonly<Record<string, HostSettings>>;
   /** Number of lab cluster nodes, if the stack runs on the cluster instead of hosts. */
   readonly nodes?: number;
   /** Hosts with a dedicated disk, for the disk-full fault. Default: none. */
@@ -44,7 +41,11 @@ function checkMicromamba(): string | undefined {
 }
 
 async function withCouchdb(logProgress: (line: string) => void): Promise<Edit> {
-  const archives = await buildFabricImageSet("couchdb-3.2", [couchdbImage("3.2.2")], logProgress);
+  const archives = await buildFabricImageSet(
+    `couchdb-3.2-${currentLab().name}`,
+    [couchdbImage("3.2.2")],
+    logProgress,
+  );
   await importOnAllNodes(archives, "couchdb");
   return (config) => {
     useArchives(config, archives);
@@ -93,16 +94,6 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
   raft: { ...onRaft, stack: "faults-raft" },
   small: { ...onRaft, stack: "faults-small", hosts: ["s1", "s2"], prepare: async () => minimal },
-  nat: {
-    ...onRaft,
-    stack: "faults-nat",
-    hosts: ["s1", "s2"],
-    settings: { s1: { nat: "plain" }, s2: { nat: "plain" } },
-    prepare: async () => (config) => {
-      minimal(config);
-      config["consortium:fabric"].ordering.orderers.orderer2 = "s2";
-    },
-  },
   onePeer: {
     ...onRaft,
     stack: "faults-one",
@@ -155,10 +146,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     hosts: ["n1", "n2", "n3"],
     missingPrerequisite: checkMicromamba,
   },
-  kafka13: { stack: "faults13", file: "test/snapshots/stacks/lab13.yaml", hosts: referenceHostNames },
   fisco,
-  // Its scenario removes hosts, so no other scenario can follow it.
-  fiscoLosingHosts: fisco,
   fisco2: {
     stack: "fisco4",
     file: "examples/Pulumi.fisco4.yaml",

@@ -1,9 +1,12 @@
 /** `npm run faults`: injects faults on lab hosts and reports how the network and the next update handle them. */
-import { readFile, writeFile } from "node:fs/promises";
+
+import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, totalmem } from "node:os";
+import { join } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { requireEngine } from "../../dev/lab/docker.js";
 import { ensureProgramsBundle } from "../../dev/scripts/setup/programs-bundle.js";
+import { withLock } from "../../dev/tools/lock.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { currentCommit } from "./commit.js";
@@ -16,22 +19,21 @@ import type { Scenario } from "./scenario.js";
 import { scenarios } from "./scenarios.js";
 import { seededRandom } from "./seeded-random.js";
 import { selectScenarios, shardsOf } from "./select.js";
-import { TestEnvironment } from "./test-environment.js";
+import { artifactDirectory, TestEnvironment } from "./test-environment.js";
 
 const rawFile = checkoutPath("test", "faults", "results.json");
 const reportFile = checkoutPath("test", "faults", "RESULTS.md");
 
 const details = `
-Requires the lab (npm run setup). Recreates the lab hosts b1 to b5, f1 to f6, s1 to s4 and zk1 to p3, or the lab cluster,
-and fails if another stack runs on them. The Kafka scenarios take about 65 minutes on 2 CPUs. Results are merged by
-name into test/faults/results.json and test/faults/RESULTS.md; with --no-record they are only printed.
+Requires the lab (npm run setup). Each scenario recreates its lab hosts or the lab cluster, and fails if another stack
+runs on them. Results are merged by name into test/faults/results.json and test/faults/RESULTS.md.
 
 The FISCO BCOS scenarios run on a stub, unless CONSORTIUM_FISCO3_IMAGE names the archive of a node image.
 CONSORTIUM_FISCO3_UPGRADE_IMAGE may name that of a newer version.
 
 Examples:
   npm run faults -- --list
-  npm run faults -- --only disk-full host-cut
+  npm run faults -- --only disk-full revoked
   npm run faults -- --only random-raft --seed 3 --steps 40
 
 Exit status: 0 if all scenarios passed, 1 if a scenario failed, 2 for a usage error or if a scenario given with --only
@@ -67,7 +69,7 @@ const program = new Command("faults")
   )
   .option(
     "--steps <count>",
-    "number of steps in a randomised scenario (default: 20, or 30 on FISCO BCOS)",
+    "number of steps in a randomised scenario (default: 10 to 30, by scenario)",
     parseInteger,
   )
   .option("--no-record", "do not update the result files")
@@ -83,26 +85,24 @@ async function main(options: Options): Promise<void> {
   if (options.shards) return printShards(chosen);
   const origin = { commit: await currentCommit(checkoutPath()), machine: describeMachine() };
   await requireEngine();
-  await ensureProgramsBundle();
+  await withLock("setup", logProgress, ensureProgramsBundle);
   logProgress(`commit ${origin.commit}, seed ${options.seed}: ${chosen.map(({ name }) => name).join(", ")}`);
   const results: RecordedResult[] = [];
-  for (const name of new Set(chosen.map(({ testEnv }) => testEnv))) {
-    const here = chosen.filter(({ testEnv }) => testEnv === name);
-    const missing = environmentSpecs[name].missingPrerequisite?.();
+  for (const scenario of chosen) {
+    const { stack, missingPrerequisite } = environmentSpecs[scenario.testEnv];
+    const missing = missingPrerequisite?.();
     if (missing !== undefined) {
-      logProgress(`not run: ${here.map((scenario) => scenario.name).join(", ")}; ${missing}`);
+      logProgress(`not run: ${scenario.name}; ${missing}`);
       if (options.only.length > 0) process.exitCode = 2;
       continue;
     }
-    const testEnv = await TestEnvironment.create(name, logProgress);
-    for (const scenario of here) {
-      const result = await runScenario(scenario, testEnv, options);
-      results.push({ ...result, ...origin });
-      if (options.record) await record(results);
-    }
-    if (options.keep) continue;
-    await testEnv.reset().catch((error: unknown) => logProgress(`destroy: ${messageOf(error)}`));
-    await testEnv.remove();
+    // All labs share the project directory of a stack.
+    const result = {
+      ...(await withLock(`stack-${stack}`, logProgress, () => runScenario(scenario, options))),
+      ...origin,
+    };
+    results.push(result);
+    if (options.record) await withLock("results", logProgress, () => record([result]));
   }
   const lost = results.filter(({ problems }) => problems.length > 0);
   for (const { name, problems, seconds } of results)
@@ -111,22 +111,26 @@ async function main(options: Options): Promise<void> {
   if (lost.length > 0) process.exitCode = 1;
 }
 
-async function runScenario(
-  scenario: Scenario,
-  testEnv: TestEnvironment,
-  { seed, steps }: Options,
-): Promise<ScenarioResult> {
+/** Runs a scenario on new hosts, so that it cannot affect the next one. */
+async function runScenario(scenario: Scenario, { seed, steps, keep }: Options): Promise<ScenarioResult> {
   logProgress(`== ${scenario.name}: ${scenario.title}`);
   const findings = new Findings((line) => logProgress(`   ${line}`));
+  let testEnv: TestEnvironment | undefined;
   try {
+    testEnv = await TestEnvironment.create(scenario.testEnv, logProgress);
     if (environmentSpecs[scenario.testEnv].network === "fisco") findings.note((await labNode()).description);
-    if (scenario.starts === "network") await testEnv.ensureNetwork();
+    if (scenario.starts === "network") {
+      await testEnv.up();
+      await testEnv.waitUntilHealthy();
+    }
     // Each scenario gets its own random number generator, so that it behaves the same when run alone.
     await scenario.run({ testEnv, findings, seed, steps, chance: seededRandom(seed) });
+    if (!keep) await testEnv.reset().catch((error: unknown) => findings.note(`destroy: ${messageOf(error)}`));
   } catch (error) {
     findings.problem(messageOf(error));
-    testEnv.markStateUnknown();
   }
+  if (testEnv) await copyFile(testEnv.stack.log, join(artifactDirectory, `${scenario.name}.log`));
+  if (!keep) await testEnv?.remove();
   return findings.result(scenario.name, seed);
 }
 

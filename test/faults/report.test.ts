@@ -5,7 +5,7 @@ import { Findings, type RecordedResult } from "./result.js";
 const scenarios = [
   { name: "cut", title: "a host is cut off", holds: "nothing is lost", testEnv: "kafka" },
   { name: "key", title: "wrong key", holds: "refused", testEnv: "kafka" },
-  { name: "sshd", title: "stock sshd", holds: "no drop", testEnv: "kafka13" },
+  { name: "sshd", title: "stock sshd", holds: "no drop", testEnv: "raft" },
 ] as const;
 
 const result = (name: string, more: Partial<RecordedResult> = {}): RecordedResult => ({

@@ -21,7 +21,7 @@ export interface Scenario {
   readonly title: string;
   /** Invariants, for the report. */
   readonly holds: string;
-  /** Initial state of the hosts. A scenario may leave a network running. */
+  /** Initial state of the hosts. */
   readonly starts: "nothing" | "network";
   readonly testEnv: EnvironmentName;
   /** Injects the fault. An exception is recorded as a problem. */

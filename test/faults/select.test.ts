@@ -7,7 +7,7 @@ const scenarios = [
   { name: "one", testEnv: "kafka" },
   { name: "two", testEnv: "kafka" },
   { name: "three", testEnv: "kafka" },
-  { name: "big", testEnv: "kafka13" },
+  { name: "big", testEnv: "raft" },
 ] as const;
 const names = (chosen: readonly { readonly name: string }[]) => chosen.map(({ name }) => name);
 

@@ -1,7 +1,7 @@
 import type { Scenario } from "./scenario.js";
 
 /**
- * Selects scenarios in declaration order, because later scenarios reuse the network that earlier ones deploy.
+ * Selects scenarios in declaration order.
  * @param only their names. Empty selects all
  * @throws Error for an unknown scenario, with the valid names
  */

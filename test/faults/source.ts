@@ -1,13 +1,14 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { cachePath } from "../../src/cli/checkout.js";
+import { artifactDirectory } from "./test-environment.js";
 
 /**
  * Returns the settings of a chaincode whose Dockerfile copies the lab's sample chaincode, so that it builds in a second.
  * @param variant each value gives another build
  */
-export function fromBinary(variant: string, build: object = {}): object {
-  const path = cachePath("sources", `binary-${variant}`);
+export function fromBinary(variant: string, build: object = {}) {
+  const path = join(artifactDirectory, `binary-${variant}`);
   mkdirSync(path, { recursive: true });
   copyFileSync(cachePath("images", "parts", "mycc"), join(path, "chaincode"));
   writeFileSync(

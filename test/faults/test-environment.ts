@@ -38,8 +38,8 @@ import type { EnvironmentName } from "./environments.js";
 /** Size of a host's dedicated disk. Matches the size that the lab's inventory declares for every host. */
 const diskSize = "20GiB";
 
-/** Directory for local scenario artifacts. Not committed. */
-export const artifactDirectory: string = cachePath("faults");
+/** Directory for local scenario artifacts. Each lab has its own. */
+export const artifactDirectory: string = cachePath(currentLab().name.replace("consortium-lab", "faults"));
 
 /** Lab hosts or the lab cluster, with a stack that is deployed and operated through the real CLI. */
 export class TestEnvironment {
@@ -47,8 +47,7 @@ export class TestEnvironment {
   readonly stack: LabStack;
   readonly hosts: readonly string[];
   readonly #spec: EnvironmentSpec;
-  /** Deployment state of the hosts. `unsure`: a scenario failed unexpectedly. */
-  #deploymentState: "nothing" | "network" | "unsure" = "nothing";
+  #isDeployed = false;
   /** Base overrides that this environment applies to the committed stack file. */
   readonly #own: Edit | undefined;
   /** Permanent edits made by a scenario. */
@@ -222,8 +221,7 @@ export class TestEnvironment {
   /** Ensures that nothing is deployed. @throws Error if destroy leaves resources behind */
   async reset(): Promise<void> {
     await this.#heal();
-    if (this.#deploymentState === "unsure") await this.stack.consortium("recover", "update", "--yes");
-    if (this.#deploymentState !== "nothing") await this.destroy();
+    if (this.#isDeployed) await this.destroy();
     this.#changes = [];
     await this.configure();
   }
@@ -237,8 +235,8 @@ export class TestEnvironment {
   }
 
   /** Destroys the stack and its data. @throws Error if that fails or leaves resources on a host */
-  async destroy(...args: string[]): Promise<void> {
-    await this.destroyUnprotected(...args);
+  async destroy(): Promise<void> {
+    await this.destroyUnprotected();
     if ((await this.plan()).data === "keep")
       assertSucceeded(
         "network purge",
@@ -251,7 +249,7 @@ export class TestEnvironment {
           ...this.stack.stackOptions,
         ),
       );
-    this.#deploymentState = "nothing";
+    this.#isDeployed = false;
     if (this.onCluster) return waitUntilClusterEmpty();
     // The command in docs/guides/teardown.md for the servers that nodes have left.
     const { servers, stack } = await this.plan();
@@ -265,32 +263,13 @@ export class TestEnvironment {
     );
     const full = Object.entries(left).flatMap(([host, text]) => (text.trim() === "" ? [] : [host]));
     if (full.length === 0) return;
-    // Report the leftovers only once: later scenarios need clean hosts.
-    await onHosts("docker ps -aq | xargs -r docker rm -fv; docker system prune -af --volumes", full);
     throw new Error(`destroy left resources on ${full.join(", ")}: ${JSON.stringify(left)}`);
-  }
-
-  /** Ensures that the network matches the stack file and is healthy. */
-  async ensureNetwork(): Promise<void> {
-    if (this.#changes.length > 0) await this.reset();
-    await this.#heal();
-    if (this.#deploymentState === "unsure") {
-      await this.configure();
-      await this.stack.consortium("recover", "update", "--yes");
-    }
-    if (this.#deploymentState !== "network") await this.up();
-    await this.waitUntilHealthy();
-  }
-
-  /** Marks the deployment state of the hosts as unknown. */
-  markStateUnknown(): void {
-    this.#deploymentState = "unsure";
   }
 
   /** Runs `pulumi up`. @throws Error with the last output lines if it fails */
   async up(...args: string[]): Promise<{ readonly text: string }> {
     const done = await this.stack.up("--suppress-outputs", ...args);
-    this.#deploymentState = "network";
+    this.#isDeployed = true;
     return done;
   }
 
@@ -316,7 +295,7 @@ export class TestEnvironment {
     return `${summaryText(text)}; ${created.length === 0 ? "no container recreated" : `recreated: ${created.join(", ")}`}`;
   }
 
-  /** Applies a configuration change that cannot be reverted. The next scenario therefore redeploys the network. */
+  /** Changes the configuration for the rest of the scenario. */
   configurePermanently(edit: Edit): Promise<void> {
     this.#changes.push(edit);
     return this.configure();
@@ -347,7 +326,7 @@ async function recreateHosts(
   spec: EnvironmentSpec,
   logProgress: (line: string) => void,
 ): Promise<void> {
-  const { ownDisk = [], settings = {} } = spec;
+  const { ownDisk = [] } = spec;
   Object.assign(process.env, await labEnvironment());
   const present = (await presentHosts(lab)).filter(({ name }) => spec.hosts.includes(name));
   const running = present.filter((host) => host.running).map(({ name }) => name);
@@ -364,7 +343,7 @@ async function recreateHosts(
       logProgress,
     );
   const shared = spec.hosts.filter((name) => !ownDisk.includes(name));
-  await labUp(lab, { names: shared, disk: undefined, promise: spec.capacity, settings, logProgress });
+  await labUp(lab, { names: shared, disk: undefined, promise: spec.capacity, logProgress });
   if (ownDisk.length > 0)
     await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, logProgress });
 }

@@ -1,9 +1,7 @@
 import { execInHost } from "../../../dev/lab/docker.js";
-import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import { containerOf, currentLab } from "../../../dev/lab/lab.js";
 import { referenceHostNames } from "../../../dev/lab/names.js";
 import { acceptedLogins } from "../../../dev/lab/status.js";
-import daemonDefaults from "../daemon-defaults.json" with { type: "json" };
 
 /** A container on a lab host. */
 export interface ObservedContainer {
@@ -28,22 +26,6 @@ export async function onHosts(
 ): Promise<Record<string, string>> {
   const outputs = await Promise.all(hosts.map(async (host) => [host, await onHost(host, script)] as const));
   return Object.fromEntries(outputs);
-}
-
-/**
- * Restarts a host's Docker daemon with defaults that it merges into every new container.
- * @returns a function that removes these defaults
- */
-export async function setDaemonDefaults(host: string): Promise<() => Promise<void>> {
-  // Docker 20.10 does not know this key.
-  const defaults = { ...daemonDefaults, "default-network-opts": undefined };
-  const restartAfter = async (script: string) => {
-    await injectFault(lab, "engine-stop", [host], {});
-    await onHost(host, script);
-    await healFaults(lab, [host]);
-  };
-  await restartAfter(`mkdir -p /etc/docker; echo '${JSON.stringify(defaults)}' >/etc/docker/daemon.json`);
-  return () => restartAfter("rm /etc/docker/daemon.json");
 }
 
 /** Returns the containers, volumes, networks, images and files left on each host. A clean host has an empty string. */

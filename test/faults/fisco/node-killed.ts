@@ -34,15 +34,6 @@ async function expectRefusal(
 
 const { node1, ...withoutNode1 } = initialNodes;
 
-const crashed: Episode = {
-  title: "the node that an application uses is killed, and Docker restarts it",
-  maxGapSeconds,
-  async run({ testEnv }) {
-    await testEnv.kill(await testEnv.service("node0"));
-    await testEnv.waitUntilHealthy();
-  },
-};
-
 const oneDown: Episode = {
   title: "one of four sealers stays down, and a removal and a weight that would break the quorum are refused",
   maxGapSeconds,
@@ -124,24 +115,14 @@ const threeReturn: Episode = {
   },
 };
 
-export const fiscoSealersRestarted: Scenario = episodeScenario(
-  {
-    name: "fisco-sealers-restarted",
-    title: "three of four FISCO BCOS sealers restart at view 0 while the fourth keeps its view",
-    holds:
-      "nothing is lost, the remaining sealer does not count as active, and restarting it restores consensus",
-    testEnv: "fisco",
-  },
-  [twoReturn, threeReturn],
-);
-
 export const fiscoNodeKilled: Scenario = episodeScenario(
   {
     name: "fisco-node-killed",
-    title: "one FISCO BCOS sealer is killed, and then two of four stay down",
+    title:
+      "one and then two of four FISCO BCOS sealers stay down; three restart at view 0 while the fourth keeps its view",
     holds:
-      "nothing is lost, status reports the lost quorum, and every command that would break it is refused",
+      "nothing is lost, status reports the lost quorum, every command that would break it is refused, and the remedies restore consensus",
     testEnv: "fisco",
   },
-  [crashed, oneDown, twoDown],
+  [oneDown, twoDown, twoReturn, threeReturn],
 );

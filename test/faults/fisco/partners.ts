@@ -276,7 +276,6 @@ export const fiscoPartners: Scenario = {
   testEnv: "fisco",
   run: (stage) =>
     withSecondStack("faults-shop", "examples/Pulumi.fisco3.yaml", async (agency) => {
-      await stage.testEnv.reset();
       await stage.testEnv.configurePermanently((config) =>
         Object.assign(config["consortium:fisco"], { compatibilityVersion: "3.7.2" }),
       );

@@ -30,7 +30,7 @@ export const fiscoServerLost: Scenario = episodeScenario(
     title: "two servers of a FISCO BCOS chain are lost permanently, one after the other",
     holds:
       "after `recover server`, a sealer can be rebuilt on another server or replaced by a new one; nothing is lost",
-    testEnv: "fiscoLosingHosts",
+    testEnv: "fisco",
   },
   [
     {
@@ -38,7 +38,7 @@ export const fiscoServerLost: Scenario = episodeScenario(
       maxGapSeconds,
       async run(stage) {
         await loseServer(stage, "f2", moved);
-        await stage.testEnv.stack.consortium("recover", "node", "node1", "--yes");
+        await stage.testEnv.stack.consortium("recover", "node", "node1", "--accept=pending-changes", "--yes");
         await requireDeclaredChain(stage.testEnv);
       },
     },

@@ -1,9 +1,10 @@
 import { rmSync } from "node:fs";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { join } from "node:path";
 import { openSslCa } from "../../support/client-ca.js";
 import { batchChanged } from "../changes.js";
 import { changeOrdererLogLevel, type Edit, mychannelOf, organizationOf } from "../edits.js";
 import { fromBinary } from "../source.js";
+import { artifactDirectory } from "../test-environment.js";
 
 /** A valid edit that can be applied and reverted at any time. */
 export interface ReversibleEdit {
@@ -62,7 +63,7 @@ export function validEdits(consensus: string, hosts: readonly string[]): Record<
     },
     "client CA with a large CRL": {
       edit(id) {
-        const folder = cachePath("faults", `client-ca-${id}`);
+        const folder = join(artifactDirectory, `client-ca-${id}`);
         rmSync(folder, { recursive: true, force: true });
         const { certificateFile, issue, revoke } = openSslCa(folder, 3000);
         issue("revoked", "client");

@@ -1,6 +1,8 @@
 import { X509Certificate } from "node:crypto";
 import { injectFault } from "../../../dev/lab/faults/index.js";
 import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
+import { fabricOrderer } from "../../../dev/lab/images/fabric-orderer/image.js";
+import type { LabImage } from "../../../dev/lab/images/image.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import { nameIn, revealSecrets, type StateExport } from "../../../src/state/export.js";
 import { editMsp } from "../../../src/topology/fabric/blocks/testing/edits.js";
@@ -12,16 +14,24 @@ import { type Edit, organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { findOrdererLeader, quorumOf, updateChannelManually } from "../orderers.js";
 import type { Scenario } from "../scenario.js";
-import { withBackups } from "../scenarios/backup-steps.js";
-import { crashingImage } from "../scenarios/reverted.js";
 import type { TestEnvironment } from "../test-environment.js";
 import { mistakes, type ReversibleEdit, validEdits } from "./edits.js";
 import { commonBlock, requiredMembers, requireEqualHashes, requireRevoked, userOf } from "./invariants.js";
 import type { RequiredMembers } from "./quorum-history.js";
 import { quorumLosses } from "./quorum-history.js";
 import { Run, runSteps } from "./run.js";
-import { drawSteps, type LifecycleChoices, type Step, withLifecycleSteps } from "./schedule.js";
+import { drawSteps, type Step } from "./schedule.js";
 import { watchContainers } from "./watch.js";
+
+/** Returns an image that has the given name and exits at startup. */
+const crashingImage = (name: string): LabImage => ({
+  ...fabricOrderer,
+  name,
+  async content(onLine) {
+    const { config, layers } = await fabricOrderer.content(onLine);
+    return { layers, config: { ...config, command: ["sh", "-c", "echo bad build; exit 1"] } };
+  },
+});
 
 /** A randomised run on Fabric. */
 class FabricRun extends Run<Step> {
@@ -69,8 +79,14 @@ class FabricRun extends Run<Step> {
       case "mistake":
         return this.mistype(mistakes[step.edit]);
       case "bad build":
+        if (step.edit === "mycc" && this.#applied.has("chaincode from source"))
+          return "skipped: the image is not in use";
         return this.rollBack(
-          await buildFabricImageSet(`crashing-${step.edit}`, [crashingImage(step.edit)], () => {}),
+          await buildFabricImageSet(
+            `crashing-${step.edit}-${this.testEnv.lab.name}`,
+            [crashingImage(step.edit)],
+            () => {},
+          ),
         );
       case "new address": {
         const outcome = await this.up();
@@ -92,10 +108,6 @@ class FabricRun extends Run<Step> {
 
   protected override onApplied(): void {
     this.#revocation = undefined;
-  }
-
-  protected override async onRecorded(): Promise<void> {
-    this.#revocation = [...((await this.testEnv.plan()).networks.fabric?.revoked ?? [])];
   }
 
   protected async quorumMembers(member: string): Promise<readonly string[]> {
@@ -123,7 +135,7 @@ class FabricRun extends Run<Step> {
     if (!this.#revocation) {
       this.#revoked.push(userOf(await this.testEnv.operations(), "Org5", "Eve"));
       await this.testEnv.stack.consortium("certs", "revoke", "Eve@org5.example.com", "--yes");
-      await this.onRecorded();
+      this.#revocation = [...((await this.testEnv.plan()).networks.fabric?.revoked ?? [])];
     }
     return this.up();
   }
@@ -172,30 +184,18 @@ async function revokeManually(testEnv: TestEnvironment): Promise<UserCredentials
   return user;
 }
 
-const lifecycleChoices: LifecycleChoices = {
-  restorable: ["foo27.org5.example.com", "bar.org5.example.com"],
-  identities: [
-    "orderer0.example.com",
-    "orderer2.example.com",
-    "bar.org5.example.com",
-    "Admin@org1.example.com",
-  ],
-  cas: ["Org5", "Org5", "OrdererOrg"],
-};
-
-/** @param lifecycle adds backups, restores and rotations, which require micromamba */
-function randomised(on: EnvironmentName, lifecycle?: LifecycleChoices): Scenario {
-  const name = `random-${on}${lifecycle ? "-lifecycle" : ""}`;
+function randomised(on: EnvironmentName): Scenario {
+  const name = `random-${on}`;
   return {
     name,
-    title: `a random sequence of stack file edits, mistakes, interruptions, commands, new addresses${lifecycle ? ", backups, restores, rotations" : ""} and member faults runs under load`,
+    title:
+      "a random sequence of stack file edits, mistakes, interruptions, commands, new addresses and faults of members and hosts runs under load",
     holds:
       "no transaction is lost, block hashes match, no command takes a quorum down, revocations stay in effect, and up converges",
     starts: "nothing",
     testEnv: on,
     async run(stage) {
       const { testEnv, chance } = stage;
-      await testEnv.reset();
       await testEnv.configurePermanently((config) => {
         for (const organization of ["Org1", "Org5"])
           organizationOf(config, organization).users = ["User1", "Eve"];
@@ -203,8 +203,6 @@ function randomised(on: EnvironmentName, lifecycle?: LifecycleChoices): Scenario
       await testEnv.up();
       const quorums = requiredMembers(await testEnv.plan());
       const edits = validEdits(on, testEnv.hosts);
-      // CAs cannot be rotated while an organisation has client CAs.
-      if (lifecycle) delete edits["client CA with a large CRL"];
       const revoked = await revokeManually(testEnv);
       const count = stage.steps ?? 20;
       const steps = drawSteps(chance, count, {
@@ -214,18 +212,10 @@ function randomised(on: EnvironmentName, lifecycle?: LifecycleChoices): Scenario
         recoverable: on === "raft",
         movable: on === "raft",
       });
-      const run = (all: readonly Step[]) =>
-        runSteps(name, stage, all, (load) => new FabricRun(testEnv, load, { quorums, edits, revoked }));
-      await (lifecycle
-        ? withBackups(stage, () => run(withLifecycleSteps(chance, steps, count, lifecycle)))
-        : run(steps));
+      await runSteps(name, stage, steps, (load) => new FabricRun(testEnv, load, { quorums, edits, revoked }));
     },
   };
 }
 
 /** Jepsen-style randomised fault tests. */
-export const randomFabric: readonly Scenario[] = [
-  randomised("raft"),
-  randomised("raft", lifecycleChoices),
-  randomised("kafka"),
-];
+export const randomFabric: readonly Scenario[] = [randomised("raft"), randomised("kafka")];

@@ -125,19 +125,17 @@ function isValid(nodes: Nodes): boolean {
  * Draws `count` steps, ending with `heal`. They depend only on the seed, and a shorter run is a prefix of a longer one.
  * Each edit may be interrupted and then resumed or reverted, and may coincide with one fault, which is healed before the
  * next edit. An operation is repeated only if none of the unused ones is possible.
- * @param names the operations to draw from
  */
-export function drawFiscoSteps(chance: Random, count: number, names = operationNames): FiscoStep[] {
+export function drawFiscoSteps(chance: Random, count: number): FiscoStep[] {
   const steps: FiscoStep[] = [];
   const used = new Set<string>();
   let settings = initialSettings;
   for (let number = 10; steps.length < count; number += 1) {
     const before = settings;
-    if (used.size === names.length) used.clear();
+    if (used.size === operationNames.length) used.clear();
     // A new observer can be promoted, and a new sealer allows a demotion.
     const added = { name: `node${number}`, role: used.has("promote") ? "sealer" : "observer" } as const;
     const possible = Object.entries(operations)
-      .filter(([name]) => names.includes(name))
       .map(([name, list]) => ({
         name,
         edits: list(before, added).filter(([, { nodes = before.nodes }]) => isValid(nodes)),

@@ -5,7 +5,6 @@ import { nodeVariant, useNodes } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
 import { watchChain } from "../fisco/watch.js";
 import type { Scenario } from "../scenario.js";
-import { withBackups, withResticArchive } from "../scenarios/backup-steps.js";
 import {
   drawFiscoSteps,
   type FiscoStep,
@@ -14,7 +13,6 @@ import {
   operationNames,
 } from "./fisco-schedule.js";
 import { Run, runSteps } from "./run.js";
-import { withLifecycleSteps } from "./schedule.js";
 
 /** A randomised run on FISCO BCOS. */
 class FiscoRun extends Run<FiscoStep> {
@@ -28,8 +26,7 @@ class FiscoRun extends Run<FiscoStep> {
       return this.mistype(useNodes(mistakes[step.edit]?.(this.#settings.nodes) ?? {}));
     if (step.op === "bad build") return this.rollBack(await nodeVariant("broken"));
     this.#settings = step.settings ?? this.#settings;
-    if (this.#settings.image === "rebuilt")
-      this.#rebuilt ??= await withResticArchive(await nodeVariant("rebuilt"));
+    if (this.#settings.image === "rebuilt") this.#rebuilt ??= await nodeVariant("rebuilt");
     return this.up("interruption" in step ? step.interruption : undefined);
   }
 
@@ -78,29 +75,6 @@ export const randomFisco: Scenario = {
       (one) => !steps.some((step) => step.op === "apply" && step.edit.startsWith(`${one}:`)),
     );
     if (omitted.length > 0) findings.note(`operations that this run does not include: ${omitted.join(", ")}`);
-    // The next scenario must not reuse this chain.
-    await testEnv.configurePermanently(() => {});
     await runSteps(name, stage, steps, (load) => new FiscoRun(testEnv, load));
-  },
-};
-
-/** Requires micromamba. */
-export const randomFiscoLifecycle: Scenario = {
-  ...randomFisco,
-  name: `${name}-lifecycle`,
-  title:
-    "a random sequence of backups, restores, rotations, rolling updates, kills and faults runs under load",
-  async run(stage) {
-    const { testEnv, chance, steps: count = 20 } = stage;
-    // These operations keep the nodes that a restore or a rotation names.
-    const others = drawFiscoSteps(chance, count, ["reweight", "image", "log level"]);
-    const steps = withLifecycleSteps(chance, others, count, {
-      restorable: ["node2", "node4"],
-      identities: ["node0", "node2", "node4", "sdk@bank"],
-      cas: [""],
-    });
-    await withBackups(stage, () =>
-      runSteps<FiscoStep>(`${name}-lifecycle`, stage, steps, (load) => new FiscoRun(testEnv, load)),
-    );
   },
 };

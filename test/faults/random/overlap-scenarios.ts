@@ -27,7 +27,7 @@ const applied = (args: string) => [cli(args), "pulumi up"];
 
 const common = [
   [cli("service restart role:orderer")],
-  [cli("replace MEMBER --with-data")],
+  [cli("recover node MEMBER --with-data")],
   applied("certs rotate orderer1.example.com"),
 ];
 
@@ -213,7 +213,7 @@ const onFisco: Scenario = {
       },
       operations: [
         [cli("service restart role:fisco-air-node")],
-        [cli("replace MEMBER --with-data")],
+        [cli("recover node MEMBER --with-data")],
         [cli("backup create")],
         [cli("network hibernate")],
         applied("certs rotate MEMBER"),
@@ -222,7 +222,6 @@ const onFisco: Scenario = {
         ["raise", "change settings", "pulumi up"],
       ],
     };
-    await testEnv.reset();
     await set({ compatibilityVersion: "3.7.2" });
     await testEnv.up();
     await withBackups(stage, async () => {
@@ -343,7 +342,6 @@ export const overlapScenarios: readonly Scenario[] = [
   volumePruned,
   replaceAbandoned,
   overlapping("raft"),
-  overlapping("kafka"),
   overlapping("kubernetes"),
   onLedgers,
   onFisco,

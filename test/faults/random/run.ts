@@ -1,13 +1,13 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { changedContainers, onHost } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
-import { type Load, retryUntil } from "../../support/load/load.js";
+import type { Load } from "../../support/load/load.js";
 import { between, longestGap } from "../../support/load/record.js";
 import { type Edit, useArchives } from "../edits.js";
-import { changingResource, interruptCommand, interruptUp } from "../interrupt.js";
+import { changingResource, interruptUp } from "../interrupt.js";
 import type { ScenarioContext } from "../scenario.js";
-import { withResticArchive } from "../scenarios/backup-steps.js";
 import type { TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { type Interruption, type Step, stepText } from "./schedule.js";
@@ -24,7 +24,6 @@ export abstract class Run<OwnStep extends Step> {
   /** Persistent faults by member. */
   readonly #faults = new Map<string, Fault>();
   #converged = true;
-  #hasNewKeys = false;
 
   constructor(testEnv: TestEnvironment, load: Load) {
     this.testEnv = testEnv;
@@ -45,25 +44,15 @@ export abstract class Run<OwnStep extends Step> {
   protected abstract compareLedgers(): Promise<number>;
   /** Called when an update has completed. */
   protected onApplied(): void {}
-  /** Called when `certs` has edited the stack file. */
-  protected async onRecorded(): Promise<void> {}
 
   /** @returns a short description of the outcome. @throws Error if an invariant is violated */
   async runStep(step: OwnStep, id: number): Promise<string> {
     if (step.op === "fault") return this.#inject(step.fault, step.member);
     if (step.op === "heal") await this.#undoFaults();
-    if (step.op === "restore") {
-      if (!this.healthy || !(step.member in (await this.testEnv.containers())))
-        return "skipped: the network is not healthy";
-      await this.testEnv.loseDisk(step.member);
-    }
+    if (step.op === "partition" || step.op === "power cut") return this.#failHosts(step.op);
     const act = () => {
       if (step.op === "command") return this.#command(step.command, step.member);
       if (step.op === "resume") return this.up();
-      if (step.op === "backup") return this.#backUp(step.killAt);
-      if (step.op === "restore") return this.#restore(step.member, step.killAt);
-      if (step.op === "rotate" || step.op === "rotate-ca")
-        return this.#rotate(step.op, step.edit, step.interruption);
       return step.op === "heal" ? this.#heal() : this.act(step, id);
     };
     let outcome = "";
@@ -72,9 +61,6 @@ export abstract class Run<OwnStep extends Step> {
     });
     if (violations.length > 0) throw new Error(violations.join("; "));
     if (this.healthy && step.op !== "mistake") {
-      // Applications load their identities and connection profiles again.
-      if (this.#hasNewKeys) await this.load.interrupt();
-      this.#hasNewKeys = false;
       await this.load.waitForCommits(5, 180);
       await this.checkHealthyNetwork();
     }
@@ -132,7 +118,6 @@ export abstract class Run<OwnStep extends Step> {
 
   /** Deploys the archives of an image that exits at startup, and reverts to the previous ones. */
   protected async rollBack(archives: string): Promise<string> {
-    await withResticArchive(archives);
     await this.#write((config) => useArchives(config, archives));
     const when = (line: string) => waitedSeconds(line) >= 15;
     const { code } = await interruptUp(this.testEnv.stack, { how: "ctrl-c", delayMs: 0, when });
@@ -156,52 +141,19 @@ export abstract class Run<OwnStep extends Step> {
     return code === 0 ? "done" : "refused";
   }
 
-  /** Kills a command after one of its progress lines. @returns the line, in brackets */
-  async #kill(command: readonly string[], progress: RegExp, killAt: number | undefined): Promise<string> {
-    if (killAt === undefined) return "";
-    let lines = 0;
-    const when = (line: string) => progress.test(line) && ++lines === killAt;
-    const { at } = await interruptCommand(
-      this.testEnv.stack,
-      { when, delayMs: 700, how: "kill" },
-      ...command,
-    );
-    return at === undefined ? "" : ` (killed at ${at})`;
-  }
-
-  async #backUp(killAt: number | undefined): Promise<string> {
-    const command = ["backup", "create", "--yes"];
-    const killed = await this.#kill(command, /uploaded|restarting|saved in/, killAt);
-    const { code, stdout, stderr } = await this.testEnv.stack.tryConsortium(...command);
-    if (code !== 0 && this.healthy)
-      throw new Error(`the backup of a healthy network failed:\n${stdout}${stderr}`);
-    return `${code === 0 ? "done" : "refused"}${killed}`;
-  }
-
-  async #restore(member: string, killAt: number | undefined): Promise<string> {
-    const { stack } = this.testEnv;
-    const command = ["backup", "restore", "latest", member, "--yes"];
-    const killed = await this.#kill(command, /creating the volumes|: restoring |phase start/, killAt);
-    // Pulumi outlives the killed command for a while.
-    if (killed) await retryUntil(Date.now() + 180_000, () => stack.consortium("recover", "update", "--yes"));
-    const { code, stderr } = await stack.tryConsortium(...command);
-    const isDone = code === 0 || (killed !== "" && stderr.includes("still has data"));
-    if (!isDone) throw new Error(`the restore failed:\n${stderr.slice(-3000)}`);
-    await this.testEnv.waitUntilHealthy();
-    return `block ${await this.compareLedgers()} equal${killed}`;
-  }
-
-  async #rotate(command: string, name: string, interruption: Interruption | undefined): Promise<string> {
-    const args = ["certs", command, ...(name ? [name] : []), "--yes"];
-    const { code, stdout, stderr } = await this.testEnv.stack.tryConsortium(...args);
-    if (code !== 0 && this.healthy)
-      throw new Error(`${command} failed on a healthy network:\n${stdout}${stderr}`);
-    if (code !== 0) return "refused";
-    await this.testEnv.keepRotations();
-    await this.onRecorded();
-    this.#hasNewKeys = true;
-    const { phase = "" } = JSON.parse(stdout) as { readonly phase?: string };
-    return `${phase} ${await this.up(interruption)}`.trim();
+  /** Cuts the second host off for a minute, or the power of all. The network must recover without a command. */
+  async #failHosts(fault: "partition" | "power cut"): Promise<string> {
+    const { lab, hosts } = this.testEnv;
+    if (fault === "power cut") await injectFault(lab, "power-cut", hosts, {});
+    else {
+      await injectFault(lab, "network-cut", hosts.slice(1, 2), {});
+      await pause(60_000);
+      await this.load.waitForCommits(5, 180);
+      await healFaults(lab, hosts);
+    }
+    const seconds = await this.testEnv.waitUntilHealthy();
+    await this.load.waitForCommits(5, 180);
+    return `healthy after ${Math.round(seconds)} s`;
   }
 
   async #inject(fault: Fault, member: string): Promise<string> {
@@ -238,33 +190,32 @@ export abstract class Run<OwnStep extends Step> {
     const [lost] = [...this.#faults].find(([, fault]) => fault === "lose disk") ?? [];
     await this.#write();
     if (lost === undefined) await testEnv.up("--refresh");
-    else await testEnv.stack.consortium("recover", "node", lost, "--yes");
+    else await testEnv.stack.consortium("recover", "node", lost, "--accept=pending-changes", "--yes");
     this.#faults.clear();
     this.#converged = true;
     this.onApplied();
     await testEnv.waitUntilHealthy();
-    // A rebuild postpones the orderers' new TLS keys.
-    if (this.#hasNewKeys) await testEnv.up().then(() => this.load.interrupt());
     await testEnv.up("--expect-no-changes");
     await this.load.waitForCommits(5, 180);
     return `converged, 0 changes, block ${await this.compareLedgers()} equal`;
   }
 }
 
-/** Runs steps under load, and reports the outcome and the longest gap of each. */
-export async function runSteps<OwnStep extends Step>(
+/** Runs a partition, a power cut and these steps under load, and reports the outcome and the longest gap of each. */
+export async function runSteps(
   name: string,
   stage: ScenarioContext,
-  steps: readonly OwnStep[],
-  createRun: (load: Load) => Run<OwnStep>,
+  steps: readonly Step[],
+  createRun: (load: Load) => Run<Step>,
 ): Promise<void> {
   const { findings, seed } = stage;
   const rows: string[][] = [];
+  const all: readonly Step[] = [{ op: "partition" }, { op: "power cut" }, ...steps];
   const times: number[] = [];
   const record = await underLoad(name, stage, async (load) => {
     const run = createRun(load);
     times.push(Date.now());
-    for (const [index, step] of steps.entries()) {
+    for (const [index, step] of all.entries()) {
       const outcome = await run.runStep(step, index).catch((error: unknown) => {
         const history = [...rows, [index + 1, stepText(step), "FAILED"]].map((row) => `  ${row.join(" | ")}`);
         const repeat = `npm run faults -- --only ${name} --seed ${seed} --steps ${steps.length} --no-record`;

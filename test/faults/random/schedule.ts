@@ -20,10 +20,8 @@ export type Step =
   | { readonly op: "command"; readonly command: (typeof commands)[number]; readonly member: string }
   | { readonly op: "revoke" | "resume" | "heal" }
   | { readonly op: "lose quorum" }
-  /** `killAt` is the number of the progress line after which the command is killed, and then run again. */
-  | { readonly op: "backup"; readonly killAt?: number }
-  | { readonly op: "restore"; readonly member: string; readonly killAt?: number }
-  | { readonly op: "rotate" | "rotate-ca"; readonly edit: string; readonly interruption?: Interruption }
+  | { readonly op: "partition" }
+  | { readonly op: "power cut" }
   | { readonly op: "new address"; readonly member: string };
 
 /** The options that steps are drawn from. */
@@ -37,45 +35,6 @@ export interface Choices {
   readonly recoverable?: boolean;
   /** Set if the servers' addresses may change. */
   readonly movable?: boolean;
-}
-
-/** The arguments of the steps that back up, restore and rotate. */
-export interface LifecycleChoices {
-  /** The members that can be restored alone. */
-  readonly restorable: readonly string[];
-  /** The identities for `certs rotate`. */
-  readonly identities: readonly string[];
-  /** The arguments for `certs rotate-ca`. */
-  readonly cas: readonly string[];
-}
-
-/**
- * Inserts backups, restores and rotations between other steps, and returns `count` steps that end with `heal`. About
- * half of the inserted steps are killed.
- */
-export function withLifecycleSteps<Other extends Step>(
-  chance: Random,
-  others: readonly Other[],
-  count: number,
-  { restorable, identities, cas }: LifecycleChoices,
-): (Other | Step)[] {
-  const killed = (lines: number) => (chance() < 0.6 ? { killAt: 1 + Math.floor(chance() * lines) } : {});
-  const rotation = (op: "rotate" | "rotate-ca", edit: string): Step[] =>
-    chance() < 0.5
-      ? [{ op, edit }]
-      : [{ op, edit, interruption: drawInterruption(chance, "any") }, { op: "resume" }];
-  const draws: (() => Step[])[] = [
-    () => [{ op: "backup", ...killed(10) }],
-    () => [{ op: "restore", member: pickRandom(chance, restorable), ...killed(3) }],
-    () => rotation("rotate", pickRandom(chance, identities)),
-    () => rotation("rotate-ca", pickRandom(chance, cas)),
-  ];
-  const steps: (Other | Step)[] = [{ op: "backup" }];
-  for (const other of others) {
-    steps.push(other);
-    if (chance() < 0.7) steps.push(...pickRandom(chance, draws)());
-  }
-  return [...steps.slice(0, count - 1), { op: "heal" }];
 }
 
 /**
@@ -160,8 +119,6 @@ export function stepText(step: Step): string {
   if (step.op === "fault") return `fault: ${step.fault} ${step.member}`;
   if (step.op === "command") return `command: ${step.command} ${step.member}`;
   if (step.op === "new address") return `new address for the server of ${step.member}`;
-  if (step.op === "backup" || step.op === "restore")
-    return `${step.op}${"member" in step ? ` ${step.member}` : ""}${step.killAt ? ` (kill after line ${step.killAt})` : ""}`;
   if (!("edit" in step)) return step.op;
   const cut = "interruption" in step ? step.interruption : undefined;
   const at = typeof cut?.at === "number" ? `operation ${cut.at}` : `the ${cut?.at}`;

@@ -1,5 +1,4 @@
 import { randomBytes } from "node:crypto";
-import { existsSync } from "node:fs";
 import { copyFile, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join, relative, resolve } from "node:path";
@@ -33,13 +32,6 @@ export async function addArchive({ stack }: TestEnvironment, name: string): Prom
   const { config } = parse(await readFile(stack.file, "utf8")) as { config: Configuration };
   const [from, to] = [cachePath("images"), resolve(root, config["consortium:images"]?.archives ?? "")];
   if (from !== to) await copyFile(join(from, `${name}.tar`), join(to, `${name}.tar`));
-}
-
-/** Adds restic's archive, if it was built, to a directory with other builds of the images. @returns the directory */
-export async function withResticArchive(archives: string): Promise<string> {
-  const archive = cachePath("images", "restic.tar");
-  if (existsSync(archive)) await copyFile(archive, resolve(root, archives, "restic.tar"));
-  return archives;
 }
 
 /** Returns this machine's address on the network of the hosts or of the cluster. */

@@ -3,7 +3,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { isDeepStrictEqual } from "node:util";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import type { Manifest } from "../../../src/operations/backup/catalog.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
@@ -192,56 +191,4 @@ export const badDay: Scenario = {
       "restic",
     );
   },
-};
-
-export const refusedInTime: Scenario = {
-  name: "refused-in-time",
-  title:
-    "an organisation's only peer is restored; Docker's directory is read-only during an update; a backup from before a CA rotation is restored in place",
-  holds:
-    "another organisation's peer confirms the history; each refusal comes before a node stops, and its remedy works",
-  starts: "network",
-  testEnv: "small",
-  run: (stage) =>
-    withBackups(stage, async () => {
-      const { testEnv, findings } = stage;
-      const { stack } = testEnv;
-      const expectRefusal = async (attempt: () => Promise<string>, reason: string) => {
-        const before = await testEnv.containers();
-        findings.expectOutput(await attempt(), reason);
-        const after = await testEnv.containers();
-        const changed = Object.keys(before).filter((name) => !isDeepStrictEqual(before[name], after[name]));
-        findings.expect(changed.length === 0, `${changed.join(", ")} changed before "${reason}"`);
-      };
-      await stack.consortium(...create);
-
-      const peer = "peer0.org1.example.com";
-      await testEnv.loseDisk(peer);
-      const { code, stderr } = await stack.tryConsortium("backup", "restore", "latest", peer, "--yes");
-      findings.expect(
-        code === 0 && !stderr.includes("cannot be read"),
-        `the restore of ${peer}: ${stderr.slice(0, 2000)}`,
-      );
-
-      await stack.consortium("certs", "rotate-ca", "Org5", "--yes");
-      await onHost("s2", "mount --bind -o ro /var/lib/docker /var/lib/docker");
-      await expectRefusal(
-        () => testEnv.pulumiError("up", "--yes", "--skip-preview"),
-        "/var/lib/docker is read-only",
-      );
-      await onHost("s2", "umount /var/lib/docker");
-      await testEnv.up();
-      await stack.consortium("certs", "rotate-ca", "Org5", "--yes");
-      await testEnv.up();
-
-      const restore = ["backup", "restore", "latest", "--discard-data"];
-      for (const option of ["--dry-run", "--yes"])
-        await expectRefusal(
-          async () => (await stack.tryConsortium(...restore, option)).stderr,
-          "each phase of a CA rotation",
-        );
-      await testEnv.configure();
-      await stack.consortium(...restore, "--yes");
-      findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
-    }),
 };

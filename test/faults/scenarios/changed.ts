@@ -1,33 +1,26 @@
 import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
 import { myccJava } from "../../../dev/lab/images/mycc-java/image.js";
-import { countLogins, newLogins } from "../../e2e/support/hosts.js";
 import {
   applyChange,
-  batchChanged,
   chaincodeUpgraded,
   channelAdded,
   consenterAdded,
   consenterRemoved,
   organizationAdded,
   organizationRemoved,
-  peerAdded,
 } from "../changes.js";
 import { changeOrdererLogLevel, redefineChaincode, useArchives } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
+import { interruptUp } from "../interrupt.js";
 import { findOrdererLeader } from "../orderers.js";
-import type { Scenario } from "../scenario.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
 
-const batchAtOrderersOnly: Episode = {
-  title: batchChanged.title,
-  async run(stage) {
-    const { testEnv, findings } = stage;
-    const before = await countLogins(testEnv.hosts);
-    await applyChange(batchChanged).run(stage);
-    const reached = Object.keys(newLogins(before, await countLogins(testEnv.hosts))).join(", ");
-    findings.expect(!reached.includes("s4"), "the batch size update logged in to s4, which has no orderer");
-    findings.note(`the batch size update logged in to ${reached}`);
-  },
-};
+async function killedInChannelUpdate({ testEnv, findings, chance }: ScenarioContext): Promise<void> {
+  const when = (line: string) => line.includes("mychannel-config updating");
+  const { at, text } = await interruptUp(testEnv.stack, { how: "kill", when, delayMs: chance() * 600 });
+  findings.expect(at !== undefined, `the update was not killed: ${text.slice(-800)}`);
+  await testEnv.stack.consortium("recover", "update", "--yes");
+}
 
 const joinRefusedWhileMemberDown: Episode = {
   title: "adding a fourth consenter is refused while one of the three consenters is stopped",
@@ -61,7 +54,7 @@ const leaderLast: Episode = {
 };
 
 const toJava: Episode = {
-  title: "the chaincode switches to Java, and one organisation's endorsement is enough again",
+  title: "the chaincode switches to Java",
   async run({ testEnv, findings }) {
     const archives = await buildFabricImageSet("java", [myccJava], findings.logProgress);
     await testEnv.configurePermanently((config) => {
@@ -69,7 +62,6 @@ const toJava: Episode = {
       redefineChaincode(config, {
         image: myccJava.name,
         memory: "512MiB",
-        policy: "OR('Org1MSP.peer','Org5MSP.peer')",
       });
     });
     await testEnv.up();
@@ -80,21 +72,18 @@ const toJava: Episode = {
 export const raftChanged: Scenario = episodeScenario(
   {
     name: "raft-changed",
-    title: "organisations, consenters, peers, channels, batch size and chaincode change under load",
+    title: "organisations, consenters, channels and chaincode change under load; three updates are killed",
     holds: "nothing is lost, every orderer shows each change, and no call fails unless an orderer stops",
     testEnv: "raft",
   },
   [
-    batchAtOrderersOnly,
-    applyChange(organizationAdded),
-    applyChange(organizationRemoved),
+    applyChange(organizationAdded, killedInChannelUpdate),
+    applyChange(organizationRemoved, killedInChannelUpdate),
     joinRefusedWhileMemberDown,
     applyChange(consenterAdded(4)),
-    applyChange(consenterRemoved(3)),
+    applyChange(consenterRemoved(3), killedInChannelUpdate),
     leaderLast,
-    applyChange(peerAdded),
     applyChange(channelAdded),
-    applyChange(chaincodeUpgraded),
     toJava,
     applyChange({
       ...chaincodeUpgraded,

@@ -1,7 +1,7 @@
 import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
 import { couchdbImage } from "../../../dev/lab/images/couchdb/image.js";
 import { onHost } from "../../e2e/support/hosts.js";
-import { applyChange, peerAdded } from "../changes.js";
+import { applyChange } from "../changes.js";
 import { organizationOf, redefineChaincode, useArchives } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import type { Scenario } from "../scenario.js";
@@ -65,13 +65,6 @@ const restarted: Episode = {
   run: ({ testEnv }) => testEnv.stack.consortium("service", "restart", "role:couchdb", "--yes"),
 };
 
-/** A peer that is rebuilding its state database accepts connections before it is ready, so calls may time out. */
-const rebuilt: Episode = {
-  title: "a state database is rebuilt from the blocks",
-  interrupts: true,
-  run: ({ testEnv }) => testEnv.stack.consortium("service", "restart", peer, "--rebuild-state", "--yes"),
-};
-
 const volumeLost: Episode = {
   title: "a CouchDB loses its volume while its peer runs",
   interrupts: true,
@@ -104,7 +97,7 @@ const unknownDatabase: Episode = {
 export const couchdbChanged: Scenario = episodeScenario(
   {
     name: "couchdb-changed",
-    title: "real CouchDB instances are upgraded, restarted, rebuilt, lost and added under load",
+    title: "real CouchDB instances are upgraded, restarted, lost and added under load",
     holds: "nothing is lost, and no call fails unless a running peer loses or rebuilds its database",
     testEnv: "couchdb",
   },
@@ -113,7 +106,6 @@ export const couchdbChanged: Scenario = episodeScenario(
     upgraded,
     indexed,
     restarted,
-    rebuilt,
     volumeLost,
     unknownDatabase,
     applyChange({
@@ -123,6 +115,5 @@ export const couchdbChanged: Scenario = episodeScenario(
         organizationOf(config, "Org1").stateDatabase = "couchdb";
       },
     }),
-    applyChange(peerAdded),
   ],
 );

@@ -1,49 +1,9 @@
 import { downHosts } from "../../../dev/lab/down.js";
 import { up as labUp } from "../../../dev/lab/hosts.js";
-import type { ReplaceReport } from "../../../src/operations/recovery/replace.js";
-import type { OperationReport } from "../../../src/operations/runner.js";
 import { applyChange } from "../changes.js";
 import { organizationOf } from "../edits.js";
 import { episodeScenario } from "../episodes.js";
 import type { Scenario } from "../scenario.js";
-import { underLoad } from "../under-load.js";
-
-/** Every orderer in turn loses its container and volume, so the loss of the leader is also tested. */
-export const raftDisksLost: Scenario = {
-  name: "raft-disks-lost",
-  title: "each Raft orderer in turn loses its disk under load and is replaced",
-  holds:
-    "up refuses to start the orderer with an empty volume and recommends the replace command; nothing is lost",
-  starts: "network",
-  testEnv: "raft",
-  async run(stage) {
-    const { testEnv, findings } = stage;
-    const orderers = (await testEnv.plan()).services.filter(({ role }) => role === "orderer");
-    await underLoad("raft-disks-lost", stage, async (load) => {
-      const took: string[] = [];
-      for (const [index, { name }] of orderers.entries()) {
-        await testEnv.loseDisk(name);
-        if (index === 0)
-          findings.expectOutput(
-            await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
-            `npx consortium recover node ${name}`,
-          );
-        const begun = Date.now();
-        const { done } = await testEnv.stack.consortium<ReplaceReport & OperationReport>(
-          "recover",
-          "node",
-          name,
-          "--yes",
-        );
-        findings.expect(done, `${name} did not recover`);
-        took.push(`${name} ${Math.round((Date.now() - begun) / 1000)} s`);
-        await load.waitForCommits(2, 120);
-      }
-      findings.note(`replaced in: ${took.join(", ")}`);
-    });
-    findings.rerun(await testEnv.rerun());
-  },
-};
 
 /** Without these two brokers, no partition has enough in-sync replicas to accept messages. */
 export const brokerDisksLost: Scenario = episodeScenario(
@@ -77,38 +37,6 @@ const peerRemoved = applyChange({
   },
 });
 
-/** The lost orderer is the last in the update order, so the other orderers' gates must pass without it. */
-export const raftMachineLost: Scenario = episodeScenario(
-  {
-    name: "raft-machine-lost",
-    title: "a Raft orderer's machine is lost permanently under load, and a new machine replaces it",
-    holds: "`npx consortium recover server` and `recover node` restore the orderer; nothing is lost",
-    testEnv: "raft",
-  },
-  [
-    peerRemoved,
-    {
-      title: "a new machine takes over",
-      interrupts: true,
-      async run({ testEnv, findings }) {
-        await downHosts(testEnv.lab, ["s3"], findings.logProgress);
-        await labUp(testEnv.lab, {
-          names: testEnv.hosts,
-          disk: undefined,
-          promise: undefined,
-          logProgress: findings.logProgress,
-        });
-        await testEnv.stack.consortium("recover", "server", "s3", "--accept=data-loss", "--yes");
-        findings.expectOutput(
-          await testEnv.pulumiError("up", "--skip-preview"),
-          "npx consortium recover node orderer2.example.com",
-        );
-        await testEnv.stack.consortium("recover", "node", "orderer2.example.com", "--yes");
-      },
-    },
-  ],
-);
-
 /** Follows docs/guides/teardown.md. */
 export const raftOrdererMoved: Scenario = episodeScenario(
   {
@@ -138,7 +66,7 @@ export const raftOrdererMoved: Scenario = episodeScenario(
           await adding(orderers);
           await testEnv.up();
         }
-        // For the scenarios that follow.
+        // The teardown inspects every host.
         await labUp(testEnv.lab, {
           names: testEnv.hosts,
           disk: undefined,

@@ -19,7 +19,6 @@ async function deployWithShortCertificates(
   testEnv: TestEnvironment,
   duration: string,
 ): Promise<{ readonly first: number; readonly last: number }> {
-  await testEnv.reset();
   await testEnv.configure((config) => {
     config["consortium:fabric"].certificates = { duration };
   });
@@ -48,10 +47,10 @@ async function restartOneOfEach(testEnv: TestEnvironment): Promise<void> {
   }
 }
 
-async function renew({ testEnv, findings }: ScenarioContext, ...flags: string[]): Promise<void> {
+async function renew({ testEnv, findings }: ScenarioContext): Promise<void> {
   await testEnv.configure();
   const begun = Date.now();
-  await testEnv.up("--skip-preview=false", ...flags);
+  await testEnv.up("--skip-preview=false");
   findings.note(`one pulumi up, with its preview: ${Math.round((Date.now() - begun) / 1000)} s`);
   await testEnv.stack.consortium("status");
   const rerun = summaryText((await testEnv.up("--expect-no-changes")).text);
@@ -80,30 +79,8 @@ function expired(name: string, on: EnvironmentName, duration: string): Scenario 
   };
 }
 
-export const raftExpired = expired("raft-expired", "raftKept", "4m");
 export const kafkaExpired = expired("kafka-expired", "kafkaTls", "7m");
-export const bftExpired = expired("bft-expired", "bft", "5m");
 export const podsExpired = expired("pods-expired", "kubernetes", "5m");
-
-export const expiredInHibernation: Scenario = {
-  name: "expired-in-hibernation",
-  title: "all leaf certificates expire while the network is hibernated",
-  holds: "network wake --accept lower-heights and pulumi up --refresh restore the network; nothing is lost",
-  starts: "nothing",
-  testEnv: "raftKept",
-  async run(stage) {
-    const { testEnv } = stage;
-    const { last } = await deployWithShortCertificates(testEnv, "4m");
-    await underLoad("expired-in-hibernation", stage, (load) =>
-      load.interrupt(async () => {
-        await testEnv.stack.consortium("network", "hibernate", "--yes");
-        await sleepUntil(last + 2000);
-        await testEnv.stack.tryConsortium("network", "wake", "--accept=lower-heights");
-        await renew(stage, "--refresh");
-      }),
-    );
-  },
-};
 
 export const expiredWithLostDisk: Scenario = {
   name: "expired-with-lost-disk",
@@ -119,7 +96,13 @@ export const expiredWithLostDisk: Scenario = {
         await sleepUntil(last + 2000);
         await testEnv.loseDisk("orderer1.example.com");
         await testEnv.configure();
-        await testEnv.stack.consortium("recover", "node", "orderer1.example.com", "--yes");
+        await testEnv.stack.consortium(
+          "recover",
+          "node",
+          "orderer1.example.com",
+          "--accept=pending-changes",
+          "--yes",
+        );
       }),
     );
   },

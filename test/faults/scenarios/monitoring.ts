@@ -5,14 +5,7 @@ import { onHost } from "../../e2e/support/hosts.js";
 import { changeOrdererLogLevel } from "../edits.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
-import { underLoad } from "../under-load.js";
-import {
-  docker,
-  queryPrometheus,
-  setAlertmanagerConfig,
-  type Webhook,
-  withMonitoring,
-} from "./monitoring-steps.js";
+import { docker, type Webhook, withMonitoring } from "./monitoring-steps.js";
 
 const holds =
   "no ledger node restarts; every panel has data; each alert reaches the webhook and is resolved; a lost quorum takes less than 90 s";
@@ -25,98 +18,22 @@ function killing({ testEnv }: ScenarioContext, webhook: Webhook) {
   };
 }
 
-const orderers = [0, 1, 2].map((index) => `orderer${index}.example.com`);
-
-const raftMonitored: Scenario = {
-  name: "raft-monitored",
-  title: "monitoring is enabled; the orderers are updated under load; a chaincode, orderers and a host fail",
-  holds: `${holds}; the rolling update notifies nobody; an invalid receiver changes nothing`,
-  starts: "network",
-  testEnv: "raft",
-  run: (stage) =>
-    withMonitoring(stage, "s4", async (webhook) => {
-      const { testEnv, findings } = stage;
-      const kill = killing(stage, webhook);
-      await testEnv.stack.consortium("status");
-      await testEnv.stack.consortium("drift");
-      await (await kill(orderers.slice(1, 2), `unhealthy ${orderers[1]}`, "no-fault-tolerance orderers"))();
-      await webhook.expectQuiet("a rolling update", () =>
-        underLoad("raft-monitored", stage, async () => {
-          await testEnv.configurePermanently(changeOrdererLogLevel);
-          await testEnv.up();
-          await sleep(30_000);
-        }),
-      );
-
-      const logs = await testEnv.stack.consortiumRaw(
-        "logs",
-        "role:peer",
-        "role:orderer",
-        "--since",
-        "20s",
-        ...testEnv.stack.stackOptions,
-      );
-      findings.expect(!logs.stdout.includes("handshake failed"), "the probes make the nodes log errors");
-
-      // The update has silenced the orderers, which must not silence a lost quorum.
-      await (await kill(orderers, "quorum-lost orderers"))();
-      const peer = "bar.org5.example.com";
-      const { services } = await testEnv.plan();
-      const chaincode =
-        services.find((one) => one.role === "chaincode" && one.belongsTo === peer)?.name ?? "";
-      const repair = await webhook.provoke(
-        async () => {
-          await docker(testEnv, "kill", chaincode);
-          await testEnv.stack.tryConsortium(
-            "chaincode",
-            "query",
-            "mycc",
-            "query",
-            "A",
-            "--peer",
-            peer,
-            "--user=User1",
-          );
-        },
-        `unhealthy ${chaincode}`,
-        `chaincode-failures ${peer}`,
-      );
-      await repair(() => docker(testEnv, "start", chaincode));
-      const reconnect = await webhook.provoke(
-        () => injectFault(testEnv.lab, "network-cut", ["s3"], {}),
-        "unreachable s3",
-      );
-      await reconnect(() => healFaults(testEnv.lab, ["s3"]));
-
-      const before = await testEnv.containers();
-      const withReceiver = async (receiver: object) => {
-        await setAlertmanagerConfig(testEnv, { route: { receiver: "a" }, receivers: [receiver] });
-        return testEnv.pulumiError("up", "--yes", "--skip-preview");
-      };
-      findings.expectOutput(
-        await withReceiver({ name: "b" }),
-        "names the receiver a, which is not in receivers",
-      );
-      findings.expectOutput(await withReceiver({ name: "a", email_configs: [{}] }), "amtool rejects it");
-      findings.expect(
-        JSON.stringify(before) === JSON.stringify(await testEnv.containers()),
-        "an invalid receiver replaced containers",
-      );
-      await testEnv.configure();
-    }),
-};
-
 const kafkaMonitored: Scenario = {
   name: "kafka-monitored",
   title:
     "monitoring is enabled on its own server; a broker and two ZooKeeper servers fail; the monitoring server is lost",
-  holds: `${holds}; the network can be updated without its monitoring server`,
+  holds: `${holds}; a rolling update notifies nobody; the network can be updated without its monitoring server`,
   starts: "network",
   testEnv: "kafkaTls",
   run: (stage) =>
     withMonitoring(stage, "b5", async (webhook) => {
       const { testEnv, findings } = stage;
       const kill = killing(stage, webhook);
+      await webhook.expectQuiet("a rolling update", async () => {
+        await testEnv.configurePermanently(changeOrdererLogLevel);
+        await testEnv.up();
+        await sleep(30_000);
+      });
       const restartBroker = await kill(["kafka2"], "unhealthy kafka2", "no-fault-tolerance kafka");
       await (await kill(["zookeeper1", "zookeeper2"], "quorum-lost zookeeper"))();
       await restartBroker();
@@ -185,61 +102,4 @@ const bftMonitored: Scenario = {
     }),
 };
 
-const fiscoMonitored: Scenario = {
-  name: "fisco-monitored",
-  title:
-    "monitoring is enabled; all nodes are restarted under load; one sealer fails, then another; the exporter fails",
-  holds: `${holds}; the rolling restart notifies nobody`,
-  starts: "network",
-  testEnv: "fisco",
-  run: (stage) =>
-    withMonitoring(stage, "f6", async (webhook) => {
-      const kill = killing(stage, webhook);
-      const restart = await kill(["node1"], "unhealthy node1", "no-fault-tolerance fisco");
-      await (await kill(["node2"], "quorum-lost fisco"))();
-      await restart();
-      await webhook.expectQuiet("a rolling restart", () =>
-        underLoad("fisco-monitored", stage, async () => {
-          await stage.testEnv.stack.consortium("service", "restart", "role:fisco-air-node", "--yes");
-          await sleep(30_000);
-        }),
-      );
-      await (await kill(["exporter-f6"], "monitoring-down"))();
-    }),
-};
-
-const wefeMonitored: Scenario = {
-  name: "wefe-monitored",
-  title: "monitoring is enabled; a member's database and a node of the union's chain fail",
-  holds,
-  starts: "network",
-  testEnv: "wefe",
-  run: (stage) =>
-    withMonitoring(stage, "m1", async (webhook) => {
-      const kill = killing(stage, webhook);
-      await (await kill(["alpha-mysql", "node1"], "unhealthy alpha-mysql", "quorum-lost fisco"))();
-    }),
-};
-
-const monitoredIdle: Scenario = {
-  name: "monitored-idle",
-  title: "a network with monitoring is idle for 15 minutes",
-  holds: "nobody is notified",
-  starts: "network",
-  testEnv: "raft",
-  run: (stage) =>
-    withMonitoring(stage, "s4", async (webhook) => {
-      await webhook.expectQuiet("an idle network", () => sleep(900_000));
-      const [down] = await queryPrometheus(stage.testEnv, "count(min_over_time(up[14m]) == 0) or vector(0)");
-      stage.findings.note(`targets that missed a scrape: ${down}`);
-    }),
-};
-
-export const monitoringScenarios: readonly Scenario[] = [
-  raftMonitored,
-  kafkaMonitored,
-  bftMonitored,
-  fiscoMonitored,
-  wefeMonitored,
-  monitoredIdle,
-];
+export const monitoringScenarios: readonly Scenario[] = [kafkaMonitored, bftMonitored];

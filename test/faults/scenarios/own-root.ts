@@ -22,7 +22,6 @@ export const ownRoot: Scenario = {
   async run(stage) {
     const { testEnv, findings } = stage;
     const { stack } = testEnv;
-    await testEnv.reset();
     const folder = join(artifactDirectory, "own-root");
     await rm(folder, { recursive: true, force: true });
     const pki = openSslRoot(folder);

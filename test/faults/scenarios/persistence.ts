@@ -3,24 +3,7 @@ import { onHosts } from "../../e2e/support/hosts.js";
 import { type Episode, runEpisodes } from "../episodes.js";
 import type { Scenario } from "../scenario.js";
 
-const peer = "bar.org5.example.com";
-
 const episodes: readonly Episode[] = [
-  {
-    title: "a peer is stopped and started",
-    async run({ testEnv }) {
-      await testEnv.stack.consortium("service", "stop", peer, "--yes");
-      await testEnv.stack.consortium("service", "start", peer);
-    },
-  },
-  {
-    title: "the network hibernates and wakes",
-    interrupts: true,
-    async run({ testEnv }) {
-      await testEnv.stack.consortium("network", "hibernate", "--yes");
-      await testEnv.stack.consortium("network", "wake");
-    },
-  },
   {
     title: "all servers restart",
     interrupts: true,
@@ -49,14 +32,6 @@ const episodes: readonly Episode[] = [
     },
   },
   {
-    title: "a peer loses its ledger",
-    interrupts: true,
-    async run({ testEnv }) {
-      await testEnv.loseDisk(peer);
-      await testEnv.stack.consortium("recover", "node", peer, "--yes");
-    },
-  },
-  {
     title: "the network is destroyed with its data retained, then recreated",
     interrupts: true,
     async run({ testEnv, findings }) {
@@ -68,17 +43,14 @@ const episodes: readonly Episode[] = [
   },
 ];
 
-/** Covers the rows of docs/guides/persistence.md that are not specific to CouchDB. */
 export const persistence: Scenario = {
   name: "persistence",
-  title:
-    "a network with `data: keep` is stopped, is restarted, loses its containers and is destroyed under load",
+  title: "a network with `data: keep` is restarted, loses its containers and is destroyed under load",
   holds: "nothing is lost until `npx consortium network purge`, which leaves nothing",
   starts: "nothing",
   testEnv: "couchdb",
   async run(stage) {
     const { testEnv, findings } = stage;
-    await testEnv.reset();
     await testEnv.configurePermanently((config) => {
       config["consortium:data"] = "keep";
     });

@@ -69,7 +69,7 @@ export const quorumCheck: Scenario = {
       const [, , lost] = await interrupt();
       await testEnv.loseDisk(lost);
       await load.waitForCommits(8, 60);
-      await testEnv.stack.consortium("recover", "node", lost, "--yes");
+      await testEnv.stack.consortium("recover", "node", lost, "--accept=pending-changes", "--yes");
       findings.note("replace rebuilds an orderer during an unfinished update, then finishes the update");
 
       await testEnv.configure(changeOrdererLogLevel);

@@ -106,7 +106,7 @@ export const disksLost = (
     await Promise.all(orderers.filter((name) => name !== survivor).map((name) => lose(testEnv, name)));
     const command = ["recover", "quorum", "--from", survivor, "--yes"];
     if (testEnv.hosts.length > 0)
-      await expectFailure(stage, "pulumi up --refresh", command.slice(0, 3).join(" "));
+      await expectFailure(stage, "pulumi up --refresh", command.slice(0, 4).join(" "));
     const child = testEnv.stack.spawnConsortium(...command);
     let output = "";
     child.stderr.on("data", (chunk) => {

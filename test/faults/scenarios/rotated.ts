@@ -7,7 +7,6 @@ import { serverOf } from "../../../src/actions/gates/member.js";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
 import { certificatesIn, fingerprintOf } from "../../../src/topology/formats/certificate-summary.js";
 import { peerAdded } from "../changes.js";
-import { organizationOf } from "../edits.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
@@ -41,19 +40,6 @@ export const rotated: Scenario = {
   },
 };
 
-export const kafkaRotated: Scenario = {
-  name: "kafka-rotated",
-  title:
-    "two orderers, a peer and an admin get new keys; then the CAs of the orderers and of Org5 are rotated, and a peer is added",
-  holds: "nothing is lost; the old identities are refused; the new peer replicates from block 0",
-  starts: "network",
-  testEnv: "kafkaTls",
-  async run(stage) {
-    await rotateKeys(stage);
-    await rotateCas(stage);
-  },
-};
-
 async function rotateKeys(stage: ScenarioContext): Promise<void> {
   const { testEnv, findings } = stage;
   // This leaves room for the peer that is added at the end.
@@ -80,7 +66,7 @@ async function rotateKeys(stage: ScenarioContext): Promise<void> {
 }
 
 /** @param killAt the progress line at which the update of the phase `reissue` is killed */
-async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void> {
+async function rotateCas(stage: ScenarioContext, killAt: RegExp): Promise<void> {
   const { testEnv, findings } = stage;
   const stolen = await steal(testEnv, [admin, "User1@org5.example.com", `${peer}-identity`]);
   const before = await servedCertificates(testEnv);
@@ -97,7 +83,7 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
     }
     // Each load starts with the current profiles and identities, like an application that was updated.
     await underLoad(`${testEnv.stack.name}-${expected}`, stage, async () => {
-      if (killAt && expected === "reissue") {
+      if (expected === "reissue") {
         const { at } = await interruptUp(testEnv.stack, {
           when: (line) => killAt.test(line),
           delayMs: 0,
@@ -129,14 +115,11 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
     findings.expect(!isTrusted, `clients still trust the old TLS certificate of ${name}`);
   }
 
-  const { networks, servers } = await testEnv.plan();
+  const { networks } = await testEnv.plan();
   const { revoked, caRotations } = networks.fabric ?? {};
   await testEnv.configurePermanently((config) => {
     Object.assign(config["consortium:fabric"], { revoked, caRotations });
     peerAdded.edit(config);
-    // The Kafka environment has other servers, one of which is unused.
-    if (servers.every(({ name }) => name !== "s1"))
-      Object.assign(organizationOf(config, "Org1").peers ?? {}, { peer1: { server: "b5" } });
   });
   await testEnv.up();
   await testEnv.stack.consortium("ledger", "verify");

@@ -43,6 +43,8 @@ export const signer: Scenario = {
       );
       findings.rerun(summaryText(text));
       await expectEvents(stage);
+      // The stack file names files of Fabric CA, which `close` deletes.
+      await testEnv.reset();
     } finally {
       for (const one of started) await one.close();
     }

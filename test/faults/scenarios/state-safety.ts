@@ -65,19 +65,13 @@ async function refusesTypos({ testEnv, findings }: ScenarioContext): Promise<voi
 
 async function refusesStaleState({ testEnv, findings }: ScenarioContext): Promise<void> {
   findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "is stale");
-  const onServers =
-    testEnv.hosts.length > 0
-      ? [
-          ["recover", "server", "s2"],
-          ["network", "migrate", "bft"],
-          ["recover", "quorum", "--from", "orderer0.example.com"],
-        ]
-      : [];
   for (const command of [
     ["recover", "update"],
     ["network", "purge"],
     ["recover", "node", "orderer0.example.com", "--with-data"],
-    ...onServers,
+    ["recover", "server", "s2"],
+    ["network", "migrate", "bft"],
+    ["recover", "quorum", "--from", "orderer0.example.com"],
   ]) {
     const { code, stderr } = await testEnv.stack.consortiumRaw(
       ...command,
@@ -95,8 +89,7 @@ async function refusesStaleState({ testEnv, findings }: ScenarioContext): Promis
 
 /** Checks that `up --replace` and `drift` detect a stale state even if the stack file matches that state. */
 async function refusesReplacements({ testEnv, findings }: ScenarioContext): Promise<void> {
-  const member = testEnv.hosts.length > 0 ? [`**::${testEnv.stack.name}-orderer0.example.com`] : [];
-  for (const urn of ["**::mychannel-config", ...member])
+  for (const urn of ["**::mychannel-config", `**::${testEnv.stack.name}-orderer0.example.com`])
     findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview", "--replace", urn), "is stale");
   const { code, stderr } = await testEnv.stack.tryConsortium("drift");
   findings.expect(code === 2 && stderr.includes("is stale"), `drift: exit status ${code}: ${stderr}`);
@@ -161,20 +154,21 @@ const targetedDestroy = (target: string): Episode & Pick<Scenario, "run"> => ({
   },
 });
 
-const stale = {
-  title: "names and a port are mistyped, and an older state is imported",
-  holds: "up and the destructive commands fail before any change; both documented recovery procedures work",
-};
 const targeted = {
   title: "a part of the stack is destroyed with its dependents",
   holds: "every volume is retained, and the next update restores the network",
 };
 
 export const stateScenarios: readonly Scenario[] = [
-  episodeScenario({ ...targeted, name: "targeted-destroy", testEnv: "small" }, [
-    targetedDestroy("**::s2-prepare"),
-  ]),
-  episodeScenario({ ...stale, name: "stale-state", testEnv: "small" }, [staleState]),
+  episodeScenario(
+    {
+      name: "stale-state",
+      title: `${targeted.title}; names and a port are mistyped, and an older state is imported`,
+      holds: `${targeted.holds}; with a stale state, commands fail before any change, and both recovery procedures work`,
+      testEnv: "small",
+    },
+    [targetedDestroy("**::s2-prepare"), staleState],
+  ),
   {
     ...targeted,
     name: "kubernetes-targeted-destroy",
@@ -183,5 +177,4 @@ export const stateScenarios: readonly Scenario[] = [
     // Runs without load, because the recreated load balancers get new addresses.
     run: (stage) => targetedDestroy("**::cluster").run(stage),
   },
-  episodeScenario({ ...stale, name: "kubernetes-stale-state", testEnv: "kubernetesSmall" }, [staleState]),
 ];

@@ -99,8 +99,6 @@ export const totalLoss: Scenario = {
     } finally {
       await backend.close();
       for (const { home } of [first, second]) await rm(home, { recursive: true, force: true });
-      await downHosts(testEnv.lab, testEnv.hosts, findings.logProgress);
-      await testEnv.replaceHosts(findings.logProgress);
     }
   },
 };

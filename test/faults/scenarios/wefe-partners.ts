@@ -13,7 +13,6 @@ export const wefePartners: Scenario = {
   starts: "nothing",
   testEnv: "wefe",
   async run({ testEnv, findings }) {
-    await testEnv.reset();
     const { servers } = await testEnv.plan();
     const [unionAddress, address] = ["u1", "m1"].map(
       (host) => servers.find(({ name }) => name === host)?.address,

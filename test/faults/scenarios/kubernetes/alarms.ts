@@ -199,9 +199,6 @@ export const alarmsRaised: Scenario = {
   testEnv: "kubernetes",
   starts: "network",
   async run({ testEnv, findings }) {
-    // Earlier scenarios leave alarms that last 10 minutes.
-    await testEnv.reset();
-    await testEnv.ensureNetwork();
     const rows: string[][] = [];
     for (const { title, alarms, inject } of alarmCases) {
       const without = () =>

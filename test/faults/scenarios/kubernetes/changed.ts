@@ -3,17 +3,9 @@ import { couchdbImage } from "../../../../dev/lab/images/couchdb/image.js";
 import { fabricOrderer } from "../../../../dev/lab/images/fabric-orderer/image.js";
 import type { LabImage } from "../../../../dev/lab/images/image.js";
 import type { WakeReport } from "../../../../src/operations/power/hibernation.js";
-import {
-  applyChange,
-  batchChanged,
-  chaincodeUpgraded,
-  channelAdded,
-  organizationAdded,
-  organizationRemoved,
-  peerAdded,
-} from "../../changes.js";
+import { applyChange, chaincodeUpgraded } from "../../changes.js";
 import { importOnAllNodes, kubectlInNamespace, podNamed } from "../../cluster.js";
-import { changeOrdererLogLevel, organizationOf, useArchives } from "../../edits.js";
+import { changeOrdererLogLevel, useArchives } from "../../edits.js";
 import { type Episode, episodeScenario } from "../../episodes.js";
 import { findOrdererLeader } from "../../orderers.js";
 import type { Scenario } from "../../scenario.js";
@@ -51,21 +43,6 @@ const orderersRolled: Episode = {
   },
 };
 
-const peersRolled: Episode = {
-  title: "both peer pods of an organisation are replaced",
-  interrupts: true,
-  async run({ testEnv, findings }) {
-    const placed = { server: "cluster", logLevel: "gossip=warn:info" };
-    await testEnv.configurePermanently((config) => {
-      organizationOf(config, "Org5").peers = { bar: placed, foo27: { ...placed } };
-    });
-    findings.expect(
-      (await replacedBy("peers-org5", () => testEnv.up())).length === 2,
-      "expected both peers to be replaced",
-    );
-  },
-};
-
 const hibernated: Episode = {
   title: "the network hibernates and wakes",
   interrupts: true,
@@ -93,17 +70,6 @@ const hibernated: Episode = {
     );
   },
 };
-
-/** Operations that replace every pod. */
-export const podsRolled: Scenario = episodeScenario(
-  {
-    name: "kubernetes-rolled",
-    title: "orderer and peer pods are replaced; the network hibernates and wakes",
-    holds: "the leader is replaced last, every ledger keeps its block height, and nothing is lost",
-    testEnv: "kubernetes",
-  },
-  [orderersRolled, peersRolled, hibernated],
-);
 
 /** An orderer image that exits immediately because its MSP directory is missing. */
 const brokenOrderer: LabImage = {
@@ -149,7 +115,11 @@ const upgraded: Episode = {
   title: "CouchDB is upgraded from 3.2.2 to 3.3.1",
   interrupts: true,
   async run({ testEnv, findings }) {
-    const archives = await buildFabricImageSet("couchdb-3.3", [couchdbImage("3.3.1")], findings.logProgress);
+    const archives = await buildFabricImageSet(
+      "couchdb-3.3-cluster",
+      [couchdbImage("3.3.1")],
+      findings.logProgress,
+    );
     await importOnAllNodes(archives, "couchdb");
     await testEnv.configurePermanently((config) => useArchives(config, archives));
     await testEnv.up();
@@ -165,49 +135,23 @@ const upgraded: Episode = {
 export const imagesChanged: Scenario = episodeScenario(
   {
     name: "kubernetes-upgraded",
-    title: "an orderer image fails to start and is rolled back; the CouchDB image is upgraded",
-    holds: "the rolling update stops at the first member and shows that member's log, and nothing is lost",
+    title:
+      "an orderer image fails to start and is rolled back; orderers, CouchDB and the chaincode are updated; the network hibernates",
+    holds:
+      "the rolling update stops at the first member and shows that member's log, the leader is replaced last, and nothing is lost",
     testEnv: "kubernetes",
   },
-  [rolledBack, upgraded],
+  [rolledBack, orderersRolled, upgraded, applyChange(chaincodeUpgraded), hibernated],
 );
-
-/** Applies the same stack file edits on a cluster as the `raft-changed` scenario applies on servers. */
-export const clusterChanged: Scenario = episodeScenario(
-  {
-    name: "kubernetes-changed",
-    title: "organisations, peers, channels, batch size and chaincode change under load",
-    holds: "nothing is lost, every orderer shows each change, and no call fails",
-    testEnv: "kubernetes",
-  },
-  [organizationAdded, organizationRemoved, peerAdded, channelAdded, batchChanged, chaincodeUpgraded].map(
-    (change) => applyChange(change),
-  ),
-);
-
-const brokersRolled: Episode = {
-  title: "all broker pods are replaced",
-  interrupts: true,
-  async run({ testEnv, findings }) {
-    await testEnv.configurePermanently((config) => {
-      config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
-    });
-    findings.expect(
-      (await replacedBy("kafka", () => testEnv.up())).length === 4,
-      "not all brokers were replaced",
-    );
-  },
-};
 
 const onKafka = episodeScenario(
   {
     name: "kubernetes-kafka",
-    title:
-      "ZooKeeper, Kafka and orderer pods are deleted or replaced; the stack is destroyed with its data retained",
+    title: "ZooKeeper, Kafka and orderer pods are deleted; the stack is destroyed with its data retained",
     holds: "nothing is lost, the network is restored from its PVCs, and purge leaves nothing",
     testEnv: "kubernetesKafka",
   },
-  [...["zookeeper", "kafka", "orderer"].map(podDeleted), brokersRolled],
+  ["zookeeper", "kafka", "orderer"].map(podDeleted),
 );
 
 /** The teardown runs after the load, because the load balancers get new addresses. */

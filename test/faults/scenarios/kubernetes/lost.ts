@@ -2,7 +2,7 @@ import { kubectl, tryKubectl } from "../../../../dev/lab/kubernetes/kubectl.js";
 import { runOnMachine } from "../../../../dev/lab/kubernetes/on-machine.js";
 import { cutPower } from "../../../../dev/lab/kubernetes/power.js";
 import type { StatusReport } from "../../../../src/topology/status/report.js";
-import { findNode, findVolumePath, healCluster, kubectlInNamespace, podNamed } from "../../cluster.js";
+import { findNode, findVolumePath, healCluster, kubectlInNamespace } from "../../cluster.js";
 import { type Episode, episodeScenario } from "../../episodes.js";
 import { findOrdererLeader } from "../../orderers.js";
 import type { Scenario } from "../../scenario.js";
@@ -20,26 +20,6 @@ export const podDeleted = (role: string): Episode => ({
     await waitForHealthyStatus(testEnv);
   },
 });
-
-const leaderDeleted: Episode = {
-  title: "the pod of the leading orderer is deleted",
-  interrupts: true,
-  async run({ testEnv }) {
-    await kubectlInNamespace(`delete ${podNamed(await findOrdererLeader(testEnv))}`);
-    await waitForHealthyStatus(testEnv);
-  },
-};
-
-/** The deleted peer pod also contains the peer's CouchDB. */
-export const podsDeleted: Scenario = episodeScenario(
-  {
-    name: "kubernetes-pods-deleted",
-    title: "a pod of each role is deleted",
-    holds: "each pod recovers automatically with its data, and nothing is lost",
-    testEnv: "kubernetes",
-  },
-  [leaderDeleted, podDeleted("peer"), podDeleted("chaincode")],
-);
 
 /** The second node runs Org5's only remaining peer and that peer's chaincode. */
 const drained: Episode = {
@@ -97,7 +77,7 @@ export const nodeLost: Scenario = episodeScenario(
   [drained, powerOff],
 );
 
-const emptied: Episode = {
+export const emptied: Episode = {
   title: "an orderer's volume is emptied, and its pod does not start until npx consortium recover node runs",
   interrupts: true,
   async run({ testEnv }) {
@@ -111,32 +91,3 @@ const emptied: Episode = {
     await waitForHealthyStatus(testEnv);
   },
 };
-
-const claimDeleted: Episode = {
-  title: "a peer's PVC is deleted, and pulumi up fails until npx consortium recover node runs",
-  interrupts: true,
-  async run({ testEnv, findings }) {
-    const member = "foo27.org5.example.com";
-    await kubectlInNamespace(
-      `delete pvc/${testEnv.stack.name}-foo27-org5-example-com-ledger ${podNamed(member)}`,
-    );
-    findings.expectOutput(
-      await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
-      "members have lost their data",
-    );
-    await testEnv.stack.consortium("recover", "node", member, "--yes");
-    await waitForHealthyStatus(testEnv);
-  },
-};
-
-/** Covers both kinds of data loss: an emptied volume and a deleted PVC. */
-export const volumesLost: Scenario = episodeScenario(
-  {
-    name: "kubernetes-volumes-lost",
-    title: "a volume is emptied; a PVC is deleted",
-    holds:
-      "no member starts with an empty volume until npx consortium recover node runs, and nothing is lost",
-    testEnv: "kubernetes",
-  },
-  [emptied, claimDeleted],
-);

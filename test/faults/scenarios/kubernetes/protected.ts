@@ -7,6 +7,7 @@ import { organizationOf } from "../../edits.js";
 import { type Episode, episodeScenario } from "../../episodes.js";
 import type { Scenario } from "../../scenario.js";
 import { disksLost, expectFailure, majorityRestored } from "../quorum-lost.js";
+import { emptied } from "./lost.js";
 import { waitForHealthyStatus, waitForStatus } from "./status.js";
 
 const peer = "foo27.org5.example.com";
@@ -22,7 +23,7 @@ const chaincodeStopped: Episode = {
       `service restart ${peer} --yes`,
       "npx consortium service start 'role:chaincode'",
     );
-    await expectFailure(stage, `stop mycc-*-${peer} --yes`, "no other peer serves chaincode mycc");
+    await expectFailure(stage, `service stop mycc-*-${peer} --yes`, "no other peer serves chaincode mycc");
     await stack.consortium("service", "start", "role:chaincode");
     await stack.consortium("service", "restart", peer, "--dry-run");
   },
@@ -71,12 +72,12 @@ const claimTerminating: Episode = {
 export const podsProtected: Scenario = episodeScenario(
   {
     name: "kubernetes-pods-protected",
-    title: "a chaincode is stopped; a PVC is deleted while its pod runs",
+    title: "a chaincode is stopped; a PVC is deleted while its pod runs; a volume is emptied",
     holds:
-      "no command stops the last peer that serves a chaincode or lets the PVC deletion complete; the volume is retained",
+      "no command stops the last peer that serves a chaincode or lets the PVC deletion complete; the volume is retained; no member starts empty",
     testEnv: "kubernetes",
   },
-  [chaincodeStopped, claimTerminating],
+  [chaincodeStopped, claimTerminating, emptied],
 );
 
 /** The loss of a Raft majority on a cluster. */

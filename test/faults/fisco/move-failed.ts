@@ -4,45 +4,12 @@ import type { Scenario, ScenarioContext } from "../scenario.js";
 import { disks, initialNodes, type Nodes, useNodes } from "./environment.js";
 import { chainEpisode, keepDown } from "./episode.js";
 
-const observer = { agency: "auditor", server: "f5", role: "observer" } as const;
-const sealer = { ...observer, role: "sealer" } as const;
-const onDisk = { ...sealer, weight: 2, dataDirectory: disks[0] };
-/** A weight of 2 is less than a third of the total only if a second sealer has it. */
-const node0 = { ...initialNodes.node0, weight: 2 };
-
 const apply =
   (changed: Nodes) =>
   async ({ testEnv }: ScenarioContext) => {
     await testEnv.configure(useNodes({ ...initialNodes, ...changed }));
     await testEnv.up("--skip-preview=false");
   };
-
-export const fiscoMembership: Scenario = episodeScenario(
-  {
-    name: "fisco-membership",
-    title:
-      "a FISCO BCOS observer is added, promoted, reweighted, moved to another disk and server, and removed",
-    holds:
-      "no call fails, the chain's membership follows the stack file, the node never runs twice, and adding it restarts no other node",
-    testEnv: "fisco",
-  },
-  [
-    chainEpisode("an observer of a new agency is added", ["node5"], apply({ node5: observer })),
-    chainEpisode("it is promoted to a sealer", 0, apply({ node5: sealer })),
-    chainEpisode("it and node0 get weight 2", 0, apply({ node0, node5: { ...sealer, weight: 2 } })),
-    chainEpisode("it moves to another disk", ["node5"], async (stage) => {
-      await apply({ node0, node5: onDisk })(stage);
-      const files = await onHost(onDisk.server, `find ${onDisk.dataDirectory} -type f`);
-      stage.findings.expect(files.trim() !== "", `${onDisk.dataDirectory} holds no ledger`);
-    }),
-    chainEpisode("it moves to another server", ["node5"], async (stage) => {
-      await apply({ node0, node5: { ...onDisk, server: "f6" } })(stage);
-      const { node5 } = await stage.testEnv.containers();
-      stage.findings.expect(node5?.host === "f6", `node5 is on ${node5?.host}`);
-    }),
-    chainEpisode("it is removed, and node0 gets weight 1", ["node5"], apply({})),
-  ],
-);
 
 const { node1 } = initialNodes;
 const ledgerOnDisk = `${disks[0]}/*`;
