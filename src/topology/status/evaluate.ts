@@ -87,7 +87,9 @@ export function statusOf(
     findings,
     alarms: Object.fromEntries(
       Object.entries(alarms).flatMap(([name, { cause, action }]) => {
-        const subjects = findings.filter(({ alarm }) => alarm === name).map(({ subject }) => subject);
+        const subjects = findings
+          .filter(({ alarm }) => alarm === name)
+          .map(({ subject }) => subject.split(" on ")[0]);
         const affected = statuses.map(({ service }) => service).filter((one) => subjects.includes(one));
         return subjects.length > 0
           ? [[name, { cause, action: actionFor(action, affected, plan.stack) }]]
