@@ -6,7 +6,7 @@
 config:
   # Sets the default CPU reservation, memory limit and disk space of each role: trial, economy or production.
   consortium:tier: production
-  # Other sizes and additional environment variables, by role or service name (docs/guides/resources.md).
+  # Other sizes and additional environment variables, by role or service name (docs/guides/changes.md#set-resources-and-variables).
   # consortium:overrides: { peer: { cpus: 8, memory: 16GiB } }
   # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
   consortium:data: keep
@@ -134,7 +134,7 @@ config:
     ordering:
       type: kafka
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      # Mutual TLS between orderers, brokers and ZooKeeper (docs/networks/fabric-kafka.md). On by default except in the
+      # Mutual TLS between orderers, brokers and ZooKeeper (docs/networks/fabric.md#kafka). On by default except in the
       # trial tier, and immutable after the first deployment. Requires Kafka 2.7 to 3.9 and ZooKeeper 3.8.
       tls: true
       # A member's name and id are stored with its data and cannot change.

@@ -1,9 +1,7 @@
 import { readFileSync } from "node:fs";
-import type { Command } from "commander";
 import { checks, checkTable, clusterChecks } from "../../src/actions/preflight/catalogue.js";
 import { vendorChecks } from "../../src/actions/wefe/check-vendor.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
-import { createProgram } from "../../src/cli/program.js";
 import { stackFileJsonSchema } from "../../src/config/json-schema.js";
 import { configurationReference } from "../../src/config/reference.js";
 import { stackSchema } from "../../src/config/schema.js";
@@ -19,44 +17,20 @@ export function generatedFiles(): Readonly<Record<string, string>> {
   return {
     "consortium.schema.json": `${JSON.stringify(stackFileJsonSchema(), null, 2)}\n`,
     "docs/reference/configuration.md": configurationReference(stackSchema),
-    "docs/reference/commands.md": commandReference(),
     "docs/reference/rules.md": rulesReference(ruleGroups),
     "docs/reference/wefe-compose-keys.md": composeKeysReference(),
-    "docs/networks/wefe.md": withPart("docs/networks/wefe.md", "shares of a row", wefeTierTable()),
-    "docs/networks/kubernetes.md": withPart(
-      "docs/networks/kubernetes.md",
-      "cluster checks",
-      checkTable(clusterChecks),
+    "docs/reference/wefe-sizes.md": withPart(
+      "docs/reference/wefe-sizes.md",
+      "shares of a row",
+      wefeTierTable(),
     ),
     "docs/reference/alarms.md": withPart("docs/reference/alarms.md", "alarms", alarmTable()),
     "docs/reference/checks.md": withPart(
       "docs/reference/checks.md",
       "preflight checks",
-      checkTable({ ...checks, ...vendorChecks }),
+      `### Servers\n\n${checkTable({ ...checks, ...vendorChecks })}\n\n### Clusters\n\n${checkTable(clusterChecks)}`,
     ),
   };
-}
-
-function commandReference(): string {
-  const sections = (command: Command, name: string): string[] => {
-    let help = "";
-    command
-      .configureOutput({
-        writeOut: (text) => {
-          help += text;
-        },
-        getOutHelpWidth: () => 120,
-        getOutHasColors: () => false,
-      })
-      .outputHelp();
-    return [
-      `## ${name}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\`\n`,
-      ...command.commands.flatMap((one) => sections(one, `${name} ${one.name()}`)),
-    ];
-  };
-  const title = "# Commands\n\nGenerated from `--help` by `npm run generate`.\n";
-  const program = createProgram(() => {});
-  return [title, ...sections(program, "consortium")].join("\n");
 }
 
 function alarmTable(): string {

@@ -114,7 +114,7 @@ function tierTables(): string {
   return `## Tiers
 
 A tier sets the default CPU reservation, memory limit, JVM heap size and disk space of each role. A server must provide
-the sum for all its services plus the system reserve. You can [override the defaults](../guides/resources.md).
+the sum for all its services plus the system reserve. You can [override the defaults](../guides/changes.md#set-resources-and-variables).
 
 ${tables.join("\n")}`;
 }

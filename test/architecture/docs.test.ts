@@ -2,6 +2,8 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { generatedFiles } from "../../dev/scripts/generated.js";
+import { createProgram } from "../../src/cli/program.js";
 
 const root = join(import.meta.dirname, "../..");
 const read = (file: string) => readFileSync(join(root, file), "utf8");
@@ -35,11 +37,13 @@ test("every link in a page leads to an existing file and heading", () => {
 });
 
 test("every page and heading that the source code mentions exists", () => {
-  const broken = tracked("*.ts").flatMap((file) =>
-    [...read(file).matchAll(/(?:"([A-Z][^"]+)" in )?\b(docs\/(?:[a-z]+\/)?[\w.-]+\.md)/g)]
-      .filter(([, heading, page]) => !exists(page ?? "", heading && anchorOf(heading)))
-      .map(([mention]) => `${file}: ${mention}`),
-  );
+  const broken = ["*.ts", "*.yaml", "*.yml"]
+    .flatMap(tracked)
+    .flatMap((file) =>
+      [...read(file).matchAll(/(?:"([A-Z][^"]+)" in )?\b(docs\/(?:[a-z]+\/)?[\w.-]+\.md)(?:#([\w-]+))?/g)]
+        .filter(([, heading, page, anchor]) => !exists(page ?? "", heading ? anchorOf(heading) : anchor))
+        .map(([mention]) => `${file}: ${mention}`),
+    );
   expect(broken).toEqual([]);
 });
 
@@ -59,4 +63,51 @@ test("the index lists every page", () => {
   expect(tracked("docs/*/*.md").filter((page) => !index.includes(`(${page.slice("docs/".length)})`))).toEqual(
     [],
   );
+});
+
+const pages = ["README.md", "SECURITY.md", "CHANGELOG.md", ...tracked("docs/*.md")];
+
+test("the pages have at most 35,000 hand-written words", () => {
+  const generated = generatedFiles();
+  const handWritten = pages.flatMap((page) => {
+    const parts = read(page).split(/<!-- generated: .*?<!-- end -->/s);
+    return page in generated && parts.length === 1 ? [] : parts;
+  });
+  expect(handWritten.join("\n").match(/\S+/g)?.length).toBeLessThanOrEqual(35_000);
+});
+
+const program = createProgram(() => {});
+
+/** Returns the commands and options that follow `npx consortium` in Markdown code, and that the CLI lacks. */
+function unknownWords(markdown: string): string[] {
+  return [...markdown.matchAll(/(?:^ *|\$ |`)(?:\w+=\S+ )*npx consortium ((?:\\\n|[^`\n|#&;])+)/gm)].flatMap(
+    ([, line = ""]) => {
+      const words = line
+        .replace(/ -- .*/s, "")
+        .trim()
+        .split(/[\s=\\]+/);
+      let command = program;
+      for (const word of words) {
+        if (command.commands.length === 0 || !/^[a-z]/.test(word)) break;
+        const subcommand = command.commands.find((one) => one.name() === word);
+        if (!subcommand) return [word];
+        command = subcommand;
+      }
+      const flags = ["--help", ...command.options.flatMap((one) => [one.long, one.short])];
+      return words.filter((word) => /^--?[a-z]/.test(word) && !flags.includes(word));
+    },
+  );
+}
+
+test.each([
+  ["Run `npx consortium deploy`.", ["deploy"]],
+  ["$ npx consortium backup make --yes", ["make"]],
+  ["A=1 npx consortium status --json \\\n  --wide", ["--wide"]],
+  ["npx consortium shell Org1 --user Admin -- ls -l", []],
+])("the unknown words in %j are %j", (markdown, words) => {
+  expect(unknownWords(markdown)).toEqual(words);
+});
+
+test("every command and option in a page exists", () => {
+  expect(pages.flatMap((page) => unknownWords(read(page)).map((word) => `${page}: ${word}`))).toEqual([]);
 });

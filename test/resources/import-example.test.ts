@@ -31,13 +31,9 @@ function named(name: string): Registration {
   return found;
 }
 
-test.each([
-  ["index.ts", "ts"],
-  ["Pulumi.yaml", "yaml"],
-  ["package.json", "json"],
-])("docs/guides/import.md quotes docs/examples/import/%s verbatim", (file, language) => {
-  const text = readFileSync(join(docs, "examples/import", file), "utf8");
-  expect(page).toContain(`\`\`\`${language}\n${text}\`\`\`\n`);
+test("docs/guides/import.md quotes the example's Pulumi.yaml verbatim", () => {
+  const text = readFileSync(join(docs, "examples/import/Pulumi.yaml"), "utf8");
+  expect(page).toContain(`\`\`\`yaml\n${text}\`\`\`\n`);
 });
 
 test("a non-Fabric network and the stack-wide resources are children of the component", () => {

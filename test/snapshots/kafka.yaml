@@ -45,11 +45,11 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: c35dbc72993c1df4
   system-channel-managed: cb20064c26f9a847
 consortium:gate:Healthy:
-  kafka-healthy: b1efbec1458dfc1d
+  kafka-healthy: 9687c091911626ed
   orderers-healthy: 9f7cbd41579442fe
   peers-Org1-healthy: 7e7d6093ee5b1486
   peers-Org5-healthy: de751bcc36253527
-  zookeeper-healthy: c4373c778be252ce
+  zookeeper-healthy: c4ee7d8234f58b45
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
   foo27.org5.example.com-in-sync: 6b060facde79d8a0
@@ -65,13 +65,13 @@ consortium:gate:InSync:
   zookeeper2-in-sync: f877574abd9b400a
   zookeeper3-in-sync: 209fcabe45a21a11
 consortium:gate:Preflight:
-  preflight: 4c890f8a69ce30bd
+  preflight: ddb7ada97de54a5f
 consortium:gate:Ready:
-  kafka-ready: 27aa7868f637abc6
+  kafka-ready: b44fcd1ead9b908d
   orderers-ready: f3a5cbd4fca0e8b2
   peers-Org1-ready: 7bc1cee94ecf9430
   peers-Org5-ready: 84353773eeb8d6b6
-  zookeeper-ready: b071fdd956c8e601
+  zookeeper-ready: 44d38f84c5941437
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
 consortium:gate:Service:
@@ -91,10 +91,10 @@ consortium:index:Revision:
 docker:index/container:Container:
   kafka-bar.org5.example.com: dab9122f79f873a0 spec 2dc36c806b256181
   kafka-foo27.org5.example.com: a9087daa1c55875b spec 2c9e0b8e126aa75f
-  kafka-kafka1: 9849b7d6c756f6b0 spec 533ca91f9740e569
-  kafka-kafka2: eadc83df2043e6c5 spec 821203d0e16349ca
-  kafka-kafka3: e425cb77c1fbf846 spec f5f372d14a1f93d4
-  kafka-kafka4: 4328857b8b980f2c spec 9ee7e9b7c531106d
+  kafka-kafka1: 99439ade7ba44b35 spec 7e8cd2f7de793469
+  kafka-kafka2: e6b2bcf8cf868c06 spec 1e56c54c860d4abc
+  kafka-kafka3: d5196dede1c0d5e5 spec 62442266b5d454cd
+  kafka-kafka4: 2e7a2dc0b6f025ac spec 1bacd7530b05fb11
   kafka-mycc-23664-mychannel-bar.org5.example.com: b51bdb5edc4d08a8 spec 38321d1904c6f6be
   kafka-mycc-23664-mychannel-foo27.org5.example.com: f7459b6c2734fd54 spec cf574c8a65e039c4
   kafka-mycc-23664-mychannel-peer0.org1.example.com: abc0b58912a12a5d spec a1cc29e1cb725e44
@@ -103,9 +103,9 @@ docker:index/container:Container:
   kafka-orderer2.example.com: 46297bae22b84820 spec 348ebe82d89f52b3
   kafka-peer0.org1.example.com: c7dd1f8552ee023d spec 1affdcc3dcbc32ef
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
-  kafka-zookeeper1: 7cdc855b2c5cf244 spec 4aeeb4cf404e2322
-  kafka-zookeeper2: a67ede66bcc5936e spec dbc23c50a7026157
-  kafka-zookeeper3: 85939a457e556865 spec 8ddeaf3a9c47cce5
+  kafka-zookeeper1: 54ebb766e902cc16 spec 322382286c59e351
+  kafka-zookeeper2: 0fb295d0050834ae spec 2069a85af3ad970f
+  kafka-zookeeper3: 2bb61690f5f04b6e spec 193868744a7cc2c3
 docker:index/network:Network:
   kafka-chaincode-on-b2: 95f9435b99f3d71c
   kafka-chaincode-on-b3: 95f9435b99f3d71c

@@ -56,11 +56,11 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 5e4ec44353541b5a
   system-channel-managed: cb20064c26f9a847
 consortium:gate:Healthy:
-  kafka-healthy: 590992b34a4c8f13
+  kafka-healthy: 2ceddf9a5d630608
   orderers-healthy: 8fcdb866436f0118
   peers-Org1-healthy: e0b15a73c882b195
   peers-Org5-healthy: 4432c0d806ea0fe5
-  zookeeper-healthy: c1867ad145e27b36
+  zookeeper-healthy: 04d65f9df4444cab
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 7c654a23834baa68
   foo27.org5.example.com-in-sync: 986349c35eb0115e
@@ -76,13 +76,13 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: acc769770d291a92
+  preflight: 3499708abac9cc35
 consortium:gate:Ready:
-  kafka-ready: b8964d701ef51690
+  kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: da7fdc914961704a
   peers-Org1-ready: 17e5bb661fb7b157
   peers-Org5-ready: 72f2fd914153592d
-  zookeeper-ready: c76bb44c315ab365
+  zookeeper-ready: 064d477060d11310
 consortium:gate:Registry:
   images-registry-ready: 491bcb5c3088a686
 consortium:gate:Service:
@@ -102,10 +102,10 @@ consortium:index:Revision:
 docker:index/container:Container:
   lab13-bar.org5.example.com: a62955ad2c4938ba spec 2e5fc00bc7a1bf84
   lab13-foo27.org5.example.com: 9bee375117b905a6 spec 9c32604f4f6bff41
-  lab13-kafka1: acb31eee3e1df763 spec 7d8c2f20e9952ab9
-  lab13-kafka2: 98261c9a96ef089f spec c6bc7d1f9822f70e
-  lab13-kafka3: 8c64276592e89916 spec 451e1db7677a6693
-  lab13-kafka4: 2d0e70487f19375d spec 57ecf6e50bace7fa
+  lab13-kafka1: 5e7bed27c41eeed7 spec 26d83e72ec81acec
+  lab13-kafka2: 07a1de83960f4cd9 spec b772ede7935bba5c
+  lab13-kafka3: 4f5fd3c5f2d0094b spec eac3b3d195f66d53
+  lab13-kafka4: 62bb316eecc85fdf spec d0472aec9bb6b7f3
   lab13-mycc-23664-mychannel-bar.org5.example.com: 1f5da960ee77407b spec 4d1216e5b8ecc043
   lab13-mycc-23664-mychannel-foo27.org5.example.com: 5c0664946a6cb15b spec bf38f8040535cdde
   lab13-mycc-23664-mychannel-peer0.org1.example.com: 504ad99eceff15bc spec d765bdc020148341
@@ -114,9 +114,9 @@ docker:index/container:Container:
   lab13-orderer2.example.com: 86e5a6ace5dcf73b spec 5fffbcc6d63b3a86
   lab13-peer0.org1.example.com: 306a691b8242e230 spec b75a25b03ea27550
   lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
-  lab13-zookeeper1: 2dece93f8dca13fc spec d8314ee10b140f7f
-  lab13-zookeeper2: ac4e1fbb6a4d06b3 spec 010aa134a4c375f1
-  lab13-zookeeper3: d2a2f062d2d8d6c7 spec 1b6a99f158cfdb84
+  lab13-zookeeper1: 953e3560d6822041 spec e058ab880b857063
+  lab13-zookeeper2: 279ad294c641d7f7 spec c0d756a6ec1938d9
+  lab13-zookeeper3: a3ce1d329715134d spec 07f24406340ee083
 docker:index/network:Network:
   lab13-chaincode-on-p1: 52002e3701848d2c
   lab13-chaincode-on-p2: 52002e3701848d2c

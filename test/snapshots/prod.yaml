@@ -56,11 +56,11 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 1fcc02bf3859bc63
   system-channel-managed: 1236920bd0d917be
 consortium:gate:Healthy:
-  kafka-healthy: 396d445f5e883b5d
+  kafka-healthy: 0e2a81c559022fa0
   orderers-healthy: 4124ffb35479374a
   peers-Org1-healthy: 440b5d47ec365d78
   peers-Org5-healthy: 11adda0d94439ac5
-  zookeeper-healthy: 04d0864728dc962a
+  zookeeper-healthy: bfaae530aae16793
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
   foo27.org5.example.com-in-sync: f158a37a9785ef8a
@@ -76,13 +76,13 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 5e71a0390f42eba5
+  preflight: 7c83d38eaaef3e88
 consortium:gate:Ready:
-  kafka-ready: be8ff6d5725cca27
+  kafka-ready: 45adef91cfb0ffec
   orderers-ready: c2b1499a87c32755
   peers-Org1-ready: 3bb51ab5bda7c1a6
   peers-Org5-ready: efcae0b4de592811
-  zookeeper-ready: da39419597112f72
+  zookeeper-ready: 5169cbf857fa8507
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
   mycc-29140-mychannel-foo27.org5.example.com-ready: 3faf067bd3b42453
@@ -100,10 +100,10 @@ consortium:index:Revision:
 docker:index/container:Container:
   prod-bar.org5.example.com: 579b7ed308b12116 spec f9e4ecd27740f563
   prod-foo27.org5.example.com: 1a63fabad2278ee9 spec 3eef0c68b5f767fb
-  prod-kafka1: 18cb373a8f77db7a spec 506fcbb644b60d9a
-  prod-kafka2: 009702b41186328e spec 7f2e710bfe9c1a8d
-  prod-kafka3: 29e460dc01160c79 spec 46dfea4e123642d3
-  prod-kafka4: 4101c7ad234de0f6 spec a2b9b7d57af094e8
+  prod-kafka1: 365ab3a20bc2d55b spec a9e05dfdb58f61e5
+  prod-kafka2: 145510806a63843a spec b26ff997c4dc0347
+  prod-kafka3: 3d11bdd05e2ce66b spec 8ae13f3110155de0
+  prod-kafka4: e793a93609f56134 spec 0d3fe271c62f0d98
   prod-mycc-29140-mychannel-bar.org5.example.com: de9866d8ae0f03e5 spec 7cd17b6d9a7d225e
   prod-mycc-29140-mychannel-foo27.org5.example.com: bc6b1bdb06a6e7c6 spec 6cbe452cd16d2a98
   prod-mycc-29140-mychannel-peer0.org1.example.com: 87d767d9327cdbf8 spec 9e5feea6cee55d3d
@@ -111,9 +111,9 @@ docker:index/container:Container:
   prod-orderer1.example.com: 50b9b50282f5f8e0 spec 1394df903f52e58e
   prod-orderer2.example.com: a6bc70103af8eb7a spec 37ffc096d09e0924
   prod-peer0.org1.example.com: 36b7684dcc1b5be8 spec a84e470261aa808f
-  prod-zookeeper1: d5808e08e9de2777 spec 20cd769d5ee718b9
-  prod-zookeeper2: ebde489145412f91 spec 48318f999f5af006
-  prod-zookeeper3: f45cb95d57a6b13f spec 692a9a6d0cca913f
+  prod-zookeeper1: 2c1b5339b44442bc spec 38ca71491de5f848
+  prod-zookeeper2: 2a2f981d480d4d2d spec 8f51d7923daa6c22
+  prod-zookeeper3: 845c622c9b38a0b4 spec 5f472086a9fe566b
 docker:index/network:Network:
   prod-chaincode-on-p1: a1868cb727015e4d
   prod-chaincode-on-p2: a1868cb727015e4d

@@ -99,7 +99,7 @@ export function waitUntilStoppable(
       quorum: { ...quorum, members: [...quorum.members, ...removed] },
       stopping: [member],
       evaluate: (health) => obstaclesToStopping(quorum, health, member),
-      again: 'run pulumi up again; see "Quorum check" in docs/internals/how-up-works.md',
+      again: 'run pulumi up again; see "Quorum check" in docs/guides/recovery.md',
     },
     runtime,
   );

@@ -97,7 +97,7 @@ describe("a member that the quorum must readmit", () => {
 test.each([
   { rules: brokerRules, next: "npx consortium recover node kafka2 --stack prod" },
   { rules: raftRules, next: "npx consortium recover quorum --from kafka3 --stack prod" },
-  { rules: zookeeperRules, next: "see docs/guides/recover-quorum.md" },
+  { rules: zookeeperRules, next: "see docs/guides/recovery.md" },
 ])("when most $rules.members lose their data, the remedy is $next, not a backup", ({ rules, next }) => {
   const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);
   expect(refuse).toThrow(next);

@@ -252,7 +252,7 @@ export function refuseDataLoss(
     if (blocked || (tooMany && size > 1))
       return [
         `Only ${left} of ${size} members have their data, which is too few to rebuild the others. Do not restore the other members from backups, because that can fork the chain.`,
-        `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/guides/recover-quorum.md"}`,
+        `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/guides/recovery.md"}`,
       ];
     return [
       // Suggest a backup only for a single member: several restored members could outvote those with newer data.

@@ -20,6 +20,6 @@ export function checkAddress({ server }: PreflightSpec, { addresses, reachabilit
   const own = reachability[name];
   if (own === undefined || own === "open" || own === "refused")
     return [pass("listen address", listenAddress, desired)];
-  const remedy = `enable hairpin NAT, or make ${address} resolve on the server; without that, its services cannot use a registry or each other at this address (docs/guides/addresses.md)`;
+  const remedy = `enable hairpin NAT, or make ${address} resolve on the server; without that, its services cannot use a registry or each other at this address (docs/guides/networking.md)`;
   return [warn("listen address", `${address} from the server itself: ${own}`, `${address} responds`, remedy)];
 }

@@ -20,7 +20,7 @@ The command fails if:
   - the server has protected volumes or data without a replica, and --accept data-loss is missing
 
 Afterwards, run pulumi up. If an existing quorum member would start with an empty data volume, the update fails and
-prints a command that you can run to accept the data loss. See docs/guides/teardown.md.
+prints a command that you can run to accept the data loss. See docs/guides/recovery.md.
 
 Examples:
   npx consortium recover server k4 --stack prod --dry-run

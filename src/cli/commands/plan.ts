@@ -7,7 +7,7 @@ import type { CliCommand } from "../command.js";
 const details = `
 Prints the summary that pulumi up will print, and the errors with which it will be refused. The command reads the
 working tree and pulumi stack export. It needs read access to the backend, but no passphrase, SSH key, kubeconfig or
-signer. What it cannot know without them is listed as "unknown". See docs/guides/review.md.
+signer. What it cannot know without them is listed as "unknown". See docs/guides/changes.md.
 
 If the stack file is invalid, --json prints its errors as validate --json does.
 

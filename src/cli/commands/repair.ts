@@ -18,7 +18,7 @@ the state and cause name conflicts in the next pulumi up. This command does the 
 
 On Kubernetes, only steps 3 and 6 are needed, because the next update adopts orphaned objects.
 
-The command fails if the state predates the network's last update. See "Stale state" in docs/guides/troubleshooting.md.
+The command fails if the state predates the network's last update. See "Stale state" in docs/guides/recovery.md.
 
 Before you run this command, make sure that no other Pulumi process is using the stack. It prints the next command.
 

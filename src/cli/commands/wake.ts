@@ -9,7 +9,7 @@ hibernation ends. Otherwise, the command lists the ledgers that are behind, and 
 unless you pass --accept lower-heights.
 
 Nodes with stale ledgers are not started if they could form a quorum and fork the chain, even with --accept lower-heights. See
-docs/guides/recover-quorum.md.
+docs/guides/recovery.md.
 
 The --json output has these fields:
 

@@ -39,7 +39,7 @@ export async function readInventory(
   const { fabric } = (await loadPlan(stackRef)).networks;
   if (!fabric)
     throw new UsageError(
-      `stack ${stackRef.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/rotation.md`,
+      `stack ${stackRef.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/certificates.md`,
     );
   const exported = await exportState(stackRef);
   const state = storedResources(exported);

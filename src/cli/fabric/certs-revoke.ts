@@ -113,7 +113,7 @@ export function planRevocation(
         .map(({ notBefore }) => notBefore)
         .sort();
       return Date.parse(oldest) - Date.parse(since) > issuingMs
-        ? `the key was created on ${since.slice(0, 10)}, but its oldest known certificate was issued on ${oldest.slice(0, 10)}. Earlier certificates are NOT revoked. To include them, repeat this command with --key ${fingerprint.slice(0, 19)} --from PATH (docs/guides/revocation.md)`
+        ? `the key was created on ${since.slice(0, 10)}, but its oldest known certificate was issued on ${oldest.slice(0, 10)}. Earlier certificates are NOT revoked. To include them, repeat this command with --key ${fingerprint.slice(0, 19)} --from PATH (docs/guides/certificates.md)`
         : [];
     });
   const inUse = latestKey(issued, identity)?.fingerprint ?? "";

@@ -73,7 +73,7 @@ async function rotateKeys(stackRef: StackRef, identity: string): Promise<Outcome
   const refused = [
     !isAir(chain) &&
       `the keys of FISCO BCOS ${chain.version} cannot be rotated; add a new node and remove this one`,
-    !node && !isSdk && "only the chain's committee can replace a governor; see docs/guides/revocation.md",
+    !node && !isSdk && "only the chain's committee can replace a governor; see docs/guides/certificates.md",
     networkOf(state) === undefined &&
       `the chain is not deployed yet; run pulumi up --stack ${stackRef.stack}`,
     node && chain.invitation && "only the founder can replace a node ID; add a new node and remove this one",

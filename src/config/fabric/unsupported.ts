@@ -52,6 +52,20 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key. For the CA and admin keys, set `signer` (docs/guides/signer.md)",
   },
   {
+    feature: "mutual TLS for clients",
+    paths: [
+      "fabric.clientAuthRequired|mutualTls",
+      `${organization}.peers|orderers.*.clientAuthRequired|mutualTls`,
+    ],
+    remedy:
+      "remove the key; clients sign their requests. Restrict their addresses with npx consortium firewall --clients",
+  },
+  {
+    feature: "adopting a running network",
+    paths: ["fabric.adopt|existing|cryptoConfig", `${organization}.mspDir`],
+    remedy: "remove the key. A new organisation can join the network's channels (docs/guides/partners.md)",
+  },
+  {
     feature: "naming a chaincode's language",
     paths: [`${chaincode}.lang|language`],
     remedy: "remove the key; the language is detected from the files in `path`, or set in `build.type`",

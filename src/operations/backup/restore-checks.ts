@@ -84,7 +84,7 @@ export function restoreRefusals(request: RestoreRequest): Refusal[] {
       if (marker?.phase === "move" && server.planned && !isRestoring)
         return `${at} is not the server whose volumes were restored. Use that server, or ${startOver}`;
       if (server.found === "data" && !isRestoring && !(server.planned && discardData))
-        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, ${server.planned ? "pass --discard-data" : "shut its machines down"}`;
+        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recovery.md. To give up this data, ${server.planned ? "pass --discard-data" : "shut its machines down"}`;
       if (server.found === "unknown") return `${at} cannot be inspected: ${server.reason}`;
       if (server.found === "unreachable" && server.planned)
         return `${at} is in the stack file, but is unreachable: ${server.reason}. Set its address and hostKey to those of the new server`;

@@ -4,7 +4,7 @@ import type { ActualServer, ActualServers, Desired, DesiredHost, Drift } from ".
 
 /** The remedy for a deployed network whose ID is not in the state. */
 export const notFromThisState =
-  "the network was not created from this Pulumi state: check the backend with pulumi whoami -v, or restore the state (docs/guides/state.md)";
+  "the network was not created from this Pulumi state: check the backend with pulumi whoami -v, or restore the state (docs/guides/disaster-recovery.md)";
 
 /** Reports drift of images, volumes and files written by host scripts. */
 export function hostDrift(desired: Desired, observed: ActualServers): Drift[] {
@@ -50,7 +50,7 @@ function volumeDrift(
     return drift(
       "present",
       "missing",
-      'the data is lost; read "Lost data" in docs/guides/teardown.md before you run pulumi up',
+      'the data is lost; read "Lost data" in docs/guides/recovery.md before you run pulumi up',
     );
   if (network === undefined || found === network) return [];
   return drift(

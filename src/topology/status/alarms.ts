@@ -23,7 +23,7 @@ export const commonAlarms = {
   "quorum-lost": {
     cause: "too many members are down, or cannot reach each other; no transaction is committed",
     action:
-      "run npx consortium status, and start the members that are down. If their data is lost, follow docs/guides/recover-quorum.md",
+      "run npx consortium status, and start the members that are down. If their data is lost, follow docs/guides/recovery.md",
   },
   "quorum-unknown": {
     cause:
@@ -95,7 +95,7 @@ export const commonAlarms = {
   "ledger-fork": {
     cause:
       "nodes were started from stale data and have conflicting blocks; this does not resolve automatically",
-    action: "stop the applications, delete no data, and follow docs/guides/recover-quorum.md",
+    action: "stop the applications, delete no data, and follow docs/guides/recovery.md",
   },
   "start-failed": {
     cause:

@@ -116,7 +116,7 @@ export const wefeNetworkType: NetworkType = {
       traits: [`${side} on ${server}`],
       within: [`server ${server}`],
       reason: "it would start with empty databases",
-      alternative: "if its server is lost, see docs/guides/teardown.md",
+      alternative: "if its server is lost, see docs/guides/recovery.md",
     })),
     ...(wefe && fisco ? registrationIdentity(settings, fisco) : []),
   ],

@@ -67,7 +67,7 @@ async function rotateKeys(stage: ScenarioContext): Promise<void> {
   const names = ["node1", "node4", "sdk@insurer"];
   for (const name of [...names, "node1"])
     await testEnv.stack.consortium(
-      ...documented("rotation.md", /^certs rotate node/, { node1: name }),
+      ...documented("certificates.md", /^certs rotate node/, { node1: name }),
       "--yes",
     );
   const update = chainEpisode("new keys", ["node1", "node4"], async () => {

@@ -62,7 +62,7 @@ async function execute(stack: StackCommands, line: string, interruption?: Interr
     stack.log,
   );
   const report = parseJsonFields(stdout) as Partial<StatusReport>;
-  // Pulumi's own error has no JSON. docs/guides/troubleshooting.md gives this remedy.
+  // Pulumi's own error has no JSON. docs/guides/recovery.md gives this remedy.
   const next = run.text.includes("is currently locked")
     ? ["npx consortium recover update"]
     : (report.next ?? []);

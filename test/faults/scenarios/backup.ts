@@ -125,7 +125,7 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
   const stolen = await steal(testEnv, [user]);
   return async (restoreNode: () => Promise<unknown>) => {
     await stack.consortium(
-      ...documented("revocation.md", /^certs revoke/, { "Eve@org1.example.com": user }),
+      ...documented("certificates.md", /^certs revoke/, { "Eve@org1.example.com": user }),
       "--yes",
     );
     const onBuilder = async () =>

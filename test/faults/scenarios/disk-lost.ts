@@ -37,7 +37,7 @@ const peerRemoved = applyChange({
   },
 });
 
-/** Follows docs/guides/teardown.md. */
+/** Follows docs/guides/recovery.md. */
 export const raftOrdererMoved: Scenario = episodeScenario(
   {
     name: "raft-orderer-moved",

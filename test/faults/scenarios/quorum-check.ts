@@ -8,7 +8,7 @@ import { underLoad } from "../under-load.js";
 
 const name = "quorum-check";
 
-/** Runs the remedies under "Quorum check" in docs/internals/how-up-works.md. */
+/** Runs the remedies under "Quorum check" in docs/guides/recovery.md. */
 export const quorumCheck: Scenario = {
   name,
   title:

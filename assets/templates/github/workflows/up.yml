@@ -105,7 +105,7 @@ jobs:
           if-no-files-found: ignore
       - name: print recovery instructions
         if: failure() || cancelled()
-        run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run npx consortium recover update --stack $STACK on an operator's machine (node_modules/consortium/docs/guides/troubleshooting.md)"
+        run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run npx consortium recover update --stack $STACK on an operator's machine (node_modules/consortium/docs/guides/recovery.md)"
       - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

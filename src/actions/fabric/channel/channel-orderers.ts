@@ -451,7 +451,7 @@ export function ordererJoin({
   if (channel === "existing" && highest === 0)
     return {
       action: "refuse",
-      reason: `no orderer has the channel's blocks any more, so ${name} cannot replicate them. A backup that is older than a peer's ledger would fork the chain: see docs/guides/recover-quorum.md`,
+      reason: `no orderer has the channel's blocks any more, so ${name} cannot replicate them. A backup that is older than a peer's ledger would fork the chain: see docs/guides/recovery.md`,
     };
   if (listed && (channel === "existing" || highest > 1))
     return {

@@ -36,9 +36,12 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/^(Service|TLSRoute):/, "change cluster.outside"],
   [
     /must specify limits\.cpu|cpu.*no limit is specified/i,
-    "set cpuLimit for each role in overrides; see docs/guides/resources.md",
+    "set cpuLimit for each role in overrides; see docs/guides/changes.md#set-resources-and-variables",
   ],
-  [/\b(cpu|memory)\b/i, "change the tier, or override the role's resources; see docs/guides/resources.md"],
+  [
+    /\b(cpu|memory)\b/i,
+    "change the tier, or override the role's resources; see docs/guides/changes.md#set-resources-and-variables",
+  ],
 ];
 
 /**

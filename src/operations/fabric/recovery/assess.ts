@@ -50,7 +50,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Ledg
       .filter(({ problem, shell }) => problem && !shell)
       .map(
         ({ name, problem }) =>
-          `${name} cannot be fenced: ${problem}. See "Lost machines" in docs/guides/recover-quorum.md`,
+          `${name} cannot be fenced: ${problem}. See "Lost machines" in docs/guides/recovery.md`,
       ),
     ...peers
       .filter(({ problem }) => problem)
@@ -93,9 +93,7 @@ async function blocksAtRisk(
   const found: string[] = [];
   for (const node of [...peers, ...others]) {
     const isPeer = peers.includes(node);
-    const remedy = isPeer
-      ? 'See "A peer is ahead" in docs/guides/recover-quorum.md'
-      : `Use --from ${node.name}`;
+    const remedy = isPeer ? 'See "A peer is ahead" in docs/guides/recovery.md' : `Use --from ${node.name}`;
     for (const [channel, { height }] of node.ledgers) {
       if (!survivor.ledgers.has(channel) && channels.includes(channel))
         found.push(

@@ -48,7 +48,7 @@ export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
     const quorum = plan.quorums.find(({ kind }) => kind === raftRules.kind);
     if (!quorum || !hasFabric(plan))
       return {
-        refusals: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recover-quorum.md'],
+        refusals: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recovery.md'],
       };
     const volumes = ledgerVolumes(plan);
     requireOneOf("--from", from, volumes.orderers);

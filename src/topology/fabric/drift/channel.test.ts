@@ -97,7 +97,7 @@ test("the remedy for a Raft channel that no orderer has never recreates it from 
   const remedies = [channel, onRaft].map((one) => channelDrift(one, { Org1: { peers: {} } })[0]?.remedy);
   expect(remedies).toEqual([
     "pulumi up --replace '**::mychannel-channel' --replace '**::mychannel-genesis-hash' --replace '**::mychannel-config'",
-    "no orderer has its blocks: follow docs/guides/recover-quorum.md. Restoring only the orderers can fork the chain",
+    "no orderer has its blocks: follow docs/guides/recovery.md. Restoring only the orderers can fork the chain",
   ]);
 });
 

@@ -74,7 +74,7 @@ export function channelDrift(
   if (!config) {
     const remedy =
       madeBy === undefined
-        ? "no orderer has its blocks: follow docs/guides/recover-quorum.md. Restoring only the orderers can fork the chain"
+        ? "no orderer has its blocks: follow docs/guides/recovery.md. Restoring only the orderers can fork the chain"
         : rerun(madeBy, `${name}-genesis-hash`, `${name}-config`);
     return [{ server, kind: "channel", name, expected: "on the orderers", found: "missing", remedy }];
   }

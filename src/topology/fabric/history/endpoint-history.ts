@@ -168,7 +168,7 @@ export function unappliedNames({ servers, networks }: PlanWithFabric, state: Sta
 const setting = "fabric.ordering.endpoints";
 
 /** The supported alternatives to changing the address of an orderer that the channels list by address. */
-export const addressChangeRemedy = `an IP address can change after an update with ${setting}: names. Otherwise, remove the server's orderers in the update that changes its address, and add new ones afterwards (docs/guides/addresses.md)`;
+export const addressChangeRemedy = `an IP address can change after an update with ${setting}: names. Otherwise, remove the server's orderers in the update that changes its address, and add new ones afterwards (docs/guides/networking.md)`;
 
 const inherited: Finding = {
   path: setting,
@@ -177,5 +177,5 @@ const inherited: Finding = {
   message: "the channels list orderers by IP address, so the addresses of their servers cannot change",
   found: "nothing",
   allowed: "names or addresses",
-  remedy: "set `names` to switch, or `addresses` to keep them (docs/guides/addresses.md)",
+  remedy: "set `names` to switch, or `addresses` to keep them (docs/guides/networking.md)",
 };

@@ -139,7 +139,7 @@ describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
         "fabric.ordering.tls",
         "mutual TLS",
         "plain",
-        "restore tls: false; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric-kafka.md)",
+        "restore tls: false; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric.md#kafka)",
       ],
     ]);
   });

@@ -167,7 +167,7 @@ export function compareGenesisSettings(
       "members with and without TLS cannot communicate, so a rolling update is not possible",
       is,
       was,
-      `restore tls: ${was === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric-kafka.md)`,
+      `restore tls: ${was === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric.md#kafka)`,
     );
   return findings;
 }

@@ -46,7 +46,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         ports: { port: "client" },
         namedOnly: true,
         reason: "the running members connect to its current endpoint, and its server holds its data",
-        alternative: "to replace the machine, give the new one the old address (docs/guides/teardown.md)",
+        alternative: "to replace the machine, give the new one the old address (docs/guides/recovery.md)",
       }),
     ),
   );

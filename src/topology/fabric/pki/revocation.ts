@@ -106,7 +106,7 @@ export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, k
 
 /** Instructions for revoking the key of a BFT consenter. */
 export const consenterRemedy =
-  "replace the orderer by one with another name (docs/networks/fabric-bft.md), run pulumi up, then revoke the old orderer";
+  "replace the orderer by one with another name (docs/networks/fabric.md#bft), run pulumi up, then revoke the old orderer";
 
 interface Subject {
   readonly stack: string;

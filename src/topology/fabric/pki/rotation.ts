@@ -173,7 +173,7 @@ export function cannotRekeyOrderer(fabric: FabricPlan, issued: Issued) {
   if (isByzantine(ordering.consensus))
     return {
       message: "a BFT consenter cannot change its keys",
-      remedy: "replace the orderers by orderers of a new organisation (docs/networks/fabric-bft.md)",
+      remedy: "replace the orderers by orderers of a new organisation (docs/networks/fabric.md#bft)",
     };
   const planned = ordering.organizations.flatMap(({ orderers }) => orderers);
   // `recover server` and `restore` remove the channels' updates from the state, but not the keys.

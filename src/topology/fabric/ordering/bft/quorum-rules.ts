@@ -54,7 +54,7 @@ export const bftRules = consenterRules<BftView>(
     kind: "BFT",
     backWhen: "it has caught up and follows the current leader in each channel",
     refill:
-      "a consenter that lost its record of signed blocks may sign a conflicting block. Remove the orderer from the stack, run pulumi up, and add an orderer with another name.",
+      "a consenter that lost its record of signed blocks may sign a conflicting block. Remove the orderer from the stack, run pulumi up, and add an orderer with another name. With exactly four orderers, do both in one update, on another server or port.",
     afterLoss: "never starts empty",
     ...participationRules(progress, "is behind the other consenters"),
     tolerance(quorum, health, only) {

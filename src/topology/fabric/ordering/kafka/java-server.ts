@@ -63,7 +63,7 @@ function entrypointScript({ libraries, classPath = [], setup = [], files, volume
   return [
     "set -eu",
     `for jars in ${libraries.join(" ")}; do [ ! -d "$jars" ] || break; done`,
-    `[ -d "$jars" ] || { echo "unsupported image: no jars in ${libraries.join(" or ")} (see docs/kafka-tls.md)" >&2; exit 1; }`,
+    `[ -d "$jars" ] || { echo "unsupported image: no jars in ${libraries.join(" or ")}" >&2; exit 1; }`,
     `export CLASSPATH="${["$jars/*", ...classPath].join(":")}"`,
     ...setup,
     '[ "$(id -u)" = 0 ] || exec "$@"',
