@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
-import { debianFolder } from "../dev/lab/images/debian.js";
+import { ensureCurrentPackage } from "../dev/lab/current-packages.js";
 import { startExporter } from "../src/actions/exporter/exporter.js";
 import { run } from "../src/runtime/process.js";
 import { type AlertSubject, alertRules, ruleGroupsOf } from "../src/topology/monitoring/alerts.js";
@@ -20,10 +20,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 let unpacked: Promise<string> | undefined;
 async function promtool(...args: string[]): Promise<void> {
-  // Depending on the release, promtool is a package of its own.
-  unpacked ??= run(["apt-cache", "pkgnames", "promtool"]).then((found) =>
-    debianFolder([/^promtool$/m.test(found) ? "promtool" : "prometheus"], () => {}),
-  );
+  unpacked ??= ensureCurrentPackage("promtool", () => {});
   await run([join(await unpacked, "usr/bin/promtool"), ...args], { cwd: folder });
 }
 

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { TLSSocket } from "node:tls";
 import { afterAll, assert, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { debianFolder } from "../dev/lab/images/debian.js";
+import { ensureCurrentPackage } from "../dev/lab/current-packages.js";
 import { readReceiverCa } from "../src/artifacts/ca-files.js";
 import {
   alertmanagerIn,
@@ -25,7 +25,7 @@ vi.setConfig({ testTimeout: 120_000 });
 const folder = mkdtempSync(join(tmpdir(), "consortium-notifications-test-"));
 let unpacked = "";
 beforeAll(async () => {
-  unpacked = await debianFolder(["prometheus-alertmanager"], () => {});
+  unpacked = await ensureCurrentPackage("prometheus-alertmanager", () => {});
   const issue = "req -x509 -newkey ed25519 -nodes -subj /CN=ca -addext subjectAltName=IP:127.0.0.1";
   await run(["openssl", ...issue.split(" "), "-keyout", "ca.key", "-out", "ca.pem"], { cwd: folder });
 }, 300_000);

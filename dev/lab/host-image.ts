@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -151,7 +152,11 @@ export function osRelease(text: string): ReadonlyMap<string, string> {
 export function mirrorOf(targets: string, codename: string): string | undefined {
   for (const line of targets.split("\n")) {
     const [uri, release, component] = line.trim().split(" ");
-    if (uri !== undefined && release === codename && component === "main") return uri.replace(/\/$/, "");
+    if (uri === undefined || release !== codename || component !== "main") continue;
+    // Cloud images name a list of mirrors (apt-transport-mirror(1)), which debootstrap cannot read.
+    const list = /^mirror\+file:(.*?)\/?$/.exec(uri)?.[1];
+    const mirror = list === undefined ? uri : /^[^#\s]+/m.exec(readFileSync(list, "utf8"))?.[0];
+    if (mirror !== undefined) return mirror.replace(/\/$/, "");
   }
   return undefined;
 }

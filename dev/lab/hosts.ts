@@ -6,7 +6,7 @@ import { computeChecksum } from "../tools/checksum.js";
 import { stateFolder } from "../tools/environment.js";
 import { withLock } from "../tools/lock.js";
 import { ensureAgent } from "./agent.js";
-import { ensureCurrentEngine } from "./current-engine.js";
+import { ensureCurrentPackage } from "./current-packages.js";
 import { docker, execInHost, requireEngine, tryDocker } from "./docker.js";
 import { ensureHostImage } from "./host-image.js";
 import { type HostSettings, hostSettings, settingsEnvironment, settingsLabelOf } from "./host-settings.js";
@@ -95,7 +95,7 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
       );
   }
   const engineFolder = options.names.some((name) => settingsOf(name).engine)
-    ? await withLock("current-engine", options.logProgress, () => ensureCurrentEngine(options.logProgress))
+    ? await ensureCurrentPackage("engine", options.logProgress)
     : undefined;
   const rights = [
     ...privilegeArguments(await readFile("/proc/self/status", "utf8")),

@@ -19,8 +19,15 @@ mount -o remount,rw /sys 2>/dev/null
 # cgroup v2: processes must leave the root cgroup before controllers can be delegated.
 if [ -f /sys/fs/cgroup/cgroup.controllers ]; then
   mkdir -p /sys/fs/cgroup/init
-  xargs -rn1 < /sys/fs/cgroup/cgroup.procs > /sys/fs/cgroup/init/cgroup.procs 2>/dev/null
-  sed -e 's/ / +/g' -e 's/^/+/' < /sys/fs/cgroup/cgroup.controllers > /sys/fs/cgroup/cgroup.subtree_control
+  # A concurrent `docker exec` starts in the root cgroup, and makes the delegation fail.
+  attempts=100
+  until
+    xargs -rn1 < /sys/fs/cgroup/cgroup.procs > /sys/fs/cgroup/init/cgroup.procs 2>/dev/null
+    sed -e 's/ / +/g' -e 's/^/+/' < /sys/fs/cgroup/cgroup.controllers > /sys/fs/cgroup/cgroup.subtree_control
+  do
+    ((--attempts)) || { say "cannot delegate the cgroup controllers"; exit 1; }
+    sleep 0.1
+  done
 fi
 
 mkdir -p /run/sshd /run/lab
