@@ -1,5 +1,6 @@
 /** Decides what a backup saves, in which order, and into which repository. */
 
+import defaultImages from "./images/defaults.json" with { type: "json" };
 import type { Plan } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { BackupMethod } from "./model/role-traits.js";
@@ -9,7 +10,7 @@ import { sidecarsOf } from "./sidecars.js";
 import { wavesOf } from "./waves.js";
 
 /** The image that runs restic on the servers. `restore --delete` needs restic 0.17. */
-export const resticImage = { name: "restic", published: { image: "restic/restic:0.18.1" } } as const;
+export const resticImage = { name: "restic", published: { image: defaultImages.restic } } as const;
 
 /** Returns the quorum that a service is a member of. */
 export function quorumOfService(

@@ -1,6 +1,6 @@
 # The sample chaincode, as a service. Untested: see docs/reference/tested.md.
 #   docker build --platform linux/amd64 -t REGISTRY/mycc:1.0 .
-FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.24 AS build
+FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.27 AS build
 ARG GOPROXY
 ARG TARGETARCH
 WORKDIR /src

@@ -2,6 +2,7 @@ import { parseCpuType } from "../../config/cpu-type.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { releaseFileName } from "../images/build.js";
+import defaultImages from "../images/defaults.json" with { type: "json" };
 import { type RequiredImage, referenced } from "../rules/rule.js";
 import { placementsOf } from "./placements.js";
 import { isAir } from "./release.js";
@@ -48,6 +49,6 @@ export function nodeImages(
   };
   return [
     { name, path: ["fisco", "releaseArchive"], build },
-    referenced("base-ubuntu", { image: "library/ubuntu:24.04" }),
+    referenced("base-ubuntu", { image: defaultImages["base-ubuntu"] }),
   ];
 }

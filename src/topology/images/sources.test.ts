@@ -47,17 +47,17 @@ function check(changes: Record<string, unknown>, imageLock = lockOf({})) {
 test("a stack without image settings uses the published images", () => {
   const { valid } = check({ "fabric.organizations.Org5.stateDatabase": "couchdb" });
   expect({ ...valid?.settings.images.references }).toEqual({
-    couchdb: "docker.io/library/couchdb:3.4.2",
+    couchdb: "docker.io/library/couchdb:3.4.3",
     "fabric-kafka": "docker.io/apache/kafka:3.9.1",
     "fabric-orderer": "docker.io/hyperledger/fabric-orderer:2.5.16",
     "fabric-peer": "docker.io/hyperledger/fabric-peer:2.5.16",
-    "fabric-zookeeper": "docker.io/library/zookeeper:3.8.4",
+    "fabric-zookeeper": "docker.io/library/zookeeper:3.8.6",
     [own]: own,
   });
   const chain = settingsOf(wefeStack({}, { images: { registry: { server: "u1" } }, fisco: wefeChain }));
   expect({ ...withResolvedImages(chain).images.references }).toEqual({
     "base-ubuntu": "docker.io/library/ubuntu:24.04",
-    registry: "docker.io/library/registry:3.0.0",
+    registry: "docker.io/library/registry:3.1.1",
   });
 });
 

@@ -7,6 +7,7 @@ import { byName } from "../names.js";
 import { networkTypes } from "../networks.js";
 import { type RequiredImage, referenced } from "../rules/rule.js";
 import type { ResolvedImage } from "./catalogue.js";
+import defaultImages from "./defaults.json" with { type: "json" };
 
 /** An image that is pulled from a registry. */
 export interface ImageSource {
@@ -29,7 +30,7 @@ export interface ImageSource {
 /** Returns the required images, excluding those of vendor services, which are listed with the package. */
 export function requiredImages(settings: LoadedSettings): RequiredImage[] {
   return [
-    ...(settings.images.registry ? [referenced("registry", { image: "library/registry:3.0.0" })] : []),
+    ...(settings.images.registry ? [referenced("registry", { image: defaultImages.registry })] : []),
     ...(settings.backup ? [referenced(resticImage.name, resticImage.published)] : []),
     ...monitoringImages(settings),
     ...networkTypes.flatMap((kind) => kind.images(settings)),

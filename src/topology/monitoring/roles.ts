@@ -1,3 +1,4 @@
+import defaultImages from "../images/defaults.json" with { type: "json" };
 import type { Plan } from "../model/plan.js";
 import type { RoleTraits } from "../model/role-traits.js";
 import { referenced } from "../rules/rule.js";
@@ -32,15 +33,7 @@ export const monitoringRoles = {
 
 export type MonitoringRole = keyof typeof monitoringRoles;
 
-/** The published images. The exporter is a script that the stack uploads into Node.js's image. */
-const published: Readonly<Record<MonitoringRole, string>> = {
-  exporter: "library/node:22-alpine",
-  "node-exporter": "prom/node-exporter:v1.9.1",
-  prometheus: "prom/prometheus:v3.5.0",
-  alertmanager: "prom/alertmanager:v0.28.1",
-};
-
-/** Returns the images that monitoring needs. */
+/** Returns the images that monitoring needs. The exporter is a script that the stack uploads into Node.js's image. */
 export function monitoringImages({
   monitoring,
   cluster,
@@ -52,7 +45,7 @@ export function monitoringImages({
   const roles: MonitoringRole[] = ["exporter"];
   if (!cluster) roles.push("node-exporter");
   if (!cluster && !monitoring.externalPrometheus) roles.push("prometheus", "alertmanager");
-  return roles.map((role) => referenced(role, { image: published[role] }));
+  return roles.map((role) => referenced(role, { image: defaultImages[role] }));
 }
 
 /** Checks whether a server runs only monitoring. The network must not depend on such a server. */

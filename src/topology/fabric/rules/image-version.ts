@@ -1,4 +1,5 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
+import defaultImages from "../../images/defaults.json" with { type: "json" };
 import type { Rule } from "../../rules/rule.js";
 import { usesMessagingTls } from "../ordering/kafka/messaging.js";
 import { usesBrokers } from "../ordering/traits.js";
@@ -30,7 +31,8 @@ const kafkaWithTls: Expectation = {
   image: "fabric-kafka",
   repository: "fabric-kafka",
   fits: isNotHyperledgerBaseImage,
-  allowed: () => "apache/kafka:3.9.1; Hyperledger's image is Kafka 1.0, and TLS needs 2.7 or later",
+  allowed: () =>
+    `${defaultImages["fabric-kafka"]}; Hyperledger's image is Kafka 1.0, and TLS needs 2.7 or later`,
 };
 
 const expectations: readonly Expectation[] = [
