@@ -51,12 +51,24 @@ describe("an existing engine", () => {
     expect(existsSync(join(root, "etc"))).toBe(false);
   });
 
-  test("from a stopped snap is started", () => {
+  test("from a snap is refused, and Docker Engine is installed after its removal", () => {
+    withApt(["docker.io"]);
     write("snap/bin/docker");
-    stub("docker", client());
-    write("usr/bin/snap", `#!/bin/sh\necho "snap $*" >>${root}/calls; : >${root}/started\n`);
-    expect(prepare().code).toBe(0);
-    expect(callsOf(/^(?!docker )/)).toEqual(["snap start docker"]);
+    expect(prepare()).toMatchObject({ code: 1, error: expect.stringContaining("snap remove docker") });
+    expect(callsOf(/^(?!docker )/)).toEqual([]);
+    rmSync(join(root, "snap"), { recursive: true });
+    expect(prepare()).toMatchObject({ code: 0, out: "ready: Docker 26.1.5\n" });
+  });
+
+  test.each([
+    { info: "Ubuntu Core 24 /mnt/docker", code: 1 },
+    { info: "Ubuntu 24.04 LTS /var/snap/docker/common/var-lib-docker", code: 1 },
+    { info: "Ubuntu 24.04 LTS /var/lib/docker", code: 0 },
+  ])("from both a snap and a package is refused only if the snap responds: $info", ({ info, code }) => {
+    withEngine();
+    write("snap/bin/docker");
+    stub("docker", `case $1 in info) echo ${info} ;; *) echo 28.4.0 ;; esac`);
+    expect(prepare().code).toBe(code);
   });
 
   test.each([
@@ -115,10 +127,12 @@ describe("with apt", () => {
   test("the new engine gets the data-root, whose file is recorded for drift detection", () => {
     withApt(["docker.io"]);
     prepare({ dataRoot: "/data/docker" });
-    expect(read("etc/docker/daemon.json")).toBe('{"data-root":"/data/docker"}\n');
-    // printf '{"data-root":"/data/docker"}\n' | sha256sum
+    expect(read("etc/docker/daemon.json")).toBe(
+      '{"data-root":"/data/docker","features":{"containerd-snapshotter":false}}\n',
+    );
+    // printf '{"data-root":"/data/docker","features":{"containerd-snapshotter":false}}\n' | sha256sum
     expect(read("var/lib/consortium/prod/markers/engine-configuration").split("\n")[1]).toBe(
-      `file e47208949ea47d326945e695890ce4745aa5e70c5be53bbdbdde7dce2a51d528 ${root}/etc/docker/daemon.json`,
+      `file a6dd6ff7c207a254e7fe3879d2496738d3310bea9b74b4e4e6b7cad650b68aa8 ${root}/etc/docker/daemon.json`,
     );
   });
 

@@ -1,5 +1,10 @@
 import { dirname } from "node:path/posix";
-import { detectEngine, findEnginePackage, installationPaths } from "../../src/actions/server/engine.js";
+import {
+  detectEngine,
+  findEnginePackage,
+  installationPaths,
+  snapRefusal,
+} from "../../src/actions/server/engine.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
 import { oldestEngine } from "../../src/topology/engine-range.js";
 import type { DockerInstallation } from "../../src/topology/model/server.js";
@@ -31,6 +36,7 @@ export function installCommands(args: InstallArgs, root: string): string {
     `has_systemd() { [ -d ${at("/run/systemd/system")} ]; }`,
     "case $engine in",
     `  podman) fail "the docker command runs Podman, which is not supported. Remove podman-docker" ;;`,
+    `  snap) fail "${snapRefusal.found}; ${snapRefusal.remedy}" ;;`,
     `  no-client) fail "Docker Engine is installed, but root has no docker command. Install the client, e.g. docker-cli" ;;`,
     "esac",
     'if [ "$engine" = none ]; then',
@@ -47,8 +53,7 @@ export function installCommands(args: InstallArgs, root: string): string {
     `rm -rf ${unfinished}`,
     "responds() { docker version --format '{{.Server.Version}}' >/dev/null 2>&1; }",
     "if ! responds; then",
-    `  if [ -e ${at("/snap/bin/docker")} ] && ! has dockerd; then snap start docker >&2`,
-    "  elif has_systemd; then systemctl start docker >&2",
+    "  if has_systemd; then systemctl start docker >&2",
     "  else service docker start >&2",
     "  fi",
     "  left=${start_seconds:=60}",
@@ -72,7 +77,9 @@ export function installCommands(args: InstallArgs, root: string): string {
 /** Returns the configuration files of a new installation that `drift` compares. */
 export function engineFiles({ dataRoot }: InstallArgs, root: string): Record<string, string> {
   if (dataRoot === undefined) return {};
-  return { [`${root}/etc/docker/daemon.json`]: `${JSON.stringify({ "data-root": dataRoot })}\n` };
+  // The containerd image store, the default since Docker 29, is in /var/lib/containerd whatever data-root says.
+  const settings = { "data-root": dataRoot, features: { "containerd-snapshotter": false } };
+  return { [`${root}/etc/docker/daemon.json`]: `${JSON.stringify(settings)}\n` };
 }
 
 function writeIfMissing(path: string, text: string, then = ":"): string {

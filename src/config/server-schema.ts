@@ -241,7 +241,7 @@ export const server = z.strictObject({
   }),
   dataRoot: diskDirectory.optional().meta({
     description:
-      "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
+      "Docker `data-root`, for volumes and images. Applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
   }),
   docker: dockerInstallation.optional().meta({
     description: "Overrides keys of the stack's `docker` settings for this server.",

@@ -28,6 +28,11 @@ export const checks = {
       "the disk has the free space that the tier requires. On servers that run a vendor package or already hold the stack's data, the threshold is 15 % of the disk instead",
     warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
   },
+  "image disk": {
+    passes:
+      "15 % is free for the containerd image store, the default since Docker 29. Shown only if it is outside Docker's data file system",
+    warns: "less is free (fails below 5 %), or the server runs a vendor package",
+  },
   "data directory": {
     passes:
       "each configured directory for data outside Docker's data-root exists, and 15 % of its file system is free",

@@ -11,6 +11,10 @@ const { running: _, ...notRunning } = facts;
 test.each<{ known: Partial<Facts>; archive?: string; archiveError?: string; row: string }>([
   { known: { engineState: "stopped", engine: "20.10.24" }, row: "pass 20.10.24, stopped, will be started" },
   { known: { engineState: "no-client" }, row: "fail installed, but root has no docker command" },
+  {
+    known: { engineState: "snap" },
+    row: "fail Docker is a snap, which cannot run containers with no-new-privileges",
+  },
   { known: { engineState: "podman" }, row: "fail the docker command runs Podman" },
   {
     known: { enginePackage: { manager: "apt", listed: true, name: "docker.io", version: "26.1.5+dfsg1-9" } },

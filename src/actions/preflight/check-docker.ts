@@ -1,6 +1,7 @@
 import { BlockList, isIP } from "node:net";
 import { quote } from "../../runtime/ssh/index.js";
 import { compareVersions } from "../../topology/engine-range.js";
+import { snapRefusal } from "../server/engine.js";
 import type { PreflightSpec } from "../specs.js";
 import type { ConnectionFacts, Facts } from "./facts.js";
 import { fail, type PreflightRow, pass, passIf, warn } from "./report.js";
@@ -114,6 +115,8 @@ function checkEngine(spec: PreflightSpec, facts: Facts, connection: ConnectionFa
         : hasVersion(facts.engine, "stopped, will be started", upgrade);
     case "podman":
       return fail("engine", "the docker command runs Podman", desired, "remove the package podman-docker");
+    case "snap":
+      return fail("engine", snapRefusal.found, desired, snapRefusal.remedy);
     case "no-client":
       return fail(
         "engine",

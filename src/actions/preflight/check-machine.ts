@@ -28,6 +28,7 @@ export function checkMachine(spec: PreflightSpec, facts: Facts, connection: Conn
     checkCpus(spec, facts),
     checkMemory(spec, facts),
     ...checkDisk(spec, facts),
+    ...checkImageDisk(spec, facts),
     ...checkDirectories(spec, facts),
     ...runNetworkPreflights(spec, facts),
     checkClock(connection),
@@ -90,6 +91,17 @@ function checkDisk(spec: PreflightSpec, { disk, volumes, readOnly = [] }: Facts)
       ),
     ),
   ];
+}
+
+/** Checks the disk that holds the images and the containers' writable layers, if `servers.NAME.disk` does not cover it. */
+function checkImageDisk({ vendorPackage }: PreflightSpec, { imageDisk }: Facts): PreflightRow[] {
+  if (!imageDisk) return [];
+  const row = checkFreeFraction(imageDisk.totalMiB, imageDisk.freeMiB);
+  const found = `${imageDisk.path}: ${row.found} free`;
+  if (vendorPackage === undefined || row.verdict !== "pass") return [{ ...row, check: "image disk", found }];
+  // A vendor's disk size includes its images.
+  const remedy = `stop Docker and containerd, move ${imageDisk.path} to the data disk, and set root in /etc/containerd/config.toml`;
+  return [warn("image disk", found, "the file system of Docker's data-root", remedy)];
 }
 
 /** Checks the data directories outside Docker's data-root. The mount point shows whether a disk is mounted there. */

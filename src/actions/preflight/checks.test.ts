@@ -491,3 +491,12 @@ test("every passing check reports its found and wanted values", () => {
   ]);
   expect(rows.filter(({ found, desired }) => found === "" || desired === "")).toEqual([]);
 });
+
+test.each([
+  { freeMiB: 5120, message: [] },
+  { freeMiB: 1024, message: ["warn image disk: /var/lib/containerd: 1 GiB (10 %) free"] },
+  { freeMiB: 102, message: ["fail image disk: /var/lib/containerd: 0.1 GiB (1 %) free"] },
+])("a separate image disk with $freeMiB MiB free causes $message", ({ freeMiB, message }) => {
+  const imageDisk = { path: "/var/lib/containerd", totalMiB: 10_240, freeMiB };
+  expect(openRows({ title: "", facts: { imageDisk }, message })).toEqual(message);
+});

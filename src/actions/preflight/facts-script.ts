@@ -61,6 +61,17 @@ const realPath = `echo "data-root $data"
 echo "data-real $(readlink -m "$data")"
 `;
 
+/**
+ * Prints the file system of the containerd image store, the default since Docker 29, unless it is that of the data-root.
+ * A containerd that dockerd starts itself has its root in the data-root.
+ */
+const imageDisk = `if [ ! -d "$data/containerd/daemon" ] && docker info --format '{{.DriverStatus}}' 2>/dev/null | grep -q io.containerd.snapshotter; then
+  store=$(containerd config dump 2>/dev/null </dev/null | sed -n 's/^root = .\\(.*\\).$/\\1/p')
+  [ "$(stat -L -c %d "\${store:=/var/lib/containerd}")" = "$(stat -L -c %d "$data")" ] ||
+    df -Pk "$store" | awk -v at="$store" 'NR == 2 { print "image-disk-kib", $2, $4, at }'
+fi
+`;
+
 /** Returns a script that prints every Docker network with its subnets and device, and the stack's published ports. */
 function bridgeFacts(stack: string): string {
   const label = (name: string) => `{{index .Labels "consortium.${name}"}}`;
@@ -112,7 +123,7 @@ ${engineFacts}data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || d
 [ -n "$data" ] || data=${quote(spec.dataRoot ?? "/var/lib/docker")}
 ${spec.vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
 df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
-${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
+${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
 awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
 if command -v ss >/dev/null; then
   echo "listeners known"

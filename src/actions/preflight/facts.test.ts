@@ -129,3 +129,15 @@ test("the script runs to completion in a POSIX shell", () => {
   expect({ arch, reachability }).toEqual({ arch: expect.stringMatching(/x86_64|aarch64/), reachability: {} });
   for (const { to } of routes) expect(to.bits).toBeLessThanOrEqual(32);
 });
+
+test.each([
+  { driver: "io.containerd.snapshotter.v1", root: "/dev/shm", measured: "/dev/shm" },
+  { driver: "io.containerd.snapshotter.v1", root: "/usr/bin", measured: undefined },
+  { driver: "extfs", root: "/dev/shm", measured: undefined },
+])("with $driver and containerd in $root, the image disk is $measured", ({ driver, root, measured }) => {
+  const stubs = `docker() { case "$*" in *DriverStatus*) echo ${driver} ;; *RootDir*) echo /usr ;; esac; }
+containerd() { printf '%s\\n' "root = '${root}'" "  root = ''"; }\n`;
+  const input = stubs + factsScript({ ...spec, dials: [] });
+  const { stdout } = spawnSync("/bin/sh", ["-s"], { input, encoding: "utf8" });
+  expect(parseFacts(stdout).imageDisk?.path).toBe(measured);
+});

@@ -22,6 +22,8 @@ export interface Facts {
   /** The features of each CPU type, from `/proc/cpuinfo`. Read only if the stack declares an Arm version. */
   readonly features: readonly (readonly string[])[];
   readonly disk?: { readonly totalMiB: number; readonly freeMiB: number; readonly path: string };
+  /** The file system of the containerd image store, if it is another one than `disk`. */
+  readonly imageDisk?: Facts["disk"];
   /** The planned data directories that exist, with their file systems. */
   readonly directories?: readonly {
     readonly path: string;
@@ -135,7 +137,11 @@ export function parseFacts(printed: string): Facts {
     const value = all(word)[0];
     return value === undefined ? {} : ({ [key]: value } as Record<Key, string>);
   };
-  const disk = /^(\d+) (\d+) (.+)$/.exec(one("disk-kib"));
+  const disk = (key: "disk" | "imageDisk", word: string) => {
+    const [, total, free, path] = /^(\d+) (\d+) (.+)$/.exec(one(word)) ?? [];
+    const [totalMiB, freeMiB] = [total, free].map((kib) => Math.floor(Number(kib) / 1024));
+    return path === undefined ? {} : { [key]: { totalMiB, freeMiB, path } };
+  };
   const directories = all("directory-kib").map((line) => {
     const [total, free, mountPoint = "", ...path] = line.split(" ");
     return { path: path.join(" "), mountPoint, totalMiB: Number(total) / 1024, freeMiB: Number(free) / 1024 };
@@ -154,15 +160,8 @@ export function parseFacts(printed: string): Facts {
     cpus: Number(one("cpus")),
     memoryMiB: Math.floor(Number(one("memory-kib")) / 1024),
     features: all("features").map((line) => line.split(" ")),
-    ...(disk
-      ? {
-          disk: {
-            totalMiB: Math.floor(Number(disk[1]) / 1024),
-            freeMiB: Math.floor(Number(disk[2]) / 1024),
-            path: disk[3] ?? "",
-          },
-        }
-      : {}),
+    ...disk("disk", "disk-kib"),
+    ...disk("imageDisk", "image-disk-kib"),
     ...(directories.length === 0 ? {} : { directories }),
     ...(one("read-only") === "" ? {} : { readOnly: all("read-only") }),
     ...(one("data-root") === "" ? {} : { dataRoot: { named: one("data-root"), real: one("data-real") } }),

@@ -3,8 +3,15 @@ import { quote } from "../../runtime/ssh/quote.js";
 import { stateDirectory } from "../../runtime/stored-names.js";
 
 /** The values of `$engine`. `no-client` is an engine without a `docker` command on root's PATH. */
-export const engineStates = ["running", "stopped", "no-client", "podman", "none"] as const;
+export const engineStates = ["running", "stopped", "no-client", "podman", "snap", "none"] as const;
 export type EngineState = (typeof engineStates)[number];
+
+/** Under the snap's AppArmor profile, a container with `no-new-privileges` cannot execute anything (snapd bug 1908448). */
+export const snapRefusal = {
+  found: "Docker is a snap, which cannot run containers with no-new-privileges",
+  remedy:
+    "run snap remove docker, which also deletes its containers and volumes. pulumi up then installs Docker Engine",
+} as const;
 
 /**
  * Returns the paths that an installation uses. The directory exists until the installation is complete, so that the
@@ -26,11 +33,17 @@ case $(docker --version 2>/dev/null) in *[Pp]odman*) engine=podman ;; esac
 if [ $engine = podman ]; then :
 elif running=$(docker version --format '{{.Server.Version}}' 2>/dev/null); then engine=running
 elif [ -d ${quote(installationPaths(root).directory)} ]; then running=
-elif has dockerd || [ -e ${at("/usr/local/bin/dockerd")} ] || [ -e ${at("/snap/bin/docker")} ] ||
+elif has dockerd || [ -e ${at("/usr/local/bin/dockerd")} ] ||
   [ "$(cat "/proc/$(cat ${at("/var/run/docker.pid")} 2>/dev/null)/comm" 2>/dev/null)" = dockerd ]; then
   running= engine=no-client
   if has docker; then engine=stopped; fi
 else running=
+fi
+if [ -e ${at("/snap/bin/docker")} ]; then
+  if [ $engine = running ]; then
+    case $(docker info --format '{{.OperatingSystem}} {{.DockerRootDir}}' 2>/dev/null) in "Ubuntu Core"*|*" /var/snap/"*) engine=snap ;; esac
+  elif ! has dockerd; then engine=snap
+  fi
 fi`;
 }
 
