@@ -66,3 +66,7 @@ test.each([
 ])("a log excerpt shows why the process exited and omits stack traces", ({ log, shows }) => {
   expect(withoutStacks(`${log.join("\n")}\n`).split("\n")).toEqual(shows);
 });
+
+test("the last log lines have no colours", () => {
+  expect(withoutStacks("\u001b[34m0018 INFO\u001b[0m \u001b[34;1mstart\u001b[0m\n")).toBe("0018 INFO start");
+});

@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from "node:util";
 import { httpGet, httpPost } from "../exchange.js";
 import { limits } from "../limits.js";
 import { type Connection, commandLine } from "../ssh/index.js";
@@ -126,12 +127,12 @@ export async function lastLogLines(connection: Pick<Connection, "exec">, name: s
 }
 
 /**
- * Returns the last lines of a log without Go stack traces. The last panic message is always included, even if the
+ * Returns the last lines of a log without colours and Go stack traces. The last panic message is always included, even if the
  * restarted process has logged many lines since. Of the lines that start with a level below warning, only the last few are.
  */
 export function withoutStacks(log: string): string {
   const frame = /^\t\S+\.(go|s):\d+/;
-  const all = log.trimEnd().split("\n");
+  const all = stripVTControlCharacters(log).trimEnd().split("\n");
   // A frame is a function name followed by a line with its source location.
   const lines = all.filter(
     (line, i) => !frame.test(line) && !frame.test(all[i + 1] ?? "") && !/^goroutine \d+ .*\[/.test(line),
