@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
@@ -122,10 +123,13 @@ function requirePackage(): void {
   const project = readYaml(resolve(folder, "Pulumi.yaml"), "Pulumi.yaml");
   if (!project.ok) return;
   const providers = [valueAt(project.value, ["plugins", "providers"])].flat();
+  // pnpm's real path changes with every version, and its link does not.
+  const linked = resolve("node_modules/consortium");
+  const bin = join(existsSync(linked) ? linked : dirname(manifest), "bin");
   // The engine would try to download a plugin of that name.
   if (!providers.some((one) => Object(one).name === "consortium"))
     throw runError(
-      `Pulumi.yaml: plugins.providers lacks the provider of this package. Add:\nplugins:\n  providers:\n    - { name: consortium, path: ${JSON.stringify(relative(folder, join(dirname(manifest), "bin")))} }`,
+      `Pulumi.yaml: plugins.providers lacks the provider of this package. Add:\nplugins:\n  providers:\n    - { name: consortium, path: ${JSON.stringify(relative(folder, bin))} }`,
     );
 }
 

@@ -12,7 +12,6 @@ import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { checkStack } from "../../topology/check.js";
 import { starterText } from "../../topology/starter/text.js";
-import { root } from "../checkout.js";
 import type { CliCommand } from "../command.js";
 import { addExtensionOptions, extendedHelp } from "../command-extension.js";
 import { initializers } from "../networks.js";
@@ -22,7 +21,14 @@ import {
   type InitOptions,
   openTerminalPrompt,
 } from "../stack-file/init-answers.js";
-import { projectFiles, requireNoConflict, workflowFiles, writeFiles } from "../stack-file/scaffold.js";
+import {
+  packageFolder,
+  pinPulumiSdk,
+  projectFiles,
+  requireNoConflict,
+  workflowFiles,
+  writeFiles,
+} from "../stack-file/scaffold.js";
 
 const introduction = `
 Assigns a network's services to servers, and writes the minimum size of each server into the stack file. Unless the
@@ -87,7 +93,12 @@ export const init: CliCommand<InitOptions> = {
     const apply = async () => {
       writeStarter(scanned, out, options.force ? "replace" : "keep");
       writeFiles(files);
-      show(joinLines(others.map((file) => `Created ${file}`)));
+      show(
+        joinLines(
+          others.map((file) => `Created ${file}`),
+          pinPulumiSdk(dirname(out)),
+        ),
+      );
       const keys = options.scan ? "asked" : "not asked";
       const { text, complete } = buildInitReport(out, answers, observed, keys);
       show(text);
@@ -115,7 +126,10 @@ function addWorkflows({ force }: InitOptions): Outcome {
 }
 
 function starterFile(responses: Answers, out: string): string {
-  const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
+  const schema = relative(
+    dirname(resolve(out)),
+    join(packageFolder(dirname(resolve(out))), "consortium.schema.json"),
+  );
   return starterText(responses, responses.starter, {
     file: basename(out),
     schema: schema.startsWith(".") ? schema : `./${schema}`,

@@ -7,6 +7,41 @@ import { checkoutPath } from "../checkout.js";
 /** Contents of new files, by path relative to the working directory. */
 export type NewFiles = Readonly<Record<string, string>>;
 
+/** Returns this package's directory as a project sees it: in a workspace a parent's, and with pnpm a link that survives upgrades. */
+export const packageFolder = (folder: string) =>
+  nearest(folder, [join("node_modules", "consortium")]) ?? checkoutPath();
+
+/** The installation commands of pnpm and Yarn, by lock file. pnpm fails on scripts that are neither approved nor ignored. */
+const installers: Partial<Record<string, string>> = {
+  "pnpm-lock.yaml": "pnpm install --ignore-scripts",
+  "yarn.lock": "yarn install",
+};
+const lockFileOf = (folder: string) =>
+  nearest(folder, ["package-lock.json", ...Object.keys(installers)]) ?? "";
+
+/**
+ * Adds this package's version of the Pulumi SDK to a pnpm or Yarn project that has none. Pulumi loads the SDK from the project,
+ * where pnpm has only direct dependencies. Yarn would install a second, newer one for the providers. npm needs neither.
+ * @returns the lines to print
+ */
+export function pinPulumiSdk(directory: string): string[] {
+  const sdk = "@pulumi/pulumi";
+  const read = (path: string) => JSON.parse(readFileSync(path, "utf8"));
+  const file = nearest(resolve(directory), ["package.json"]);
+  const lock = lockFileOf(resolve(directory));
+  const install = installers[basename(lock)];
+  if (file === undefined || install === undefined) return [];
+  const manifest = read(file);
+  if (manifest.dependencies?.[sdk] ?? manifest.devDependencies?.[sdk]) return [];
+  const version = read(checkoutPath("package.json")).dependencies[sdk];
+  for (const key of lock === join(dirname(file), "yarn.lock")
+    ? ["dependencies", "resolutions"]
+    : ["dependencies"])
+    manifest[key] = { [sdk]: version, ...manifest[key] };
+  writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`);
+  return [`Added ${sdk} ${version} to ${relative(".", file)}. Install it now: ${install}`];
+}
+
 /**
  * Returns the files that make a directory a Pulumi project for stack files. None if it already belongs to one.
  * @throws UsageError if the directory holds another program
@@ -23,8 +58,6 @@ export function projectFiles(directory: string): NewFiles {
   // Pulumi chooses between `import` and `require` by this field, whatever the file's extension is.
   const isModule = manifest !== undefined && JSON.parse(readFileSync(manifest, "utf8")).type === "module";
   const main = existsSync(join(folder, "index.js")) ? "network.js" : "index.js";
-  // A workspace has its packages in a parent directory.
-  const installed = nearest(folder, [join("node_modules", "consortium")]) ?? checkoutPath();
   const files = {
     "Pulumi.yaml": [
       `name: ${
@@ -41,7 +74,7 @@ export function projectFiles(directory: string): NewFiles {
       "plugins:",
       "  providers:",
       "    - name: consortium",
-      `      path: ${relative(folder, join(installed, "bin"))}`,
+      `      path: ${relative(folder, join(packageFolder(folder), "bin"))}`,
     ],
     [main]: [
       "// Deploys the network that Pulumi.<stack>.yaml describes.",
@@ -78,6 +111,7 @@ export function workflowFiles(directory: string): NewFiles {
     throw new UsageError(
       `--github: the workflows need the project in the repository's root, ${repository}. Copy ${checkoutPath("assets/templates", "github")} to .github/ and set working-directory in each job`,
     );
+  const install = installers[basename(lockFileOf(folder))];
   const templates = checkoutPath("assets/templates", "github");
   return Object.fromEntries(
     readdirSync(templates, { recursive: true, encoding: "utf8" })
@@ -85,7 +119,9 @@ export function workflowFiles(directory: string): NewFiles {
       .sort()
       .map((name) => [
         relative(".", join(folder, ".github", name)),
-        readFileSync(join(templates, name), "utf8"),
+        readFileSync(join(templates, name), "utf8").replace(/npm ci .*/g, (npm) =>
+          install ? `corepack enable && ${install} --frozen-lockfile` : npm,
+        ),
       ]),
   );
 }

@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -41,4 +41,17 @@ test("the saved project installs without the original directory, a registry or n
   expect(await readFile(join(project, ".npmrc"), "utf8")).toBe(
     "registry=https://npm.example.com/\nyes=false\n",
   );
+});
+
+test.each([
+  { lock: "pnpm-lock.yaml", consortium: "file:consortium.tgz" },
+  { lock: "yarn.lock", consortium: "./consortium.tgz" },
+])("$lock is saved with the archive $consortium", async ({ lock, consortium }) => {
+  const folder = await mkdtemp(join(tmpdir(), "project-files-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  await writeFile(join(folder, "package.json"), JSON.stringify({ dependencies: { consortium } }));
+  for (const name of [lock, "consortium.tgz"]) await writeFile(join(folder, name), "");
+  const stackRef = { stack: "prod", label: "prod", folder, file: join(folder, "Pulumi.prod.yaml") };
+  await copyProjectFiles(stackRef, { ...settingsOf(referenceStack()), servers: {} }, join(folder, "saved"));
+  expect(await readdir(join(folder, "saved"))).toEqual([".npmrc", "consortium.tgz", "package.json", lock]);
 });

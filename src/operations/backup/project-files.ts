@@ -17,6 +17,8 @@ const scaffolded = [
   "Pulumi.yml",
   "package.json",
   "package-lock.json",
+  "pnpm-lock.yaml",
+  "yarn.lock",
   "index.js",
   "network.js",
 ];
@@ -68,15 +70,20 @@ export async function copyProjectFiles(
 
 const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");
 
-/** Returns the package archives that the lock file pins by path. No registry has them. */
+/** Returns the package archives that package.json or npm's lock file pins by path. No registry has them. */
 function localPackages(folder: string): string[] {
+  const { dependencies, devDependencies } = JSON.parse(readIfPresent(join(folder, "package.json")) || "{}");
   const lock = readIfPresent(join(folder, "package-lock.json"));
-  const paths = [...lock.matchAll(/"resolved": *"file:([^"]+)"/g)].map(([, path = ""]) =>
-    resolve(folder, path),
-  );
+  const sources = [
+    ...Object.values<string>({ ...dependencies, ...devDependencies }),
+    ...(lock.match(/(?<="resolved": *")[^"]+/g) ?? []),
+  ];
+  // Yarn omits the protocol.
+  const local = sources.filter((source) => /^(file:|\.{0,2}\/)/.test(source));
+  const paths = [...new Set(local.map((source) => resolve(folder, source.replace(/^file:/, ""))))];
   for (const path of paths.filter((one) => !existsSync(one)))
     logWarning(
-      `${path} does not exist, so npm ci fails in the backup's project. Restore the file and create another backup`,
+      `${path} does not exist, so the backup's project cannot be installed. Restore the file and create another backup`,
     );
   return paths;
 }
