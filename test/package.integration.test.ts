@@ -23,7 +23,7 @@ const project = mkdtempSync(join(tmpdir(), "consortium-package-"));
 beforeAll(() => {
   const installed = join(project, "node_modules/consortium");
   mkdirSync(installed, { recursive: true });
-  writeFileSync(join(project, "package.json"), '{ "dependencies": { "consortium": "0.1.0" } }');
+  writeFileSync(join(project, "package.json"), '{ "dependencies": { "consortium": "0.2.0" } }');
   execFileSync("npm", ["run", "build"], { cwd: root });
   const pack = ["pack", "--ignore-scripts", "--silent", "--pack-destination", project];
   const tarball = execFileSync("npm", pack, { cwd: root, encoding: "utf8" }).trim().split("\n").at(-1) ?? "";
@@ -104,6 +104,21 @@ describe("init", () => {
     expect(readFileSync(join(project, "grown/.github/workflows/up.yml"), "utf8")).toBe("edited");
   });
 
+  const sdk = { "@pulumi/pulumi": "3.245.0" };
+  test.each([
+    { lock: "pnpm-lock.yaml", install: "pnpm install --ignore-scripts", manifest: { dependencies: sdk } },
+    { lock: "yarn.lock", install: "yarn install", manifest: { dependencies: sdk, resolutions: sdk } },
+  ])("beside $lock pins the Pulumi SDK, and the workflows run $install", ({ lock, install, manifest }) => {
+    const folder = `with-${lock}`;
+    const read = (file: string) => readFileSync(join(project, folder, file), "utf8");
+    run(folder, "sh", "-c", `echo {} >package.json; : >${lock}`);
+    expect(run(folder, cli, "init", "--servers", "4", "--github")).toEqual(
+      succeeds(`Install it now: ${install}`),
+    );
+    expect(JSON.parse(read("package.json"))).toEqual(manifest);
+    expect(read(".github/actions/prepare/action.yml")).toContain(`${install} --frozen-lockfile`);
+  });
+
   test("is the remedy outside a project", () =>
     expect(run("nowhere", cli, "status")).toEqual(fails("or create one: npx consortium init")));
 });
@@ -148,11 +163,13 @@ describe("for a network that is a component of the user's program", () => {
     expect(run("platform", cli, "init", "--servers", "4")).toEqual(fails("has a Pulumi program of its own")));
 });
 
-test("an unsupported version of Node.js is named", () => {
-  const old = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "18.20.4" })';
-  expect(run(".", process.execPath, "--import", old, cli, "--version")).toEqual(
-    fails("Node.js 18.20.4 is not supported"),
-  );
+test.each([
+  ['process.versions, "node", { value: "18.20.4" }', "Node.js 18.20.4 is not supported"],
+  ['process, "platform", { value: "darwin" }', "macOS is not supported. Run consortium and Pulumi on Linux"],
+  ['process.versions, "pnp", { value: "3" }', "yarn config set nodeLinker node-modules"],
+])("an unsupported environment is named: %s", (property, message) => {
+  const simulate = `data:text/javascript,Object.defineProperty(${property})`;
+  expect(run(".", process.execPath, "--import", simulate, cli, "--version")).toEqual(fails(message));
 });
 
 test("a package without its build says how to get one", () => {
@@ -162,7 +179,20 @@ test("a package without its build says how to get one", () => {
   expect(run(".", cli, "--version")).toEqual(fails("npm run package"));
 });
 
-test("the package names the libraries that it bundles, with their licences", () =>
-  expect(readFileSync(join(project, "node_modules/consortium/dist/THIRD-PARTY-NOTICES"), "utf8")).toMatch(
-    /^===== zod [\d.]+ \(MIT\)\n\nMIT License/m,
-  ));
+test("the notices and the SBOM list the same bundled packages, and the SBOM also the installed ones", () => {
+  const read = (file: string) => readFileSync(join(project, "node_modules/consortium/dist", file), "utf8");
+  const notices = read("THIRD-PARTY-NOTICES");
+  expect(notices).toMatch(/^===== zod@[\d.]+ \(MIT\)\n.*\n\nMIT License/m);
+  const components: { name: string; version: string; properties: { name: string }[] }[] = JSON.parse(
+    read("sbom.cdx.json"),
+  ).components;
+  const bundled = components.filter(({ properties }) =>
+    properties.some(({ name }) => name.endsWith(":bundled")),
+  );
+  expect(new Set(bundled.map(({ name, version }) => `${name}@${version}`))).toEqual(
+    new Set(notices.match(/(?<=^===== )\S+/gm)),
+  );
+  const names = components.map(({ name }) => name);
+  expect(names).toEqual(expect.arrayContaining(["ssh2", "preact", "@pulumi/docker", "@npmcli/arborist"]));
+  expect(names).not.toContain("vitest");
+});
