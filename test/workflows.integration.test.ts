@@ -75,6 +75,7 @@ test("each action is pinned to the same commit everywhere", () => {
     commits.set(action, new Set([...(commits.get(action) ?? []), commit]));
   expect([...commits].filter(([, set]) => set.size > 1)).toEqual([]);
   expect([...commits.keys()].sort()).toEqual([
+    "actions/attest",
     "actions/cache",
     "actions/checkout",
     "actions/setup-go",

@@ -11,6 +11,9 @@ import { root } from "../../../src/cli/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
 import { type Configuration, type Invocation, LabStack, type Program } from "./stack.js";
 
+/** Whether the user has published images and official plugins, which needs internet access. See .github/workflows/published.yml. */
+export const usesPublished = process.env.CONSORTIUM_PUBLISHED === "1";
+
 /** The system's programs on the user's PATH. The second line is what the scripts of the fallback providers run, the third the signer. */
 const programs = [
   ...["node", "npm", "npx", "ssh", "ssh-keyscan", "sh", "bash", "cat", "sleep"],
@@ -44,10 +47,14 @@ export class PackageUser {
     // The user may not be able to read the checkout.
     for (const name of ["pulumi", "peer", "osnadmin"]) await copyFile(await locate(name), join(bin, name));
     await copyFile(join(await ensureBackupTools(console.log), "restic"), join(bin, "restic"));
-    await installPlugins(await buildPlugins(join(home, "plugins")), {
-      pulumiHome: join(home, ".pulumi"),
-      pulumiDirectory: bin,
-    });
+    const languageHost = "pulumi-language-nodejs";
+    // Without the fallback providers, Pulumi downloads the official ones.
+    if (usesPublished) await copyFile(await locate(languageHost), join(bin, languageHost));
+    else
+      await installPlugins(await buildPlugins(join(home, "plugins")), {
+        pulumiHome: join(home, ".pulumi"),
+        pulumiDirectory: bin,
+      });
     await copyFile(identityFile, join(home, ".ssh/id_ed25519"));
     await chmod(join(home, ".ssh/id_ed25519"), 0o600);
     await writeFile(join(home, "passphrase"), "correct horse");

@@ -1,20 +1,22 @@
+import { docker } from "../../../dev/lab/docker.js";
 import { type Mirror, startMirror } from "../../../src/actions/images/testing/mirror.js";
 import { cachePath } from "../../../src/cli/checkout.js";
-import { resticImage } from "../../../src/topology/backup.js";
 import { publishedImage } from "../../../src/topology/fabric/versions.js";
+import defaultImages from "../../../src/topology/images/defaults.json" with { type: "json" };
+import { usesPublished } from "./installed-package.js";
 
 /** Repository and tag, by the name of the lab's image. */
 const published = {
   ...Object.fromEntries(
     ["fabric-orderer", "fabric-peer", "couchdb"].map((name) => [name, publishedImage(name, "2.5").image]),
   ),
-  restic: resticImage.published.image,
-  registry: "library/registry:3.0.0",
+  restic: defaultImages.restic,
+  registry: defaultImages.registry,
   "base-node": "library/node:22-bookworm-slim",
-  exporter: "library/node:22-alpine",
-  "node-exporter": "prom/node-exporter:v1.9.1",
-  prometheus: "prom/prometheus:v3.5.0",
-  alertmanager: "prom/alertmanager:v0.28.1",
+  exporter: defaultImages.exporter,
+  "node-exporter": defaultImages["node-exporter"],
+  prometheus: defaultImages.prometheus,
+  alertmanager: defaultImages.alertmanager,
   mycc: "mycc:1.0",
 };
 
@@ -22,6 +24,15 @@ const published = {
 export async function startLabMirror(address: string): Promise<Mirror> {
   const mirror = await startMirror(address);
   for (const [name, image] of Object.entries(published))
-    await mirror.publish(image, cachePath("images", `${name}.tar`));
+    await mirror.publish(image, await archiveOf(name, image));
   return mirror;
+}
+
+/** Returns the lab's archive, or with {@link usesPublished} the image from Docker Hub. The sample chaincode is not published. */
+async function archiveOf(name: string, image: string): Promise<string> {
+  if (!usesPublished || name === "mycc") return cachePath("images", `${name}.tar`);
+  const archive = cachePath(`published-${name}.tar`);
+  await docker(["pull", image], { onLine: console.log, timeoutSeconds: 900 });
+  await docker(["save", "--output", archive, image], { timeoutSeconds: 900 });
+  return archive;
 }

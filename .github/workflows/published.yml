@@ -1,0 +1,36 @@
+# The lifecycle test on the default images from Docker Hub, with Pulumi's official CLI, language host and providers.
+# The sample chaincode and the partner's node use the lab's images.
+# This workflow has not yet run, neither on GitHub nor locally.
+name: published images and official providers (not yet run)
+on:
+  schedule:
+    - cron: "43 2 * * 0"
+  pull_request:
+    paths: [src/topology/images/defaults.json, package.json]
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: published-${{ github.ref }}
+env:
+  CONSORTIUM_PUBLISHED: "1"
+jobs:
+  lifecycle:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - name: install the official providers, and require the official CLI
+        run: |
+          rm -rf .cache/pulumi/plugins
+          npm run setup -- --only tools,plugins --plugins official
+          grep '^official ' .cache/stamps/pulumi-origin
+      - name: lifecycle test
+        run: |
+          sudo -EH env "PATH=$PATH" npm run test:e2e -- test/e2e/lifecycle.test.ts \
+            --reporter=default --reporter=./dev/scripts/ci/reporter.ts --outputFile.json=.cache/report-e2e.json
+      - name: fail if a stage was skipped
+        run: node --import tsx dev/scripts/ci/main.ts .cache/report-e2e.json
