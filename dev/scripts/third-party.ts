@@ -15,6 +15,7 @@ export interface BundledPackage {
 
 /** The licence texts of packages that are published without one. That of tr46 is from a later version. */
 const suppliedTexts: Partial<Record<string, string>> = {
+  "@bomb.sh/tab@0.0.23": "dev/scripts/licenses/bombsh-tab.txt",
   "@hyperledger/fabric-protos@0.3.7": "LICENSE",
   "@npmcli/agent@4.0.2": "dev/scripts/licenses/npmcli-agent.txt",
   "tr46@0.0.3": "dev/scripts/licenses/tr46.txt",
