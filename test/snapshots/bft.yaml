@@ -7,10 +7,10 @@ command:local:Command:
   orderer2.example.com-quorum-check: ef964d04cc55fc3e
   orderer3.example.com-quorum-check: 7088199c0a8ba93b
   peer0.org1.example.com-quorum-check: cd5c3faf59572936
-  s1-prepare: 2bb16e349526fd7e
-  s2-prepare: f86121ff28855e32
-  s3-prepare: b2a090782a0e2ab7
-  s4-prepare: 5ac45ba88cfc6d1c
+  s1-prepare: 3d6a4591ef1aa384
+  s2-prepare: e793c6724ed3c5db
+  s3-prepare: 95260d0d3171d778
+  s4-prepare: bcd879d6be7db596
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 8d38bf9ecdbb162f
   mychannel-anchors-Org5: 90788962e350d32d

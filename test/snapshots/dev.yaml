@@ -6,10 +6,10 @@ command:local:Command:
   orderer1.example.com-quorum-check: 9cb1be783748c8c5
   orderer2.example.com-quorum-check: b9dafbfea725b0b2
   peer0.org1.example.com-quorum-check: 59703b3190bec9b4
-  s1-prepare: 95769baa6c23fab4
-  s2-prepare: 3f8c85aa2ffdac92
-  s3-prepare: 7cf06ad35d0292ba
-  s4-prepare: 17fba13f633d68c5
+  s1-prepare: 1265019dcd63ebbd
+  s2-prepare: e90283bf4237286c
+  s3-prepare: 6ee3d906dbdb0baf
+  s4-prepare: b81de6d7dab3fe9f
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 2a2227de74068c15
   mychannel-anchors-Org5: 2f96182910639ba6

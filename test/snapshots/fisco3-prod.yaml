@@ -1,16 +1,16 @@
 command:local:Command:
-  a1-prepare: 1308b130f246230e
-  a2-prepare: 51dd7cc90f68861c
+  a1-prepare: 27a521facb06d10e
+  a2-prepare: cc662752857fab66
   auditor0-quorum-check: 0def166a93920042
   auditor1-quorum-check: 2d9b2c4c75256dae
-  b1-prepare: d113507d9c5f4980
-  b2-prepare: 2cccd5bd8afe6c14
+  b1-prepare: 265ddd35e64b12fb
+  b2-prepare: 2ed1c3877474ec75
   bank0-quorum-check: d26689e3e96bc329
   bank1-quorum-check: 87d7df65eeed3b28
-  c1-prepare: d4ca7e5197b5a833
-  c2-prepare: 8a6bba94144c1fef
-  d1-prepare: 02cf72436bec9040
-  d2-prepare: 80919fc87128ca55
+  c1-prepare: 6074f36154e18e51
+  c2-prepare: cdd434fd978c208e
+  d1-prepare: 7e99bc25c96818fc
+  d2-prepare: 6b391cb9d2924c88
   exchange0-quorum-check: 3d333480f32b3a35
   exchange1-quorum-check: 044835bcffdbf408
   insurer0-quorum-check: 17e2c657b17e0b74

@@ -1,8 +1,8 @@
 command:local:Command:
-  a1-prepare: 3ea8be6a2c3857bc
-  a2-prepare: dc81853fac4b4f2c
-  a3-prepare: 1e4fd01df3798dd6
-  a4-prepare: 3c678488cbbb7597
+  a1-prepare: fc54dd4f51e830fc
+  a2-prepare: 65a1fd07b603f04f
+  a3-prepare: 371952791fefd9b0
+  a4-prepare: 1ac174092740ac7f
   network-teardown: 8db6373ff12bc72b
   node0-quorum-check: 632fa8958554d5a0
   node1-quorum-check: 51dfec62494743fc

@@ -1,8 +1,8 @@
 command:local:Command:
-  f1-prepare: 27f1e263eee01160
-  f2-prepare: f2ddd75ff05af60d
-  f3-prepare: 94c9b6f1667f64b2
-  f4-prepare: 9052ea7ee4cab127
+  f1-prepare: 0bcd82025d2c1760
+  f2-prepare: c31019a3bb1fcfda
+  f3-prepare: 2ee6f982ae895bb7
+  f4-prepare: fa4a2cd73b8b0ccd
   network-teardown: 8a2963152d638a06
   node0-quorum-check: e800c758ee1220bd
   node1-quorum-check: 5bf439ce0fdc5221

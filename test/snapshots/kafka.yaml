@@ -1,8 +1,8 @@
 command:local:Command:
-  b1-prepare: 2b063f792151705b
-  b2-prepare: 4b96567fd6903a86
-  b3-prepare: dcd9e85eff5dde84
-  b4-prepare: 7ca452ce774a0d49
+  b1-prepare: 7c8b034aa72ae618
+  b2-prepare: 7529352de5684db0
+  b3-prepare: 5291c33e794dac4a
+  b4-prepare: 1f1b42256e447a21
   bar.org5.example.com-quorum-check: a2717ea009b39f65
   fabric-teardown: e854af81833af2e6
   foo27.org5.example.com-quorum-check: f32152ab5bf318e2

@@ -2,27 +2,27 @@ command:local:Command:
   bar.org5.example.com-quorum-check: e16d50cd1a82f32b
   fabric-teardown: fde31586dd09e7fa
   foo27.org5.example.com-quorum-check: 047055c95164f3fb
-  k1-prepare: 8fc4e2bfe339ebbb
-  k2-prepare: 7176968caa57c8cf
-  k3-prepare: 07798eec89edfd89
-  k4-prepare: 2f19fd884c2ea30f
+  k1-prepare: 371cd68db0e830cd
+  k2-prepare: 852ff3cb733b77f6
+  k3-prepare: 7ab2c8c5d22d218f
+  k4-prepare: 13a17280de6af4dd
   kafka1-quorum-check: 8f4d5c254eeca7a9
   kafka2-quorum-check: 4fe5f80f22060a4d
   kafka3-quorum-check: 9d3709f640f2f84d
   kafka4-quorum-check: f32a13f957199835
-  o1-prepare: 2be29ef306f9d8bd
-  o2-prepare: 6e3aae50984ca959
-  o3-prepare: e6ee89212b91d9a4
+  o1-prepare: f7c11eaa061a6efa
+  o2-prepare: 4fd6f61b4aa4a9e3
+  o3-prepare: e5a5bd50758358b1
   orderer0.example.com-quorum-check: 265c164f2d556ec6
   orderer1.example.com-quorum-check: 57b44f380c171251
   orderer2.example.com-quorum-check: 9dc77e76034d8f08
-  p1-prepare: fa4557a08a0ddfa1
-  p2-prepare: 37d1542be222f1eb
-  p3-prepare: c6c7d08815780584
+  p1-prepare: 5794d0bfa09e3374
+  p2-prepare: 83e60c19038a3084
+  p3-prepare: b343d992010e6573
   peer0.org1.example.com-quorum-check: 6522d9947b9f05b9
-  zk1-prepare: 41f5e8c8e4facea4
-  zk2-prepare: 542099a7b5c71d2c
-  zk3-prepare: e1c99ca8bbbd6d4c
+  zk1-prepare: eefe8a0b19cabe9b
+  zk2-prepare: a66ac20189b003ac
+  zk3-prepare: 56d3bd5537d0fec2
   zookeeper1-quorum-check: 112f7c336252a96a
   zookeeper2-quorum-check: 200530b1fde43b81
   zookeeper3-quorum-check: 2370b1af1b9af8e1

@@ -2,27 +2,27 @@ command:local:Command:
   bar.org5.example.com-quorum-check: 074ae8d83b9e9c33
   fabric-teardown: 8e00d1247804aa37
   foo27.org5.example.com-quorum-check: 8013f1120cc8c3ff
-  k1-prepare: fa59e46744b8269c
-  k2-prepare: 25426393e525e4d3
-  k3-prepare: 9c1255eeb4a4127b
-  k4-prepare: 52e2e0179f2b80f5
+  k1-prepare: 19c95e9b75c37bf3
+  k2-prepare: d9872dd6f4215baf
+  k3-prepare: be0fce01ed0854b6
+  k4-prepare: 8fbe958455f05694
   kafka1-quorum-check: 01353266bf4ffea5
   kafka2-quorum-check: 5096b4f447b83ab2
   kafka3-quorum-check: 73a323f744c49175
   kafka4-quorum-check: ed713556bf6f556c
-  o1-prepare: 92f6cdc86c71a806
-  o2-prepare: 51a13dc3ad7c28c1
-  o3-prepare: 1121120a2f22052f
+  o1-prepare: 3bfaca3c97e465f8
+  o2-prepare: fc501a8b7209aa92
+  o3-prepare: 1b17bf8c6ccc872a
   orderer0.example.com-quorum-check: 2ba5ad6f6e365bde
   orderer1.example.com-quorum-check: 2c4ac20acabe8d4f
   orderer2.example.com-quorum-check: 330dd2b18dca4bee
-  p1-prepare: 5bc1b849dc209f86
-  p2-prepare: 855c622228400248
-  p3-prepare: 7d347923db3ffab3
+  p1-prepare: 92ccb3120aab7750
+  p2-prepare: f7461a10ff567acf
+  p3-prepare: 0508ded022dc8ad8
   peer0.org1.example.com-quorum-check: 0fb9d0b84f73870e
-  zk1-prepare: 1b45f91df369d05e
-  zk2-prepare: 7a565d9a735c855e
-  zk3-prepare: 1b3ef12d5ec10626
+  zk1-prepare: 83725dbd3bd8717c
+  zk2-prepare: c056c3cb10891f9a
+  zk3-prepare: ed5cf2c135d3def1
   zookeeper1-quorum-check: e5b2124c318a37c5
   zookeeper2-quorum-check: a01009380cd05932
   zookeeper3-quorum-check: fe1a719370caca36
@@ -60,7 +60,7 @@ consortium:gate:Healthy:
   orderers-healthy: 4124ffb35479374a
   peers-Org1-healthy: 440b5d47ec365d78
   peers-Org5-healthy: 11adda0d94439ac5
-  zookeeper-healthy: bfaae530aae16793
+  zookeeper-healthy: bb790f7c08389771
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
   foo27.org5.example.com-in-sync: f158a37a9785ef8a
@@ -76,13 +76,13 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 7c83d38eaaef3e88
+  preflight: f63b6e42cd19b5aa
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: c2b1499a87c32755
   peers-Org1-ready: 3bb51ab5bda7c1a6
   peers-Org5-ready: efcae0b4de592811
-  zookeeper-ready: 5169cbf857fa8507
+  zookeeper-ready: 851b30523e3fecbe
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
   mycc-29140-mychannel-foo27.org5.example.com-ready: 3faf067bd3b42453
@@ -111,9 +111,9 @@ docker:index/container:Container:
   prod-orderer1.example.com: 50b9b50282f5f8e0 spec 1394df903f52e58e
   prod-orderer2.example.com: a6bc70103af8eb7a spec 37ffc096d09e0924
   prod-peer0.org1.example.com: 36b7684dcc1b5be8 spec a84e470261aa808f
-  prod-zookeeper1: 2c1b5339b44442bc spec 38ca71491de5f848
-  prod-zookeeper2: 2a2f981d480d4d2d spec 8f51d7923daa6c22
-  prod-zookeeper3: 845c622c9b38a0b4 spec 5f472086a9fe566b
+  prod-zookeeper1: 2785bae4ca26fec6 spec b2931b39a21c9838
+  prod-zookeeper2: a02f0fef3c114265 spec 64fa91115ccb5d32
+  prod-zookeeper3: ed13de238173ffd2 spec 006273f755d7ae3b
 docker:index/network:Network:
   prod-chaincode-on-p1: a1868cb727015e4d
   prod-chaincode-on-p2: a1868cb727015e4d
@@ -132,9 +132,9 @@ docker:index/remoteImage:RemoteImage:
   mycc-44d4969e-on-p1: 5021b8bdfef10f9a
   mycc-44d4969e-on-p2: 5021b8bdfef10f9a
   mycc-44d4969e-on-p3: 5021b8bdfef10f9a
-  zookeeper-91a3e44e-on-zk1: 9810c05318e7fd81
-  zookeeper-91a3e44e-on-zk2: 9810c05318e7fd81
-  zookeeper-91a3e44e-on-zk3: 9810c05318e7fd81
+  zookeeper-0bb959f4-on-zk1: ee23dc776fecd4a3
+  zookeeper-0bb959f4-on-zk2: ee23dc776fecd4a3
+  zookeeper-0bb959f4-on-zk3: ee23dc776fecd4a3
 docker:index/volume:Volume:
   prod-bar.org5.example.com-ledger: e9636a600cc2c405
   prod-foo27.org5.example.com-ledger: 7151880f82c0f467

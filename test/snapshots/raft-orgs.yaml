@@ -6,10 +6,10 @@ command:local:Command:
   orderer0.org1.example.com-quorum-check: 7808c22ab83701bf
   orderer1.example.com-quorum-check: a12a898f8f640995
   peer0.org1.example.com-quorum-check: 755bf8f1e5ab7ff5
-  s1-prepare: 3d7a7970bff74f1d
-  s2-prepare: f86ac95fdd608d2c
-  s3-prepare: b8436862a8482439
-  s4-prepare: b4a574b7646614d4
+  s1-prepare: 95d97211d5356790
+  s2-prepare: 061ffbd980a77a26
+  s3-prepare: eb3475c5aa50c339
+  s4-prepare: 2f9caa772eaf94fa
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 285a7e1173c9fcc9
   mychannel-anchors-Org5: 2e8f232b05b2c07e

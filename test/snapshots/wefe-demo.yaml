@@ -1,10 +1,10 @@
 command:local:Command:
-  m1-prepare: f691cbb8bd1ad1a1
+  m1-prepare: c22719c72e708bef
   m1-wefe-files: e44fc5f0c9b717cc
   network-teardown: 1ac0facdc5615561
   node0-quorum-check: 3a1bc804c2c35299
   node1-quorum-check: b3a542a2d568adba
-  u1-prepare: 2810d25df47e96cb
+  u1-prepare: 09b70548d098f747
   u1-wefe-files: f1f3bc729acfc6ea
 consortium:fisco:ChainRecord:
   fisco-record: 459f5fbad5e340f9

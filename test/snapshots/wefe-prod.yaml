@@ -1,19 +1,19 @@
 command:local:Command:
-  f1-prepare: 5645cbbb48537a4c
-  f2-prepare: 004b6cb8711c3c30
-  f3-prepare: 06b36148a659c333
-  m1-prepare: 9294d86e6b861a29
+  f1-prepare: 8ec6e026df440c4c
+  f2-prepare: a1226e97751a268a
+  f3-prepare: 09bb43ef7617ea16
+  m1-prepare: ed6e36530aea7b1b
   m1-wefe-files: efd8725ff11def0d
-  m2-prepare: 33cb16505abd1a33
+  m2-prepare: c4db0fb49734a2c7
   m2-wefe-files: c8ce86d98eb45a80
-  m3-prepare: ad9dc73e741ceef0
+  m3-prepare: 5de14f30b3998810
   m3-wefe-files: f6c8d56d3169c264
   network-teardown: 3449b41cc759b909
   node0-quorum-check: f7443e0c75d0909e
   node1-quorum-check: 9bfda290b3f2e330
   node2-quorum-check: ecc3bac1ce5a5fa5
   node3-quorum-check: 35b36f63c7e9a727
-  u1-prepare: 2a156f65279a4f38
+  u1-prepare: 4969d93f04a5f041
   u1-wefe-files: db5ac7d66a9b31ad
 consortium:fisco:ChainRecord:
   fisco-record: 90b07e41d87b36ab
@@ -31,7 +31,7 @@ consortium:gate:InSync:
   node2-in-sync: 7c896a405cc5924f
   node3-in-sync: a97a4771fc6377ab
 consortium:gate:Preflight:
-  preflight: b87eea860e60f642
+  preflight: bf13d22ecf0f9f1d
 consortium:gate:Ready:
   fisco-ready: f5a87eb54d71c4b6
 consortium:gate:Registry:
@@ -142,7 +142,7 @@ docker:index/container:Container:
   wefe-prod-node1: 67992b7dde82b297 spec 7c4d9983f9942e0d
   wefe-prod-node2: 1e0d7c052d100c51 spec a94d48b5d7adca4b
   wefe-prod-node3: 1ac69ac3c776dcbc spec 0d29a5377fd981c4
-  wefe-prod-registry: 831d5fb33fbab94c spec cf9072a9cf8f8609
+  wefe-prod-registry: 8eccf32b60907bdd spec 9317a8bb281b8106
   wefe-prod-union-mongo: 6ec67a676c01b69d spec 6bc1967562ba3705
   wefe-prod-union-wefe-blockchain-data-sync: cfb83c79e4dff214 spec fb89badd5ea68a5d
   wefe-prod-union-wefe-manager-service: 6f9cbab2a97b237f spec ae235bd8e940d8fb
@@ -176,7 +176,7 @@ docker:index/remoteImage:RemoteImage:
   redis-7.0-e7c055dc-on-m1: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m2: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m3: 9f4a69f1cdb702d6
-  registry-e3ef446c-on-u1: 4929ad0dde01a657
+  registry-9b389e51-on-u1: 0015e63b3c74a837
   ubuntu-23233ab5-on-f1: 44dfdb2821b6fccd
   ubuntu-23233ab5-on-f2: 44dfdb2821b6fccd
   ubuntu-23233ab5-on-f3: 44dfdb2821b6fccd
