@@ -43,7 +43,9 @@ export async function load(program) {
       `${{ darwin: "macOS", win32: "Windows" }[process.platform] || process.platform} is not supported. Run consortium and Pulumi on Linux: in a container, a virtual machine or WSL 2`,
     );
   if (process.versions.pnp)
-    fail("Pulumi does not support Yarn's Plug'n'Play. Run: yarn config set nodeLinker node-modules && yarn install");
+    fail(
+      "Pulumi does not support Yarn's Plug'n'Play. Run: yarn config set nodeLinker node-modules && yarn install",
+    );
   const file = `${program.replace("/", "-")}.mjs`;
   if (!existsSync(at("index.ts"))) {
     if (existsSync(at(`dist/${file}`))) return import(at(`dist/${file}`).href);

@@ -17,7 +17,7 @@ export type State = readonly {
 /** A state whose status cannot be read. The message has the remedy. */
 export class StatusError extends Error {}
 
-/** The record of the state's format. Raise the number with every change that makes older states unreadable. */
+/** The record of the state's format. Release 0.2.0 has format 5. To raise it, follow the upgrade policy in CONTRIBUTING.md. */
 export const formatRecord = { name: "status-format", input: { format: 5 } } as const;
 
 /** The last commit that handles each earlier format. Format 0 has no {@link formatRecord}. */

@@ -13,7 +13,12 @@ interface Spec {
   readonly quorums: readonly { readonly members: readonly { readonly name: string }[] }[];
 }
 
-const offline = ["fabric:GenesisRecord", "fabric:GenesisBlock", "fabric:ManagedSettings"];
+const offline = [
+  "fabric:GenesisRecord",
+  "fabric:GenesisBlock",
+  "fabric:ManagedSettings",
+  "fisco:GenesisRecord",
+];
 
 const results: Record<string, (spec: Spec) => unknown> = {
   "gate:Preflight": ({ servers }) => ({
