@@ -18,7 +18,7 @@ test.each([
 test.each([
   { state: [step("revision")], reason: "Use commit 3b87ab20" },
   { state: [{ outputs: { create: "node steps/run.mjs preflight" } }], reason: "Use commit 3b87ab20" },
-  { state: [stash("::status-format", { format: 6 })], reason: "the state has format 6" },
+  { state: [stash("::status-format", { format: 7 })], reason: "the state has format 7" },
   { state: [stash("::status-format", { format: 1 })], reason: "Use commit cbb5acf8" },
 ])("another format is refused: $reason", ({ state, reason }) => {
   expect(() => requireFormat(state, "the state")).toThrow(reason);

@@ -17,11 +17,11 @@ export type State = readonly {
 /** A state whose status cannot be read. The message has the remedy. */
 export class StatusError extends Error {}
 
-/** The record of the state's format. Release 0.2.0 has format 5. To raise it, follow the upgrade policy in CONTRIBUTING.md. */
-export const formatRecord = { name: "status-format", input: { format: 5 } } as const;
+/** The record of the state's format. Release 0.2.0 has format 6. To raise it, follow the upgrade policy in CONTRIBUTING.md. */
+export const formatRecord = { name: "status-format", input: { format: 6 } } as const;
 
 /** The last commit that handles each earlier format. Format 0 has no {@link formatRecord}. */
-const lastCommits = ["3b87ab20", "cbb5acf8", "ee88d609", "7c58baf0", "6194277d"];
+const lastCommits = ["3b87ab20", "cbb5acf8", "ee88d609", "7c58baf0", "6194277d", "2fd696b0"];
 
 /** The records of one kind of subject. */
 export interface RecordKind<Value> {
