@@ -18,7 +18,7 @@ config:
       organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
       orderers: {orderer0: s1, orderer1: s2, orderer2: s3}
     organizations:
-      Org1: {domain: org1.example.com, peers: {peer0: s2}, anchors: [peer0]}
+      Org1: {domain: org1.example.com, peers: {peer0: s2}}
       Org5: {domain: org5.example.com, peers: {foo27: s3, bar: s4}, anchors: [bar]}
     channels:
       mychannel:

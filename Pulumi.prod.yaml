@@ -155,7 +155,6 @@ config:
       Org1:
         domain: org1.example.com
         peers: { peer0: p1 }
-        anchors: [peer0]
       Org5:
         domain: org5.example.com
         peers: { foo27: p2, bar: p3 }

@@ -28,7 +28,7 @@ config:
         kafka4: {server: b4, id: 4}
       orderers: {orderer0: b1, orderer1: b2, orderer2: b3}
     organizations:
-      Org1: {domain: org1.example.com, peers: {peer0: b2}, anchors: [peer0]}
+      Org1: {domain: org1.example.com, peers: {peer0: b2}}
       Org5: {domain: org5.example.com, peers: {foo27: b3, bar: b4}, anchors: [bar]}
     channels:
       mychannel:

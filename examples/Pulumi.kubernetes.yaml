@@ -22,7 +22,7 @@ config:
       organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
       orderers: {orderer0: cluster, orderer1: cluster, orderer2: cluster}
     organizations:
-      Org1: {domain: org1.example.com, peers: {peer0: cluster}, anchors: [peer0]}
+      Org1: {domain: org1.example.com, peers: {peer0: cluster}}
       Org5: {domain: org5.example.com, peers: {foo27: cluster, bar: cluster}, anchors: [bar]}
     channels:
       mychannel:

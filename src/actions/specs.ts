@@ -179,6 +179,8 @@ export interface PreflightSpec {
   readonly cpus: number;
   readonly memoryMiB: number;
   readonly diskMiB: number;
+  /** The sizes that the stack file omits. Their values above are the least that the services and the system need. */
+  readonly undeclared?: readonly ("cpus" | "memoryMiB" | "diskMiB")[];
   /** Docker's data-root, used if the stack installs Docker Engine. */
   readonly dataRoot?: string;
   /** The name of the vendor package, if the server runs one. Enables that package's additional checks. */

@@ -67,10 +67,8 @@ function row(key: string, field: Schema): string {
 function defaultText(field: Schema): string {
   const value = defaultOf(field);
   if (value === undefined) return isOptional(field) ? "" : "**required**";
-  const inner = unwrap(field);
-  if (inner instanceof z.ZodObject || inner instanceof z.ZodRecord) return "";
   if (Array.isArray(value)) return value.length === 0 ? "none" : code(JSON.stringify(value));
-  return code(String(value));
+  return typeof value === "object" ? "" : code(String(value));
 }
 
 function typeOf(field: Schema): string {

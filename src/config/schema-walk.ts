@@ -6,8 +6,8 @@ export type Schema = z.core.$ZodType;
 /** Metadata of a schema field. */
 export interface FieldMeta {
   readonly description?: string;
-  /** Remedy for a missing or invalid value, or a function that builds it from the unparsed parent map. */
-  readonly remedy?: string | ((map: unknown) => string);
+  /** Remedy for a missing or invalid value, or a function that builds it from the unparsed parent map and root. */
+  readonly remedy?: string | ((map: unknown, root: unknown) => string);
   /** Valid example values, for documentation and editors. */
   readonly examples?: readonly unknown[];
   /** Other tools' lower-case names for allowed values. A finding proposes the allowed value. */

@@ -14,6 +14,7 @@ import {
   name,
   port,
   server,
+  sharedSsh,
   user,
 } from "./server-schema.js";
 
@@ -38,6 +39,9 @@ export const stackSchema = z.strictObject({
   cluster: cluster.optional().meta({
     description:
       "Kubernetes cluster to deploy to instead of servers. Each service runs in a pod. Server names are ignored, so you can use any placeholder, e.g. `peer0: cluster`.",
+  }),
+  ssh: sharedSsh.optional().meta({
+    description: "SSH settings of all servers, including those of an inventory. Jump hosts have their own.",
   }),
   jumpHosts: z
     .record(

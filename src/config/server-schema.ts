@@ -78,11 +78,13 @@ export const user = z
   .meta({ examples: ["root"] });
 
 /** Returns the remedy for a missing host key. It includes an `ssh-keyscan` command for the machine's SSH endpoint. */
-function scanRemedy(machine: unknown): string {
+function scanRemedy(machine: unknown, stack: unknown): string {
   const first = (...paths: string[]) =>
     paths.map((path) => valueAt(machine, path.split("."))).find((value) => value !== undefined);
-  const port = first("ssh.port", "port") ?? 22;
-  const jump = first("ssh.jump");
+  // A jump host has no `address`, and does not use the stack's `ssh`.
+  const shared = (key: string) => (first("address") === undefined ? undefined : valueAt(stack, ["ssh", key]));
+  const port = first("ssh.port", "port") ?? shared("port") ?? 22;
+  const jump = first("ssh.jump") ?? (first("ssh.proxyCommand") ? undefined : shared("jump"));
   return [
     "set the public host key, e.g. from: ssh-keyscan -t ed25519",
     ...(port === 22 ? [] : [`-p ${port}`]),
@@ -176,18 +178,26 @@ export const dockerInstallation = z.strictObject({
     }),
 });
 
+/** The SSH settings that a stack can give to all its servers. */
+export const sharedSsh = z.strictObject({
+  port: port.optional().meta({ description: "SSH port. Default: 22." }),
+  user: user.optional().meta({
+    description:
+      "SSH user: root (the default), or a user with passwordless sudo (`sudo -n`), who is added to the docker group.",
+  }),
+  jump: name.optional().meta({ description: "Name of the `jumpHosts` entry to connect through." }),
+  ...localSshSettings,
+});
+
 const ssh = z
   .strictObject({
     host: host.optional().meta({ description: "SSH host name or address. Default: the server's `address`." }),
-    port: port.default(22).meta({ description: "SSH port." }),
-    user: user.default("root").meta({
-      description:
-        "SSH user: root, or a user with passwordless sudo (`sudo -n`), who is added to the docker group.",
-    }),
-    jump: name.optional().meta({ description: "Name of the `jumpHosts` entry to connect through." }),
-    ...localSshSettings,
+    ...sharedSsh.shape,
   })
-  .meta({ description: "SSH connection settings." });
+  .meta({
+    description:
+      "Overrides keys of the stack's `ssh` settings for this server. Either `jump` or `proxyCommand` overrides both.",
+  });
 
 /** A directory for data on a server. */
 export const diskDirectory = z
@@ -233,9 +243,14 @@ export const server = z.strictObject({
   cpus: z
     .int()
     .min(1)
-    .meta({ description: "Number of CPUs.", examples: [4] }),
-  memory: bytes.meta({ description: "Total memory, e.g. 16GiB." }),
-  disk: bytes.meta({
+    .optional()
+    .meta({
+      description:
+        "Number of CPUs. With `cpus`, `memory` and `disk`, `validate` checks offline that the services fit. Without them, only the preflight does.",
+      examples: [4],
+    }),
+  memory: bytes.optional().meta({ description: "Total memory, e.g. 16GiB." }),
+  disk: bytes.optional().meta({
     examples: ["300GiB"],
     description: "Size of the file system that holds Docker's data, e.g. 300GiB.",
   }),

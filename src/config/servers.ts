@@ -5,13 +5,14 @@ import { type Parsed, parseAll } from "./parse.js";
 import { name, server } from "./server-schema.js";
 import { readYaml } from "./yaml/yaml-file.js";
 
-const serverMap = z.strictObject({ servers: z.record(name, server) });
+// Not strict: remedies read the stack's `ssh`, which the stack schema validates.
+const serverMap = z.object({ servers: z.record(name, server) });
 
 type Servers = Record<string, z.output<typeof server>>;
 
 /** Reads the servers from `servers` or from the inventory file. Paths start with `servers` in both cases. */
 export function readServers(raw: Readonly<Record<string, unknown>>, directory: string): Parsed<Servers> {
-  const { servers, inventory, cluster } = raw;
+  const { servers, inventory, cluster, ssh } = raw;
   // The stack schema reports a source of the wrong type.
   if (inventory !== undefined && (typeof inventory !== "string" || inventory === "")) return noServers([]);
   if (cluster !== undefined) {
@@ -21,13 +22,13 @@ export function readServers(raw: Readonly<Record<string, unknown>>, directory: s
       : { value: {}, findings: [besideCluster], assumed: [["servers"], ["cluster"]] };
   }
   if (servers !== undefined) {
-    const parsed = parseServers(servers);
+    const parsed = parseServers(servers, ssh);
     return inventory === undefined ? parsed : { ...parsed, findings: [bothGiven, ...parsed.findings] };
   }
   if (inventory === undefined) return noServers([noneGiven]);
   const file = readYaml(resolve(directory, inventory), inventory);
   if (!file.ok) return noServers(file.findings);
-  const parsed = parseServers(file.value);
+  const parsed = parseServers(file.value, ssh);
   return {
     ...parsed,
     findings: parsed.findings.map((finding) => ({ ...finding, path: locate(finding.path, inventory) })),
@@ -41,8 +42,8 @@ export function locate(path: string, inventory: string | undefined): string {
   return path.startsWith("servers.") ? `${inventory}: ${path.slice("servers.".length)}` : path;
 }
 
-function parseServers(servers: unknown): Parsed<Servers> {
-  const parsed = parseAll(serverMap, { servers });
+function parseServers(servers: unknown, ssh: unknown): Parsed<Servers> {
+  const parsed = parseAll(serverMap, { servers, ssh });
   return { ...parsed, value: parsed.value?.servers };
 }
 

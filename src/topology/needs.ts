@@ -1,4 +1,4 @@
-import { hasRow, limitsFor, rowName } from "../config/tiers.js";
+import { hasRow, limitsFor, reserveFor, rowName } from "../config/tiers.js";
 import type { Plan } from "./model/plan.js";
 import type { PlannedVolume } from "./model/service.js";
 import type { NeedRow } from "./network-type.js";
@@ -36,6 +36,11 @@ export function needsOf(plan: Planned, server: string): ServerNeeds {
   return own
     ? { rows: [...own.rows, ...rows], system: "included", dataRoot: own.dataRoot }
     : { rows, system: "besides" };
+}
+
+/** Returns the memory reserved for a server's system; 0 if its requirements already include that. */
+export function reservedMiB(plan: Planned, server: string): number {
+  return needsOf(plan, server).system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
 }
 
 /** Checks whether a service's data is outside Docker's data-root, whose size the stack file declares. */

@@ -20,6 +20,7 @@ import { overridesOf, withOverrides } from "./overrides.js";
 import { mergedSecrets, type PackageSecrets } from "./package-secrets.js";
 import { inPods } from "./placement/in-pods.js";
 import { onCluster, planCluster } from "./placement/kubernetes.js";
+import { loginOf } from "./placement/login.js";
 import { onServers, planAddresses, withListenAddress } from "./placement/servers.js";
 import { PortPlan } from "./ports.js";
 import { overrideRules, overrideTarget } from "./rules/overrides.js";
@@ -32,12 +33,10 @@ const mebibyte = 1024 ** 2;
 export function sshTarget(settings: StackSettings, name: string): SshTarget {
   const server = settings.servers?.[name];
   if (!server) throw new Error(`server ${name} is not defined in consortium:servers or the inventory`);
-  const { keyFile, proxyCommand } = server.ssh;
-  const jump = server.ssh.jump === undefined ? undefined : settings.jumpHosts[server.ssh.jump];
+  const { keyFile, proxyCommand, jump: jumpName, ...login } = loginOf(settings, server);
+  const jump = jumpName === undefined ? undefined : settings.jumpHosts[jumpName];
   return {
-    host: server.ssh.host ?? server.address,
-    port: server.ssh.port,
-    user: server.ssh.user,
+    ...login,
     hostKey: server.hostKey,
     ...(jump ? { jump } : {}),
     ...(keyFile === undefined ? {} : { keyFile }),
@@ -93,9 +92,9 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
       ssh: sshTarget(settings, name),
       ...parseCpuType(server.arch),
       ...(server.zone === undefined ? {} : { zone: server.zone }),
-      cpus: server.cpus,
-      memoryMiB: Math.floor(server.memory / mebibyte),
-      diskMiB: Math.floor(server.disk / mebibyte),
+      ...(server.cpus === undefined ? {} : { cpus: server.cpus }),
+      ...(server.memory === undefined ? {} : { memoryMiB: Math.floor(server.memory / mebibyte) }),
+      ...(server.disk === undefined ? {} : { diskMiB: Math.floor(server.disk / mebibyte) }),
       ...(folder === undefined ? {} : { dataRoot: folder }),
       ...(Object.keys(docker).length === 0 ? {} : { docker }),
       needs: sumOfRows(rows),

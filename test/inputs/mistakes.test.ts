@@ -208,3 +208,13 @@ test("a mistake in one chaincode does not hide one in another", () => {
   );
   expect(errors.map(({ rule }) => rule)).toEqual(["malformed", "chaincode-policy"]);
 });
+
+test.each([
+  { added: { alertRules: { disk: 80 } }, path: "monitoring.alertRules" },
+  { added: { grafana: true }, path: "monitoring.grafana" },
+  { added: { ann: "hunter2" }, path: 'monitoring["(not shown)"]' },
+  { added: { swordfish: null }, path: 'monitoring["(not shown)"]' },
+])("an unknown key beside a secret is shown unless it may be a login: $added", ({ added, path }) => {
+  const monitoring = { server: "s1", externalPrometheus: true, ...added };
+  expect(errorsOf({ ...example("dev"), monitoring })).toMatchObject([{ path, rule: "unknown-key" }]);
+});

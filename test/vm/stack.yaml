@@ -11,7 +11,7 @@ config:
       organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
       orderers: {orderer0: s1}
     organizations:
-      Org1: {domain: org1.example.com, peers: {peer0: s1}, anchors: [peer0]}
+      Org1: {domain: org1.example.com, peers: {peer0: s1}}
     channels:
       mychannel:
         organizations: [Org1]

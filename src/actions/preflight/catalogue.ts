@@ -17,9 +17,18 @@ export const checks = {
     passes:
       "if `servers.NAME.arch` specifies an Arm architecture version (such as `arm64-v8.2`), every CPU supports it",
   },
-  cpus: { passes: "the server has at least `servers.NAME.cpus` CPUs" },
-  memory: { passes: "the server has at least `servers.NAME.memory`, with a 7 % tolerance for firmware" },
-  "disk size": { passes: "Docker's data file system is at least `servers.NAME.disk`, with a 7 % tolerance" },
+  cpus: {
+    passes:
+      "the server has at least `servers.NAME.cpus` CPUs (default: what its services reserve, and the highest `cpuLimit`)",
+  },
+  memory: {
+    passes:
+      "the server has at least `servers.NAME.memory` (default: what its services and the system need), with a 7 % tolerance for firmware",
+  },
+  "disk size": {
+    passes:
+      "Docker's data file system is at least `servers.NAME.disk` (default: what its services need), with a 7 % tolerance",
+  },
   "disk writable": {
     passes: "Docker's data file system and the data directories are not read-only. Shown only if it fails",
   },

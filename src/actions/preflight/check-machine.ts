@@ -7,7 +7,7 @@ import { requiredCommands } from "./facts-script.js";
 import { fail, type PreflightRow, pass, passIf, warn } from "./report.js";
 
 /** Allowance for firmware and metadata, which make reported memory and disk sizes smaller than nominal. */
-const tolerance = 0.07;
+export const tolerance = 0.07;
 
 /** Certificates are valid from their creation, so a server whose clock is behind rejects them. */
 const clockWarnSeconds = 1;
@@ -58,16 +58,22 @@ function checkArmLevel({ armLevel, server }: PreflightSpec, { arch, features }: 
   return [passIf(found >= armLevel, "processor level", `ARM${found}`, desired, remedy)];
 }
 
-function checkCpus({ cpus, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {
+/** Returns the remedy for a server that is too small for its services. @param keys of an override */
+const needLess = (keys: string) => `move a service to another server, lower ${keys} in consortium:overrides`;
+
+function checkCpus({ cpus, server, needs, rows, undeclared }: PreflightSpec, facts: Facts): PreflightRow {
   const desired = `${cpus} (services need ${needs.cpus}: ${rows.join(", ")})`;
-  const remedy = `correct servers.${server.name}.cpus or use a bigger server`;
+  const remedy = `${undeclared?.includes("cpus") ? needLess("cpus and cpuLimit") : `correct servers.${server.name}.cpus`} or use a bigger server`;
   return passIf(facts.cpus >= cpus, "cpus", String(facts.cpus), desired, remedy);
 }
 
-function checkMemory({ memoryMiB, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {
+function checkMemory(
+  { memoryMiB, server, needs, rows, undeclared }: PreflightSpec,
+  facts: Facts,
+): PreflightRow {
   const found = gib(facts.memoryMiB);
   const desired = `${gib(memoryMiB)} (services need ${gib(needs.memoryMiB)}: ${rows.join(", ")})`;
-  const remedy = `correct servers.${server.name}.memory or use a bigger server`;
+  const remedy = `${undeclared?.includes("memoryMiB") ? needLess("memory") : `correct servers.${server.name}.memory`} or use a bigger server`;
   return passIf(facts.memoryMiB >= memoryMiB * (1 - tolerance), "memory", found, desired, remedy);
 }
 
@@ -75,7 +81,7 @@ function checkDisk(spec: PreflightSpec, { disk, volumes, readOnly = [] }: Facts)
   if (!disk) return [fail("disk size", "unknown", gib(spec.diskMiB), "fix the df command on the server")];
   const { totalMiB, freeMiB, path } = disk;
   const fits = totalMiB >= spec.diskMiB * (1 - tolerance);
-  const remedy = `correct servers.${spec.server.name}.disk, or set dataRoot to a bigger file system`;
+  const remedy = `${spec.undeclared?.includes("diskMiB") ? needLess("disk") : `correct servers.${spec.server.name}.disk`}, or set dataRoot to a bigger file system`;
   const size = passIf(fits, "disk size", `${gib(totalMiB)} at ${path}`, gib(spec.diskMiB), remedy);
   // A vendor package specifies the total disk size, not the free space.
   const usesFraction = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);

@@ -104,6 +104,21 @@ function reachSelf({ server: { name, address, listenAddress }, services }: Prefl
   return own ? `reach ${quote(name)} ${quote(address)} ${own.port} &\n` : "";
 }
 
+/** Returns a script that prints the architecture and the sizes. It sets `data` to the directory that it has measured. */
+export function hardwareFacts({
+  dataRoot,
+  vendorPackage,
+}: Pick<PreflightSpec, "dataRoot" | "vendorPackage">): string {
+  return `echo "arch $(uname -m)"
+echo "cpus $(nproc)"
+echo "memory-kib $(sed -n 's/^MemTotal: *\\([0-9]*\\) kB/\\1/p' /proc/meminfo)"
+data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || data=
+[ -n "$data" ] || data=${quote(dataRoot ?? "/var/lib/docker")}
+${vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
+df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
+`;
+}
+
 /** Returns a read-only script that prints facts about a server, one per line. Unavailable facts are omitted. */
 export function factsScript(spec: PreflightSpec): string {
   const volumes = spec.services.flatMap((service) => service.volumes.map(({ name }) => name));
@@ -115,15 +130,8 @@ echo "user $user"
 echo "groups $(id -nG "$user")"
 ( . /etc/os-release && echo "os $ID \${VERSION_ID:-}" ) 2>/dev/null
 echo "kernel $(uname -s)"
-echo "arch $(uname -m)"
-echo "cpus $(nproc)"
-${spec.armLevel === undefined ? "" : armFeatures}echo "memory-kib $(sed -n 's/^MemTotal: *\\([0-9]*\\) kB/\\1/p' /proc/meminfo)"
-
-${engineFacts}data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || data=
-[ -n "$data" ] || data=${quote(spec.dataRoot ?? "/var/lib/docker")}
-${spec.vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
-df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
-${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
+${spec.armLevel === undefined ? "" : armFeatures}
+${engineFacts}${hardwareFacts(spec)}${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
 awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
 if command -v ss >/dev/null; then
   echo "listeners known"

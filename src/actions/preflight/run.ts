@@ -74,7 +74,7 @@ function interrupted(server: string, error: unknown): PreflightRow {
     "ssh",
     "runs no commands",
     "a login with a shell",
-    `set servers.${server}.ssh.user to ${user}. ${text}`,
+    `set servers.${server}.ssh.user to ${user}, or ssh.user for all servers. ${text}`,
   );
 }
 

@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../topology/model/plan.js";
 import { planNetwork } from "../../topology/plan.js";
+import { settingsWith } from "../../topology/rules/testing/stack.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
+import { checkMachine } from "./check-machine.js";
 import { preflightSpec } from "./specs.js";
+import { facts, link } from "./testing.js";
 
 test("a server's spec lists only its own services and the servers that they connect to", () => {
   const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });
@@ -73,4 +76,33 @@ test("wefe-flow is checked on a WeFe member's server, but not on the WeFe union'
     ["m1", true],
     ["u1", undefined],
   ]);
+});
+
+test.each([
+  { real: { cpus: 2, memoryMiB: 6656 }, kafka: {}, failed: [] },
+  { real: { cpus: 1 }, kafka: {}, failed: ["cpus"] },
+  { real: { cpus: 1 }, kafka: { cpus: 1 }, failed: [] },
+  { real: { cpus: 2 }, kafka: { cpuLimit: 2.5 }, failed: ["cpus"] },
+  // Enough for the broker, but not for the system too.
+  { real: { memoryMiB: 6144 }, kafka: {}, failed: ["memory"] },
+  { real: { memoryMiB: 6144 }, kafka: { memory: "5GiB" }, failed: [] },
+  {
+    real: { disk: { totalMiB: 102_400, freeMiB: 99_000, path: "/" } },
+    kafka: {},
+    failed: ["disk size", "disk free"],
+  },
+  { real: { disk: { totalMiB: 102_400, freeMiB: 99_000, path: "/" } }, kafka: { disk: "90GiB" }, failed: [] },
+])("without declared sizes, $real with the overrides $kafka fails $failed", ({ real, kafka, failed }) => {
+  const omitted = {
+    "servers.k1.cpus": undefined,
+    "servers.k1.memory": undefined,
+    "servers.k1.disk": undefined,
+  };
+  const plan = planNetwork(settingsWith({ tier: "production", overrides: { kafka }, ...omitted }), {
+    stack: "prod",
+  });
+  const server = plan.servers.find(({ name }) => name === "k1") ?? expect.unreachable();
+  const rows = checkMachine(preflightSpec(plan, server, undefined), { ...facts, ...real }, link);
+  expect(rows.filter(({ verdict }) => verdict === "fail").map(({ check }) => check)).toEqual(failed);
+  expect(JSON.stringify(rows)).not.toContain("correct servers.k1");
 });

@@ -5,7 +5,7 @@ import type { ResolvedImage } from "../../topology/images/catalogue.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { needsOf } from "../../topology/needs.js";
+import { needsOf, reservedMiB } from "../../topology/needs.js";
 import { enginesOf, networkTypes } from "../../topology/networks.js";
 import { stepServer } from "../gates/member.js";
 import type { PreflightSpec } from "../specs.js";
@@ -29,14 +29,19 @@ export function preflightSpec(
     .filter((bridge) => bridge.server === server.name)
     .map(({ name, subnet }) => ({ name, subnet }));
   const registry = plan.services.find(({ role }) => role === "registry")?.ports[0];
+  const undeclared = (["cpus", "memoryMiB", "diskMiB"] as const).filter((size) => server[size] === undefined);
   return {
     stack: plan.stack,
     ...(networkId === undefined ? {} : { network: networkId }),
     server: stepServer(server),
     arch: server.arch,
-    cpus: server.cpus,
-    memoryMiB: server.memoryMiB,
-    diskMiB: server.diskMiB,
+    // Docker rejects a container whose CPU limit exceeds the server's CPUs.
+    cpus:
+      server.cpus ??
+      Math.ceil(Math.max(server.needs.cpus, ...services.map(({ limits }) => limits.cpuLimit ?? 0))),
+    memoryMiB: server.memoryMiB ?? server.needs.memoryMiB + reservedMiB(plan, server.name),
+    diskMiB: server.diskMiB ?? server.needs.diskMiB,
+    ...(undeclared.length === 0 ? {} : { undeclared }),
     ...(server.dataRoot === undefined ? {} : { dataRoot: server.dataRoot }),
     ...Object.assign({}, ...networkTypes.map((kind) => kind.preflight?.(plan, server.name))),
     needs: server.needs,

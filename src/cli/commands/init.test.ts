@@ -8,7 +8,7 @@ import { stackOfFile } from "../../config/stack-name.js";
 import { newKey } from "../../runtime/ssh/test-server.js";
 import { thirteenServers } from "../../topology/testing/stack.js";
 import { collectAnswers, type InitOptions } from "../stack-file/init-answers.js";
-import { buildInitReport, withHostKeys, writeStarter } from "./init.js";
+import { buildInitReport, writeStarter } from "./init.js";
 import { validateFile } from "./validate.js";
 
 let directory = "";
@@ -33,6 +33,8 @@ async function errorsOf(file: string): Promise<string[]> {
 test.each([
   { servers: "1", keys: 1 },
   { servers: "4", keys: 4 },
+  { servers: "4", tier: "professional", keys: 4 },
+  { servers: "1", tier: "enterprise", keys: 1 },
   { servers: "4", tier: "economy", keys: 4 },
   { servers: "8", tier: "production", organizations: "Org1,Org5=org5.example.org:2", keys: 8 },
   { topology: "kafka", servers: "1", keys: 1 },
@@ -83,21 +85,46 @@ test("the file is valid once it has the host keys", async () => {
   const observed = ["11", "12", "13", "14"].map((last) => ({
     address: `10.0.1.${last}`,
     hostKey: newKey().public.trim(),
-    fingerprint: `SHA256:of-${last}`,
   }));
-  writeStarter(withHostKeys(answers, observed), out, "keep");
+  writeStarter({ ...answers, servers: { kind: "listed", servers: observed } }, out, "keep");
   expect(await errorsOf(out)).toEqual([]);
-  const { text, complete } = buildInitReport(out, answers, observed, "asked");
+  const { text, complete } = buildInitReport(out, answers, observed);
   expect(complete).toBe(true);
   expect(text).toContain("Compare each fingerprint with the server's console");
-  expect(text).toContain("  10.0.1.12  SHA256:of-12\n");
+  expect(text).toMatch(/^ {2}10.0.1.12 {2}SHA256:\S{43}$/m);
 });
+
+test.each([
+  { memoryMiB: undefined, errors: [] },
+  { memoryMiB: 2048, errors: [] },
+  { memoryMiB: 1024, errors: ["servers.s1.memory server-fits", "servers.s2.memory server-fits"] },
+])(
+  "only the real memory, $memoryMiB MiB, limits a chaincode and monitoring",
+  async ({ memoryMiB, errors }) => {
+    const addresses = ["10.0.1.11", "10.0.1.12", "10.0.1.13"];
+    const options = { out, servers: addresses.join(), chaincodeImage: "m.internal/cc:1" };
+    const { answers } = await collectAnswers(options, undefined);
+    const hardware = memoryMiB
+      ? ({ arch: "amd64", cpus: 1, memoryMiB, diskMiB: 20_480 } as const)
+      : undefined;
+    const servers = addresses.map((address) => ({
+      address,
+      hostKey: newKey().public.trim(),
+      ...(hardware && { hardware }),
+    }));
+    writeStarter({ ...answers, servers: { kind: "listed", servers } }, out, "keep");
+    writeFileSync(out, "  consortium:monitoring: { server: s3, alertmanagerConfig: { secure: v1 } }\n", {
+      flag: "a",
+    });
+    expect(await errorsOf(out)).toEqual(errors);
+  },
+);
 
 test("a server that returned no host key is reported, and the file is incomplete", async () => {
   const { answers } = await collectAnswers({ out, servers: "10.0.1.11,10.0.1.12" }, undefined);
-  const observed = [{ address: "10.0.1.11", hostKey: newKey().public.trim(), fingerprint: "SHA256:x" }];
-  writeStarter(withHostKeys(answers, observed), out, "keep");
-  const { text, complete } = buildInitReport(out, answers, observed, "asked");
+  const observed = [{ address: "10.0.1.11", hostKey: newKey().public.trim() }, { address: "10.0.1.12" }];
+  writeStarter({ ...answers, servers: { kind: "listed", servers: observed } }, out, "keep");
+  const { text, complete } = buildInitReport(out, answers, observed);
   expect(complete).toBe(false);
   expect(text).toContain("10.0.1.12 returned no host key; add it to the stack file manually");
   expect(await errorsOf(out)).toEqual(["servers.s2.hostKey missing"]);
@@ -160,7 +187,7 @@ test("init prompts for missing options, uses the default for empty input and rep
   });
   expect(requested).toEqual([
     "Network type (fabric, fisco, wefe) [fabric]: ",
-    "Tier (trial, economy, production) [trial]: ",
+    "Tier (trial, economy, production, professional, enterprise) [trial]: ",
     "Data on pulumi destroy (keep, delete) [keep]: ",
     "Domain of the ordering service [example.com]: ",
     "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS) [Org1,Org2]: ",
@@ -221,7 +248,7 @@ test.each([
 test("pinning the images is a next step, not an error of init", async () => {
   const { answers } = await collectAnswers({ out, network: "fisco", servers: "4" }, undefined);
   writeStarter(answers, out, "keep");
-  expect(buildInitReport(out, answers, [], "not asked")).toEqual({
+  expect(buildInitReport(out, answers, [])).toEqual({
     complete: true,
     text: expect.stringContaining(
       `images pin --stack ${stackOfFile(out)} --cwd ${relative(".", dirname(out))}\n`,

@@ -7,8 +7,8 @@ import type { Outcome } from "../../operations/outcome.js";
 import { currentProject, findProject } from "../../operations/stack/project.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
-import { tryRun } from "../../runtime/process.js";
 import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
+import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { checkStack } from "../../topology/check.js";
 import { starterText } from "../../topology/starter/text.js";
@@ -29,26 +29,28 @@ import {
   workflowFiles,
   writeFiles,
 } from "../stack-file/scaffold.js";
+import { type ScannedServer, scanServers } from "../stack-file/scan.js";
 
 const introduction = `
-Assigns a network's services to servers, and writes the minimum size of each server into the stack file. Unless the
-directory already belongs to a project for stack files, the command also creates Pulumi.yaml and the program.
+Assigns a network's services to servers, and writes the stack file. Unless the directory already belongs to a
+project for stack files, the command also creates Pulumi.yaml and the program.
 
 The command prompts for options that you omit. With --yes, or without a terminal, it uses the defaults shown in
 brackets. It does not contact any server unless you pass --scan.
 
   --servers 4                       4 servers with placeholder IP addresses (RFC 5737)
   --servers 10.0.1.11,10.0.1.12     servers with these addresses
-  --servers hosts.yaml              an inventory file that lists each server with its host key and size
+  --servers hosts.yaml              an inventory file that lists each server with its address and host key
 
 The stack file is not valid until it contains each server's SSH host key. With --scan, the command fetches the keys
-using ssh-keyscan and prints their fingerprints. To verify a fingerprint, run this on the server:
+using ssh-keyscan, prints their fingerprints, and logs in to measure each server's CPUs, memory and disk.
+To verify a fingerprint, run this on the server:
 
   ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`;
 
 const exits = `
   0  the stack file was written
-  1  the stack file was written, but --scan could not fetch a host key
+  1  the stack file was written, but --scan could not fetch a host key, or a server is too small
   2  nothing was written`;
 
 export const init: CliCommand<InitOptions> = {
@@ -62,14 +64,17 @@ export const init: CliCommand<InitOptions> = {
     command
       .option("--network <type>", `network type: ${types.join(", ")} [${types[0]}]`)
       .option("--out <file>", "output file, named Pulumi.<stack>.yaml [Pulumi.dev.yaml]")
-      .option("--tier <tier>", "resource sizes: trial, economy or production [trial]")
+      .option(
+        "--tier <tier>",
+        "resource sizes: trial, economy, production, professional or enterprise [trial]",
+      )
       .option("--data <policy>", "keep or delete data on destroy [delete for the trial tier, otherwise keep]")
       .option("--servers <servers>", "number of servers, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
       .option("--key-file <file>", "private SSH key [the keys of the SSH agent]")
       .option("--mirror <registry>", "registry that replaces Docker Hub, as HOST[:PORT][/PATH]")
       .option("--mirror-ca <file>", "PEM file with the CA certificates of the mirror")
-      .option("--scan", "fetch the servers' host keys and print their fingerprints")
+      .option("--scan", "fetch the servers' host keys and measure their sizes")
       .option(
         "--github",
         "create GitHub Actions workflows; on its own, only adds them to an existing project",
@@ -87,8 +92,11 @@ export const init: CliCommand<InitOptions> = {
     const files = { ...projectFiles(dirname(out)), ...(options.github ? workflowFiles(dirname(out)) : {}) };
     if (!options.force) requireNoConflict(files);
     const others = Object.keys(files);
-    const observed = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
-    const scanned = withHostKeys(answers, observed);
+    resolveSshPathsFrom(readStackFile(out).directory);
+    const observed = options.scan ? await scanServers(answers) : [];
+    const scanned: Answers = options.scan
+      ? { ...answers, servers: { kind: "listed", servers: observed } }
+      : answers;
     const content = starterFile(scanned, out);
     const apply = async () => {
       writeStarter(scanned, out, options.force ? "replace" : "keep");
@@ -99,8 +107,7 @@ export const init: CliCommand<InitOptions> = {
           pinPulumiSdk(dirname(out)),
         ),
       );
-      const keys = options.scan ? "asked" : "not asked";
-      const { text, complete } = buildInitReport(out, answers, observed, keys);
+      const { text, complete } = buildInitReport(out, answers, observed);
       show(text);
       return { report: { file: out, content, others, written: true }, status: complete ? 0 : 1 };
     };
@@ -151,56 +158,41 @@ export function writeStarter(responses: Answers, out: string, existing: "keep" |
   }
 }
 
-/** Adds the scanned host keys to the answers. */
-export function withHostKeys(responses: Answers, observed: readonly ScannedHostKey[]): Answers {
-  if (responses.servers.kind !== "listed") return responses;
-  const servers = responses.servers.servers.map((server) => {
-    const found = observed.find(({ address }) => address === server.address);
-    return found ? { ...server, hostKey: found.hostKey } : server;
-  });
-  return { ...responses, servers: { kind: "listed", servers } };
-}
-
-/** Returns the addresses to scan for host keys. @throws UsageError when there are none */
-function addressesOf({ servers }: Answers): string[] {
-  if (servers.kind === "inventory")
-    throw new UsageError("--scan cannot be used with an inventory, which already contains the host keys");
-  if (servers.servers.some(({ address }) => address.startsWith("198.51.100.")))
-    throw new UsageError("--scan needs the servers' addresses; pass them as --servers 10.0.1.11,10.0.1.12,…");
-  return servers.servers.map(({ address }) => address);
-}
-
 /** Builds the report: the written file, its validation result and the next steps. `complete` is false on errors. */
 export function buildInitReport(
   out: string,
-  { servers, starter }: Answers,
-  observed: readonly ScannedHostKey[],
-  keys: "asked" | "not asked",
+  { starter }: Answers,
+  observed: readonly ScannedServer[],
 ): { readonly text: string; readonly complete: boolean } {
   const { stack, directory, raw } = readStackFile(out);
   const { findings } = checkStack(loadStack(raw, { stack, directory }));
   const missing = findings.filter(({ path, rule }) => path.endsWith(".hostKey") && rule === "missing");
   const unpinned = findings.filter(({ rule }) => rule === "image-unpinned");
   const others = findings.filter((finding) => !missing.includes(finding) && !unpinned.includes(finding));
-  const silent =
-    keys === "asked" && servers.kind === "listed"
-      ? servers.servers.filter(({ address }) => !observed.some((one) => one.address === address))
-      : [];
   const folder = relative(".", dirname(out));
   const selection = `--stack ${stack}${folder && ` --cwd ${quote(folder)}`}`;
-  const fingerprints = observed.map(({ address, fingerprint }) => [address, fingerprint]);
+  const silent = observed.filter(({ hostKey }) => hostKey === undefined);
+  const fingerprints = observed.flatMap(({ address, hostKey }) =>
+    hostKey === undefined ? [] : [[address, fingerprint(parseHostKey(hostKey).blob)]],
+  );
+  const unmeasured = observed.flatMap(({ address, problem }) => (problem ? [[address, problem]] : []));
   const text = joinLines(
     `Created ${out}`,
     "",
-    observed.length > 0 && [
+    fingerprints.length > 0 && [
       "Compare each fingerprint with the server's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub):",
       ...table(fingerprints, { indent: "  " }),
+      "",
+    ],
+    unmeasured.length > 0 && [
+      "These servers were not measured. Sizes are optional, but pulumi up needs the login in consortium:ssh:",
+      ...table(unmeasured, { indent: "  " }),
       "",
     ],
     silent.map(({ address }) => `${address} returned no host key; add it to the stack file manually`),
     others.length > 0 && renderFindings(others),
     missing.length > 0 &&
-      keys === "not asked" &&
+      observed.length === 0 &&
       `Add the host keys of ${missing.length} servers and replace any placeholder addresses`,
     unpinned.length > 0 &&
       `Pin the images by digest (required outside the trial tier): npx consortium images pin ${selection}`,
@@ -211,50 +203,4 @@ export function buildInitReport(
     "  pulumi up",
   );
   return { text, complete: silent.length === 0 && !hasErrors(others) };
-}
-
-/** Timeout per server. */
-const answerSeconds = 5;
-
-/** A host key fetched over the network. */
-interface ScannedHostKey {
-  readonly address: string;
-  /** In stack file format: `ssh-ed25519 AAAA…`. */
-  readonly hostKey: string;
-  /** `SHA256:…`, as `ssh-keygen -l` prints it. */
-  readonly fingerprint: string;
-}
-
-/**
- * Fetches the servers' Ed25519 host keys. The keys are unauthenticated, so their fingerprints must be verified on the
- * servers' consoles. Unreachable servers are skipped.
- * @throws UsageError when ssh-keyscan is not installed
- */
-export async function scanHostKeys(
-  addresses: readonly string[],
-  { port }: { readonly port: number } = { port: 22 },
-): Promise<ScannedHostKey[]> {
-  const { code, stdout, stderr } = await tryRun(
-    ["ssh-keyscan", "-T", String(answerSeconds), "-p", String(port), "-t", "ed25519", "--", ...addresses],
-    { timeoutSeconds: answerSeconds * addresses.length + 30 },
-  );
-  if (code === 127)
-    throw new UsageError(`ssh-keyscan not found (${stderr.trim()}); install openssh-client or omit --scan`);
-  return addresses.flatMap((address) => parseScannedKey(address, port, stdout) ?? []);
-}
-
-/**
- * Finds a server's line in the output of ssh-keyscan. The format is `<address> ssh-ed25519 AAAA…`, or
- * `[<address>]:<port> ssh-ed25519 AAAA…` if the port is not 22.
- */
-function parseScannedKey(address: string, port: number, output: string): ScannedHostKey | undefined {
-  const shown = port === 22 ? address : `[${address}]:${port}`;
-  const [, type, key] =
-    output
-      .split("\n")
-      .map((line) => line.trim().split(/\s+/))
-      .find(([first]) => first === shown) ?? [];
-  if (type === undefined || key === undefined) return undefined;
-  const hostKey = `${type} ${key}`;
-  return { address, hostKey, fingerprint: fingerprint(parseHostKey(hostKey).blob) };
 }

@@ -1,6 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { userInfo } from "node:os";
 import { dirname, relative, resolve } from "node:path";
+import { dataPolicy, tier as tierSchema } from "../../config/enums.js";
 import { renderFindings } from "../../config/findings.js";
 import { mirror } from "../../config/images-schema.js";
 import { readStackFile } from "../../config/load.js";
@@ -40,8 +41,7 @@ export interface InitOptions {
 /** Prompts the user and returns the input. Empty input selects the default. */
 export type Prompt = (question: string) => Promise<string>;
 
-const tiers = ["trial", "economy", "production"] as const;
-const dataPolicies = ["keep", "delete"] as const;
+const tiers = tierSchema.options;
 
 /** The answers from options and questions, with the network that they describe. */
 export interface Answers extends CommonAnswers {
@@ -86,7 +86,7 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
   const data = await ask("--data", options.data, {
     text: "Data on pulumi destroy (keep, delete)",
     assumed: tier === "trial" ? "delete" : "keep",
-    read: oneOf(dataPolicies),
+    read: oneOf(dataPolicy.options),
   });
   const stackRef = await initializer.prepare(options as never, ask);
   const servers = await ask("--servers", options.servers, {
@@ -220,7 +220,9 @@ function readStarterServers(response: string, out: string): StarterServers {
   return {
     kind: "inventory",
     path,
-    memoryMiB: Object.fromEntries(all.map(([name, { memory }]) => [name, Math.floor(memory / 1024 ** 2)])),
+    memoryMiB: Object.fromEntries(
+      all.map(([name, { memory = 0 }]) => [name, Math.floor(memory / 1024 ** 2)]),
+    ),
     zones: Object.fromEntries(all.flatMap(([name, { zone }]) => (zone === undefined ? [] : [[name, zone]]))),
   };
 }

@@ -181,7 +181,7 @@ function badValue(schema: Schema, raw: unknown, issue: Issue): Finding {
   const meta = metaOf(own);
   const field =
     "discriminator" in issue ? discriminatorOf(schemaAt(schema, parent, raw) ?? own, Object(map)) : own;
-  const fixed = typeof meta.remedy === "function" ? meta.remedy(map) : meta.remedy;
+  const fixed = typeof meta.remedy === "function" ? meta.remedy(map, raw) : meta.remedy;
   const base = { path: formatPath(path), severity: "error" } as const;
   if (value === undefined) return { ...base, ...missing(issue, field), ...(fixed ? { remedy: fixed } : {}) };
 

@@ -55,7 +55,10 @@ export function describeValue(value: unknown, visibility: "shown" | "redacted"):
 /** Checks whether an unknown key may be shown. A password that YAML reads as a key has no value. */
 export function mayShowKey(map: Schema, key: string, value: unknown, known: readonly string[]): boolean {
   if (closest(key, known).length > 0) return true;
-  return !isBesideSecret(map) && (value === null ? /^[A-Za-z]+$/ : /^[\w./<-]+$/).test(key);
+  // Beside a secret, `USER: PASSWORD` is a likely mistake. A word with a value that is not text is a setting.
+  if (isBesideSecret(map))
+    return value !== null && typeof value !== "string" && /^[a-z]{2,16}([A-Z][a-z]+){0,3}$/.test(key);
+  return (value === null ? /^[A-Za-z]+$/ : /^[\w./<-]+$/).test(key);
 }
 
 /** Checks whether a direct field of the map is secret. */

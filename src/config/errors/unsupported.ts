@@ -15,12 +15,21 @@ export interface UnsupportedFeature {
 export const commonUnsupported: readonly UnsupportedFeature[] = [
   {
     feature: "SSH and sudo passwords",
-    paths: ["servers.*.ssh.password|sudoPassword", "servers.*.password|sudoPassword", "jumpHosts.*.password"],
+    paths: [
+      "ssh.password|sudoPassword",
+      "servers.*.ssh.password|sudoPassword",
+      "servers.*.password|sudoPassword",
+      "jumpHosts.*.password",
+    ],
     remedy: "remove the key; log in with an SSH key, as root or as a user with passwordless sudo",
   },
   {
     feature: "SSH certificates",
-    paths: ["servers.*.ssh.certificate|certificateFile", "jumpHosts.*.certificate|certificateFile"],
+    paths: [
+      "ssh.certificate|certificateFile",
+      "servers.*.ssh.certificate|certificateFile",
+      "jumpHosts.*.certificate|certificateFile",
+    ],
     remedy: "remove the key, and authorise a plain SSH key on the server",
   },
   {

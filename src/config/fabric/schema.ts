@@ -157,10 +157,10 @@ const organization = z.strictObject({
     description:
       "Orderers that this organisation runs, by name. They run in addition to any orderers of the ordering organisation.",
   }),
-  anchors: z
-    .array(name)
-    .default([])
-    .meta({ description: "Anchor peers, which other organisations use for gossip discovery." }),
+  anchors: z.array(name).optional().meta({
+    description:
+      "Anchor peers, through which the peers of a channel discover each other. Changing the list restarts the organisation's peers. Default: all peers.",
+  }),
   stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
     description: "State database of the peers. After a change, each peer rebuilds its state from its blocks.",
   }),

@@ -1,15 +1,12 @@
-import { reserveFor } from "../../config/tiers.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { needsOf } from "../../topology/needs.js";
+import { reservedMiB } from "../../topology/needs.js";
 import { sizeText } from "./size.js";
 import { table } from "./table.js";
 
-const MiB = 1024 ** 2;
+const mibText = (mib: number) => sizeText(mib * 1024 ** 2);
 
-/** Returns the memory reserved for the system, in MiB; 0 if the tier's sizes already include it. */
-function reserveOf(plan: Plan, server: string): number {
-  return needsOf(plan, server).system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
-}
+const usage = (show: (amount: number) => string, needed: number, declared: number | undefined) =>
+  declared === undefined ? `needs ${show(needed)}` : `${show(needed)} of ${show(declared)}`;
 
 /** Formats the planned services and resource needs, one line per server. */
 export function serverSummary(plan: Plan): string {
@@ -22,9 +19,9 @@ export function serverSummary(plan: Plan): string {
     .map(({ server, services }) => [
       server.name,
       server.address,
-      `${server.needs.cpus} of ${server.cpus}`,
-      `${sizeText((server.needs.memoryMiB + reserveOf(plan, server.name)) * MiB)} of ${sizeText(server.memoryMiB * MiB)}`,
-      `${sizeText(server.needs.diskMiB * MiB)} of ${sizeText(server.diskMiB * MiB)}`,
+      usage(String, server.needs.cpus, server.cpus),
+      usage(mibText, server.needs.memoryMiB + reservedMiB(plan, server.name), server.memoryMiB),
+      usage(mibText, server.needs.diskMiB, server.diskMiB),
       services.map(({ name }) => name).join(", "),
     ]);
   const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services on ${rows.length} servers`;

@@ -67,20 +67,24 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
       const grpc = placed.port ?? context.ports.allocate(placed.server, own.grpc);
       const name = nodeName(short, domain);
       const address = context.placement.addressOf(placed.server);
+      const external = externalEndpointOf(context, placed, grpc);
       return {
         name,
         shortName: short,
         organization,
         server: placed.server,
         host: hostOf(context, { name, server: placed.server }),
-        published: externalEndpointOf(context, placed, grpc) ?? { host: address, port: grpc },
+        published: external ?? { host: address, port: grpc },
         logLevel: placed.logLevel,
         dataDirectory: placed.dataDirectory,
         grpc,
         chaincode: allocateSecondary(own.chaincode),
         operations: allocateSecondary(own.operations),
         chaincodeHost: context.placement.guests.baseOf(placed.server, addressNumber(grpc)),
-        anchor: anchors.includes(short),
+        anchor: anchors?.includes(short) ?? true,
+        // By default, peers find each other in the channel, so that adding or removing one restarts no other.
+        // The channel has only the external endpoint, though, which may not be reachable from inside.
+        bootstrap: anchors?.includes(short) ?? external !== undefined,
       };
     }),
   );
@@ -96,10 +100,12 @@ function addressNumber(grpc: number): number {
   return Number.isInteger(steps) && steps >= 0 ? steps + 1 : grpc;
 }
 
-/** Returns a peer's gossip bootstrap list: its organisation's anchor peers, or itself if there are none. */
+/** Returns a peer's gossip bootstrap list. It is the peer itself if there is no other entry. */
 function bootstrapOf(peer: PeerOnServer, all: readonly PeerOnServer[]): string {
-  const anchors = all.filter((p) => p.anchor && p.organization === peer.organization && p.name !== peer.name);
-  return (anchors.length > 0 ? anchors : [peer]).map((p) => `${p.host}:${p.grpc}`).join(" ");
+  const others = all.filter(
+    (p) => p.bootstrap && p.organization === peer.organization && p.name !== peer.name,
+  );
+  return (others.length > 0 ? others : [peer]).map((p) => `${p.host}:${p.grpc}`).join(" ");
 }
 
 /**

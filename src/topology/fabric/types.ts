@@ -124,6 +124,8 @@ export interface PeerOnServer {
   readonly operations: number;
   readonly chaincodeHost: string;
   readonly anchor: boolean;
+  /** Whether its organisation's other peers have it in their gossip bootstrap list. */
+  readonly bootstrap: boolean;
 }
 
 export interface PlannedChaincode {

@@ -37,9 +37,10 @@ export interface PlannedServer {
   /** The Arm architecture version from the stack file. Software for a later one fails with "illegal instruction". */
   readonly armLevel?: ArmLevel;
   readonly zone?: string;
-  readonly cpus: number;
-  readonly memoryMiB: number;
-  readonly diskMiB: number;
+  /** The capacity, as far as the stack file declares it. */
+  readonly cpus?: number;
+  readonly memoryMiB?: number;
+  readonly diskMiB?: number;
   readonly dataRoot?: string;
   readonly docker?: DockerInstallation;
   /** Total requirements of its services. */

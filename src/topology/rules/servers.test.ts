@@ -9,6 +9,7 @@ describe("jump host", () => {
 
   test.each([
     { change: {}, paths: [] },
+    { change: { ssh: { jump: "bastion" } }, paths: ["ssh.jump"] },
     { change: { "servers.k1.ssh": { jump: "bastion" } }, paths: ["servers.k1.ssh.jump"] },
     { change: { "servers.k1.ssh": { jump: "bastion" }, "jumpHosts.bastion": bastion }, paths: [] },
     {
@@ -17,6 +18,11 @@ describe("jump host", () => {
     },
   ])("a server's jump host must be defined: %j", ({ change, paths }) => {
     expect(pathsOf(jumpHost, settingsWith(change))).toEqual(paths);
+  });
+
+  test.each([jumpAndProxy, proxySecret])("$id applies to the stack's ssh", (rule) => {
+    const ssh = { jump: "bastion", proxyCommand: "ncat --proxy-auth ann:secret %h %p" };
+    expect(pathsOf(rule, settingsWith({ ssh }))).toEqual(["ssh.proxyCommand"]);
   });
 
   test.each([

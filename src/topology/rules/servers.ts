@@ -1,25 +1,31 @@
 import { secretPlaceholder, skippedChecks } from "../../config/errors/redact.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { reserveFor } from "../../config/tiers.js";
 import { formatMiB } from "../../config/units.js";
 import type { Plan } from "../model/plan.js";
-import { needsOf } from "../needs.js";
+import { needsOf, reservedMiB } from "../needs.js";
 import type { NeedRow, ServerReference } from "../network-type.js";
 import { networkTypes } from "../networks.js";
+import { loginOf } from "../placement/login.js";
 import { unknownServerViolation } from "./not-known.js";
 import { type Rule, repeated } from "./rule.js";
+
+/** Returns the SSH settings of the stack and of each server as written, with their paths. */
+const writtenSsh = ({ ssh = {}, servers }: LoadedSettings) => [
+  [["ssh"], ssh] as const,
+  ...Object.entries(servers).map(([name, server]) => [["servers", name, "ssh"], server.ssh] as const),
+];
 
 export const jumpHost: Rule<LoadedSettings> = {
   id: "jump-host",
   severity: "error",
   holds: "every referenced jump host must be defined in `jumpHosts`",
   source: "project rule: jump host keys are pinned like server keys",
-  check({ servers, jumpHosts }, at) {
-    const known = Object.keys(jumpHosts);
-    return Object.entries(servers).flatMap(([name, { ssh }]) =>
+  check(settings, at) {
+    const known = Object.keys(settings.jumpHosts);
+    return writtenSsh(settings).flatMap(([path, ssh]) =>
       ssh.jump === undefined || known.includes(ssh.jump)
         ? []
-        : at(["servers", name, "ssh", "jump"], {
+        : at([...path, "jump"], {
             message: "unknown jump host",
             found: ssh.jump,
             allowed: known.length > 0 ? known.join(", ") : "an entry of `jumpHosts`; none is defined",
@@ -34,11 +40,11 @@ export const jumpAndProxy: Rule<LoadedSettings> = {
   severity: "error",
   holds: "a server must not have both `ssh.jump` and `ssh.proxyCommand`",
   source: "ssh_config(5): ProxyJump and ProxyCommand compete",
-  check({ servers }, at) {
-    return Object.entries(servers).flatMap(([name, { ssh }]) =>
+  check(settings, at) {
+    return writtenSsh(settings).flatMap(([path, ssh]) =>
       ssh.jump === undefined || ssh.proxyCommand === undefined
         ? []
-        : at(["servers", name, "ssh", "proxyCommand"], {
+        : at([...path, "proxyCommand"], {
             message: "both a jump host and a proxy command are set",
             found: `jump: ${ssh.jump}`,
             allowed: "one of them",
@@ -56,10 +62,10 @@ export const proxySecret: Rule<LoadedSettings> = {
   severity: "error",
   holds: "a `proxyCommand` must not be a Pulumi secret or contain a password",
   source: "project rule: the command appears in plans, in the process list and unencrypted in the state",
-  check: ({ servers, jumpHosts }, at) =>
+  check: (settings, at) =>
     [
-      ...Object.entries(servers).map(([name, { ssh }]) => [["servers", name, "ssh"], ssh] as const),
-      ...Object.entries(jumpHosts).map(([name, host]) => [["jumpHosts", name], host] as const),
+      ...writtenSsh(settings),
+      ...Object.entries(settings.jumpHosts).map(([name, host]) => [["jumpHosts", name], host] as const),
     ].flatMap(([path, { proxyCommand = "" }]) =>
       proxyCommand === secretPlaceholder || proxyPassword.test(proxyCommand)
         ? at([...path, "proxyCommand"], {
@@ -78,14 +84,13 @@ export const loginTwice: Rule<LoadedSettings> = {
   severity: "error",
   holds: "each server must have a unique SSH endpoint",
   source: "project rule: two entries for one machine would make conflicting changes",
-  check({ servers }, at) {
-    const logins = Object.entries(servers).map(([name, { address, ssh }]) => ({
-      name,
-      written: ssh.host !== undefined,
+  check(settings, at) {
+    const logins = Object.entries(settings.servers).map(([name, server]) => {
+      const { host, port, jump, proxyCommand = "" } = loginOf(settings, server);
       // Behind different jump hosts or proxy commands, the same address may belong to two machines.
-      login: `${ssh.host ?? address}:${ssh.port}${ssh.jump === undefined ? "" : ` through ${ssh.jump}`}`,
-      proxy: ssh.proxyCommand ?? "",
-    }));
+      const login = `${host}:${port}${jump === undefined ? "" : ` through ${jump}`}`;
+      return { name, written: server.ssh.host !== undefined, login, proxy: proxyCommand };
+    });
     return repeated(logins, ({ login, proxy }) => `${login} ${proxy}`)
       .filter((group) => group.some(({ written }) => written))
       .flatMap(([first, ...others]) =>
@@ -107,7 +112,7 @@ const figures = [
   { key: "disk", of: "diskMiB", show: formatMiB, what: "disk" },
 ] as const;
 
-/** Compares the total sizes of a server's services with the server's declared capacity. */
+/** Compares the total sizes of a server's services with the server's declared capacity, if it has one. */
 export const serverFits: Rule<Plan> = {
   id: "server-fits",
   severity: "error",
@@ -119,17 +124,18 @@ export const serverFits: Rule<Plan> = {
       const { rows, system } = needsOf(plan, server.name);
       if (rows.length === 0) return [];
       return figures.flatMap(({ key, of, show, what }) => {
-        const reserved = of === "memoryMiB" && system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
+        const reserved = of === "memoryMiB" ? reservedMiB(plan, server.name) : 0;
         const needed = server.needs[of] + reserved;
-        if (needed <= server[of]) return [];
+        const declared = server[of];
+        if (declared === undefined || needed <= declared) return [];
         // The wefe-hardware rule reports a server that is below WeFe's own minimum (the first row).
-        if (system === "included" && (rows[0]?.[of] ?? 0) > server[of]) return [];
+        if (system === "included" && (rows[0]?.[of] ?? 0) > declared) return [];
         const kept = reserved > 0 ? `, ${show(reserved)} for the system` : "";
         return at(["servers", server.name, key], {
           message: `not enough ${what} for the server's services`,
-          found: show(server[of]),
+          found: show(declared),
           allowed: `${show(needed)} or more: ${sumOf(rows, of, show)}${kept}`,
-          remedy: `move a service to another server, use a larger server, ${plan.tier === "trial" ? "" : `choose a lower tier than ${plan.tier}, `}or set a lower \`${key}\` for its services in consortium:overrides`,
+          remedy: `if the server has more, correct or remove this value; otherwise move a service to another server, use a larger server, ${plan.tier === "trial" ? "" : `choose a lower tier than ${plan.tier}, `}or set a lower \`${key}\` for its services in consortium:overrides`,
         });
       });
     });

@@ -8,6 +8,13 @@ export interface StarterServer {
   readonly address: string;
   /** Its public host key, if known: `ssh-ed25519 AAAA…`. */
   readonly hostKey?: string;
+  /** Its nominal hardware, if it was measured. */
+  readonly hardware?: {
+    readonly arch: "amd64" | "arm64";
+    readonly cpus: number;
+    readonly memoryMiB: number;
+    readonly diskMiB: number;
+  };
 }
 
 /** The servers of a starter stack: listed in the stack file, or in an inventory file. */
@@ -17,7 +24,7 @@ export type StarterServers =
       readonly kind: "inventory";
       /** Path as in the stack file: relative to the project. */
       readonly path: string;
-      /** Memory of each server in the file, MiB. */
+      /** Memory of each server in the file, MiB; 0 if it is not declared. */
       readonly memoryMiB: Readonly<Record<string, number>>;
       /** The zones of the servers that have one. */
       readonly zones?: Readonly<Record<string, string>>;
@@ -30,7 +37,7 @@ export interface CommonAnswers {
   readonly servers: StarterServers;
   /** Login user, if not root. */
   readonly user?: string;
-  /** The value of every server's `ssh.keyFile`. */
+  /** The value of the stack's `ssh.keyFile`. */
   readonly keyFile?: string;
   /** The values of `images.mirror` and `images.mirrorCaFile`. */
   readonly mirror?: { readonly address: string; readonly caFile?: string };

@@ -4,19 +4,9 @@ import type { Finding } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
 import { hostKey as hostKeySchema } from "../../config/server-schema.js";
 import { stackOfFile } from "../../config/stack-name.js";
-import { reserveFor } from "../../config/tiers.js";
+import { formatMiB } from "../../config/units.js";
 import { checkStack } from "../check.js";
-import { planNetwork } from "../plan.js";
 import type { CommonAnswers } from "./answers.js";
-
-/** The minimum hardware of a server, including the system's share. */
-export interface Hardware {
-  readonly cpus: number;
-  readonly memoryMiB: number;
-  readonly diskMiB: number;
-  /** What runs on it. */
-  readonly services: readonly string[];
-}
 
 /** A network type's part of a starter stack file. */
 export interface Starter {
@@ -26,8 +16,8 @@ export interface Starter {
   readonly servers: readonly string[];
   /** Suggested zones by server. */
   readonly zones?: Readonly<Record<string, string>>;
-  /** The servers whose requirements cannot be planned from `lines` alone. */
-  readonly hardware?: Readonly<Record<string, Hardware>>;
+  /** Docker's data-root by server, where the network type has its own default. */
+  readonly dataRoots?: Readonly<Record<string, string>>;
   /** The settings that follow the servers, as YAML indented for `config:`. */
   readonly lines: readonly string[];
   /** What the user must add to the file, other than host keys. */
@@ -52,11 +42,12 @@ export function starterText(answers: CommonAnswers, starter: Starter, to: Destin
     `#   npx consortium validate --stack ${stackOfFile(to.file)}`,
     "# All keys, defaults and allowed values: docs/reference/configuration.md.",
     "config:",
-    "  # Default CPU reservation, memory limit and disk space of each role: trial, economy or production.",
+    "  # Default CPU reservation, memory limit and disk space of each role.",
     `  consortium:tier: ${tier}`,
     "  # keep: volumes are protected, so pulumi destroy fails. delete: pulumi destroy removes the data.",
     `  consortium:data: ${data}`,
     "",
+    ...sshLines(answers),
     ...(answers.servers.kind === "inventory"
       ? [
           "  # Inventory file with the servers by name, relative to the directory of Pulumi.yaml.",
@@ -71,32 +62,31 @@ export function starterText(answers: CommonAnswers, starter: Starter, to: Destin
 
 function serverLines(answers: CommonAnswers, starter: Starter): string[] {
   if (answers.servers.kind !== "listed") return [];
-  const hardware = { ...plannedHardware(answers, starter), ...starter.hardware };
   const { servers } = answers.servers;
   return [
-    "  # The servers by name. They connect to each other at `address`. `cpus`, `memory` and `disk` are minimums:",
-    "  # replace them with the server's actual values.",
+    "  # The servers by name. They connect to each other at `address`.",
+    "  # cpus, memory and disk are optional. With them, validate checks offline that the services fit.",
     `  # zone (rack, room, site) is the server's failure domain.${starter.zones ? " Replace these suggestions with the actual zones." : ""}`,
     "  # hostKey pins the server's SSH key: type and key as ssh-keyscan prints them. Verify it on the server's console.",
     "  consortium:servers:",
     ...starter.servers.flatMap((name, index) => {
-      const { address, hostKey } = servers[index] ?? { address: "" };
-      const needs = hardware[name];
+      const { address, hostKey, hardware } = servers[index] ?? { address: "" };
       const zone = starter.zones?.[name];
-      if (!needs) return [];
       return [
-        `    ${name}: # ${needs.services.join(", ")}`,
+        `    ${name}:`,
         `      address: ${address.includes(":") ? JSON.stringify(address) : address}`,
         hostKey === undefined
           ? `      # hostKey: ssh-ed25519 AAAA…   from: ssh-keyscan -t ed25519 ${address}`
           : `      hostKey: ${hostKey}`,
-        zone === undefined
-          ? "      # zone: NAME   servers that can fail together share a zone"
-          : `      zone: ${zone}`,
-        ...sshLine(answers),
-        `      cpus: ${Math.ceil(needs.cpus)}`,
-        `      memory: ${Math.ceil(needs.memoryMiB / 1024)}GiB`,
-        `      disk: ${Math.ceil(needs.diskMiB / 1024 / 10) * 10}GiB`,
+        ...(zone === undefined ? [] : [`      zone: ${zone}`]),
+        ...(hardware?.arch === "arm64" ? ["      arch: arm64"] : []),
+        ...(hardware
+          ? [
+              `      cpus: ${hardware.cpus}`,
+              `      memory: ${formatMiB(hardware.memoryMiB)}`,
+              `      disk: ${formatMiB(hardware.diskMiB)}`,
+            ]
+          : []),
       ];
     }),
   ];
@@ -124,28 +114,6 @@ export function starterErrors(
   return findings.filter(({ severity, rule }) => severity === "error" && rule !== "image-unpinned");
 }
 
-/** Plans the starter with placeholder sizes and host keys, which do not affect a server's requirements. */
-function plannedHardware({ tier, data }: CommonAnswers, starter: Starter): Record<string, Hardware> {
-  const servers = starter.servers.map((name, index) => {
-    const address = `198.18.${Math.floor(index / 250)}.${(index % 250) + 1}`;
-    return [name, { address, cpus: 1, memory: "1GiB", disk: "1GiB" }];
-  });
-  const raw = { tier, data, servers: Object.fromEntries(servers), ...settingsIn(starter.lines) };
-  const { settings } = loadStack(raw, { stack: "starter", directory: "." });
-  if (!settings) throw new Error("a starter stack must load");
-  const plan = planNetwork(settings, { stack: "starter" });
-  return Object.fromEntries(
-    plan.servers.map(({ name, needs }) => [
-      name,
-      {
-        ...needs,
-        memoryMiB: needs.memoryMiB + reserveFor(tier).memoryMiB,
-        services: plan.services.filter(({ server }) => server === name).map((service) => service.name),
-      },
-    ]),
-  );
-}
-
 /** Renders `consortium:images`. @param settings further keys, as YAML without indentation */
 export function imageLines({ mirror }: CommonAnswers, settings: readonly string[] = []): string[] {
   const lines = [
@@ -167,9 +135,14 @@ export function word(text: string): string {
   return /^([\d.+-]|(true|false|null|yes|no|on|off)$)|[^\w.-]/i.test(text) ? JSON.stringify(text) : text;
 }
 
-function sshLine({ user, keyFile }: CommonAnswers): string[] {
+function sshLines({ user, keyFile }: CommonAnswers): string[] {
   const settings = Object.entries({ user, keyFile }).flatMap(([key, value]) =>
     value === undefined ? [] : `${key}: ${word(value)}`,
   );
-  return settings.length === 0 ? [] : [`      ssh: { ${settings.join(", ")} }`];
+  return [
+    "  # The login on all servers. Default: root, with the keys of the SSH agent.",
+    settings.length === 0
+      ? "  # consortium:ssh: { user: deploy, keyFile: ~/.ssh/prod }"
+      : `  consortium:ssh: { ${settings.join(", ")} }`,
+  ];
 }

@@ -47,7 +47,7 @@ const organization = (domain: string, server: fc.Arbitrary<string>) =>
     peers: placed("peer", fc.integer({ min: 1, max: 4 }), server).map((entries) =>
       Object.fromEntries(entries),
     ),
-    anchors: fc.constantFrom<string[][]>([], ["peer0"]),
+    anchors: fc.constantFrom<(string[] | undefined)[]>(undefined, [], ["peer0"]),
     stateDatabase: fc.constantFrom("goleveldb" as const, "couchdb" as const),
   });
 

@@ -5,7 +5,7 @@ import { servicesOn } from "../services-on.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
 
 /** Docker's data root in the vendor's package (WeFe deployment manual, 2.2; `.archives/docker.daemon.json`). */
-const wefeDataRoot = "/data/docker";
+export const wefeDataRoot = "/data/docker";
 
 /** Roles that count towards the union's sizing, which includes the chain (WeFe deployment manual, 3). */
 const rolesInUnionSizing: readonly string[] = ["registry", "fisco-node", "fisco-console"];

@@ -1,9 +1,7 @@
-/** The federation of a starter stack, as written by `init`. */
-import { commonTier } from "../../config/enums.js";
-import { wefeHardware } from "../../config/wefe/tiers.js";
 import { starterChain } from "../fisco/starter.js";
 import { AnswerError, type CommonAnswers, numbered, serversBySize } from "../starter/answers.js";
 import { imageLines, type Starter, word } from "../starter/text.js";
+import { wefeDataRoot } from "./needs.js";
 import { unionName } from "./sides.js";
 
 /** The chain that WeFe 3.8 ships with: its version, and its number of nodes on the union's server. */
@@ -33,20 +31,11 @@ export function wefeStarter(answers: CommonAnswers, members: readonly string[]):
     [union, ...others],
     vendorChain.sealers,
   );
-  const sized = (side: "union" | "member", ...services: string[]) => ({
-    ...wefeHardware(commonTier(tier), side),
-    services,
-  });
   return {
     title: `A WeFe federation of ${members.join(", ")}, with a union and its FISCO BCOS chain of ${chain.summary}.`,
     servers: [union, ...ofMembers, ...others],
     ...(chain.zones ? { zones: chain.zones } : {}),
-    hardware: {
-      [union]: sized("union", "the union, its chain's local nodes and console, and the registry"),
-      ...Object.fromEntries(
-        ofMembers.map((server, at) => [server, sized("member", `member ${members[at]}`)]),
-      ),
-    },
+    dataRoots: Object.fromEntries([union, ...ofMembers].map((server) => [server, wefeDataRoot])),
     lines: [
       ...imageLines(answers, [
         ...(answers.mirror ? [] : ["mirror: docker.io"]),

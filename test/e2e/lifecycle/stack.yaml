@@ -18,13 +18,11 @@ config:
       Org1:
         domain: org1.example.com
         peers: {peer0: s2}
-        anchors: [peer0]
         users: [User1, {name: Writer, attributes: {role: writer}}]
-      Org3: {domain: org3.example.com, peers: {peer0: s1}, anchors: [peer0]}
+      Org3: {domain: org3.example.com, peers: {peer0: s1}}
       Org5:
         domain: org5.example.com
         peers: {peer0: s3}
-        anchors: [peer0]
         users: [User1, Eve]
         signer: {command: [./vault.sh, transit, org5], timeout: 1m}
         stateDatabase: couchdb

@@ -78,8 +78,9 @@ function addressRule({ ordering, organizations }: FabricSettings, plan: Plan, no
   const server = plan.services.find(({ name }) => name === node)?.server;
   if (plan.servers.some(({ name, hosts }) => name === server && hosts)) return free;
   // Without names, the other peers learn a peer's new address only after it has connected to an anchor peer.
-  const anchors = Object.values(organizations).flatMap(({ domain, peers, anchors: names }) =>
-    names.filter((name) => peers[name]?.server !== server).map((name) => nodeName(name, domain)),
+  const anchors = Object.values(organizations).flatMap(
+    ({ domain, peers, anchors: names = Object.keys(peers) }) =>
+      names.filter((name) => peers[name]?.server !== server).map((name) => nodeName(name, domain)),
   );
   const isAlone = ({ peers }: PlannedChannel) =>
     peers.length > 2 && peers.includes(node) && !peers.some((peer) => anchors.includes(peer));

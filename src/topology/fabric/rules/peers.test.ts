@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { fabricWith, pathsOf } from "../../rules/testing/stack.js";
+import { planNetwork } from "../../plan.js";
+import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 
 describe("organization peers", () => {
@@ -40,6 +41,36 @@ describe("anchors", () => {
     },
   ])("an organisation that shares a channel must have an anchor peer: %j", ({ change, paths }) => {
     expect(pathsOf(anchorMissing, fabricWith(change))).toEqual(paths);
+  });
+});
+
+describe("default anchors", () => {
+  const planned = (peers: object) => {
+    const settings = settingsWith({ "fabric.organizations.Org5": { domain: "org5.example.com", peers } });
+    expect(pathsOf(anchorMissing, settings.fabric ?? expect.unreachable())).toEqual([]);
+    const { services, networks } = planNetwork(settings, { stack: "test" });
+    return {
+      anchors: networks.fabric?.organizations.find(({ name }) => name === "Org5")?.anchors,
+      env: services.find(({ name }) => name === "bar.org5.example.com")?.env ?? expect.unreachable(),
+    };
+  };
+
+  test("all peers are anchors, whatever their order", () => {
+    const both = planned({ bar: "p3", foo: "p2" });
+    expect(both.anchors).toHaveLength(2);
+    expect(planned({ foo: "p2", bar: "p3" })).toEqual(both);
+  });
+
+  test.each(["abc", "foo"])("adding or removing %s does not change another peer", (name) => {
+    expect(planned({ [name]: "p2", bar: "p3" }).env).toEqual(planned({ bar: "p3" }).env);
+  });
+
+  test("a peer with an external endpoint is contacted at its internal one", () => {
+    const { env } = planned({
+      bar: "p3",
+      foo: { server: "p2", port: 7151, externalEndpoint: "foo.example.org:443" },
+    });
+    expect(env.CORE_PEER_GOSSIP_BOOTSTRAP).toMatch(/:7151$/);
   });
 });
 

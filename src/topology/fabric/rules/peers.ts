@@ -30,7 +30,7 @@ export const anchorUnknown: Rule<FabricSettings> = {
   holds: "each anchor must be a peer of its organisation and be listed only once",
   source: "Fabric docs, gossip.rst",
   check({ organizations }, at) {
-    return Object.entries(organizations).flatMap(([name, { peers, anchors }]) =>
+    return Object.entries(organizations).flatMap(([name, { peers, anchors = [] }]) =>
       anchors.flatMap((anchor, index) => {
         if (Object.hasOwn(peers, anchor) && anchors.indexOf(anchor) === index) return [];
         return at(["organizations", name, "anchors", index], {
@@ -57,14 +57,13 @@ export const anchorMissing: Rule<FabricSettings> = {
       ),
     );
     const without = Object.entries(organizations)
-      .filter(([name, { anchors }]) => sharing.has(name) && anchors.length === 0)
+      .filter(([name, { anchors }]) => sharing.has(name) && anchors?.length === 0)
       .map(([name, { peers }]) =>
         at(["organizations", name, "anchors"], {
           message: "other organisations cannot discover this organisation's peers",
           found: "no anchors",
           allowed: Object.keys(peers).join(", "),
-          remedy:
-            "list one of the organisation's peers as an anchor, or add anchor-missing to consortium:accept",
+          remedy: "remove the key to make every peer an anchor, or add anchor-missing to consortium:accept",
         }),
       );
     const outside = Object.entries(channels)

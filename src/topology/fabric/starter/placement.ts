@@ -59,6 +59,8 @@ export function placeStarter(answers: Answers): StarterPlacement {
       if (!best) throw new AnswerError("the inventory has no servers");
       best.roles.push(role);
       best.free -= limitsFor(tier, role).memoryMiB;
+      // Each peer will run a chaincode.
+      if (role === "peer") best.free -= limitsFor(tier, "chaincode").memoryMiB;
       return best.name;
     });
   if (dedicated) return dedicatedPlacement(organizations, peerCount, counts);

@@ -59,7 +59,6 @@ export function starterFabric(
         {
           domain: organization.domain,
           peers: fromZero("peer", placement.peers[organization.name] ?? []),
-          anchors: ["peer0"],
         },
       ]),
     ),

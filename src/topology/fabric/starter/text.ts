@@ -54,8 +54,6 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
       `      ${word(organization)}:`,
       `        domain: ${word(one.domain)}`,
       `        peers: ${nodes(one.peers)}`,
-      "        # Anchor peers, which other organisations' peers contact first.",
-      `        anchors: [${one.anchors.join(", ")}]`,
       "        # stateDatabase: couchdb   # rich queries",
     ]),
     "    channels:",

@@ -42,13 +42,15 @@ export const hardware: Rule<WefeStack> = {
       const needs = wefeNeeds(own);
       return figures.flatMap(({ key, of, what, unit, show }) => {
         const needed = needs[of] * unit;
-        if (server[key] >= needed) return [];
+        const declared = server[key];
+        if (declared === undefined || declared >= needed) return [];
         return [
           at(["servers", name, key], {
             message: `not enough ${what} for WeFe's hardware requirements`,
-            found: show(server[key]),
+            found: show(declared),
             allowed: `${show(needed)} or more: ${sideRowName(own)}`,
-            remedy: "use a larger server, or set a lower tier for the union or member",
+            remedy:
+              "if the server has more, correct or remove this value; otherwise use a larger server, or set a lower tier for the union or member",
           }),
         ];
       });
