@@ -29,7 +29,7 @@ const integration = "**/*.integration.test.ts";
 /** These tests require Docker and root. */
 const e2e = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
 /** Those of them that deploy a network to a lab, the slowest first. */
-const networks = ["lifecycle", "fabric", "kubernetes", "wefe", "fisco3"].map(
+const networks = ["lifecycle", "fabric", "kubernetes", "tutorial", "wefe", "fisco3"].map(
   (name) => `test/e2e/${name}.test.ts`,
 );
 /** These tests boot a virtual machine, which is too slow for every CI run. */

@@ -10,7 +10,7 @@ export interface FieldMeta {
   readonly remedy?: string | ((map: unknown, root: unknown) => string);
   /** Valid example values, for documentation and editors. */
   readonly examples?: readonly unknown[];
-  /** Other tools' lower-case names for allowed values. A finding proposes the allowed value. */
+  /** Other tools' lower-case names for allowed values, or for a map's keys. A finding proposes the allowed one. */
   readonly aliases?: Readonly<Record<string, string>>;
   /** The format of a size or duration, as the source of a regular expression. */
   readonly pattern?: string;

@@ -206,63 +206,65 @@ export const diskDirectory = z
   .refine((path) => !systemPathPattern.test(path), "a dedicated directory on a disk, e.g. /data/docker");
 
 /** A server as declared in the stack file. The plan is computed from these values, and the preflight verifies them. */
-export const server = z.strictObject({
-  address: z
-    .union([z.ipv4(), z.ipv6(), z.string().regex(dnsName)], {
-      error: "an IP address or a lower-case DNS name, e.g. 10.0.1.11",
-    })
-    .meta({
-      examples: ["10.0.1.11"],
+export const server = z
+  .strictObject({
+    address: z
+      .union([z.ipv4(), z.ipv6(), z.string().regex(dnsName)], {
+        error: "an IP address or a lower-case DNS name, e.g. 10.0.1.11",
+      })
+      .meta({
+        examples: ["10.0.1.11"],
+        description:
+          "Advertised address: the IP address or DNS name that other servers use to reach this server's services. Use a private address if available.",
+      }),
+    listenAddress: z
+      .ipv4({ error: "an IPv4 address of one of the server's interfaces, or 0.0.0.0" })
+      .optional()
+      .meta({
+        examples: ["10.0.1.11"],
+        description:
+          "Address that services bind to, or `0.0.0.0` for all interfaces. Set it if `address` is on no interface, as behind NAT. Default: `address`, or `0.0.0.0` if that is a DNS name.",
+      }),
+    externalAddress: networkAddress.optional().meta({
       description:
-        "Advertised address: the IP address or DNS name that other servers use to reach this server's services. Use a private address if available.",
+        "IP address or DNS name at which applications reach this server's services, on the same ports. Default: `address`.",
     }),
-  listenAddress: z
-    .ipv4({ error: "an IPv4 address of one of the server's interfaces, or 0.0.0.0" })
-    .optional()
-    .meta({
-      examples: ["10.0.1.11"],
+    hostKey,
+    arch: z
+      .enum(cpuTypes)
+      .default("amd64")
+      .meta({
+        aliases: { x86_64: "amd64", "x86-64": "amd64", x64: "amd64", aarch64: "arm64", arm: "arm64" },
+        description:
+          "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
+      }),
+    zone: name.optional().meta({
+      description: "Failure zone, such as a rack or data centre. Replicas should be spread across zones.",
+    }),
+    cpus: z
+      .int()
+      .min(1)
+      .optional()
+      .meta({
+        description:
+          "Number of CPUs. With `cpus`, `memory` and `disk`, `validate` checks offline that the services fit. Without them, only the preflight does.",
+        examples: [4],
+      }),
+    memory: bytes.optional().meta({ description: "Total memory, e.g. 16GiB." }),
+    disk: bytes.optional().meta({
+      examples: ["300GiB"],
+      description: "Size of the file system that holds Docker's data, e.g. 300GiB.",
+    }),
+    dataRoot: diskDirectory.optional().meta({
       description:
-        "Address that services bind to, or `0.0.0.0` for all interfaces. Set it if `address` is on no interface, as behind NAT. Default: `address`, or `0.0.0.0` if that is a DNS name.",
+        "Docker `data-root`, for volumes and images. Applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
     }),
-  externalAddress: networkAddress.optional().meta({
-    description:
-      "IP address or DNS name at which applications reach this server's services, on the same ports. Default: `address`.",
-  }),
-  hostKey,
-  arch: z
-    .enum(cpuTypes)
-    .default("amd64")
-    .meta({
-      aliases: { x86_64: "amd64", "x86-64": "amd64", x64: "amd64", aarch64: "arm64", arm: "arm64" },
-      description:
-        "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
+    docker: dockerInstallation.optional().meta({
+      description: "Overrides keys of the stack's `docker` settings for this server.",
     }),
-  zone: name.optional().meta({
-    description: "Failure zone, such as a rack or data centre. Replicas should be spread across zones.",
-  }),
-  cpus: z
-    .int()
-    .min(1)
-    .optional()
-    .meta({
-      description:
-        "Number of CPUs. With `cpus`, `memory` and `disk`, `validate` checks offline that the services fit. Without them, only the preflight does.",
-      examples: [4],
-    }),
-  memory: bytes.optional().meta({ description: "Total memory, e.g. 16GiB." }),
-  disk: bytes.optional().meta({
-    examples: ["300GiB"],
-    description: "Size of the file system that holds Docker's data, e.g. 300GiB.",
-  }),
-  dataRoot: diskDirectory.optional().meta({
-    description:
-      "Docker `data-root`, for volumes and images. Applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
-  }),
-  docker: dockerInstallation.optional().meta({
-    description: "Overrides keys of the stack's `docker` settings for this server.",
-  }),
-  ssh: ssh.prefault({}),
-});
+    ssh: ssh.prefault({}),
+  })
+  .meta({ aliases: { ram: "memory", cores: "cpus", storage: "disk" } });
 
 /** Invalid data roots: in-memory file systems, and system directories that Docker would make root-only. */
 const systemPathPattern =

@@ -86,7 +86,7 @@ test.skipIf(!haveSshd).each([
   {
     setting: `ForceCommand echo 'Please login as the user "ubuntu" rather than the user "root".'; exit 142`,
     failed: "ssh",
-    remedy: "set servers.k1.ssh.user to ubuntu.",
+    remedy: "set servers.k1.ssh.user to ubuntu, or ssh.user for all servers.",
   },
   {
     setting: 'ForceCommand echo Welcome; eval "$SSH_ORIGINAL_COMMAND"',

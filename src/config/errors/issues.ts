@@ -131,6 +131,7 @@ function unknownKey(schema: Schema, raw: unknown, path: Path): Mistake {
   const shown = mayShowKey(schemaAt(schema, map, raw) ?? z.unknown(), key, value, known);
   const guess =
     intendedWord(key, absent) ??
+    absent.find((name) => name === metaOf(schemaAt(schema, map, raw) ?? z.unknown()).aliases?.[key]) ??
     (shown && !home && required.length === 1 ? required.find((name) => fits([...map, name])) : undefined);
   const finding = {
     path: formatPath(shown || home ? path : [...map, skippedChecks]),

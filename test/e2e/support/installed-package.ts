@@ -59,7 +59,10 @@ export class PackageUser {
     await chmod(join(home, ".ssh/id_ed25519"), 0o600);
     await writeFile(join(home, "passphrase"), "correct horse");
 
-    await run(["npm", "run", "package", "--", "--pack-destination", home], { cwd: root });
+    // Two test files may run at once, and both build in dist/.
+    await run(["flock", "package.json", "npm", "run", "package", "--", "--pack-destination", home], {
+      cwd: root,
+    });
     const repack =
       "tar xf first.tgz; cd package; npm pkg set version=99.0.0; cd ..; tar czf second.tgz package";
     await run(["sh", "-ec", `mv consortium-*.tgz first.tgz; ${repack}`], { cwd: home });
