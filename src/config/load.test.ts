@@ -43,7 +43,7 @@ test("defaults are applied and units are parsed", () => {
         cpus: 4,
         memory: 17_179_869_184,
         disk: 322_122_547_200,
-        ssh: { port: 22, user: "root" },
+        ssh: {},
       },
     },
   });
