@@ -167,7 +167,7 @@ async function assess<Args, Facts>(
   if (!found)
     refusals.push({
       message:
-        "neither the state nor a majority of the journal's replicas can be read. Run npx consortium check",
+        "neither the state nor a majority of the journal's replicas can be read. If the stack is not deployed yet, run pulumi up; otherwise run npx consortium check",
       accept: "unfinished-operation",
     });
   const isAccepted = ({ accept }: (typeof refusals)[number]) =>

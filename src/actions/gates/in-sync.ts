@@ -55,7 +55,7 @@ export async function waitUntilRecovered(
   await waitForQuorum(
     {
       title: `${quorum.name}: the rolling update cannot continue after ${member}`,
-      goal: `the rolling update of ${quorum.name} can continue after ${member}`,
+      goal: `${member} is back in ${quorum.name}`,
       quorum,
       evaluate: (health) => {
         // Record the target height once, at the start. Otherwise new blocks would raise it indefinitely.

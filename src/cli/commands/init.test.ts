@@ -126,7 +126,7 @@ test("a server that returned no host key is reported, and the file is incomplete
   writeStarter({ ...answers, servers: { kind: "listed", servers: observed } }, out, "keep");
   const { text, complete } = buildInitReport(out, answers, observed);
   expect(complete).toBe(false);
-  expect(text).toContain("10.0.1.12 returned no host key; add it to the stack file manually");
+  expect(text).toContain("10.0.1.12 returned no host key on port 22. Check the address");
   expect(await errorsOf(out)).toEqual(["servers.s2.hostKey missing"]);
 });
 
@@ -168,7 +168,7 @@ test.each([
   { options: { out: "/nowhere/Pulumi.a.yaml" }, message: "--out: /nowhere: no such directory" },
   {
     options: { out: "Pulumi.new.yaml", servers: "hosts.none" },
-    message: "--servers: hosts.none: not a number, a list of addresses or an existing file",
+    message: "--servers: hosts.none: not a number, a list of IP addresses or an existing file",
   },
   {
     options: { out: "Pulumi.new.yaml", servers: "package.json" },

@@ -189,7 +189,10 @@ export function buildInitReport(
       ...table(unmeasured, { indent: "  " }),
       "",
     ],
-    silent.map(({ address }) => `${address} returned no host key; add it to the stack file manually`),
+    silent.map(
+      ({ address }) =>
+        `${address} returned no host key on port 22. Check the address, or add the key to the stack file`,
+    ),
     others.length > 0 && renderFindings(others),
     missing.length > 0 &&
       observed.length === 0 &&

@@ -210,7 +210,7 @@ function readStarterServers(response: string, out: string): StarterServers {
   const listed = parseServers(response);
   if (listed) return { kind: "listed", servers: listed };
   if (!existsSync(response))
-    throw new AnswerError(`${response}: not a number, a list of addresses or an existing file`);
+    throw new AnswerError(`${response}: not a number, a list of IP addresses or an existing file`);
   // The Pulumi program resolves the path against the project directory.
   const { directory } = readStackFile(out);
   const path = relative(directory, resolve(response));

@@ -114,7 +114,7 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
     throw new SshError(
       "key",
       `${describeTarget(target)}: there is no ssh agent (SSH_AUTH_SOCK is not set). ` +
-        `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   Or set keyFile for this host in the stack file`,
+        `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   Or set keyFile in consortium:ssh, or for this host`,
     );
   const keys = await agentKeys(agent).catch((error: unknown) => {
     throw new SshError(
@@ -206,7 +206,7 @@ export function explain(
     return because(
       "authentication",
       `the server rejected all credentials (tried ${tried}). ` +
-        `Add the public key to ~${target.user}/.ssh/authorized_keys on the server`,
+        `Add the public key to ~${target.user}/.ssh/authorized_keys on the server, or correct the user or the key in the stack file`,
     );
   const late = level === "client-timeout" || /timed out while waiting for handshake/i.test(text);
   if (late && reached)
