@@ -10,7 +10,7 @@ test.each([
   { what: "an empty state", state: [] },
   { what: "a first update that was killed before its preflight", state: [step("genesis")] },
   { what: "a user's own command", state: [{ outputs: { create: "make preflight" } }] },
-  { what: "the current format", state: [step("revision"), stash("::status-format", { format: 5 })] },
+  { what: "the current format", state: [step("revision"), stash("::status-format", { format: 6 })] },
 ])("$what is accepted", ({ state }) => {
   expect(() => requireFormat(state, "the state")).not.toThrow();
 });

@@ -17,7 +17,7 @@ vi.mock("../../components/previous-state.js", async (original) => ({
       urn: "::status-format",
       name: "status-format",
       type: "pulumi:index:Stash",
-      outputs: { input: { format: 5 } },
+      outputs: { input: { format: 6 } },
     },
     {
       urn: "::revision",
