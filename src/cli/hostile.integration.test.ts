@@ -60,7 +60,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   "chaincode invoke": () => ["mycc", hostile],
   "chaincode query": () => ["mycc", hostile],
   "images wefe-package": (folder) => [join(folder, hostile)],
-  init: (folder) => ["--out", join(folder, hostile), "--servers", hostile],
+  init: () => ["--force", "--servers", hostile],
   "ledger block": () => ["0"],
   "ledger tx": () => ["0".repeat(64)],
   logs: () => ["kafka1"],

@@ -379,7 +379,7 @@ interface Example {
 
 /** A dry run of each mutating command. */
 const mutating: Record<string, Example> = {
-  init: { args: "--servers 4 --out $FOLDER/Pulumi.new.yaml", shows: "consortium:fabric" },
+  init: { args: "--servers 4 --cwd $FOLDER --stack new", shows: "consortium:fabric" },
   "certs revoke": {
     args: "Eve@org1.example.com",
     shows: "stack dev: revoke Eve@org1.example.com",

@@ -19,7 +19,10 @@ const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExamp
 /** Runs `init`, completes the file as its comments instruct, and validates it. */
 async function check(options: Record<string, unknown>) {
   const out = join(folder, "Pulumi.start.yaml");
-  const { answers } = await collectAnswers({ out, force: true, ...options }, undefined);
+  const { answers } = await collectAnswers(
+    { cwd: folder, stack: "start", force: true, ...options },
+    undefined,
+  );
   writeStarter(answers, out, "replace");
   const text = readFileSync(out, "utf8").replaceAll(/# hostKey: .*/g, `hostKey: ${hostKey}`);
   writeFileSync(out, text);

@@ -20,7 +20,7 @@ beforeEach(() => {
 afterEach(async () => rmSync(directory, { recursive: true }));
 
 async function written(options: InitOptions & Record<string, unknown>): Promise<string> {
-  const { answers } = await collectAnswers({ out, ...options }, undefined);
+  const { answers } = await collectAnswers({ cwd: directory, stack: "start", ...options }, undefined);
   writeStarter(answers, out, "keep");
   return readFileSync(out, "utf8");
 }
@@ -79,7 +79,7 @@ test.each([
 
 test("the file is valid once it has the host keys", async () => {
   const { answers } = await collectAnswers(
-    { out, servers: "10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14" },
+    { cwd: directory, stack: "start", servers: "10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14" },
     undefined,
   );
   const observed = ["11", "12", "13", "14"].map((last) => ({
@@ -102,7 +102,12 @@ test.each([
   "only the real memory, $memoryMiB MiB, limits a chaincode and monitoring",
   async ({ memoryMiB, errors }) => {
     const addresses = ["10.0.1.11", "10.0.1.12", "10.0.1.13"];
-    const options = { out, servers: addresses.join(), chaincodeImage: "m.internal/cc:1" };
+    const options = {
+      cwd: directory,
+      stack: "start",
+      servers: addresses.join(),
+      chaincodeImage: "m.internal/cc:1",
+    };
     const { answers } = await collectAnswers(options, undefined);
     const hardware = memoryMiB
       ? ({ arch: "amd64", cpus: 1, memoryMiB, diskMiB: 20_480 } as const)
@@ -121,7 +126,10 @@ test.each([
 );
 
 test("a server that returned no host key is reported, and the file is incomplete", async () => {
-  const { answers } = await collectAnswers({ out, servers: "10.0.1.11,10.0.1.12" }, undefined);
+  const { answers } = await collectAnswers(
+    { cwd: directory, stack: "start", servers: "10.0.1.11,10.0.1.12" },
+    undefined,
+  );
   const observed = [{ address: "10.0.1.11", hostKey: newKey().public.trim() }, { address: "10.0.1.12" }];
   writeStarter({ ...answers, servers: { kind: "listed", servers: observed } }, out, "keep");
   const { text, complete } = buildInitReport(out, answers, observed);
@@ -153,8 +161,13 @@ test("with an inventory, the stack file is valid and references the inventory in
 test("an existing file is overwritten only with --force", async () => {
   writeFileSync(out, "mine");
   const servers = "4";
-  await expect(collectAnswers({ out, servers }, undefined)).rejects.toThrow(`--out: ${out} already exists`);
-  const { answers } = await collectAnswers({ out, servers, force: true }, undefined);
+  await expect(collectAnswers({ cwd: directory, stack: "start", servers }, undefined)).rejects.toThrow(
+    `--stack: ${out} already exists`,
+  );
+  const { answers } = await collectAnswers(
+    { cwd: directory, stack: "start", servers, force: true },
+    undefined,
+  );
   expect(() => writeStarter(answers, out, "keep")).toThrow("overwrite it with --force");
   expect(readFileSync(out, "utf8")).toBe("mine");
   writeStarter(answers, out, "replace");
@@ -162,16 +175,16 @@ test("an existing file is overwritten only with --force", async () => {
 });
 
 test.each([
-  { options: {}, message: "--out: Pulumi.dev.yaml already exists" },
-  { options: { out: "Pulumi.new.yaml" }, message: "--servers is required in non-interactive mode" },
-  { options: { out: "stack.yaml" }, message: "--out: stack.yaml: the file name must be Pulumi.<stack>.yaml" },
-  { options: { out: "/nowhere/Pulumi.a.yaml" }, message: "--out: /nowhere: no such directory" },
+  { options: {}, message: "--stack: Pulumi.dev.yaml already exists" },
+  { options: { stack: "new" }, message: "--servers is required in non-interactive mode" },
+  { options: { stack: "../a" }, message: "is not a stack name" },
+  { options: { cwd: "/nowhere" }, message: "--cwd: /nowhere: no such directory" },
   {
-    options: { out: "Pulumi.new.yaml", servers: "hosts.none" },
+    options: { stack: "new", servers: "hosts.none" },
     message: "--servers: hosts.none: not a number, a list of IP addresses or an existing file",
   },
   {
-    options: { out: "Pulumi.new.yaml", servers: "package.json" },
+    options: { stack: "new", servers: "package.json" },
     message: "--servers: the inventory has errors",
   },
 ] as const)("without a terminal, init fails with: $message", async ({ options, message }) => {
@@ -181,7 +194,7 @@ test.each([
 test("init prompts for missing options, uses the default for empty input and repeats after invalid input", async () => {
   const requested: string[] = [];
   const replies = ["", "production", "", "dlt.example", "Org1:two", "Org1:2", "4"];
-  const { answers } = await collectAnswers({ out }, async (question) => {
+  const { answers } = await collectAnswers({ cwd: directory, stack: "start" }, async (question) => {
     requested.push(question);
     return replies.shift() ?? "";
   });
@@ -237,7 +250,7 @@ test.each([
 ])("for a trial chain on $servers servers, the last prompt is $last", async ({ servers, last, accepts }) => {
   const requested: string[] = [];
   const replies = ["fisco", "", "", "", "bank", servers, "yes"];
-  const { answers } = await collectAnswers({ out }, async (question) => {
+  const { answers } = await collectAnswers({ cwd: directory, stack: "start" }, async (question) => {
     requested.push(question);
     return replies.shift() ?? "";
   });
@@ -246,7 +259,10 @@ test.each([
 });
 
 test("pinning the images is a next step, not an error of init", async () => {
-  const { answers } = await collectAnswers({ out, network: "fisco", servers: "4" }, undefined);
+  const { answers } = await collectAnswers(
+    { cwd: directory, stack: "start", network: "fisco", servers: "4" },
+    undefined,
+  );
   writeStarter(answers, out, "keep");
   expect(buildInitReport(out, answers, [])).toEqual({
     complete: true,

@@ -4,7 +4,7 @@ import { countFindings, hasErrors, renderFindings } from "../../config/findings.
 import { loadStack, readStackFile } from "../../config/load.js";
 import { UsageError } from "../../operations/errors.js";
 import type { Outcome } from "../../operations/outcome.js";
-import { currentProject, findProject } from "../../operations/stack/project.js";
+import { findProject } from "../../operations/stack/project.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
 import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
@@ -63,7 +63,8 @@ export const init: CliCommand<InitOptions> = {
     const types = initializers.map(({ key }) => key);
     command
       .option("--network <type>", `network type: ${types.join(", ")} [${types[0]}]`)
-      .option("--out <file>", "output file, named Pulumi.<stack>.yaml [Pulumi.dev.yaml]")
+      .option("--stack <name>", "stack name; its file is Pulumi.<name>.yaml [dev]")
+      .option("--cwd <dir>", "directory of the stack file; other paths are not affected [.]")
       .option(
         "--tier <tier>",
         "resource sizes: trial, economy, production, professional or enterprise [trial]",
@@ -85,8 +86,9 @@ export const init: CliCommand<InitOptions> = {
   dryRun: "print the stack file without writing any file",
   json: "print the result as JSON {file, content, others, written}",
   async run({ options, show }) {
-    if (options.github && options.out === undefined && options.servers === undefined && findProject("."))
-      return addWorkflows(options);
+    const project = findProject(options.cwd ?? ".");
+    if (options.github && options.stack === undefined && options.servers === undefined && project)
+      return addWorkflows(project.folder, options);
     const input = process.stdin.isTTY && !options.yes ? openTerminalPrompt() : undefined;
     const { answers, out } = await collectAnswers(options, input?.query).finally(() => input?.close());
     const files = { ...projectFiles(dirname(out)), ...(options.github ? workflowFiles(dirname(out)) : {}) };
@@ -116,8 +118,8 @@ export const init: CliCommand<InitOptions> = {
   },
 };
 
-function addWorkflows({ force }: InitOptions): Outcome {
-  const files = workflowFiles(currentProject().folder);
+function addWorkflows(folder: string, { force }: InitOptions): Outcome {
+  const files = workflowFiles(folder);
   if (!force) requireNoConflict(files);
   const others = Object.keys(files);
   const apply = async () => {

@@ -28,8 +28,8 @@ export const fabricInitializer: Initializer<FabricInitOptions> = {
   help,
   examples: [
     "init",
-    "init --out Pulumi.demo.yaml --servers 10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14 --scan",
-    "init --out Pulumi.live.yaml --tier production --organizations Org1:2,Org5=org5.example.org --servers 8",
+    "init --stack demo --servers 10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14 --scan",
+    "init --stack live --tier production --organizations Org1:2,Org5=org5.example.org --servers 8",
   ],
   options: [
     new Option("--topology <kind>", "consensus type of the ordering service [raft]").choices(

@@ -23,7 +23,7 @@ export const fiscoInitializer: Initializer<FiscoInitOptions> = {
   title: "FISCO BCOS",
   help,
   examples: [
-    "init --network fisco --out Pulumi.chain.yaml --tier production --agencies bank,insurer,port,customs --servers 8",
+    "init --network fisco --stack chain --tier production --agencies bank,insurer,port,customs --servers 8",
   ],
   options: [
     // `--version` belongs to the program.

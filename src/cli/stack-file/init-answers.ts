@@ -1,12 +1,13 @@
 import { existsSync, statSync } from "node:fs";
 import { userInfo } from "node:os";
-import { dirname, relative, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { dataPolicy, tier as tierSchema } from "../../config/enums.js";
 import { renderFindings } from "../../config/findings.js";
 import { mirror } from "../../config/images-schema.js";
 import { readStackFile } from "../../config/load.js";
 import { localSshSettings, user as userSchema } from "../../config/server-schema.js";
 import { readServers } from "../../config/servers.js";
+import { stackNameFindings } from "../../config/stack-name.js";
 import { UsageError } from "../../operations/errors.js";
 import {
   AnswerError,
@@ -31,7 +32,8 @@ export interface InitOptions {
   readonly keyFile?: string;
   readonly mirror?: string;
   readonly mirrorCa?: string;
-  readonly out?: string;
+  readonly stack?: string;
+  readonly cwd?: string;
   readonly scan?: true;
   readonly github?: true;
   readonly force?: true;
@@ -60,16 +62,19 @@ export interface InitAnswers {
  */
 export async function collectAnswers(options: InitOptions, query: Prompt | undefined): Promise<InitAnswers> {
   const ask: Ask = (option, given, question) => resolveAnswer(option, given, question, query);
+  const { cwd = "." } = options;
+  if (!statSync(cwd, { throwIfNoEntry: false })?.isDirectory())
+    throw new UsageError(`--cwd: ${cwd}: no such directory; create it first`);
   const outQuestion: Question<string> = {
-    text: "Output file (Pulumi.<stack>.yaml)",
-    assumed: "Pulumi.dev.yaml",
-    read: (response) => requireNewFile(stackFile(response), options.force ? "replace" : "keep"),
+    text: "Stack name",
+    assumed: "dev",
+    read: (response) => requireNewFile(join(cwd, stackFile(response)), options.force ? "replace" : "keep"),
   };
   // A dry run writes nothing, so it needs a file name only for the comments in its output.
   const out =
-    options.dryRun && options.out === undefined
-      ? "Pulumi.new.yaml"
-      : await ask("--out", options.out, outQuestion);
+    options.dryRun && options.stack === undefined
+      ? join(cwd, "Pulumi.new.yaml")
+      : await ask("--stack", options.stack, outQuestion);
   const types = initializers.map(({ key }) => key);
   const network = await ask("--network", options.network, {
     text: `Network type (${types.join(", ")})`,
@@ -189,19 +194,16 @@ function rethrow(error: unknown, prefix: string): never {
   throw error instanceof AnswerError ? new UsageError(prefix + error.message) : error;
 }
 
-function stackFile(response: string): string {
-  if (!/(^|\/)Pulumi\.[A-Za-z0-9][A-Za-z0-9_.-]*\.yaml$/.test(response))
-    throw new AnswerError(`${response}: the file name must be Pulumi.<stack>.yaml, e.g. Pulumi.demo.yaml`);
-  const folder = dirname(resolve(response));
-  if (!existsSync(folder) || !statSync(folder).isDirectory())
-    throw new AnswerError(`${folder}: no such directory`);
-  return response;
+function stackFile(name: string): string {
+  const [invalid] = stackNameFindings(name);
+  if (invalid) throw new AnswerError(`${invalid.found} is not a stack name; use ${invalid.allowed}`);
+  return `Pulumi.${name}.yaml`;
 }
 
 /** Rejects an existing file before any other prompt. The file is checked again when it is written. */
 function requireNewFile(file: string, existing: "keep" | "replace"): string {
   if (existing === "keep" && existsSync(file))
-    throw new AnswerError(`${file} already exists; choose another file or overwrite it with --force`);
+    throw new AnswerError(`${file} already exists; choose another name or overwrite it with --force`);
   return file;
 }
 

@@ -16,7 +16,7 @@ export const wefeInitializer: Initializer<{ readonly members?: string }> = {
   key: "wefe",
   title: "WeFe",
   help,
-  examples: ["init --network wefe --out Pulumi.federation.yaml --members alpha,beta --servers 3"],
+  examples: ["init --network wefe --stack federation --members alpha,beta --servers 3"],
   options: [new Option("--members <list>", `comma-separated names [${defaultMembers}]`)],
   async prepare(options, ask) {
     const members = await ask("--members", options.members, {

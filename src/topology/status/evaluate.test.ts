@@ -45,7 +45,7 @@ describe("servers", () => {
     expect(report.services.find(({ service }) => service === "kafka1")).toMatchObject({
       state: "unknown",
       level: "unknown",
-      message: "its server does not respond",
+      message: "its server could not be queried",
     });
     expect(report.skippedChecks).toEqual(["data from k1 (the query failed)"]);
   });

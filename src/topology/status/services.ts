@@ -18,7 +18,7 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
   const unknown = inspected === undefined || inspected.engineProblem !== undefined;
   const silent = observed.slow?.includes(server)
     ? "its server is too slow to inspect"
-    : "its server does not respond";
+    : "its server could not be queried";
   const verdict = unknown
     ? { level: "unknown" as const, message: inspected ? "Docker does not respond" : silent }
     : evaluateService(service, container, observed);
