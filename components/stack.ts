@@ -17,6 +17,7 @@ import {
 } from "../src/config/load.js";
 import { readYaml } from "../src/config/yaml/yaml-file.js";
 import { requireFormat, StatusError } from "../src/state/records.js";
+import type { Digests } from "../src/state/settings.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
 import type { MirrorCa } from "../src/topology/context.js";
 import { checkChanges, type DeploymentRecord, plannedIdentities } from "../src/topology/deployed.js";
@@ -43,7 +44,8 @@ export interface CheckedStack {
   readonly secrets: PackageSecrets;
   readonly images: readonly ResolvedImage[];
   /** The checksums of the sources that the stack builds, by image name. */
-  readonly sources: Readonly<Record<string, string>>;
+  readonly sources: Digests;
+  readonly sourceFiles?: Readonly<Record<string, Digests>>;
   /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
   /** The deployment record that this run writes to the state. */
@@ -152,7 +154,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     requireFormat(previous, `the state of stack ${stack}`);
     if (pulumi.runtime.hasEngine()) requirePackage();
     const refusal = obeyJournal(stack, previous);
-    const { plan, settings, written, secrets, images, imageIds, sources, packages, warnings } =
+    const { plan, settings, written, secrets, images, imageIds, sources, sourceFiles, packages, warnings } =
       await planUpdate(loaded, process.cwd(), previous);
     warn(warnings);
     if (plan.servers.length > 0) await refuseOldOpenSsh();
@@ -174,6 +176,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
       secrets,
       images,
       sources,
+      sourceFiles,
       previous,
       record: {
         digest,

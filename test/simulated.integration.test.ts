@@ -140,7 +140,7 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; shows: RegExp
   {
     change: "a chaincode's source",
     edit: () => writeSource("USER 1000\n"),
-    shows: /^source {3}cc1.*: \w{12} → \w{12}\n.*cc1 on ch1: a new package is approved/s,
+    shows: /^source {3}cc1.*: \w{12} → \w{12} \([^)]*Dockerfile\)\n.*cc1 on ch1: a new package is approved/s,
   },
   {
     change: "a revocation",

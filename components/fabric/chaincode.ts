@@ -1,3 +1,4 @@
+import { initCommand } from "../../src/topology/fabric/chaincode/definition.js";
 import * as pulumi from "@pulumi/pulumi";
 import type { SharedDefinition } from "../../src/actions/fabric/specs.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
@@ -120,7 +121,7 @@ export function commitChaincode(
   const before = lastRun(previous, "fabric:ChaincodeDefinition", `${id}-commit`)?.spec.chaincode;
   if (before && !shared && init && !before.init)
     void pulumi.log.warn(
-      `fabric.channels.${channel}.chaincodes.${name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${name} ${init.function} --org ORGANISATION`,
+      `fabric.channels.${channel}.chaincodes.${name}.init is not called, because the chaincode is already committed. To call it, run: ${initCommand(channel, name, init)}`,
     );
   const committed = asAdmin(
     `${id}-commit`,

@@ -20,7 +20,7 @@ export function buildSpec(
  * @returns the output of the last build, or `checked` if there is none
  */
 export function buildImages(
-  { images, plan }: CheckedStack,
+  { images, plan, mirrorCa }: CheckedStack,
   checked: pulumi.OutputInstance<unknown>,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.OutputInstance<unknown> {
@@ -30,7 +30,10 @@ export function buildImages(
     .filter(({ build }) => !build.releases)
     .reduce((previous, image) => {
       const isPlanned = plan.servers.some(({ name }) => name === image.build.builder?.name);
-      const spec = { ...buildSpec(image, []), ...(isPlanned ? { optional: true as const } : {}) };
+      const spec = {
+        ...buildSpec(image, []),
+        ...(isPlanned ? { optional: true as const, mirrorCa: mirrorCa?.address } : {}),
+      };
       const name = `${image.name}-${image.architecture}-build`;
       return new ActionResource(
         name,

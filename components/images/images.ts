@@ -100,7 +100,7 @@ export class Images extends pulumi.ComponentResource {
   #deliverBuild(image: BuiltImage): void {
     const { images, server } = this.#args;
     const { repository, builder } = image.build;
-    // The first update may have to install Docker Engine on the builder, so this step can also build.
+    // The first update may have to install Docker Engine or the mirror's CA on the builder, so this step can also build.
     const involved = images
       .flatMap(({ servers }) => servers)
       .filter((name) => name === builder?.name || image.servers.includes(name));

@@ -75,6 +75,7 @@ export async function planUpdate(
     images,
     imageIds,
     sources: sources.checksums,
+    sourceFiles: sources.sourceFiles,
     missing: [...new Set(plan.services.map(({ image }) => image))].filter((name) =>
       images.every((one) => one.name !== name),
     ),

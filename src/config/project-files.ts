@@ -1,10 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
+import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Finding, Path } from "./findings.js";
 
 /** Read access to the files that a stack file refers to. Paths are relative to the project directory. */
 export interface ProjectFiles {
-  exists(path: string): boolean;
+  readonly directory: string;
   /** Returns undefined if the file cannot be read. */
   text(path: string): string | undefined;
 }
@@ -19,7 +19,7 @@ export interface FileProblems {
 /** Returns the files of a project directory. */
 export function projectFiles(directory: string): ProjectFiles {
   return {
-    exists: (path) => existsSync(resolve(directory, path)),
+    directory,
     text(path) {
       try {
         return readFileSync(resolve(directory, path), "utf8");
@@ -29,3 +29,14 @@ export function projectFiles(directory: string): ProjectFiles {
     },
   };
 }
+
+/** Returns a file's text, or an empty one if there is no such file. @throws Error if it cannot be read */
+export function readText(path: string): string {
+  return exists(path) && statSync(path).isFile() ? readFileSync(path, "utf8").replace(/^\uFEFF/, "") : "";
+}
+
+/** Returns whether a file or directory exists. */
+export const exists = (path: string): boolean => existsSync(path);
+
+/** Lists a directory without following links. @throws Error if it cannot be read */
+export const entriesOf = (directory: string): Dirent[] => readdirSync(directory, { withFileTypes: true });

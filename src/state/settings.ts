@@ -20,6 +20,8 @@ export type Digests = Readonly<Record<string, string>>;
 export interface Fingerprints {
   /** The sources that the stack builds, by image name. */
   readonly sources: Digests;
+  /** The files of each of these sources. */
+  readonly sourceFiles?: Readonly<Record<string, Digests>> | undefined;
   /** The key, issuer, names and lifetime of each certificate, by resource name. */
   readonly certificates: Digests;
   readonly services: Readonly<Record<string, ServiceFingerprint>>;

@@ -99,6 +99,14 @@ describe("resources", () => {
     expect(packageWith({ [`${mycc}.cpuLimit`]: 2, "overrides.chaincode.cpus": 1 })).toEqual(packageWith({}));
   });
 
+  test.each(["1.0", "2.0"])("a chaincode's service has the same key in version %s", (version) => {
+    const overrides = { "mycc-mychannel-bar.org5.example.com": { cpuLimit: 2 } };
+    const { services } = planWith({ [`${mycc}.port`]: undefined, [`${mycc}.version`]: version, overrides });
+    expect(services.filter(({ limits }) => limits.cpuLimit === 2).map(({ name }) => name)).toEqual([
+      expect.stringMatching(/^mycc-\d+-mychannel-bar/),
+    ]);
+  });
+
   test("a pod requests the reservation, has a CPU limit only on request, and reads secrets from its Secret", () => {
     const plan = planWith({
       servers: undefined,

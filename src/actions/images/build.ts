@@ -28,6 +28,9 @@ import type { BuildImageSpec } from "./specs.js";
 /** Servers that are queried or receive an image at the same time. */
 const concurrentServers = 8;
 
+/** By builder. Each one runs one build at a time, so that the limits of several builds do not add up. */
+const lastBuilds = new Map<string, Promise<void>>();
+
 /**
  * Builds an image from source, and delivers it. An existing tag is never replaced, because it identifies the source.
  * Images are not copied between servers, which may belong to different organisations.
@@ -50,8 +53,15 @@ export const buildImage: Action<BuildImageSpec> = {
           `${name} cannot be built, because no Docker Engine responds on ${builder.location}:\n${lastLines(version.stderr, 3)}\n` +
             "Start Docker there, or set build.server to a server of the stack",
         );
-      if (build.repository !== undefined) await ensurePushed(builder, spec);
-      else await ensureBuilt(builder, spec);
+      const start = () => (build.repository === undefined ? ensureBuilt : ensurePushed)(builder, spec);
+      const built = (lastBuilds.get(builder.location) ?? Promise.resolve()).then(start, start);
+      lastBuilds.set(builder.location, built);
+      try {
+        await built;
+      } catch (error) {
+        if (error instanceof UntrustedRegistryError && error.registry === spec.mirrorCa) return { reference };
+        throw error;
+      }
       if (lacking.length > 0 && !build.releases) await deliver(builder, spec, lacking, pool);
       return { reference };
     }),
@@ -61,6 +71,26 @@ async function hasImage(docker: DockerCli, reference: string): Promise<boolean> 
   return (await docker.run(["image", "inspect", "--format", "{{.Id}}", reference])).code === 0;
 }
 
+class UntrustedRegistryError extends Error {
+  readonly registry: string;
+
+  constructor(registry: string, location: string) {
+    super(
+      `Docker on ${location} does not trust the certificate of ${registry}. Copy its CA certificate to /etc/docker/certs.d/${registry}/ca.crt there. ` +
+        "The stack installs images.mirrorCaFile only on servers that run a service",
+    );
+    this.registry = registry;
+  }
+}
+
+/** @param output that of a failed command @throws UntrustedRegistryError */
+function requireTrust(location: string, output: string): void {
+  const registry = /https:\/\/([\w.:[\]-]+)\/v2\/.*x509: certificate signed by unknown authority/.exec(
+    output,
+  )?.[1];
+  if (registry) throw new UntrustedRegistryError(registry, location);
+}
+
 /** @throws Error with the command's last output unless it succeeded */
 function requireSuccess(
   { location }: DockerCli,
@@ -68,10 +98,11 @@ function requireSuccess(
   { code, stdout, stderr }: ProcessResult,
   remedy = "",
 ): void {
-  if (code !== 0)
-    throw new Error(
-      `${what} failed on ${location} with exit status ${code}:\n${lastLines(stderr || stdout, 5)}\n${remedy}`.trim(),
-    );
+  if (code === 0) return;
+  requireTrust(location, stderr);
+  throw new Error(
+    `${what} failed on ${location} with exit status ${code}:\n${lastLines(stderr || stdout, 5)}\n${remedy}`.trim(),
+  );
 }
 
 async function ensurePushed(builder: DockerCli, spec: BuildImageSpec): Promise<void> {
@@ -102,6 +133,7 @@ async function ensureBuilt(
     ...Object.entries(build.args),
     ...Object.entries(build.bases).map(([argument, base]) => [argument, base.reference]),
   ];
+  const { limits } = build;
   const words = [
     ...[
       "build",
@@ -114,20 +146,43 @@ async function ensureBuilt(
       `linux/${architecture}`,
     ],
     ...(build.network === undefined ? [] : ["--network", build.network]),
+    ...(limits ? [`--memory=${limits.memoryBytes}`, `--memory-swap=${limits.memoryBytes}`] : []),
+    ...(limits ? ["--cpu-period=100000", `--cpu-quota=${Math.round(limits.cpus * 100_000)}`] : []),
     ...args.flatMap((entry) => ["--build-arg", entry.join("=")]),
     "-",
   ];
+  // BuildKit ignores the limits. A user's own Dockerfile may need it nevertheless.
+  const env = limits && "text" in build.context.dockerfile ? { DOCKER_BUILDKIT: "0" } : {};
   const started = Date.now();
+  const elapsed = () => `${Math.round((Date.now() - started) / 1000)} s`;
   logProgress(`${name}: building ${directory} on ${builder.location}`);
   const log: string[] = [];
-  const onLine = (line: string) => log.push(stripVTControlCharacters(line)) > logLines && log.shift();
-  const { code } = await builder.run(words, { stdin: tarOf(files), onLine });
-  if (code !== 0)
-    throw new Error(
-      `the build of ${directory} failed on ${builder.location}:\n${lastLines(log.join("\n"), logLines)}`,
-    );
-  logProgress(`${name}: built in ${Math.round((Date.now() - started) / 1000)} s`);
+  let step = "";
+  const onLine = (written: string) => {
+    const line = stripVTControlCharacters(written);
+    step = /^(?:Step |#\d+ \[)((?:\w+ +)?\d+\/\d+)/.exec(line)?.[1] ?? step;
+    if (!/^\s*(--->|Removing intermediate|$)/.test(line) && log.push(line) > logLines) log.shift();
+  };
+  const progress = setInterval(
+    () => logProgress(`${name}: ${elapsed()}${step && `, step ${step}`}: ${log.at(-1)?.slice(0, 100) ?? ""}`),
+    progressSeconds * 1000,
+  );
+  const { code } = await builder
+    .run(words, { stdin: tarOf(files), onLine, env })
+    .finally(() => clearInterval(progress));
+  if (code === 0) return logProgress(`${name}: built in ${elapsed()}`);
+  const output = log.join("\n");
+  requireTrust(builder.location, output);
+  const isKilled = limits && /code: 137|\bkilled\b|out of memory|daemon disappeared/i.test(output);
+  throw new Error(
+    `the build of ${directory} failed on ${builder.location}:\n${lastLines(output, logLines)}` +
+      (isKilled
+        ? `\nIt may need more than ${limits.memoryBytes / 1024 ** 2} MiB of memory. Raise build.memory`
+        : ""),
+  );
 }
+
+const progressSeconds = 10;
 
 /** The release archives by image reference. All servers of an update share one download. */
 const releases = new Map<string, Promise<Buffer>>();

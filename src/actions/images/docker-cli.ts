@@ -17,6 +17,7 @@ export interface DockerCli {
 
 interface RunOptions {
   readonly stdin?: Readable;
+  readonly env?: Readonly<Record<string, string>>;
   /** Receives each line of both output streams. The result's output may then be empty. */
   readonly onLine?: (line: string) => void;
 }
@@ -29,7 +30,12 @@ const timeoutSeconds = limits.transferSeconds;
 export const localDocker: DockerCli = {
   location: "this machine",
   run: (words, options) =>
-    tryRun(["docker", ...words], { ...options, env, timeoutSeconds, signal: currentScope()?.signal }),
+    tryRun(["docker", ...words], {
+      ...options,
+      env: { ...env, ...options?.env },
+      timeoutSeconds,
+      signal: currentScope()?.signal,
+    }),
   save: (reference, file) =>
     tryRun(["docker", "save", "--output", file, reference], {
       timeoutSeconds,
@@ -39,17 +45,26 @@ export const localDocker: DockerCli = {
 
 /** Returns a server's `docker`. */
 export function remoteDocker(connection: Connection, server: string): DockerCli {
-  const command = (words: readonly string[]) =>
-    commandLine(["env", ...Object.entries(env).map((entry) => entry.join("=")), "docker", ...words]);
+  const command = (words: readonly string[], more = {}) =>
+    commandLine([
+      "env",
+      ...Object.entries({ ...env, ...more }).map((entry) => entry.join("=")),
+      "docker",
+      ...words,
+    ]);
   return {
     location: `server ${server}`,
-    run(words, { stdin, onLine } = {}) {
+    run(words, { stdin, onLine, env: more } = {}) {
       const reader = () => {
         const lines = new Lines(/[\r\n]/);
         return (chunk: Buffer) => lines.push(chunk.toString()).map((line) => onLine?.(line));
       };
       const output = onLine ? { onStdout: reader(), onStderr: reader() } : {};
-      return connection.exec(command(words), { ...(stdin ? { stdin } : {}), ...output, timeoutSeconds });
+      return connection.exec(command(words, more), {
+        ...(stdin ? { stdin } : {}),
+        ...output,
+        timeoutSeconds,
+      });
     },
     async save(reference, file) {
       const handle = await open(file, "w");

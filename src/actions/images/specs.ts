@@ -19,6 +19,8 @@ export interface BuildImageSpec extends Pick<BuiltImage, "name" | "reference" | 
   readonly servers: readonly Host[];
   /** Set if the stack may still have to install Docker Engine on the builder. The step then succeeds without it. */
   readonly optional?: true;
+  /** `host[:port]` of the mirror whose CA the stack may still have to install there. The step then also succeeds. */
+  readonly mirrorCa?: string | undefined;
 }
 
 /** The stack's registry, reached at its private address through an SSH connection to its server. */

@@ -1,41 +1,15 @@
-import { chmodSync, mkdirSync, mkdtempSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { chmodSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { secretPlaceholder } from "../../config/errors/redact.js";
-import { loadStack } from "../../config/load.js";
-import { referenceStack } from "../../topology/testing/stack.js";
-import { checkWithPackages } from "../check.js";
 import { dockerfileName, readBuildContext } from "../images/build-context.js";
-import { readImageIds } from "../images/ids.js";
+import { type Files, minimal, sourceProject as project } from "./testing/project.js";
 
-type Files = Readonly<Record<string, string>>;
-
-const source: Files = { "cc/package.json": "{}", "cc/index.js": "one" };
+const source = minimal.node;
 const index = '{"index": {"fields": [{"size": "desc"}], "partial_filter_selector": {"open": true}}}';
 const indexes = "cc/META-INF/statedb/couchdb/indexes";
 const prices = { name: "prices", policy: "OR('Org1MSP.member')" };
-
-/** Writes a project, and loads a stack with this chaincode. */
-function project(files: Files, chaincode: object = {}, references: object = {}) {
-  const directory = mkdtempSync(join(tmpdir(), "source-"));
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(directory, path)), { recursive: true });
-    writeFileSync(join(directory, path), text);
-  }
-  const { fabric, ...stack } = referenceStack();
-  const channels = {
-    mychannel: { organizations: ["Org1", "Org5"], chaincodes: { mycc: { path: "cc", ...chaincode } } },
-  };
-  const raw = { ...stack, images: { references }, fabric: { ...fabric, channels } };
-  const loaded = loadStack(raw, { stack: "test", directory });
-  return {
-    directory,
-    id: async () => (await readImageIds(loaded, directory)).ids["mycc.mychannel"],
-    check: (imageIds = {}) => checkWithPackages(loaded, directory, "package", { imageIds }),
-  };
-}
 
 describe("the ID of a build", () => {
   test.each<{ change: string; files?: Files; chaincode?: object; references?: object; same: boolean }>([
@@ -59,7 +33,7 @@ describe("the ID of a build", () => {
   ])("after $change is the same: $same", async ({ files, chaincode, references, same }) => {
     const [before, after] = await Promise.all([
       project(source).id(),
-      project({ ...source, ...files }, chaincode, references).id(),
+      project({ ...source, ...files }, chaincode, { references }).id(),
     ]);
     expect(after).toMatch(/^[0-9a-f]{12}$/);
     expect(after === before).toBe(same);
@@ -96,12 +70,12 @@ describe("the ID of a build", () => {
 });
 
 test.each([
-  { file: "go.mod", memoryMiB: 128 },
-  { file: "package.json", memoryMiB: 256 },
-  { file: "pom.xml", memoryMiB: 512 },
-  { file: "build.gradle.kts", memoryMiB: 512 },
-])("a path with $file is enough, and gets $memoryMiB MiB", async ({ file, memoryMiB }) => {
-  const { valid } = await project({ [`cc/${file}`]: "" }).check();
+  { type: "go", memoryMiB: 128 },
+  { type: "node", memoryMiB: 256 },
+  { type: "maven", memoryMiB: 512 },
+  { type: "gradle", memoryMiB: 512 },
+] as const)("a path to a $type source is enough, and gets $memoryMiB MiB", async ({ type, memoryMiB }) => {
+  const { valid } = await project(minimal[type]).check();
   expect(valid?.plan.services.find(({ role }) => role === "chaincode")?.limits).toMatchObject({ memoryMiB });
   expect(valid?.plan.networks.fabric?.channels[0]?.chaincodes).toMatchObject([
     { version: "1.0", policy: "/Channel/Application/Endorsement" },
@@ -112,6 +86,8 @@ test("index files and a collections file are used as they are", async () => {
   const files = {
     ...source,
     [`${indexes}/size.json`]: index,
+    [`${indexes}/size.json.bak`]: "ignored",
+    ".gitignore": "*.bak",
     "private.json": JSON.stringify([prices], null, "\t"),
   };
   const { valid } = await project(files, { collectionsFile: "private.json" }).check();
@@ -192,7 +168,7 @@ test("a linked META-INF is refused", async () => {
 
 test("a context omits the project directory and .env files", async () => {
   const { directory } = project({ ...source, "cc/.env": "", "cc/deploy/id_ed25519": "" });
-  const context = { directory: "..", dockerfile: { text: "" }, ignore: ["**/.env"], include: [] };
+  const context = { directory: "..", dockerfile: { text: "" }, ignore: [], include: [] };
   const files = await readBuildContext(join(directory, "cc/deploy"), context);
   expect(files.map(({ name }) => name)).toEqual([dockerfileName, "index.js", "package.json"]);
 });

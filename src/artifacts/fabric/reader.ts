@@ -1,9 +1,10 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
-import { manifests } from "../../config/fabric/chaincode-files.js";
 import { type ChaincodeSettings, definitionsIn } from "../../config/fabric/schema.js";
+import { inspectSource } from "../../config/fabric/source/inspect.js";
 import { type Finding, formatPath } from "../../config/findings.js";
+import { isWithin, listSourceFiles } from "../../config/source-files.js";
 import { chaincodeImage, type IndexFile } from "../../topology/fabric/chaincode/chaincode-build.js";
 import { byName } from "../../topology/names.js";
 import type { Violation } from "../../topology/rules/rule.js";
@@ -21,7 +22,7 @@ export const chaincodeSources: PackageReader = {
       if (settings.path === undefined || settings.image !== undefined) continue;
       const root = resolve(directory, settings.path);
       const image = chaincodeImage(chaincode, settings);
-      const files = await readIndexFiles(root);
+      const files = await readIndexFiles(directory, root);
       const problem = checkSource(root, directory, settings) ?? checkIndexFiles(root, files, settings);
       // Commands such as `status` take the build's ID from the state, and must work whatever the source is.
       if (problem && depth === "package" && Object.hasOwn(imageIds, image)) continue;
@@ -39,7 +40,7 @@ export const chaincodeSources: PackageReader = {
 function checkSource(
   root: string,
   project: string,
-  { path = "", build }: ChaincodeSettings,
+  { path = "", build, detected }: ChaincodeSettings,
 ): Problem | undefined {
   const entryAt = (file: string) => statSync(resolve(root, file), { throwIfNoEntry: false });
   if (!existsSync(root) || !entryAt(".")?.isDirectory())
@@ -68,18 +69,22 @@ function checkSource(
           allowed: "a Dockerfile, relative to `path`",
           remedy: "correct the path, or remove the key to use the built-in Dockerfile",
         };
-  const expected = build?.type === undefined ? Object.values(manifests).flat() : manifests[build.type];
-  if (expected.some((file) => entryAt(file))) return undefined;
-  return {
-    keys: ["path"],
-    message: `the directory has no ${expected.join(" or ")}`,
-    found: path,
-    allowed: "the root of a Go module, an npm package, or a Maven or Gradle project",
-    remedy: "correct the path, or name your own Dockerfile in build.dockerfile",
-  };
+  const problem = detected ? undefined : inspectSource(project, path, build?.type).problem;
+  return problem && { keys: ["path"], ...problem };
 }
 
-async function readIndexFiles(root: string): Promise<IndexFile[]> {
+/** Returns whether the build omits a file below META-INF. A source that cannot be listed is reported elsewhere. */
+function ignoredIn(project: string, root: string): (path: string) => boolean {
+  try {
+    const shipped = listSourceFiles(project, root, { ignore: ["*"], include: ["META-INF"] });
+    return (path) => !shipped.some((name) => isWithin(join(root, name), path));
+  } catch {
+    return () => false;
+  }
+}
+
+async function readIndexFiles(project: string, root: string): Promise<IndexFile[]> {
+  const isIgnored = ignoredIn(project, root);
   const entries = await readdir(join(root, "META-INF", "statedb"), {
     recursive: true,
     withFileTypes: true,
@@ -87,6 +92,7 @@ async function readIndexFiles(root: string): Promise<IndexFile[]> {
   const paths = entries
     .filter((entry) => !entry.isDirectory() && !entry.name.startsWith("."))
     .map((entry) => join(entry.parentPath, entry.name))
+    .filter((path) => !isIgnored(path))
     .sort(byName);
   return Promise.all(
     paths.map(async (path) => ({

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
-import { readdir, readFile, readlink, stat } from "node:fs/promises";
-import { join, resolve } from "node:path";
-import dockerignore from "@balena/dockerignore";
+import { lstat, readFile, readlink } from "node:fs/promises";
+import { basename, dirname, join, relative, resolve } from "node:path";
+import { isWithin, listSourceFiles } from "../../config/source-files.js";
 import type { BuildContext } from "../../topology/images/build.js";
-import { byName } from "../../topology/names.js";
+import { groupedBy } from "../../topology/services-on.js";
 
 /** A file or symbolic link of a build context. */
 export interface ContextFile {
@@ -27,42 +27,55 @@ const maxContextBytes = 512 * 1024 ** 2;
  * @throws Error if a file cannot be read, or the context is too large
  */
 export async function readBuildContext(project: string, context: BuildContext): Promise<ContextFile[]> {
-  const root = resolve(project, context.directory ?? "");
-  const own = await readFile(join(root, ".dockerignore"), "utf8").catch(() => "");
-  const patterns = [...context.ignore, ...own.split(/\r?\n/).map((line) => line.trim())];
-  const matcher = dockerignore.default({ ignorecase: false }).add(patterns);
-  const exceptions = patterns.filter((one) => one.startsWith("!")).map((one) => one.replace(/^!\.?\/?/, ""));
-  const isIgnored = (name: string) =>
-    !context.include.includes(name.split("/")[0] ?? "") && matcher.ignores(name);
-  const mayHoldException = (name: string) =>
-    exceptions.some((one) => one.startsWith(`${name}/`) || /[*?[].*\/|\*\*/.test(one));
-
-  const { dockerfile } = context;
-  const text = "text" in dockerfile ? dockerfile.text : await readFile(resolve(root, dockerfile.file));
+  const { directory, dockerfile } = context;
+  const text =
+    "text" in dockerfile
+      ? dockerfile.text
+      : await readFile(resolve(project, directory ?? "", dockerfile.file));
   const files: ContextFile[] = [{ name: dockerfileName, kind: "file", content: Buffer.from(text) }];
   let bytes = 0;
-  async function walk(prefix: string): Promise<void> {
-    const entries = await readdir(join(root, prefix), { withFileTypes: true });
-    for (const entry of entries.sort((a, b) => byName(a.name, b.name))) {
-      const name = prefix + entry.name;
-      const path = join(root, name);
-      // The project directory holds keys and state backups, and changes with every command.
-      if (path === resolve(project)) continue;
-      if (isIgnored(name) && !(entry.isDirectory() && mayHoldException(name))) continue;
-      if (entry.isDirectory()) await walk(`${name}/`);
-      else if (entry.isSymbolicLink())
-        files.push({ name, kind: "symlink", content: await readlink(path, "buffer") });
-      else if (entry.isFile()) {
-        const { mode, size } = await stat(path);
-        bytes += size;
-        if (bytes > maxContextBytes)
-          throw new Error(`it is larger than ${maxContextBytes / 1024 ** 2} MiB, reached at ${name}`);
-        files.push({ name, kind: mode & 0o100 ? "executable" : "file", content: await readFile(path) });
-      }
-    }
+  for (const path of directory === undefined ? [] : contextPaths(project, context)) {
+    const name = relative(contextRoot(project, context), path);
+    const entry = await lstat(path);
+    bytes += entry.size;
+    if (bytes > maxContextBytes)
+      throw new Error(`it is larger than ${maxContextBytes / 1024 ** 2} MiB, reached at ${name}`);
+    if (entry.isSymbolicLink())
+      files.push({ name, kind: "symlink", content: await readlink(path, "buffer") });
+    else
+      files.push({ name, kind: entry.mode & 0o100 ? "executable" : "file", content: await readFile(path) });
   }
-  if (context.directory !== undefined) await walk("");
   return files;
+}
+
+/** Returns the directory to which the names of a context's files are relative. */
+export function contextRoot(project: string, { directory = "", root = "" }: BuildContext): string {
+  return resolve(project, directory, root);
+}
+
+function contextPaths(project: string, context: BuildContext): string[] {
+  const absolute = (name: string) => resolve(contextRoot(project, context), name);
+  const list = (directory: string, ignore: readonly string[]) => {
+    const include = context.include.map((name) =>
+      relative(directory, resolve(project, context.directory ?? "", name)),
+    );
+    return listSourceFiles(project, directory, { ignore, include }).map((name) => join(directory, name));
+  };
+  const { modules = [{ directory: ".", ignore: [] }], manifests = [] } = context;
+  const inModules = modules.flatMap(({ directory, ignore }) =>
+    list(absolute(directory), [...context.ignore, ...ignore]),
+  );
+  const others = manifests
+    .map(absolute)
+    .filter((path) => !modules.some(({ directory }) => isWithin(absolute(directory), path)))
+    .flatMap((path) => list(dirname(path), ["*", `!${basename(path)}`]).filter((one) => isWithin(path, one)));
+  return [...new Set([...inModules, ...others])].sort();
+}
+
+/** Returns a short checksum of each file, by name. A vendor directory counts as one file, to keep the state small. */
+export function fileChecksums(files: readonly ContextFile[]): Record<string, string> {
+  const groups = groupedBy(files, ({ name }) => name.replace(/((^|\/)vendor\/).*/, "$1"));
+  return Object.fromEntries([...groups].map(([name, group]) => [name, contextChecksum(group).slice(0, 12)]));
 }
 
 /** Returns the SHA-256 of a context, in hex. */

@@ -1,13 +1,15 @@
 import { join, resolve } from "node:path";
 import { type Finding, formatPath } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
+import { unreadableSource } from "../../config/source-files.js";
+import type { Digests } from "../../state/settings.js";
 import { sha256 } from "../../topology/formats/sha256.js";
 import type { BaseImage, ResolvedBuild } from "../../topology/images/build.js";
 import { loadedTag, notFound, shortId } from "../../topology/images/catalogue.js";
 import { requiredImages, withResolvedImages } from "../../topology/images/sources.js";
 import { sortedEntries } from "../../topology/names.js";
 import { hostOf } from "../../topology/plan.js";
-import { contextChecksum, readBuildContext } from "./build-context.js";
+import { contextChecksum, fileChecksums, readBuildContext } from "./build-context.js";
 import { findArchives } from "./find.js";
 
 /** The builds of a stack by image name, and findings for those whose inputs cannot be read. */
@@ -15,12 +17,15 @@ export interface ReadBuilds {
   readonly builds: Readonly<Record<string, ResolvedBuild>>;
   /** The checksums of the sources, including those whose base image is missing. */
   readonly checksums: Readonly<Record<string, string>>;
+  /** The checksums of each source's files. */
+  readonly sourceFiles: Readonly<Record<string, Digests>>;
   readonly findings: readonly Finding[];
 }
 
 /** Reads and identifies the source of each image that the stack builds. @param project the project directory */
 export async function readBuilds(settings: LoadedSettings, project: string): Promise<ReadBuilds> {
   const checksums: Record<string, string> = {};
+  const sourceFiles: Record<string, Digests> = {};
   const builds: Record<string, ResolvedBuild> = {};
   const findings = new Map<string, Finding>();
   for (const { name, path, build } of requiredImages(settings)) {
@@ -37,14 +42,15 @@ export async function readBuilds(settings: LoadedSettings, project: string): Pro
         path: formatPath(path),
         rule: "image-build",
         severity: "error",
-        message: `the source cannot be read: ${error.message}`,
-        found: build.context.directory ?? "",
-        remedy: "list the files that the build does not need in .dockerignore in that directory",
+        ...unreadableSource(build.context.directory ?? "", error),
       });
     });
     if (!files) continue;
     const checksum = contextChecksum(files);
-    if (!build.releases) checksums[name] = checksum;
+    if (!build.releases) {
+      checksums[name] = checksum;
+      sourceFiles[name] = fileChecksums(files);
+    }
     if (Object.keys(bases).length < Object.keys(build.bases).length) continue;
     const inputs = [
       checksum,
@@ -54,7 +60,7 @@ export async function readBuilds(settings: LoadedSettings, project: string): Pro
     const builder = server !== undefined && server in settings.servers ? hostOf(settings, server) : undefined;
     builds[name] = { ...rest, checksum, id: shortId(sha256(JSON.stringify(inputs))), bases, builder };
   }
-  return { builds, checksums, findings: [...findings.values()] };
+  return { builds, checksums, sourceFiles, findings: [...findings.values()] };
 }
 
 async function findBaseImage(

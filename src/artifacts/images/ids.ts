@@ -21,7 +21,7 @@ export async function readImageIds(
   { settings }: Pick<LoadedStack, "settings">,
   directory: string,
 ): Promise<ImageIds> {
-  if (!settings) return { ids: {}, unreadable: [], builds: {}, checksums: {}, findings: [] };
+  if (!settings) return { ids: {}, unreadable: [], builds: {}, checksums: {}, sourceFiles: {}, findings: [] };
   const { archives, references } = settings.images;
   const images = requiredImages(settings).filter(({ name, byContent, build }) =>
     build

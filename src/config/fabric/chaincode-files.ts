@@ -2,37 +2,25 @@ import { z } from "zod";
 import { explainIssues } from "../errors/issues.js";
 import { type Finding, formatPath, type Path } from "../findings.js";
 import type { FileProblems, ProjectFiles } from "../project-files.js";
-import {
-  type BuildType,
-  type ChaincodeSettings,
-  collection,
-  definitionsIn,
-  type FabricSettings,
-} from "./schema.js";
+import { type ChaincodeSettings, collection, definitionsIn, type FabricSettings } from "./schema.js";
+import { inspectSource } from "./source/inspect.js";
 
-/** The files that identify a type of source, in order of precedence. */
-export const manifests: Readonly<Record<BuildType, readonly string[]>> = {
-  go: ["go.mod"],
-  maven: ["pom.xml"],
-  gradle: ["build.gradle", "build.gradle.kts"],
-  node: ["package.json"],
-};
-
-/** Completes newly parsed settings in place, with each chaincode's collections file and the type of its source. */
+/** Completes newly parsed settings in place, with each chaincode's collections file and what its source declares. */
 export function readChaincodeFiles(fabric: FabricSettings, files: ProjectFiles): FileProblems[] {
   return definitionsIn(fabric).map(({ settings, path }) => {
-    detectBuildType(settings, files);
+    detectSource(settings, files);
     const findings = readCollections(settings, ["fabric", ...path], files);
     return { findings, assumed: findings.length > 0 ? [["fabric", ...path, "collections"]] : [] };
   });
 }
 
-function detectBuildType(chaincode: ChaincodeSettings, files: ProjectFiles): void {
+/** The package reader reports a source's problems, because commands on a deployed network must work despite them. */
+function detectSource(chaincode: ChaincodeSettings, { directory }: ProjectFiles): void {
   const { path, build } = chaincode;
-  if (path === undefined || build?.type !== undefined || build?.dockerfile !== undefined) return;
-  const types = Object.keys(manifests) as BuildType[];
-  const type = types.find((one) => manifests[one].some((file) => files.exists(`${path}/${file}`)));
+  if (path === undefined || build?.dockerfile !== undefined) return;
+  const { type, detected } = inspectSource(directory, path, build?.type);
   chaincode.build = { args: {}, ...build, type };
+  if (detected) chaincode.detected = detected;
 }
 
 const collections = z.array(collection);

@@ -6,6 +6,7 @@ import { domain, fingerprintOf, name, networkAddress, port, sha256Hex } from "..
 import { certificates, intermediateCa, revocation, signer } from "./certificates.js";
 import { channelPattern, mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
+import type { DetectedSource } from "./source/types.js";
 
 /** Maximum of the 32-bit integers in the collections file. */
 const int32 = 2_147_483_647;
@@ -221,7 +222,7 @@ const build = z.strictObject({
     .default({})
     .meta({
       description:
-        "Build arguments. They cannot be secrets. The built-in Dockerfiles read GOPROXY, GONOSUMDB, GOFLAGS and NPM_CONFIG_REGISTRY.",
+        "Build arguments. They cannot be secrets. The built-in Dockerfiles read GOPROXY, GONOSUMDB, GOFLAGS, NPM_CONFIG_REGISTRY and YARN_NPM_REGISTRY_SERVER.",
       examples: [{ GOPROXY: "https://nexus.bank.internal/repository/go" }],
     }),
   network: z
@@ -230,6 +231,14 @@ const build = z.strictObject({
     .meta({ description: "Network of the build's RUN instructions, as in `docker build --network`." }),
   server: name.optional().meta({
     description: "Server whose Docker Engine builds the image. Default: the Docker Engine of this machine.",
+  }),
+  memory: overrideFields.memory.meta({
+    description: "Memory limit of the build. Default: 2GiB if `server` or `cpuLimit` is set, otherwise none.",
+    examples: ["4GiB"],
+  }),
+  cpuLimit: overrideFields.cpuLimit.meta({
+    description:
+      "Maximum number of CPUs of the build. Default: 1 if `server` or `memory` is set, otherwise no limit.",
   }),
   repository: imageRepository.optional().meta({
     description:
@@ -457,8 +466,10 @@ export const fabric = z.strictObject({
 export type FabricSettings = z.output<typeof fabric>;
 export type ChannelSettings = z.output<typeof channel>;
 export type CollectionSettings = z.output<typeof collection>;
-export type ChaincodeSettings = z.output<typeof chaincode>;
-export type BuildType = NonNullable<z.output<typeof build>["type"]>;
+export type ChaincodeSettings = z.output<typeof chaincode> & {
+  /** Set by the loader if a built-in Dockerfile can build the source. */
+  detected?: DetectedSource;
+};
 
 /** Returns the definitions of all chaincodes, each with its path below `fabric`. A `next` follows its predecessor. */
 export function definitionsIn({

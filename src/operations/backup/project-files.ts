@@ -1,12 +1,14 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
-import { dirname, join, relative, resolve, sep } from "node:path";
-import { dockerfileName, readBuildContext } from "../../artifacts/images/build-context.js";
+import { dirname, join, relative, resolve } from "node:path";
+import { contextRoot, dockerfileName, readBuildContext } from "../../artifacts/images/build-context.js";
 import type { Path } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
+import { commonAncestor } from "../../config/source-files.js";
 import { logWarning } from "../../runtime/scope.js";
+import type { BuildContext } from "../../topology/images/build.js";
 import { requiredImages } from "../../topology/images/sources.js";
 import { findProject } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -48,15 +50,13 @@ export async function copyProjectFiles(
       resolve(directory, path),
     ),
   ].filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
-  const sources = contexts.map((context) => resolve(directory, context.directory));
-  let root = stackRef.folder;
-  while ([...files, ...sources].some((path) => relative(root, path).split(sep)[0] === ".."))
-    root = dirname(root);
+  const sources = contexts.map((context) => contextRoot(directory, context));
+  const root = commonAncestor(resolve(stackRef.folder), [...files, ...sources]);
   const copyOf = (path: string) => join(target, relative(root, path));
 
   for (const context of contexts)
-    for (const { name, kind, content } of await readBuildContext(directory, context)) {
-      const path = copyOf(resolve(directory, context.directory, name));
+    for (const { name, kind, content } of await readSource(directory, context)) {
+      const path = copyOf(join(contextRoot(directory, context), name));
       if (name === dockerfileName || existsSync(path)) continue;
       await mkdir(dirname(path), { recursive: true });
       if (kind === "symlink") await symlink(content, path);
@@ -67,6 +67,15 @@ export async function copyProjectFiles(
   await writeFile(copyOf(join(stackRef.folder, ".npmrc")), npmSettings(stackRef.folder));
   return relative(root, stackRef.folder);
 }
+
+/** The state of the operator's working tree must not prevent a backup of the ledgers. */
+const readSource = (project: string, context: BuildContext) =>
+  readBuildContext(project, context).catch((error: Error) => {
+    logWarning(
+      `the backup lacks the source in ${context.directory}, which a restore needs: ${error.message}`,
+    );
+    return [];
+  });
 
 const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");
 

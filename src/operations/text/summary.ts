@@ -22,7 +22,7 @@ export function serverSummary(plan: Plan): string {
       usage(String, server.needs.cpus, server.cpus),
       usage(mibText, server.needs.memoryMiB + reservedMiB(plan, server.name), server.memoryMiB),
       usage(mibText, server.needs.diskMiB, server.diskMiB),
-      services.map(({ name }) => name).join(", "),
+      services.map(({ name, stableName = name }) => stableName).join(", "),
     ]);
   const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services on ${rows.length} servers`;
   const head = ["server", "address", "cpus", "memory", "disk", "services"];

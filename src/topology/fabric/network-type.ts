@@ -56,7 +56,7 @@ const chaincodeReasons: readonly KnownReason[] = [
   {
     reported: /flag 'peer\.address' must be set/,
     means:
-      "the chaincode calls shim.Start, which connects to a peer. It must run as a server: use the contract API, or start a shim.ChaincodeServer with CHAINCODE_ID and CHAINCODE_SERVER_ADDRESS",
+      "the chaincode calls shim.Start, which connects to a peer. It must run as a server: if a variable selects that mode, set it in `env`. Otherwise, use the contract API 1.2.0 or later, or start a shim.ChaincodeServer with CHAINCODE_ID and CHAINCODE_SERVER_ADDRESS",
   },
 ];
 

@@ -6,9 +6,15 @@ export interface BuildContext {
   readonly directory?: string;
   /** A built-in Dockerfile, or the path of one relative to `directory`. */
   readonly dockerfile: { readonly text: string } | { readonly file: string };
-  /** Patterns that apply before those in the directory's .dockerignore. */
+  /** The directory that Docker sees as the context, relative to `directory`. Default: `directory`. */
+  readonly root?: string;
+  /** The directories below `root` that are shipped, each with further patterns and its own .dockerignore. Default: `root`. */
+  readonly modules?: readonly { readonly directory: string; readonly ignore: readonly string[] }[];
+  /** Files and directories below `root` that are shipped even if they are outside the modules. */
+  readonly manifests?: readonly string[];
+  /** Patterns that apply before those in a module's .dockerignore. */
   readonly ignore: readonly string[];
-  /** Top-level directories that are included even if .dockerignore lists them. */
+  /** Subdirectories of `directory` that are included even if .dockerignore lists them. */
   readonly include: readonly string[];
 }
 
@@ -36,6 +42,8 @@ export interface ImageBuild {
   readonly network?: string | undefined;
   /** The server that builds. Default: the operator's machine. */
   readonly server?: string | undefined;
+  /** Limits of each RUN instruction. Default: none. */
+  readonly limits?: { readonly memoryBytes: number; readonly cpus: number } | undefined;
   /** The repository to push to. Default: the image is loaded on each server. */
   readonly repository?: string | undefined;
   /** The architecture on a cluster. */

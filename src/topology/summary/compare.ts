@@ -35,6 +35,8 @@ export interface Update {
   readonly images: readonly ResolvedImage[];
   /** The checksums of the sources that the stack builds, by image name. */
   readonly sources: Digests;
+  /** The files of each of these sources. */
+  readonly sourceFiles?: Readonly<Record<string, Digests>> | undefined;
   /** Whether images are pulled with credentials. */
   readonly hasLogin: boolean;
   /** The script of the exporters, if the stack has monitoring. */
@@ -109,6 +111,7 @@ export function fingerprintsOf(update: Update, sources: MaterialSources = source
   });
   return {
     sources: Object.assign({}, update.sources, ...networkTypes.map((kind) => kind.checksums?.(plan))),
+    sourceFiles: update.sourceFiles,
     certificates: Object.fromEntries(
       sources.certificates.map((one) => [one.resource, certificateDigest(one)]),
     ),
@@ -189,7 +192,8 @@ export function compareUpdate(update: Update, now: Date) {
     kept,
     settings: applied ? changedSettingLines(applied.settings, update.settings) : [],
     sources: differing(before?.sources ?? {}, after.sources).map(
-      (name) => `${name}: ${short(before?.sources[name])} → ${short(after.sources[name])}`,
+      (name) =>
+        `${name}: ${short(before?.sources[name])} → ${short(after.sources[name])}${changedFiles(before?.sourceFiles?.[name], after.sourceFiles?.[name])}`,
     ),
     renewed: renewed.sort(),
     created: new Set(created.map(({ name }) => name)),
@@ -197,4 +201,10 @@ export function compareUpdate(update: Update, now: Date) {
     removed: removedWorkloads(plan, previous),
     deletedKeys: storedKeys(previous).filter((name) => !keys.has(name)),
   };
+}
+
+function changedFiles(before: Digests | undefined, after: Digests | undefined): string {
+  if (!before || !after) return "";
+  const names = differing(before, after).map((name) => name.replace(/\p{C}/gu, "?"));
+  return ` (${names.slice(0, 5).join(", ")}${names.length > 5 ? `, and ${names.length - 5} more` : ""})`;
 }

@@ -26,7 +26,10 @@ export function comparableSettings({ imageLock: _, ...settings }: LoadedSettings
     if (given === secretPlaceholder || credential.test(formatPath(path))) return secretPlaceholder;
     if (Array.isArray(value)) return value.map((one, at) => visit(one, Object(given)[at], [...path, at]));
     if (isMap(value)) {
-      const entries = Object.entries(value).filter(([, one]) => one !== undefined);
+      // What the loader has detected in a source is not a setting. The summary lists the changed files instead.
+      const isSetting = (key: string) =>
+        key !== "detected" || schemaAt(stackSchema, [...path, key], settings);
+      const entries = Object.entries(value).filter(([key, one]) => one !== undefined && isSetting(key));
       const own = isMap(given) ? given : {};
       return Object.fromEntries(entries.map(([key, one]) => [key, visit(one, own[key], [...path, key])]));
     }

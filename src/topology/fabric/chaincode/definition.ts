@@ -1,3 +1,4 @@
+import { commandLine } from "../../../runtime/ssh/quote.js";
 import type { CollectionSettings } from "../../../config/fabric/schema.js";
 import { parseSignaturePolicy, type SignatureTree } from "../blocks/policy/policy-text.js";
 import { formatPolicy } from "../blocks/policy/satisfied.js";
@@ -31,6 +32,12 @@ export const defaultPolicy = "/Channel/Application/Endorsement";
  */
 export function initRequired(chaincode: Pick<DefinedChaincode, "init" | "sequence">): boolean {
   return chaincode.init !== undefined && chaincode.sequence === 1;
+}
+
+/** Returns the command that calls the `init` of a committed chaincode. */
+export function initCommand(channel: string, name: string, init: NonNullable<DefinedChaincode["init"]>): string {
+  const call = commandLine([name, init.function, ...init.args]);
+  return `npx consortium chaincode invoke --channel ${channel} --org ORGANIZATION -- ${call}`;
 }
 
 /** Returns the desired definition in normal form. @throws Error if a policy is invalid */

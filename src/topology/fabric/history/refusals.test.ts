@@ -79,3 +79,19 @@ test.each([
     expect(fabricRefusals({ ...fabric, channels }, status)).toHaveLength(refused ? 1 : 0);
   },
 );
+
+test("`init` alone does not redefine a committed chaincode, and the remedy has its arguments", () => {
+  const [written] = fabric.channels.flatMap(({ chaincodes }) => chaincodes);
+  if (!written) throw new Error("no chaincode");
+  const remedies = (committed: object) =>
+    fabricRefusals(fabric, {
+      ...{ channels: new Map(), versions: new Map(), sequences: new Map() },
+      chaincodes: new Map([
+        ["mychannel/mycc", { applied: desiredDefinition({ ...written, sequence: 1, ...committed }) }],
+      ]),
+    }).map(({ remedy }) => remedy);
+  expect(remedies({})).toEqual([]);
+  expect(remedies({ init: undefined })).toEqual([
+    "remove the key, and run: npx consortium chaincode invoke --channel mychannel --org ORGANIZATION -- mycc init A 10 B 20",
+  ]);
+});

@@ -2,7 +2,13 @@
 
 import { type Finding, formatPath, type RuleDescription } from "../../../config/findings.js";
 import { compareVersions } from "../../engine-range.js";
-import { cannotFollow, definitionText, desiredDefinition, withSequence } from "../chaincode/definition.js";
+import {
+  cannotFollow,
+  definitionText,
+  desiredDefinition,
+  initCommand,
+  withSequence,
+} from "../chaincode/definition.js";
 import { systemChannelOf, usesBrokers } from "../ordering/traits.js";
 import { isShared } from "../partners.js";
 import type { FabricPlan } from "../types.js";
@@ -149,6 +155,23 @@ function definitionRefusals({ channels }: FabricPlan, status: FabricStatus): Fin
     const subject = chaincodeSubject(written.channel, written.name);
     const before = committed.get(subject);
     if (!before) return [];
+    const path = ["fabric", "channels", written.channel, "chaincodes", written.name];
+    const { init, ...rest } = written;
+    // The first definition states whether `init` is required, so adding it would commit a second one, to no effect.
+    if (
+      init &&
+      before.sequence === 1 &&
+      (rest.sequence ?? 1) === 1 &&
+      desiredDefinition({ ...rest, sequence: 1 }).content === before.content
+    )
+      return {
+        ...error,
+        path: formatPath([...path, "init"]),
+        message: "the chaincode is already committed, so this function would not be called",
+        found: init.function,
+        allowed: "`init` for a new chaincode",
+        remedy: `remove the key, and run: ${initCommand(written.channel, written.name, init)}`,
+      };
     const now = desiredDefinition(withSequence(written, before));
     // Only the ledger shows whether an interrupted commit took effect. The approval checks that.
     const possible = Math.min(status.sequences.get(subject)?.started ?? 0, now.sequence - 1);
@@ -156,7 +179,7 @@ function definitionRefusals({ channels }: FabricPlan, status: FabricStatus): Fin
     if (message === undefined) return [];
     return {
       ...error,
-      path: formatPath(["fabric", "channels", written.channel, "chaincodes", written.name]),
+      path: formatPath(path),
       message,
       found: definitionText(now),
       allowed: `${definitionText(before)}, or its successor`,

@@ -1,0 +1,27 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { type Files, minimal, sourceProject } from "../../artifacts/fabric/testing/project.js";
+import { copyProjectFiles } from "./project-files.js";
+
+async function backUp(files: Files) {
+  const [original, copy] = [sourceProject(files), sourceProject({})];
+  const [{ settings }, folder] = [original.load(), original.directory];
+  if (!settings) throw new Error("invalid stack");
+  const stackRef = { stack: "test", label: "test", folder, file: join(folder, "Pulumi.test.yaml") };
+  return { original, copy, saved: await copyProjectFiles(stackRef, settings, copy.directory) };
+}
+
+test("a saved workspace gives the same build", async () => {
+  const workspace = {
+    "go.work": "use ./cc\nuse ./lib",
+    "lib/go.mod": "",
+    "lib/a.log": "",
+    ".gitignore": "*.log",
+  };
+  const { original, copy } = await backUp({ ...minimal.go, ...workspace });
+  expect(await copy.id()).toBe(await original.id());
+});
+
+test("a missing source does not prevent a backup", async () => {
+  expect((await backUp({})).saved).toBe("");
+});
