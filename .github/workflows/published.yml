@@ -6,7 +6,7 @@ on:
   schedule:
     - cron: "43 2 * * 0"
   pull_request:
-    paths: [src/topology/images/defaults.json, package.json]
+    paths: [src/config/default-images.json, package.json]
   workflow_dispatch:
 permissions:
   contents: read

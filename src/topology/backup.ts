@@ -1,6 +1,6 @@
 /** Decides what a backup saves, in which order, and into which repository. */
 
-import defaultImages from "./images/defaults.json" with { type: "json" };
+import defaultImages from "../config/default-images.json" with { type: "json" };
 import type { Plan } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { BackupMethod } from "./model/role-traits.js";

@@ -1,8 +1,8 @@
 import { parseCpuType } from "../../config/cpu-type.js";
+import defaultImages from "../../config/default-images.json" with { type: "json" };
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { releaseFileName } from "../images/build.js";
-import defaultImages from "../images/defaults.json" with { type: "json" };
 import { type RequiredImage, referenced } from "../rules/rule.js";
 import { placementsOf } from "./placements.js";
 import { isAir } from "./release.js";

@@ -1,3 +1,4 @@
+import defaultImages from "../../config/default-images.json" with { type: "json" };
 import type { Path } from "../../config/findings.js";
 import type { LockedImage } from "../../config/image-lock.js";
 import type { LoadedSettings } from "../../config/load.js";
@@ -7,7 +8,6 @@ import { byName } from "../names.js";
 import { networkTypes } from "../networks.js";
 import { type RequiredImage, referenced } from "../rules/rule.js";
 import type { ResolvedImage } from "./catalogue.js";
-import defaultImages from "./defaults.json" with { type: "json" };
 
 /** An image that is pulled from a registry. */
 export interface ImageSource {

@@ -1,4 +1,4 @@
-import defaultImages from "../images/defaults.json" with { type: "json" };
+import defaultImages from "../../config/default-images.json" with { type: "json" };
 import type { Plan } from "../model/plan.js";
 import type { RoleTraits } from "../model/role-traits.js";
 import { referenced } from "../rules/rule.js";

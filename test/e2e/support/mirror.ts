@@ -1,8 +1,8 @@
 import { docker } from "../../../dev/lab/docker.js";
 import { type Mirror, startMirror } from "../../../src/actions/images/testing/mirror.js";
 import { cachePath } from "../../../src/cli/checkout.js";
+import defaultImages from "../../../src/config/default-images.json" with { type: "json" };
 import { publishedImage } from "../../../src/topology/fabric/versions.js";
-import defaultImages from "../../../src/topology/images/defaults.json" with { type: "json" };
 import { usesPublished } from "./installed-package.js";
 
 /** Repository and tag, by the name of the lab's image. */
@@ -12,7 +12,7 @@ const published = {
   ),
   restic: defaultImages.restic,
   registry: defaultImages.registry,
-  "base-node": "library/node:22-bookworm-slim",
+  "base-node": defaultImages["base-node"],
   exporter: defaultImages.exporter,
   "node-exporter": defaultImages["node-exporter"],
   prometheus: defaultImages.prometheus,

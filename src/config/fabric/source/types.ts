@@ -1,3 +1,5 @@
+import defaultImages from "../../default-images.json" with { type: "json" };
+
 /** What a chaincode's source declares. Its paths are relative to `root`, which is written as `.`. */
 export type DetectedSource = Toolchain & {
   /** The directory that contains the chaincode and its shared modules, relative to the chaincode's `path`. */
@@ -30,8 +32,16 @@ export interface BuildUnit {
   readonly packageManager?: string | undefined;
 }
 
+const versionOf = (name: keyof typeof defaultImages) => /:([\d.]+)/.exec(defaultImages[name])?.[1] ?? "";
+
 /**
  * The versions for a source that declares none. Go's is also the minimum, because older ones get no security fixes.
  * Changing one redeploys every chaincode that uses it.
  */
-export const defaultToolchain = { go: "1.26", node: 22, java: 21, gradle: "9" } as const;
+export const defaultToolchain = {
+  go: versionOf("base-go"),
+  node: Number(versionOf("base-node")),
+  java: Number(versionOf("base-jre")),
+  maven: versionOf("base-maven"),
+  gradle: versionOf("base-gradle"),
+} as const;

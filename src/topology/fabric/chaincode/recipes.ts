@@ -52,7 +52,12 @@ export function recipeFor(source: DetectedSource): Recipe {
     return {
       dockerfile: java(source, "mvn --batch-mode -Dmaven.test.skip=true package", "target"),
       bases: {
-        BUILDER: base("maven", `maven:3.9-eclipse-temurin-${source.java}`, source.java, usual.java),
+        BUILDER: base(
+          "maven",
+          `maven:${usual.maven}-eclipse-temurin-${source.java}`,
+          source.java,
+          usual.java,
+        ),
         RUNTIME,
       },
     };

@@ -1,5 +1,5 @@
+import defaultImages from "../../../config/default-images.json" with { type: "json" };
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import defaultImages from "../../images/defaults.json" with { type: "json" };
 import type { Rule } from "../../rules/rule.js";
 import { usesMessagingTls } from "../ordering/kafka/messaging.js";
 import { usesBrokers } from "../ordering/traits.js";
