@@ -15,7 +15,7 @@ test("the hash of a service's specification is stable across releases", async ()
   const service = plan.services.find(({ name }) => name === "kafka1");
   if (!service) throw new Error("no kafka1");
   const { spec } = describeContainer({ service, network, imageId: "sha256:aaa", material: new Map() });
-  expect(await resolved(spec)).toBe("d6c290a86bdda30b");
+  expect(await resolved(spec)).toBe("09daaf44b32fc51c");
 });
 
 test("a member's specification hash changes when its sidecar's specification changes", async () => {

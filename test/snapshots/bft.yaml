@@ -120,7 +120,7 @@ pulumi:index:Stash:
   orderers-version-status: e556df73144e76a2
   peers-Org1-version-status: 26b4ac09c4ae5a52
   peers-Org5-version-status: e034faee5c5a15c3
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

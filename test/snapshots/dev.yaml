@@ -115,7 +115,7 @@ pulumi:index:Stash:
   orderers-version-status: a710c7327d432f46
   peers-Org1-version-status: b6a147f1e87e7272
   peers-Org5-version-status: ebfddb13dacc4563
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

@@ -94,7 +94,7 @@ docker:index/volume:Volume:
   fisco3-prod-insurer1-data: 0e62b75eefe3bea0
   fisco3-prod-insurer1-log: 289d7cecc4dab1df
 pulumi:index:Stash:
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   a1-docker: 33b86695b3826419
   a2-docker: 2612e09eeb037ba3

@@ -63,7 +63,7 @@ docker:index/volume:Volume:
   fisco3-node4-log: 867bd451aff324e8
   fisco3-registry-data: 242022c069fe7419
 pulumi:index:Stash:
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   a1-docker: dbcffcf32ed42be4
   a2-docker: 3a6edf68e65f29f4

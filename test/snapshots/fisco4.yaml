@@ -63,7 +63,7 @@ docker:index/volume:Volume:
   fisco4-node3-log: a7806fb6d5fee0b8
   fisco4-registry-data: 41b98ab69b065030
 pulumi:index:Stash:
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   f1-docker: fefeb91250a720cb
   f2-docker: d2ba8ff47c5e09eb

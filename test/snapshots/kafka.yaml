@@ -155,7 +155,7 @@ pulumi:index:Stash:
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
   system-channel-channel-status: 42a22dd4f8b0d986
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c

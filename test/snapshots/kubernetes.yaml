@@ -130,7 +130,7 @@ pulumi:index:Stash:
   orderers-version-status: aa906d9540166dff
   peers-Org1-version-status: 4c7275efa41153e4
   peers-Org5-version-status: 4c7275efa41153e4
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:

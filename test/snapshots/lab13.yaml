@@ -166,7 +166,7 @@ pulumi:index:Stash:
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
   system-channel-channel-status: d2f3894e937847dd
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9

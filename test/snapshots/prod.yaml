@@ -161,7 +161,7 @@ pulumi:index:Stash:
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
   system-channel-channel-status: bc21ce8809ad46d8
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe

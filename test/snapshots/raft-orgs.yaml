@@ -110,7 +110,7 @@ pulumi:index:Stash:
   orderers-version-status: d9438f9db7575cbd
   peers-Org1-version-status: 3394eaf333208c05
   peers-Org5-version-status: 858ade2764ea96f6
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

@@ -124,7 +124,7 @@ docker:index/volume:Volume:
   wefe-demo-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: fb0b919491d46729
   wefe-demo-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: 03ac98e71df7db0f
 pulumi:index:Stash:
-  status-format: 8838ad3de8c290f6
+  status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   m1-docker: 9d1b921a773a5624
   u1-docker: d974e61548cd6d5c
