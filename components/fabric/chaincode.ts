@@ -1,7 +1,7 @@
-import { initCommand } from "../../src/topology/fabric/chaincode/definition.js";
 import * as pulumi from "@pulumi/pulumi";
 import type { SharedDefinition } from "../../src/actions/fabric/specs.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
+import { initCommand } from "../../src/topology/fabric/chaincode/definition.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { Inputs } from "../action.js";
 import { type ActionResource, lastRun, reportWaiting } from "../action.js";

@@ -1,5 +1,5 @@
-import { commandLine } from "../../../runtime/ssh/quote.js";
 import type { CollectionSettings } from "../../../config/fabric/schema.js";
+import { commandLine } from "../../../runtime/ssh/quote.js";
 import { parseSignaturePolicy, type SignatureTree } from "../blocks/policy/policy-text.js";
 import { formatPolicy } from "../blocks/policy/satisfied.js";
 import type { PlannedChaincode } from "../types.js";
@@ -35,7 +35,11 @@ export function initRequired(chaincode: Pick<DefinedChaincode, "init" | "sequenc
 }
 
 /** Returns the command that calls the `init` of a committed chaincode. */
-export function initCommand(channel: string, name: string, init: NonNullable<DefinedChaincode["init"]>): string {
+export function initCommand(
+  channel: string,
+  name: string,
+  init: NonNullable<DefinedChaincode["init"]>,
+): string {
   const call = commandLine([name, init.function, ...init.args]);
   return `npx consortium chaincode invoke --channel ${channel} --org ORGANIZATION -- ${call}`;
 }
