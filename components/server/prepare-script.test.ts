@@ -166,7 +166,7 @@ describe("the server cleanup script", () => {
       stub("docker", docker);
       expect(run(removeScript({ stack: "prod", registry }, root))).toEqual({
         code: 0,
-        out: "Containers or volumes of stack prod are on this server, so what they need stays, too.\n",
+        out: "",
         error: "",
       });
       for (const kept of ["owner", "markers/prepare", "bootstrapped/kafka.json"])

@@ -26,7 +26,9 @@ export function createProgram(finish: (status: number) => void): Command {
     .version(version, "--version", "print the version")
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .helpCommand(false)
-    .showHelpAfterError("(consortium --help lists the commands)")
+    .showHelpAfterError(
+      "(consortium --help lists the commands. To deploy, use pulumi preview, up and destroy)",
+    )
     .showSuggestionAfterError()
     .addHelpText("after", exits)
     .exitOverride();

@@ -13,7 +13,7 @@ export interface FileSelection {
 }
 
 /** Local files, and files that may hold secrets. No pattern can include them, because images reach every organisation. */
-const neverShipped = /^(\.env.*|\.git|\.idea|\.vscode|\.DS_Store)$/;
+const neverShipped = /^(\.env.*|\.git|\.gitignore|\.idea|\.vscode|\.DS_Store)$/;
 
 /** Returns whether a path is a directory or below it. */
 export const isWithin = (directory: string, path: string) => relative(directory, path).split("/")[0] !== "..";

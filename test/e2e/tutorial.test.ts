@@ -63,6 +63,8 @@ test("the tutorial works as written", async () => {
 
   expect(receiver.received).toContainEqual({ status: "firing", subject: expect.stringMatching(/^test-/) });
   expect(await onHosts("docker ps -aq; docker volume ls -q", names)).toEqual({ s1: "", s2: "", s3: "" });
+  const status = await user.shell("network", `bash -c ${quote(`${start}; npx consortium status; echo $?`)}`);
+  expect(status).toMatch(/^stack dev is not deployed.*\n1$/m);
 });
 
 /** Matches consecutive whole lines, with any column widths. `…` matches any text in a line, or on its own any lines. */

@@ -97,7 +97,11 @@ export async function waitUntilDispensable(
           refused.flatMap(({ repairFirst }) => repairFirst.map((one) => [one.service, one.reason])),
         );
         const unmet = [
-          ...refused.map((one) => ({ member: "refused", condition: outageText(one, service) })),
+          ...refused.map((one) => ({
+            member: "refused",
+            condition: outageText(one, service),
+            isAdvice: true,
+          })),
           ...[...faults].map(([member, condition]) => ({ member, condition })),
         ];
         return { unmet, restarts: {} };

@@ -86,7 +86,7 @@ export async function waitUntilUp({ quorum, members, again }: Start, runtime: Ru
   await waitForQuorum(
     {
       title: `${quorum.name} is not up`,
-      goal: `${quorum.name} is up`,
+      goal: `all members of ${quorum.name} are up`,
       quorum,
       evaluate: (health) => {
         const unmet = members.flatMap((member) => notInSync(quorum, member, health, {}));

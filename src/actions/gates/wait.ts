@@ -90,7 +90,9 @@ export async function waitUntil({
     const open = [...unmet, ...unsteady];
     if (open.length === 0) return;
 
-    const { hasAdvanced, text, key } = progress.observe(unmet.map(conditionText));
+    const { hasAdvanced, text, key } = progress.observe(
+      unmet.filter((one) => !one.isAdvice).map(conditionText),
+    );
     if (hasAdvanced) progressAt = now;
     if (!observed.has(key)) {
       observed.add(key);

@@ -35,7 +35,7 @@ export function removeScript(args: RemoveArgs, root = ""): string {
     '  left="$containers$volumes"',
     "fi",
     'if [ -n "$left" ]; then',
-    `  echo "Containers or volumes of stack "${quote(args.stack)}" are on this server, so what they need stays, too."`,
+    // No message: in a destroy, the teardown deletes the volumes later and runs this script again.
     "  exit 0",
     "fi",
     `rm -rf ${quote(`${consortium}/${args.stack}`)}`,

@@ -60,7 +60,7 @@ test.each<{ what: string; files: Files; path?: string; shipped: string }>([
       ...{ ...go, ...empty("cc/a.log cc/keep.log cc/out/a cc/out/b.log cc/key cc/META-INF/a.log") },
       ...{ ".gitignore": "*.log\r\nout/\r\n/cc/key", "cc/.gitignore": "!keep.log\n!out/" },
     },
-    shipped: ".gitignore go.mod keep.log main.go out/a",
+    shipped: "go.mod keep.log main.go out/a",
   },
   {
     what: "a source that the project ignores",

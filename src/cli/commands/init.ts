@@ -204,8 +204,10 @@ export function buildInitReport(
     starter.todo ?? [],
     "Next:",
     `  npx consortium validate ${selection}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,
+    "  pulumi login --local   # unless you already have a state backend",
     `  pulumi stack init ${stack}`,
     "  pulumi up",
+    "The pages that messages name are in node_modules/consortium. Start with docs/tutorial.md.",
   );
   return { text, complete: silent.length === 0 && !hasErrors(others) };
 }

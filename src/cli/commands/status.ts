@@ -1,6 +1,7 @@
 import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { loadDeployedPlan, withSharedState } from "../../operations/stack/stack-ref.js";
+import { resourcesOf } from "../../state/export.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
 import { statusText } from "../output/status-text.js";
@@ -53,7 +54,13 @@ export const status: CliCommand = {
     const stackRef = withSharedState(stack);
     const plan = await loadDeployedPlan(stackRef);
     const report = await collectStatus(stackRef, plan, selectServices(plan, patterns));
-    return { report, text: statusText(report, paint), status: exitStatusOf(report) };
+    const state = await stackRef.state?.catch(() => undefined);
+    const isUndeployed =
+      state && resourcesOf(state).length === 0 && report.services.every((one) => one.state === "absent");
+    const text = isUndeployed
+      ? `stack ${stack.stack} is not deployed: its state is empty, and no container was found. To create a new network, run: pulumi up --stack ${stack.stack}\n`
+      : statusText(report, paint);
+    return { report, text, status: exitStatusOf(report) };
   },
 };
 

@@ -54,6 +54,8 @@ export interface UnmetCondition {
   readonly condition: string;
   /** Whether only the operator can meet it, which shortens the wait. */
   readonly needsAction?: boolean;
+  /** Set if it follows from the other conditions and gives advice, which is shown only if the wait fails. */
+  readonly isAdvice?: boolean;
 }
 
 /** The impact on a quorum while some members are down. */
