@@ -24,9 +24,10 @@ beforeAll(() => {
   const installed = join(project, "node_modules/consortium");
   mkdirSync(installed, { recursive: true });
   writeFileSync(join(project, "package.json"), '{ "dependencies": { "consortium": "0.2.0" } }');
-  execFileSync("npm", ["run", "build"], { cwd: root });
-  const pack = ["pack", "--ignore-scripts", "--silent", "--pack-destination", project];
-  const tarball = execFileSync("npm", pack, { cwd: root, encoding: "utf8" }).trim().split("\n").at(-1) ?? "";
+  // The end-to-end tests build in dist/ too, under the same lock.
+  const pack = ["package.json", "npm", "run", "--silent", "package", "--", "--pack-destination", project];
+  const tarball =
+    execFileSync("flock", pack, { cwd: root, encoding: "utf8" }).trim().split("\n").at(-1) ?? "";
   execFileSync("tar", ["-xf", join(project, tarball), "-C", installed, "--strip-components=1"]);
   // Everything else is in the bundle. test/e2e/lifecycle.test.ts installs the package with npm.
   symlinkSync(join(root, "node_modules/@pulumi"), join(project, "node_modules/@pulumi"));
