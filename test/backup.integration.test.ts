@@ -60,6 +60,7 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
       project: "",
       snapshots,
       blocks: [],
+      missingFiles: [],
       gaps: id.endsWith("p") ? [{ name: "peer1", server: "s2", reason: "it is stopped" }] : [],
     };
     await save("stack", id, network, "manifest.json", JSON.stringify(manifest));

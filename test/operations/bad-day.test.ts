@@ -1,6 +1,6 @@
 /** Backups and restores while a node is down or dishonest. */
 
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { nodesInUse } from "../../src/actions/fabric/channel/publish-crls.js";
@@ -55,6 +55,17 @@ test.each([
     expect(stack.effects.matching(/^stop/)).toEqual(stopped);
   },
 );
+
+test("a backup that lacks a file of the project is partial, and can be restored by its ID", async () => {
+  const stack = await stackWithBackup();
+  writeFileSync(join(stack.folder, "package.json"), '{ "dependencies": { "a": "file:a.tgz" } }');
+  const { id, missingFiles } = await partialBackup(stack);
+  expect(missingFiles).toMatchObject([{ name: "a.tgz" }]);
+  expect(await stack.expectSuccess("backup restore latest --discard-data")).toContain(
+    `The partial backup ${id}`,
+  );
+  await stack.expectSuccess(`backup restore ${id} --discard-data`);
+});
 
 test("another orderer is saved if the first one's snapshot lacks the blocks", async () => {
   const stack = new FakeStack();

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { z } from "zod";
 import { parseJsonFields } from "../../actions/records/lease-scripts.js";
-import { logProgress } from "../../runtime/scope.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { stackRepository } from "../../topology/backup.js";
 import type { SavedFiles } from "../command-hooks.js";
 import { UsageError } from "../errors.js";
@@ -35,7 +35,9 @@ const manifest = z.object({
       ledgers: z.array(z.string()).optional(),
     }),
   ),
-  /** The services whose data it lacks. A backup with gaps is partial. */
+  /** The sources and packages of the project that it lacks. */
+  missingFiles: z.array(z.object({ name: z.string(), reason: z.string() })).default([]),
+  /** The services whose data it lacks. */
   gaps: z.array(z.object({ name: z.string(), server: z.string(), reason: z.string() })).default([]),
   /** For each ledger, a block that the backup contains. It may also contain later ones. */
   blocks: z.array(z.object({ type: z.string(), ledger: z.string(), number: z.int(), hash: z.string() })),
@@ -43,6 +45,9 @@ const manifest = z.object({
 
 /** The description of a backup. It is written last, and a backup exists only if it has one. */
 export type Manifest = z.output<typeof manifest>;
+
+/** Returns what a backup lacks. If there is anything, the backup is partial. */
+export const omissionsOf = ({ gaps, missingFiles }: Manifest) => [...gaps, ...missingFiles];
 
 /** A backup as the stack repository lists it. */
 export interface ListedBackup {
@@ -94,6 +99,11 @@ export async function listBackups(store: BackupStore, stack: string): Promise<Li
 export async function readBackup(store: BackupStore, stack: string, id: string) {
   const all = await listBackups(store, stack);
   const found = all.findLast((one) => (id === "latest" ? !one.isPartial : one.id === id));
+  const last = all.at(-1);
+  if (id === "latest" && found && last && last !== found)
+    logWarning(
+      `latest is ${found.id}. The partial backup ${last.id} may have later blocks; to use it, pass its ID`,
+    );
   if (found) return { snapshot: found.snapshot, manifest: await readManifest(store, found) };
   throw new UsageError(
     all.length === 0
@@ -247,7 +257,7 @@ export async function prune(
   for (const latest of new Map(
     manifests
       .slice(0, kept.length)
-      .filter(({ gaps }) => gaps.length === 0)
+      .filter((one) => omissionsOf(one).length === 0)
       .map((one) => [one.network, one]),
   ).values()) {
     const [missing] = await missingSnapshots(store, latest);

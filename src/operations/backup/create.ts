@@ -24,7 +24,7 @@ import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
 import { keysDigest, latestBackup, readStopped, writeStopped } from "./backup-records.js";
 import type { Manifest } from "./catalog.js";
-import { backupIdAt, missingSnapshots, snapshotOptions } from "./catalog.js";
+import { backupIdAt, missingSnapshots, omissionsOf, snapshotOptions } from "./catalog.js";
 import type { BackupPlan } from "./plan.js";
 import { namesOf, planBackup } from "./plan.js";
 import { copyProjectFiles } from "./project-files.js";
@@ -62,7 +62,7 @@ export const backupOperation: Operation<object> = {
     const report = {
       stages: stages.map(({ stopping }) => stopping.map(({ name }) => name)),
       warnings,
-      gaps,
+      gaps: gaps as readonly Omission[],
       backup: undefined as CreatedBackup | undefined,
     };
     const rows = stages.flatMap(({ method, stopping }, index) =>
@@ -76,7 +76,7 @@ export const backupOperation: Operation<object> = {
     const save = async (signal: AbortSignal) => {
       const source = { stackRef, context, state, network, signal, store: await open() };
       report.backup = await createBackup(source, planned ?? (await planBackup(context, state)));
-      report.gaps = report.backup.gaps;
+      report.gaps = omissionsOf(report.backup);
     };
     return {
       report,
@@ -114,7 +114,9 @@ export const backupOperation: Operation<object> = {
   },
 };
 
-const gapText = ({ name, reason }: Manifest["gaps"][number]) => `${name} is not saved: ${reason}`;
+type Omission = Manifest["missingFiles"][number];
+
+const gapText = ({ name, reason }: Omission) => `${name} is not saved: ${reason}`;
 
 /** Turns the first Ctrl-C, SIGTERM or SIGHUP into an abort, so that `work` can start what it has stopped. */
 async function withInterrupt<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
@@ -162,14 +164,14 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
     const project = await copyProjectFiles(stackRef, settings, join(staging, "files"));
     await store.repository(stackRepository).prepare();
     const { addedBytes, ...saved } = await saveVolumes(source, planned, snapshotOptions(about));
-    const manifest: Manifest = { format: 1, ...about, project, ...saved };
+    const manifest: Manifest = { format: 1, ...about, ...project, ...saved };
     const [missing] = await missingSnapshots(store, manifest);
     if (missing) throw new Error(missing);
     if (versionOf(await exportState(stackRef)) !== versionOf(state))
       throw new Error(`the stack was updated during the backup; ${again}`);
     await writeFile(join(staging, "state.json"), JSON.stringify(state));
     await writeFile(join(staging, "manifest.json"), JSON.stringify(manifest, null, 2));
-    const isComplete = saved.gaps.length === 0;
+    const isComplete = omissionsOf(manifest).length === 0;
     const tags = `bytes:${saved.snapshots.reduce((sum, one) => sum + one.bytes, 0)},${isComplete ? "complete" : "partial"}`;
     requireLease();
     await store

@@ -34,7 +34,7 @@ test("the saved project installs without the original directory, a registry or n
   const stackRef = { stack: "prod", label: "prod", folder, file: join(folder, "Pulumi.prod.yaml") };
   const project = join(
     saved,
-    await copyProjectFiles(stackRef, { ...settingsOf(referenceStack()), servers: {} }, saved),
+    (await copyProjectFiles(stackRef, { ...settingsOf(referenceStack()), servers: {} }, saved)).project,
   );
   await rm(lost, { recursive: true });
   expect(await npm(project, "ci")).toContain("added 1 package");

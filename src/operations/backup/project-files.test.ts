@@ -22,6 +22,6 @@ test("a saved workspace gives the same build", async () => {
   expect(await copy.id()).toBe(await original.id());
 });
 
-test("a missing source does not prevent a backup", async () => {
-  expect((await backUp({})).saved).toBe("");
+test("a missing source is reported, and does not prevent a backup", async () => {
+  expect((await backUp({})).saved).toMatchObject({ project: "", missingFiles: [{ name: "cc" }] });
 });

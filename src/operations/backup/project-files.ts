@@ -7,11 +7,10 @@ import type { LoadedSettings } from "../../config/load.js";
 import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
 import { commonAncestor } from "../../config/source-files.js";
-import { logWarning } from "../../runtime/scope.js";
-import type { BuildContext } from "../../topology/images/build.js";
 import { requiredImages } from "../../topology/images/sources.js";
 import { findProject } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
+import type { Manifest } from "./catalog.js";
 
 /** The files that `init` creates. The whole directory is not saved, because it may hold SSH keys or the passphrase. */
 const scaffolded = [
@@ -27,13 +26,13 @@ const scaffolded = [
 
 /**
  * Copies the files that `npm ci` and `pulumi up` read, except credentials and image archives, in their relative positions.
- * @returns the project directory, relative to `target`
+ * A missing file is reported, because the operator's working tree must not prevent a backup of the ledgers.
  */
 export async function copyProjectFiles(
   stackRef: StackRef,
   settings: LoadedSettings,
   target: string,
-): Promise<string> {
+): Promise<Pick<Manifest, "project" | "missingFiles">> {
   const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
   const contexts = requiredImages(settings).flatMap(({ build }) =>
     build?.context.directory === undefined ? [] : { ...build.context, directory: build.context.directory },
@@ -42,10 +41,22 @@ export async function copyProjectFiles(
     join(source, ".dockerignore"),
     ...("file" in dockerfile ? [resolve(directory, source, dockerfile.file)] : []),
   ]);
+  const packages = localPackages(stackRef.folder);
+  const missingFiles = packages
+    .filter((path) => !existsSync(path))
+    .map((path) => ({
+      name: relative(stackRef.folder, path),
+      reason: "the project depends on this package, which does not exist",
+    }));
+  const readSource = (context: (typeof contexts)[number]) =>
+    readBuildContext(directory, context).catch(({ message }: Error) => {
+      missingFiles.push({ name: context.directory, reason: message });
+      return [];
+    });
   const files = [
     stackRef.file,
     ...scaffolded.map((name) => join(stackRef.folder, name)),
-    ...localPackages(stackRef.folder),
+    ...packages,
     ...[...referencedFiles(settings), ...ownFiles, settings.imageLock?.file ?? ""].map((path) =>
       resolve(directory, path),
     ),
@@ -55,7 +66,7 @@ export async function copyProjectFiles(
   const copyOf = (path: string) => join(target, relative(root, path));
 
   for (const context of contexts)
-    for (const { name, kind, content } of await readSource(directory, context)) {
+    for (const { name, kind, content } of await readSource(context)) {
       const path = copyOf(join(contextRoot(directory, context), name));
       if (name === dockerfileName || existsSync(path)) continue;
       await mkdir(dirname(path), { recursive: true });
@@ -65,17 +76,8 @@ export async function copyProjectFiles(
   for (const path of files) await cp(path, copyOf(path), { dereference: true });
   await mkdir(copyOf(stackRef.folder), { recursive: true });
   await writeFile(copyOf(join(stackRef.folder, ".npmrc")), npmSettings(stackRef.folder));
-  return relative(root, stackRef.folder);
+  return { project: relative(root, stackRef.folder), missingFiles };
 }
-
-/** The state of the operator's working tree must not prevent a backup of the ledgers. */
-const readSource = (project: string, context: BuildContext) =>
-  readBuildContext(project, context).catch((error: Error) => {
-    logWarning(
-      `the backup lacks the source in ${context.directory}, which a restore needs: ${error.message}`,
-    );
-    return [];
-  });
 
 const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");
 
@@ -89,12 +91,7 @@ function localPackages(folder: string): string[] {
   ];
   // Yarn omits the protocol.
   const local = sources.filter((source) => /^(file:|\.{0,2}\/)/.test(source));
-  const paths = [...new Set(local.map((source) => resolve(folder, source.replace(/^file:/, ""))))];
-  for (const path of paths.filter((one) => !existsSync(one)))
-    logWarning(
-      `${path} does not exist, so the backup's project cannot be installed. Restore the file and create another backup`,
-    );
-  return paths;
+  return [...new Set(local.map((source) => resolve(folder, source.replace(/^file:/, ""))))];
 }
 
 /** Returns `.npmrc` without credentials. Its last line keeps npx from running an unrelated package named consortium. */
