@@ -128,6 +128,8 @@ async function runScenario(scenario: Scenario, { seed, steps, keep }: Options): 
     if (!keep) await testEnv.reset().catch((error: unknown) => findings.note(`destroy: ${messageOf(error)}`));
   } catch (error) {
     findings.problem(messageOf(error));
+    for (const frame of (error as Error).stack?.match(/at .*test\/faults.*/g) ?? [])
+      logProgress(`      ${frame}`);
   }
   if (testEnv) await copyFile(testEnv.stack.log, join(artifactDirectory, `${scenario.name}.log`));
   if (!keep) await testEnv?.remove();

@@ -164,7 +164,8 @@ const restored: Scenario = {
 
     await stop();
     await inVolumes([3], "echo damaged >group1/blocks");
-    const commands = [...(await refusal("service start")).matchAll(/on (f\d): (docker start [\w-]+)/g)];
+    const { stderr } = await stack.tryConsortium("service", "start");
+    const commands = [...stderr.matchAll(/on (f\d): (docker start [\w-]+)/g)];
     assert.equal(commands.length, 3);
     for (const [, host = "", command = ""] of commands) await onHost(host, command);
     await restore([3], "old");
