@@ -16,7 +16,7 @@ import {
   contentOf,
   signWithKey,
 } from "../src/topology/fabric/pki/certificate.js";
-import { type Issued, issuedIn, latestKey } from "../src/topology/fabric/pki/issued.js";
+import { type Issued, issuedIn, latestKey, pendingRevocations } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import type { PlanWithFabric } from "../src/topology/fabric/types.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
@@ -33,6 +33,7 @@ let stack: SimulatedStack;
 let plan: PlanWithFabric;
 let issued: Issued;
 let exported: string;
+let state: ReturnType<typeof storedResources>;
 
 /** Org0 and the orderers use SoftHSM from the start, the latter under their own root, and Org1 moves to Vault. */
 const settings = generatedNetwork({ servers: 5, organizations: 2, channels: 1 });
@@ -42,7 +43,7 @@ const date = "2026-01-01T00:00:00Z";
 
 async function readState(): Promise<void> {
   exported = await stack.pulumi("stack", "export", "--show-secrets");
-  const state = storedResources(JSON.parse(exported));
+  state = storedResources(JSON.parse(exported));
   issued = issuedIn(state);
   plan = appliedSettings<PlanWithFabric>(state)?.plan ?? expect.unreachable();
 }
@@ -210,7 +211,7 @@ describe("one error for a signer that", () => {
     { fault: "prints base64", command: onSign('REAL "$@" | base64'), error: "that are not a DER signature" },
     { fault: "prints nothing", command: () => ["true"], error: "printed no P-256 public key" },
   ])("$fault", async ({ command, timeout, error }) => {
-    expect((await checkSigners(withSigner("Org0", command(), timeout), issued)).findings).toMatchObject([
+    expect((await checkSigners(withSigner("Org0", command(), timeout), state)).findings).toMatchObject([
       { path: "fabric.organizations.Org0.signer", message: expect.stringContaining(error) },
     ]);
   });
@@ -227,14 +228,14 @@ describe("one error for a signer that", () => {
       error: "has the key of Admin@org1.example.com as ca",
     },
   ])("$fault, before the first update", async ({ command, error }) => {
-    const { findings } = await checkSigners(withSigner("Org1", command()), issuedIn([]));
+    const { findings } = await checkSigners(withSigner("Org1", command()), []);
     expect(findings).toMatchObject([{ message: expect.stringMatching(error) }]);
   });
 
   test("prints a private key, which is not shown", async () => {
     const file = join(stack.folder, "key.pem");
     await writeFile(file, newKey());
-    const { findings } = await checkSigners(withSigner("Org0", script(`cat ${file}`)()), issued);
+    const { findings } = await checkSigners(withSigner("Org0", script(`cat ${file}`)()), state);
     expect(findings).toMatchObject([{ message: "the signer printed no P-256 public key in PEM for admin" }]);
   });
 
@@ -242,10 +243,10 @@ describe("one error for a signer that", () => {
     const caRotations = { Org0: { generation: 2, phase: "trust", date } };
     const command = script('[ $2 != ca ] && REAL "$@"')();
     const check = (revoked: Revocation[]) =>
-      checkSigners(withSigner("Org0", command, undefined, { caRotations, revoked }), issued);
+      checkSigners(withSigner("Org0", command, undefined, { caRotations, revoked }), state);
     expect(await check([])).toEqual({ findings: [], unavailable: ["ca.org0.example.com"] });
     expect((await check([revocationOf("Ann@org0.example.com")])).findings).toMatchObject([
-      { remedy: expect.stringContaining("#replace-a-lost-key") },
+      { remedy: expect.stringMatching(/revocation of Ann@org0.*#replace-a-lost-key/) },
     ]);
   });
 
@@ -253,7 +254,7 @@ describe("one error for a signer that", () => {
     const revoked = [revocationOf("Admin@org0.example.com")];
     const { findings } = await checkSigners(
       withSigner("Org0", script("REAL $1 admin")(), undefined, { revoked }),
-      issued,
+      state,
     );
     expect(findings).toMatchObject([{ message: "the signer has a revoked or retired key as admin-2" }]);
   });
@@ -408,4 +409,24 @@ test("signers that stay down after half an update do not delay another organisat
   );
   await readState();
   expect(issued.revoked.map(({ key }) => key)).toEqual([...recorded, monitor].map((one) => one?.key));
+});
+
+test("the CA keys that are lost after that half update can be replaced", async () => {
+  await hsm.createKeys("Org0", "ca-3", "tlsca-3");
+  for (const name of ["ca-3", "tlsca-3"]) await vault.createKeys("Org1", `new-${name}`);
+  const lost = (script: string, { command }: { command: string[] }) => ({
+    command: ["sh", "-c", `key=$2; ${script}; [ $key != ca-2 ] && exec ${command.join(" ")} $1 $key`, "sh"],
+  });
+  Object.assign(Org0, { signer: lost(":", hsm.signerFor("Org0")) });
+  Object.assign(Org1, {
+    signer: lost("case $key in *ca-3) key=new-$key; esac", vault.signerFor("Org1")),
+    users: ["User1", "Bob"],
+  });
+  const trust = { generation: 3, phase: "trust", date };
+  Object.assign(fabric, { caRotations: { Org0: trust, Org1: trust } });
+  const ann = () => issued.revoked.filter(({ identity }) => identity === "Ann@org0.example.com");
+  const before = ann().length;
+  await up();
+  expect(ann()).toHaveLength(before + 1);
+  expect(pendingRevocations(issued)).toEqual([]);
 });

@@ -41,8 +41,7 @@ export const fabricActions = {
     if (!hasFabric(plan)) return undefined;
     const { organizations, ordering } = plan.networks.fabric;
     if ([...organizations, ...ordering.organizations].every(({ signer }) => !signer)) return undefined;
-    const { issuedIn } = await import("../../topology/fabric/pki/issued.js");
-    return (await import("./signer.js")).checkSigners(plan, issuedIn(state));
+    return (await import("./signer.js")).checkSigners(plan, state);
   },
   async checkStart(plan, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);

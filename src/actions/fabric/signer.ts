@@ -7,8 +7,11 @@ import { formatPath } from "../../config/findings.js";
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { inProject } from "../../runtime/ssh/local.js";
+import { appliedResource } from "../../state/applied.js";
+import type { StoredResource } from "../../state/stored-resource.js";
 import { type CertificateRequest, certificateFor } from "../../topology/fabric/pki/certificate.js";
-import { domainOf, type Issued, pendingRevocations } from "../../topology/fabric/pki/issued.js";
+import { listsSerials } from "../../topology/fabric/pki/crl.js";
+import { domainOf, issuedIn, pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import type { ExternalKey } from "../../topology/fabric/pki/private-key.js";
 import { organizationsOf } from "../../topology/fabric/pki/rotation.js";
 import {
@@ -168,7 +171,11 @@ export const signDocument: Action<
 const testMessage = Buffer.from("consortium signer check");
 
 /** Lets each signer sign a test message with each key that an update may need. Reports one error for each signer. */
-export async function checkSigners(plan: PlanWithFabric, issued: Issued): Promise<SignerCheck> {
+export async function checkSigners(
+  plan: PlanWithFabric,
+  state: readonly StoredResource[],
+): Promise<SignerCheck> {
+  const issued = issuedIn(state);
   const { fabric } = plan.networks;
   const replaced = replacedKeys(fabric, issued);
   const certificates = [...issued.certificates, ...issued.otherCertificates].map(summarize);
@@ -200,22 +207,36 @@ export async function checkSigners(plan: PlanWithFabric, issued: Issued): Promis
   const unavailable: string[] = [];
   const firstFailure = async (organization: PlannedOrganization) => {
     const keys = signerKeys(fabric, organization, issued);
-    const needsCrl = revoking.some(
+    const unrecorded = revoking.filter(
       ({ identity, key }) =>
         domainOf(identity) === organization.domain && issued.revoked.every((one) => one.key !== key),
     );
     for (const key of keys) {
       const error = await checkKey(organization, key).catch(asSignerError);
       if (!error) continue;
+      // An interrupted update may have signed the CRL, which is its last signature.
+      const crl = `${organization.name}-${key.name.replace(key.kind, "ca")}-crl`;
+      const { content = "" } =
+        appliedResource<{ content: string }>(state, "signer:Signature", crl)?.spec ?? {};
+      const unsigned = unrecorded.filter(
+        ({ serials }) => !listsSerials(Buffer.from(content, "base64"), serials),
+      );
       // A rotation must be able to replace a key that is lost.
-      if (key.isOptional && !needsCrl) {
+      if (key.isOptional && unsigned.length === 0) {
         unavailable.push(key.commonName);
         continue;
       }
       unavailable.push(...keys.map(({ commonName }) => commonName));
       const ifLost = ". If the key is lost, see docs/guides/signer.md#replace-a-lost-key";
+      const pending = key.isOptional
+        ? `. It must sign the revocation of ${unsigned.map(({ identity }) => identity).join(", ")}`
+        : "";
       return [
-        { ...organization, message: error.problem, remedy: error.remedy + (key.fingerprint ? ifLost : "") },
+        {
+          ...organization,
+          message: error.problem,
+          remedy: error.remedy + pending + (key.fingerprint ? ifLost : ""),
+        },
       ];
     }
     return [];

@@ -59,3 +59,11 @@ function integer(hex: string): ArrayBuffer {
   const even = hex.length % 2 === 0 ? hex : `0${hex}`;
   return Uint8Array.from(Buffer.from(/^[0-7]/.test(even) ? even : `00${even}`, "hex")).buffer;
 }
+
+/** Checks whether the content of a CRL from {@link crlOf}, which may be empty, lists all these serial numbers. */
+export function listsSerials(content: Uint8Array, serials: readonly string[]): boolean {
+  const listed = content.length > 0 ? AsnConvert.parse(content, x509.TBSCertList).revokedCertificates : [];
+  return serials.every((serial) =>
+    listed?.some(({ userCertificate }) => Buffer.from(userCertificate).equals(Buffer.from(integer(serial)))),
+  );
+}
