@@ -49,7 +49,7 @@ export const status: CliCommand = {
   details,
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
-  json: "print the report as JSON",
+  json: "print the report as JSON, with deployed: false if there is no network",
   async run({ stackRef: stack, paint }, patterns: readonly string[]) {
     const stackRef = withSharedState(stack);
     const plan = await loadDeployedPlan(stackRef);
@@ -60,7 +60,11 @@ export const status: CliCommand = {
     const text = isUndeployed
       ? `stack ${stack.stack} is not deployed: its state is empty, and no container was found. To create a new network, run: pulumi up --stack ${stack.stack}\n`
       : statusText(report, paint);
-    return { report, text, status: exitStatusOf(report) };
+    return {
+      report: { ...report, ...(isUndeployed && { deployed: false }) },
+      text,
+      status: exitStatusOf(report),
+    };
   },
 };
 

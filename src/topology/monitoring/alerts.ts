@@ -237,7 +237,7 @@ export function ruleGroupsOf(subject: AlertSubject) {
     labels: { severity, stack, ...rule.labels },
     annotations: {
       summary: `${stack}: ${summary}`,
-      description: `Cause: ${alarms[alarm]?.cause}. Action: ${actionFor(alarms[alarm]?.action ?? "", ["{{ $labels.service }}"], stack)}.`,
+      description: `Cause: ${alarms[alarm]?.cause}. Action: ${actionFor(alarms[alarm] ?? { action: "" }, ["{{ $labels.service }}"], stack)}.`,
       runbook_url: `${runbookUrl}#${alarm}`,
     },
   }));

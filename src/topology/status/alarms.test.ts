@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { alertRules, alertSubjectOf } from "../monitoring/alerts.js";
 import { fabricPlanOf, referenceStack } from "../testing/stack.js";
-import { actionFor } from "./alarms.js";
+import { actionFor, commonAlarms } from "./alarms.js";
 import { machinesAtRisk, statusOf } from "./evaluate.js";
 import type { ObservedServer } from "./observed.js";
 import { container, healthyObservation, observedServer, plan, withServer } from "./testing.js";
@@ -41,9 +41,9 @@ test("an alarm's action names its service and stack", () => {
 });
 
 test.each([
-  ["service restart couchdb-SERVICE;", "service restart couchdb-a couchdb-b --stack dev;"],
-  ["recover node SERVICE", "recover node a --stack dev"],
-])("for two services, %s becomes %s", (action, expected) => {
+  [{ action: "service restart couchdb-SERVICE;" }, "service restart couchdb-a couchdb-b --stack dev;"],
+  [commonAlarms["volume-emptied"], "run npx consortium recover node a --stack dev"],
+])("for two services, %j becomes %s", (action, expected) => {
   expect(actionFor(action, ["a", "b"], "dev")).toBe(expected);
 });
 

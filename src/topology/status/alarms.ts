@@ -2,6 +2,8 @@
 export interface AlarmText {
   readonly cause: string;
   readonly action: string;
+  /** Set if the action's command takes only one service. */
+  readonly oneAtATime?: true;
 }
 
 /** Alarms by name. Names are stable, because scripts depend on them. */
@@ -85,6 +87,7 @@ export const commonAlarms = {
     cause:
       "the service's data is lost; starting the service with an empty volume and its existing identity can harm the quorum",
     action: "run npx consortium recover node SERVICE",
+    oneAtATime: true,
   },
   "claim-terminating": {
     cause:
@@ -161,10 +164,14 @@ export const commonAlarms = {
 /** The name of a common alarm. */
 export type CommonAlarm = keyof typeof commonAlarms;
 
-/** Returns an alarm's action with its services and stack in the commands. `recover node` takes one service at a time. */
-export function actionFor(action: string, services: readonly string[], stack: string): string {
+/** Returns an alarm's action with its services and stack in the commands. */
+export function actionFor(
+  { action, oneAtATime }: Omit<AlarmText, "cause">,
+  services: readonly string[],
+  stack: string,
+): string {
   if (services.length === 0) return action;
-  const named = action.includes("recover node") ? services.slice(0, 1) : services;
+  const named = oneAtATime ? services.slice(0, 1) : services;
   return action.replace(
     /(\S*)SERVICE/g,
     (_, prefix: string) => `${named.map((name) => prefix + name).join(" ")} --stack ${stack}`,

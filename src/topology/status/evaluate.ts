@@ -86,13 +86,13 @@ export function statusOf(
     disks,
     findings,
     alarms: Object.fromEntries(
-      Object.entries(alarms).flatMap(([name, { cause, action }]) => {
+      Object.entries(alarms).flatMap(([name, { cause, ...remedy }]) => {
         const subjects = findings
           .filter(({ alarm }) => alarm === name)
           .map(({ subject }) => subject.split(" on ")[0]);
         const affected = statuses.map(({ service }) => service).filter((one) => subjects.includes(one));
         return subjects.length > 0
-          ? [[name, { cause, action: actionFor(action, affected, plan.stack) }]]
+          ? [[name, { cause, action: actionFor(remedy, affected, plan.stack) }]]
           : [];
       }),
     ),
