@@ -19,6 +19,24 @@ const startedAgain: Episode = {
   run: ({ testEnv }) => testEnv.stack.consortium("service", "start", "role:orderer"),
 };
 
+const swapped = applyChange({
+  title: "one of four orderers loses its disk, and is swapped for a new one in a single update",
+  interrupts: true,
+  edit({ "consortium:fabric": { ordering } }) {
+    delete ordering.orderers.orderer1;
+    ordering.orderers.orderer8 = { server: "s2", port: 7150 };
+  },
+  shows: ({ ordering }) => ordering.consenters.length === 4,
+});
+
+const diskLost: Episode = {
+  ...swapped,
+  async run(stage) {
+    await stage.testEnv.loseDisk("orderer1.example.com");
+    await swapped.run(stage);
+  },
+};
+
 const withoutBlockValidation: Episode = {
   title: "an update that removes a consenter without changing BlockValidation is rejected",
   async run({ testEnv, findings }) {
@@ -50,13 +68,15 @@ function removeLastConsenter(configBlock: Uint8Array): common.ConfigUpdate {
 export const bftChanged: Scenario = episodeScenario(
   {
     name: "bft-changed",
-    title: "the BFT leader is stopped, then a consenter and a peer are added under load",
+    title:
+      "the BFT leader is stopped, a lost orderer is swapped, then a consenter and a peer are added under load",
     holds: "nothing is lost, and the new peer accepts every block from block 0",
     testEnv: "bft",
   },
   [
     leaderStopped,
     startedAgain,
+    diskLost,
     applyChange(consenterAdded(5)),
     applyChange(peerAdded),
     withoutBlockValidation,
