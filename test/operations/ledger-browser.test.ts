@@ -1,4 +1,5 @@
 /** What the block browser shows of a ledger whose clients, partners or peer are hostile. */
+
 import { createHash, randomBytes } from "node:crypto";
 import { common, ledger, peer } from "@hyperledger/fabric-protos";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -14,7 +15,7 @@ import {
   updateEnvelope,
 } from "../../src/topology/fabric/blocks/index.js";
 import { create, encode } from "../../src/topology/fabric/blocks/message.js";
-import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
+import { peerOrganizationPolicies, policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
 import { type Edit, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
 import { inMsp, setPolicy } from "../../src/topology/fabric/blocks/testing/hostile.js";
 import { origin } from "../../src/topology/fabric/blocks/testing/network.js";
@@ -94,6 +95,27 @@ test("a conflict shows the versions that it read, next to a malformed transactio
     },
     { status: "BAD_PAYLOAD", details: { problem: "malformed" } },
   ]);
+});
+
+test.each([
+  [
+    peerOrganizationPolicies("Org1MSP").Endorsement?.getValue_asU8() ?? Buffer.of(),
+    expect.stringContaining("Org1MSP.peer"),
+  ],
+  [Buffer.of(), null],
+  [Buffer.of(255), expect.any(String)],
+  [Buffer.alloc(2000), "too large to decode: 2000 bytes"],
+])("a change of a key's endorsement policy is shown (%#)", (value, policy) => {
+  const entriesList = [create(kvrwset.KVMetadataEntry, { name: "VALIDATION_PARAMETER", value })];
+  const metadataWritesList = [create(kvrwset.KVMetadataWrite, { key: "A", entriesList })];
+  const writesList = [create(kvrwset.KVWrite, { key: "B", isDelete: true })];
+  expect(
+    described(transaction("mycc", "own", [], encode(kvrwset.KVRWSet, { metadataWritesList, writesList })))
+      ?.details,
+  ).toMatchObject({
+    keyPolicies: [{ key: "A", policy }],
+    writes: [{ key: "B", change: "delete" }],
+  });
 });
 
 test("a malformed first transaction does not hide its block", () => {

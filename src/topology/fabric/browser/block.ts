@@ -1,4 +1,5 @@
 /** Describes a peer's block for `ledger block`, `ledger tx` and the dashboard. */
+
 import { isUtf8 } from "node:buffer";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import { sha256 } from "../../formats/sha256.js";
@@ -9,6 +10,8 @@ import {
   type Selection,
 } from "../../model/ledger.js";
 import { hasValidDataHash, headerBytes, lastConfigIn } from "../blocks/block.js";
+import { policyEntry } from "../blocks/changes/config-diff.js";
+import { create } from "../blocks/message.js";
 import { bytesAt, decoder, pair, type Schema } from "../blocks/wire.js";
 import { describeLifecycleCall, identityText } from "./governance.js";
 
@@ -177,6 +180,7 @@ function describeCall(read: Reader, data: Uint8Array) {
 
 const keyRead: Schema = { 1: "bytes", 2: { 1: "uint64", 2: "uint64" } };
 const keyWrite: Schema = { 1: "bytes", 2: "bool", 3: "bytes" };
+const metadataWrite: Schema = { 1: "bytes", 2: [pair] };
 
 /** A key's version is the position of the transaction that wrote it. A key that did not exist has none. */
 const versionOf = (version: ledger.rwset.kvrwset.Version | undefined) => ({
@@ -184,19 +188,42 @@ const versionOf = (version: ledger.rwset.kvrwset.Version | undefined) => ({
   versionIndex: version?.getTxNum() ?? null,
 });
 
+/** Returns the endorsement policy in a key's new metadata, or null if the key has none any more. */
+function policyOf(entries: readonly ledger.rwset.kvrwset.KVMetadataEntry[]): string | null {
+  const value = entries.findLast((one) => one.getName() === "VALIDATION_PARAMETER")?.getValue_asU8() ?? none;
+  if (value.length > policyBytes) return `too large to decode: ${value.length} bytes`;
+  return value.length > 0
+    ? clipped(
+        policyEntry(create(common.Policy, { type: common.Policy.PolicyType.SIGNATURE, value })),
+        4 * policyBytes,
+      )
+    : null;
+}
+
+/** Enough for about 50 organisations. */
+const policyBytes = 1024;
+
 function readWriteSets(read: Reader, results: Uint8Array) {
   const { TxReadWriteSet, kvrwset } = ledger.rwset;
   const namespaces = read(TxReadWriteSet, { 2: [{ ...pair, 3: [pair] }] }, results).getNsRwsetList();
   // Names are repeated in each row, so their length is limited.
   const open = namespaces.map((one) => ({
     chaincode: clipped(one.getNamespace(), 256),
-    set: read(kvrwset.KVRWSet, { 1: [keyRead], 2: [pair], 3: [keyWrite] }, one.getRwset_asU8()),
+    set: read(
+      kvrwset.KVRWSet,
+      { 1: [keyRead], 2: [pair], 3: [keyWrite], 4: [metadataWrite] },
+      one.getRwset_asU8(),
+    ),
   }));
   const hashed = namespaces
     .flatMap((one) => one.getCollectionHashedRwsetList())
     .map((one) => ({
       collection: clipped(one.getCollectionName(), 256),
-      set: read(kvrwset.HashedRWSet, { 1: [keyRead], 2: [keyWrite] }, one.getHashedRwset_asU8()),
+      set: read(
+        kvrwset.HashedRWSet,
+        { 1: [keyRead], 2: [{ ...keyWrite, 4: "bool" }], 3: [metadataWrite] },
+        one.getHashedRwset_asU8(),
+      ),
     }));
   return {
     reads: open.flatMap(({ chaincode, set }) =>
@@ -211,6 +238,7 @@ function readWriteSets(read: Reader, results: Uint8Array) {
       set.getWritesList().map((one) => ({
         chaincode,
         key: one.getKey(),
+        change: one.getIsDelete() ? "delete" : "write",
         value: one.getIsDelete() ? null : textOf(one.getValue_asU8()),
       })),
     ),
@@ -220,7 +248,23 @@ function readWriteSets(read: Reader, results: Uint8Array) {
         .map((one) => ({ collection, keyHash: hex(one.getKeyHash_asU8()), ...versionOf(one.getVersion()) })),
     ),
     privateWrites: hashed.flatMap(({ collection, set }) =>
-      set.getHashedWritesList().map((one) => ({ collection, keyHash: hex(one.getKeyHash_asU8()) })),
+      set.getHashedWritesList().map((one) => ({
+        collection,
+        keyHash: hex(one.getKeyHash_asU8()),
+        change: one.getIsPurge() ? "purge" : one.getIsDelete() ? "delete" : "write",
+      })),
+    ),
+    keyPolicies: open.flatMap(({ chaincode, set }) =>
+      set
+        .getMetadataWritesList()
+        .map((one) => ({ chaincode, key: one.getKey(), policy: policyOf(one.getEntriesList()) })),
+    ),
+    privateKeyPolicies: hashed.flatMap(({ collection, set }) =>
+      set.getMetadataWritesList().map((one) => ({
+        collection,
+        keyHash: hex(one.getKeyHash_asU8()),
+        policy: policyOf(one.getEntriesList()),
+      })),
     ),
   };
 }
