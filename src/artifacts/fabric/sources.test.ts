@@ -228,6 +228,12 @@ test.each<[string, Files, Files]>([
   ["yarn add fabric-shim", { ...node, ...locked("2.1.2") }, locked("2.5.8")],
   ["replace shim.start", { ...node, "cc/index.js": "shim.start(cc)" }, { "cc/index.js": "shim.server(cc)" }],
   ['"main"', manifest({ main: undefined }), node],
+  ["move the credential", { ...node, "cc/.npmrc": "//a/:_authToken=x" }, { "cc/.npmrc": "fund=false" }],
+  [
+    "move the credential",
+    { ...node, "cc/.yarnrc.yml": 'npmAuthToken: "x"' },
+    { "cc/.yarnrc.yml": 'npmAuthToken: "$X"' },
+  ],
   ["correct the file", { "cc/package.json": "{" }, node],
   ["write 22 into .nvmrc", manifest({ engines: { node: "^12.16" } }), { "cc/.nvmrc": "22" }],
   ["pnpm install", manifest({ packageManager: "pnpm@10.1.0" }), empty("cc/pnpm-lock.yaml")],

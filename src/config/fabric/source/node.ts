@@ -52,9 +52,11 @@ const lockFiles = {
   yarn: ["yarn.lock"],
 };
 
+const settingsFiles = [".npmrc", ".yarnrc", ".yarnrc.yml"];
+
 /** What an installation reads, in addition to package.json and the lock file. */
 const installFiles = [
-  ...[".npmrc", ".yarnrc", ".yarnrc.yml", "pnpm-workspace.yaml", ".pnpmfile.cjs", "patches"],
+  ...[...settingsFiles, "pnpm-workspace.yaml", ".pnpmfile.cjs", "patches"],
   ...["releases", "plugins", "patches", "cache"].map((name) => `.yarn/${name}`),
 ];
 const versionFiles = [".nvmrc", ".node-version"];
@@ -88,12 +90,26 @@ export function inspectNode(tree: SourceTree, main: string): Inspected {
     unitOf(tree, directory, modules.filter(isMember)),
   ];
   requireShim(tree, main, directory);
+  for (const one of [directory, ...modules]) refuseTokens(tree, one);
   return {
     type: "node",
     node: nodeVersion(tree, [main, directory]),
     start: ownStart(tree, main),
     units,
   };
+}
+
+function refuseTokens(tree: SourceTree, directory: string): void {
+  const token = /^[^#;\n]*(_auth(Token)?|_password|npmAuth(Token|Ident))["'=: \t]+[^\s"'=:$]/m;
+  const file = tree.present(directory, ...settingsFiles).find((one) => token.test(readText(one)));
+  if (file)
+    throw new SourceError({
+      message: "the file has a registry credential, which would stay on the builder and in backups",
+      found: tree.show(file),
+      allowed: "settings without credentials",
+      remedy:
+        "move the credential to the same file in your home directory. For private packages, see docs/guides/chaincode.md",
+    });
 }
 
 const isArchive = (path: string) => /\.(tgz|tar\.gz)$/.test(path) && !isAbsolute(path);
