@@ -43,6 +43,9 @@ export const localDocker: DockerCli = {
     }),
 };
 
+/** Ends the shell's process when a write to the client fails. sshd lets a silent command outlive a killed update. */
+const whileConnected = `(trap '' PIPE; while kill -0 $$; do echo >&3 || kill $$; sleep 1; done) 3>&2 2>/dev/null & exec `;
+
 /** Returns a server's `docker`. */
 export function remoteDocker(connection: Connection, server: string): DockerCli {
   const command = (words: readonly string[], more = {}) =>
@@ -60,7 +63,7 @@ export function remoteDocker(connection: Connection, server: string): DockerCli 
         return (chunk: Buffer) => lines.push(chunk.toString()).map((line) => onLine?.(line));
       };
       const output = onLine ? { onStdout: reader(), onStderr: reader() } : {};
-      return connection.exec(command(words, more), {
+      return connection.exec((onLine ? whileConnected : "") + command(words, more), {
         ...(stdin ? { stdin } : {}),
         ...output,
         timeoutSeconds,
