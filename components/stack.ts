@@ -5,7 +5,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { checkSigners } from "../src/actions/networks.js";
 import { recordLocationOf } from "../src/actions/records/record-store.js";
 import { acceptedIn } from "../src/actions/risks.js";
-import { planUpdate } from "../src/artifacts/plan-update.js";
+import { planRevocations, planUpdate } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
 import type { Finding } from "../src/config/findings.js";
 import {
@@ -153,9 +153,10 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const previous = await readPreviousState();
     requireFormat(previous, `the state of stack ${stack}`);
     if (pulumi.runtime.hasEngine()) requirePackage();
-    const refusal = obeyJournal(stack, previous);
+    const unfinished = obeyJournal(stack, previous);
+    const { planned, refusal = unfinished } = await planOrRevoke(loaded, previous);
     const { plan, settings, written, secrets, images, imageIds, sources, sourceFiles, packages, warnings } =
-      await planUpdate(loaded, process.cwd(), previous);
+      planned;
     warn(warnings);
     if (plan.servers.length > 0) await refuseOldOpenSsh();
     const identities = plannedIdentities(settings, plan);
@@ -190,6 +191,24 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
   } catch (error) {
     if (error instanceof StatusError) throw runError(error.message);
     throw error instanceof ConfigurationError ? new SettingsError(error) : error;
+  }
+}
+
+/**
+ * Plans the update.
+ * @returns also a refusal, if an error in a source or an image must wait for the revocations
+ * @throws ConfigurationError
+ */
+async function planOrRevoke(loaded: LoadedStack, previous: readonly StoredResource[]) {
+  try {
+    return { planned: await planUpdate(loaded, process.cwd(), previous) };
+  } catch (error) {
+    if (!(error instanceof ConfigurationError) || currentMode()) throw error;
+    const planned = await planRevocations(loaded, process.cwd(), previous);
+    if (!planned) throw error;
+    if (!pulumi.runtime.isDryRun()) return { planned, refusal: runError(error.message) };
+    error.message += `\n\nA revocation is pending. To publish it despite these errors, and change no service: pulumi up --skip-preview --stack ${loaded.stack}`;
+    throw error;
   }
 }
 

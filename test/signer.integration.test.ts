@@ -430,3 +430,20 @@ test("the CA keys that are lost after that half update can be replaced", async (
   expect(ann()).toHaveLength(before + 1);
   expect(pendingRevocations(issued)).toEqual([]);
 });
+
+test("a missing image archive does not delay a revocation, and no workload changes", async () => {
+  const others = () =>
+    state
+      .filter(({ urn }) => !/pki:Authority|fabric-ca-database|ManagedSettings|providers:consortium/.test(urn))
+      .map(({ urn, outputs }) => [urn, outputs] as const);
+  const before = new Map(others());
+  Object.assign(settings, { images: { archives: "." } });
+  Object.assign(fabric, { revoked: [revocationOf("Monitor@example.com")] });
+  await stack.configure(settings);
+  await expect(stack.pulumi("preview")).rejects.toThrow(/image-missing.*pulumi up --skip-preview/s);
+  await expect(stack.up("--suppress-outputs")).rejects.toThrow(
+    /has the revocations of Monitor@example.com.*image-missing/s,
+  );
+  await readState();
+  expect(new Map(others())).toEqual(before);
+});

@@ -7,7 +7,7 @@ import type { KnownChannel } from "../../src/topology/fabric/history/known-chann
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
-import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
+import { hasUnpublishedCrl, recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
 import type { CaDatabase, RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import { caDatabaseName, domainOf, issuedIn } from "../../src/topology/fabric/pki/issued.js";
 import { organizationOf } from "../../src/topology/fabric/pki/revocation.js";
@@ -98,10 +98,7 @@ export async function publishCrlsBeforePreflight(
   );
   const applied = lastRun(previous, "fabric:Revocations", "fabric-revocations")?.spec;
   const pending = revoked.filter(({ serials }) => serials.some((one) => !applied?.serials.includes(one)));
-  const knownCrls = applied?.organizations.flatMap(({ clientCas }) => clientCas?.crls ?? []) ?? [];
-  const hasNewCrl = organizations.some(({ pki }) =>
-    pki.clientCas?.crls.some((one) => !knownCrls.includes(one)),
-  );
+  const hasNewCrl = hasUnpublishedCrl(fabric, previous);
   const former = formerChannels(plan, previous);
   const hashes = [...channels.map(({ name }) => name), ...Object.keys(former)]
     .map((name) => [name, recordedGenesisHash(previous, name)] as const)
@@ -116,6 +113,10 @@ export async function publishCrlsBeforePreflight(
   const needed = await runAction({ action: "nodes-in-use", spec: { quorums } });
   if (needed.length === 0) return;
   const now = revoked.filter((one) => !pending.includes(one) || !needed.includes(one.identity));
+  for (const { identity } of pending.filter((one) => !now.includes(one)))
+    await pulumi.log.info(
+      `the revocation of ${identity} waits for its next key. If this update fails, stop the node and run the update again`,
+    );
   if (!hasNewCrl && !pending.some((one) => now.includes(one))) return;
   const errors = await runAction({
     action: "publish-crls-first",

@@ -6,7 +6,7 @@ import { appliedSpecs } from "../state/applied.js";
 import { appliedSettings } from "../state/settings.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { PackageDepth, Packages } from "../topology/context.js";
-import { type DeploymentRecord, networkHistory } from "../topology/deployed.js";
+import { type DeploymentRecord, networkHistory, servingBuilds } from "../topology/deployed.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
@@ -82,6 +82,33 @@ export async function planUpdate(
     packages,
     warnings: [...findings, ...imageFindings],
   };
+}
+
+/**
+ * Plans without sources, image archives and the lock file, so that a mistake in them does not keep a stolen key valid. The
+ * images are placeholders, so the update must end before its preflight.
+ * @returns undefined if no revocation is pending, or the stack file itself is invalid
+ */
+export async function planRevocations(
+  loaded: LoadedStack,
+  directory: string,
+  previous: readonly StoredResource[],
+): Promise<Awaited<ReturnType<typeof planUpdate>> | undefined> {
+  const imageIds = servingBuilds({}, previous);
+  const { valid, packages } = await checkWithPackages(loaded, directory, "package", {
+    imageIds,
+    ...networkHistory(previous),
+  });
+  if (!valid || !networkTypes.some((kind) => kind.hasPendingRevocations?.(valid.plan, previous)))
+    return undefined;
+  const images = neededImages(valid.plan).map(({ name, servers }) => ({
+    kind: "reference" as const,
+    name,
+    reference: "consortium.invalid/unresolved",
+    servers: servers.map((server) => server.name),
+  }));
+  const unread = { sources: {}, sourceFiles: {}, missing: [], warnings: [] };
+  return { ...valid, ...unread, written: valid.settings, images, imageIds, packages };
 }
 
 /** Returns the deployed IDs of the images that cannot be read. An edited source gets another ID, as it would in an update. */

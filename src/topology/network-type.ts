@@ -123,6 +123,8 @@ export interface NetworkType {
     previous: readonly StoredResource[],
     now: Date,
   ): { readonly plan: Plan; readonly findings: readonly Finding[] };
+  /** Checks whether a deployed network lacks revocations that an update publishes before its preflight. */
+  hasPendingRevocations?(plan: Plan, state: readonly StoredResource[]): boolean;
   /** Returns the network's total requirements for a server, if the tier tables do not size each service. */
   needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;
   /** Returns type-specific preflight input for a server. */

@@ -20,7 +20,8 @@ import { exporterClient } from "./ordering/kafka/messaging.js";
 import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
 import { everyOrderer, everyOrganization, monitorUser } from "./organizations.js";
-import { issuedIn } from "./pki/issued.js";
+import { hasUnpublishedCrl } from "./pki/client-cas.js";
+import { issuedIn, pendingRevocations } from "./pki/issued.js";
 import { checkIntermediateCas, reconcileRevocations, requestsOf } from "./pki/revocation.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
@@ -95,6 +96,15 @@ export const fabricNetworkType: NetworkType = {
     const reconciled = reconcileRevocations(plan, issued);
     const more = [...checkIntermediateCas(plan, issued, now), ...checkFormerChannels(plan, previous)];
     return { ...reconciled, findings: [...reconciled.findings, ...more] };
+  },
+  hasPendingRevocations(plan, state) {
+    const issued = issuedIn(state);
+    if (!hasFabric(plan) || issued.keys.length === 0) return false;
+    const { fabric } = reconcileRevocations(plan, issued).plan.networks;
+    return (
+      pendingRevocations({ ...issued, revoked: fabric.revoked }).length > 0 ||
+      hasUnpublishedCrl(fabric, state)
+    );
   },
   unsafeChanges(plan, state) {
     if (!hasFabric(plan)) return [];
