@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { BuildImageSpec } from "../../src/actions/images/specs.js";
 import type { Host } from "../../src/runtime/host.js";
 import type { BuiltImage } from "../../src/topology/images/catalogue.js";
-import { ActionResource } from "../action.js";
+import { ActionResource, lastRun } from "../action.js";
 import { onlyAfter } from "../revision.js";
 import type { CheckedStack } from "../stack.js";
 
@@ -20,7 +20,7 @@ export function buildSpec(
  * @returns the output of the last build, or `checked` if there is none
  */
 export function buildImages(
-  { images, plan, mirrorCa }: CheckedStack,
+  { images, plan, mirrorCa, previous: state }: CheckedStack,
   checked: pulumi.OutputInstance<unknown>,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.OutputInstance<unknown> {
@@ -35,9 +35,11 @@ export function buildImages(
         ...(isPlanned ? { optional: true as const, mirrorCa: mirrorCa?.address } : {}),
       };
       const name = `${image.name}-${image.architecture}-build`;
+      // A replaced builder need not prove the same source again. A restore must work without a package registry.
+      const last = lastRun(state, "images:Build", name)?.spec;
       return new ActionResource(
         name,
-        { action: "images:Build", spec },
+        { action: "images:Build", spec: last?.reference === spec.reference ? last : spec },
         { ...opts, dependsOn: onlyAfter(previous) },
       ).result;
     }, checked);

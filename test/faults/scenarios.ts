@@ -19,7 +19,7 @@ import { addressChanged } from "./scenarios/addresses.js";
 import { backupScenarios } from "./scenarios/backup.js";
 import { badDay, diskLostInRotation } from "./scenarios/bad-day.js";
 import { bftChanged } from "./scenarios/bft.js";
-import { chaincodeRedefined } from "./scenarios/chaincode-source.js";
+import { chaincodeRedefined, sourceBroken } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
 import { couchdbChanged } from "./scenarios/couchdb.js";
 import { diskFull } from "./scenarios/disk-full.js";
@@ -85,6 +85,7 @@ export const scenarios: readonly Scenario[] = [
   kafkaInPods,
   additionsReverted,
   chaincodeRedefined,
+  sourceBroken,
   ownKeys,
   ...stateScenarios,
   fiscoNodeKilled,

@@ -134,12 +134,13 @@ test("the previous data stays if the restored ledgers have other hashes", async 
   expect(stack.storage.previous.size).toBe(5);
 });
 
-test("no peer stops while the revocation of a peer is pending", async () => {
+test("while the revocation of a peer is pending, a peer stops only if the operator accepts that", async () => {
   const stack = new FakeStack();
   const revoked = [{ identity: "peer1.org1.example.com", key: "sha256:1", serials: ["0a"] }];
   stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { certificates: [], revoked } });
   expect(names(await partialBackup(stack))).toEqual(["peer0", "peer1"]);
   await stack.expectRefusal("service restart peer0.org1.example.com", "may not discover the other peers");
+  await stack.expectSuccess("backup create --accept outage");
 });
 
 test("a rollback returns the operation that the restore has superseded", async () => {

@@ -16,7 +16,7 @@ npx consortium service restart, and uploads what has changed. Services that must
 
 This machine then checks that each saved ledger has the expected blocks.
 
-If a service is down, the network cannot spare it, or a source of the project is missing, the backup is partial and
+If a service is down, the network cannot spare it, or the project lacks a deployed source, the backup is partial and
 names its gaps. After Ctrl-C, the command starts the services that it stopped. If it is killed, they start by themselves.
 
 Examples:

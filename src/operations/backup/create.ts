@@ -7,7 +7,8 @@ import { recordLocationOf } from "../../actions/records/record-store.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { versionOf } from "../../state/export.js";
+import { resourcesOf, versionOf } from "../../state/export.js";
+import { appliedSettings } from "../../state/settings.js";
 import { stackRepository } from "../../topology/backup.js";
 import { signalName } from "../../topology/monitoring/signals.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -161,7 +162,8 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
   const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
   try {
     const { settings } = await loadPlanAndSettings(stackRef);
-    const project = await copyProjectFiles(stackRef, settings, join(staging, "files"));
+    const deployed = appliedSettings(resourcesOf(state))?.fingerprints?.sources;
+    const project = await copyProjectFiles(stackRef, settings, join(staging, "files"), deployed);
     await store.repository(stackRepository).prepare();
     const { addedBytes, ...saved } = await saveVolumes(source, planned, snapshotOptions(about));
     const manifest: Manifest = { format: 1, ...about, ...project, ...saved };

@@ -50,10 +50,13 @@ export async function planBackup(context: CommandContext, state: StateExport): P
   const { plan } = context;
   const faults = await faultsOf(context);
   const gaps: Manifest["gaps"] = [];
+  const acceptsOutage = acceptedIn(plan.stack).includes("outage");
+  const anyway = ". To save it anyway, pass --accept outage";
   const possible: PlannedStage[] = [];
   for (const stage of backupStages(plan)) {
     const down = stage.services.flatMap(({ name }) => faults.get(name) ?? []);
-    if (down.length === 0) down.push(...restartObstacles(plan, state, stage.services));
+    if (down.length === 0 && !acceptsOutage)
+      down.push(...restartObstacles(plan, state, stage.services).map((one) => one + anyway));
     const [chosen, ...fallbacks] =
       stage.method === "one member"
         ? (await followersFirst(stage, context)).filter(({ name }) => !faults.has(name))
@@ -77,8 +80,8 @@ export async function planBackup(context: CommandContext, state: StateExport): P
     const own = restart.refused.length > 0 ? await restartOf([stage]) : undefined;
     if (own?.refused[0]) {
       // The last running replica is the one that needs a backup most.
-      const remedy = stage.method === "each member" ? ". To save it anyway, pass --accept outage" : "";
-      if (remedy && acceptedIn(plan.stack).includes("outage")) {
+      const remedy = stage.method === "each member" ? anyway : "";
+      if (remedy && acceptsOutage) {
         stages.push({ ...stage, isIndispensable: true });
         warnings.push(`accepted outage: ${own.refused[0]}`);
       } else gaps.push(...gapsOf(plan, stage, `it cannot be stopped: ${own.refused[0]}${remedy}`));

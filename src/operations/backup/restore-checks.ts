@@ -18,6 +18,7 @@ import { quorumRulesOf } from "../../topology/networks.js";
 import { commandHooks } from "../networks.js";
 import type { Refusal } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
+import { undeployedSources } from "../stack/pending-builds.js";
 import { loadPlanAndSettings, updateErrors } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import type { ProbedLocation } from "../target-operations.js";
@@ -105,15 +106,20 @@ export function restoreRefusals(request: RestoreRequest): Refusal[] {
 export async function startRefusals(
   { stackRef, plan }: Pick<Restore, "stackRef" | "plan">,
   state: StateExport,
-): Promise<string[]> {
+): Promise<Refusal[]> {
   const genesis = genesisConflicts(plan, resourcesOf(state)).map((one) => ({
     ...one,
     remedy: "use the backup's setting until the restore is complete",
   }));
-  return (genesis.length > 0 ? genesis : await updateErrors(stackRef, state)).map(
+  const errors = (genesis.length > 0 ? genesis : await updateErrors(stackRef, state)).map(
     ({ path, message, remedy }) =>
       `${path} would stop the restored network from starting: ${message}. Remedy: ${remedy}`,
   );
+  if (errors.length > 0) return errors;
+  return (await undeployedSources(stackRef, state)).map((directory) => ({
+    message: `${directory} is not the source that ran with this data, so it would be built while the network is down. Check out that source; see "Recover the project" in docs/guides/disaster-recovery.md`,
+    accept: "pending-changes",
+  }));
 }
 
 /**

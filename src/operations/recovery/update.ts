@@ -12,7 +12,7 @@ import { lostMonitoring } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
 import type { OperationRequest, Refusal } from "../operation.js";
-import { requireDeployedSources } from "../stack/pending-builds.js";
+import { undeployedSources } from "../stack/pending-builds.js";
 import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState, pendingSettings, updateErrors } from "../stack/stack-ref.js";
@@ -54,7 +54,13 @@ export async function stackToRepair({
 }: OperationRequest<unknown>): Promise<StackRef> {
   const state = await exportState(observed);
   return once(`update ${versionOf(state)}`, async () => {
-    await requireDeployedSources(observed);
+    // The update has no preview and follows the destructive step, so a compile error would stop the repair halfway.
+    const sources = await undeployedSources(given, state);
+    if (sources.length > 0)
+      throw new UsageError(
+        `this command runs pulumi up, but the source in ${sources.join(", ")} is missing or not the deployed one; nothing was changed.\n` +
+          "Check out the deployed source, or run pulumi up first. That update may fail after the build",
+      );
     if (accepted.includes("pending-changes"))
       throwOnErrors(given.label, genesisConflicts(context.plan, resourcesOf(state)));
     throwOnErrors(given.label, await updateErrors(given, state));

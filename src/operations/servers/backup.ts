@@ -24,7 +24,9 @@ export function serverBackup(plan: Plan): BackupOperations {
         ({ spec }) => spec.server.name === service.server,
       );
       if (!stored) throw new UsageError(`${service.server} has no restic image yet; run pulumi up`);
-      const { server, image } = stored.spec;
+      const { image } = stored.spec;
+      // The state of a backup may have an earlier address or host key.
+      const server = plan.servers.find(({ name }) => name === service.server) ?? stored.spec.server;
       const shell = rootShell(server.ssh.user);
       return {
         isRoot: true,

@@ -56,7 +56,7 @@ export async function runPulumi(args: readonly string[], options: PulumiOptions)
   const { code, stdout, stderr } = await attemptPulumi(args, options);
   if (code !== 0)
     throw new UsageError(
-      `pulumi ${args.join(" ")} failed (exit status ${code})\n${lastLines(`${stdout}\n${stderr}`, 8)}`,
+      `pulumi ${args.join(" ").replace(/( --target \S+)+/, " --target …")} failed (exit status ${code})\n${lastLines(`${stdout}\n${stderr}`, 8)}`,
     );
   return stdout;
 }

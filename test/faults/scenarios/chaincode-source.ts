@@ -1,11 +1,14 @@
-import { appendFile } from "node:fs/promises";
+import assert from "node:assert/strict";
+import { appendFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { changedContainers } from "../../e2e/support/hosts.js";
+import { changedContainers, onHost } from "../../e2e/support/hosts.js";
+import { retryUntil } from "../../support/load/load.js";
 import { changeOrdererLogLevel, type Edit, mychannelOf } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { fromBinary } from "../source.js";
+import { withBackups } from "./backup-steps.js";
 
 /** Edits the entry of `mycc`, and lets the stack derive its sequence. */
 const withMycc =
@@ -138,3 +141,64 @@ export const chaincodeRedefined: Scenario = episodeScenario(
   },
   [subnetChanged, ...definitions],
 );
+
+export const sourceBroken: Scenario = {
+  name: "source-broken",
+  title:
+    "a chaincode's source is deleted, and then edited so that its build hangs; the builder is lost with all servers",
+  holds: "a revocation and a backup are possible; a build ends with its update; a restore builds nothing",
+  starts: "nothing",
+  testEnv: "small",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const { stack } = testEnv;
+    const checkOut = () => fromBinary("deployed", { server: "s2" });
+    const source = checkOut();
+    await testEnv.configurePermanently(withMycc(source));
+    await testEnv.up();
+    await withBackups(stage, async () => {
+      await stack.consortium("backup", "create", "--yes");
+      await appendFile(
+        join(source.path, "Dockerfile"),
+        'ENV CHAINCODE_ID=a CHAINCODE_SERVER_ADDRESS=:9999\nRUN ["/chaincode"]\n',
+      );
+      const refused = await stack.tryConsortium("backup", "restore", "latest", "--discard-data", "--yes");
+      findings.expectOutput(refused.stderr, "is not the source that ran with this data");
+
+      const when = (line: string) => /\d+ s, step/.test(line);
+      assert.ok((await interruptUp(stack, { when, delayMs: 0, how: "kill provider" })).at);
+      await retryUntil(Date.now() + 30_000, async () =>
+        assert.equal(
+          await onHost("s2", `docker ps --format '{{.Names}}' | grep -v ^${stack.name} || true`),
+          "",
+        ),
+      );
+      await stack.consortium("recover", "update", "--yes");
+
+      await rm(source.path, { recursive: true });
+      const before = await testEnv.containers();
+      await stack.consortium("certs", "revoke", "User1@org1.example.com", "--yes");
+      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "pulumi up --skip-preview");
+      const output = await testEnv.pulumiError("up", "--skip-preview");
+      findings.expectOutput(output, "mychannel has the revocations of User1@org1.example.com");
+      findings.expectOutput(output, "there is no such directory");
+      assert.deepEqual(changedContainers(before, await testEnv.containers()), []);
+      assert.equal((await stack.tryConsortium("backup", "create", "--yes")).code, 3);
+      await stack.consortium("backup", "prune", "--yes");
+
+      checkOut();
+      await testEnv.replaceHosts(findings.logProgress);
+      const { code, stderr } = await stack.tryConsortium(
+        "backup",
+        "restore",
+        "latest",
+        "--accept=unreachable-servers",
+        "--yes",
+      );
+      assert.equal(code, 0, stderr);
+      findings.expect(!stderr.includes(": building "), "the restore has built the chaincode");
+      await stack.consortium("ledger", "verify", "--write", "--org=Org1");
+      await testEnv.up("--expect-no-changes");
+    });
+  },
+};
