@@ -7,7 +7,7 @@ export const risks = {
   "unread-ledger": "a ledger is not checked, and what only it has may be lost. Write unread-ledger:SERVICE",
   "lower-heights": "ledgers are below their heights at hibernation, or their nodes cannot start",
   "stale-state": "the Pulumi state is out of date; keys and containers that it lacks are lost",
-  "pending-changes": "the recovery also applies the changes in the stack file",
+  "pending-changes": "the recovery also applies the changes in the stack file and in sources",
   "damaged-repository": "restic check finds damage, which may affect only other backups",
   "partial-backup": "the nodes that the backup lacks start empty, without their private data",
   "unverified-history": "no running node confirms that the backup is of the same chain",

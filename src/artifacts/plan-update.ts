@@ -112,7 +112,7 @@ export async function planRevocations(
 }
 
 /** Returns the deployed IDs of the images that cannot be read. An edited source gets another ID, as it would in an update. */
-function assumedIds(
+export function assumedIds(
   { unreadable, checksums }: ImageIds,
   previous: readonly StoredResource[],
 ): Record<string, string> {

@@ -1,4 +1,4 @@
-import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { type Dirent, existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Finding, Path } from "./findings.js";
 
@@ -40,3 +40,6 @@ export const exists = (path: string): boolean => existsSync(path);
 
 /** Lists a directory without following links. @throws Error if it cannot be read */
 export const entriesOf = (directory: string): Dirent[] => readdirSync(directory, { withFileTypes: true });
+
+/** Checks whether a path is a symbolic link. */
+export const isLink = (path: string) => exists(path) && lstatSync(path).isSymbolicLink();

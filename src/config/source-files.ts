@@ -2,7 +2,7 @@
 import { dirname, join, relative, resolve } from "node:path";
 import dockerignore from "@balena/dockerignore";
 import gitignore, { type Ignore } from "ignore";
-import { entriesOf, exists, readText } from "./project-files.js";
+import { entriesOf, exists, isLink, readText } from "./project-files.js";
 
 /** Changes which files of a directory are selected. */
 export interface FileSelection {
@@ -27,6 +27,8 @@ export function ancestors(path: string): string[] {
 export function commonAncestor(directory: string, paths: readonly string[]): string {
   return ancestors(directory).find((one) => paths.every((path) => isWithin(one, path))) ?? "/";
 }
+
+class LinkError extends Error {}
 
 interface Gitignore {
   readonly directory: string;
@@ -69,6 +71,9 @@ export function listSourceFiles(project: string, root: string, { ignore, include
     exceptions.some((one) => one.startsWith(`${name}/`) || /[*?[].*\/|\*\*/.test(one));
 
   const top = commonAncestor(root, [project]);
+  // The exclusions compare paths as they are written.
+  const link = ancestors(root).find((one) => !isWithin(one, top) && isLink(one));
+  if (link) throw new LinkError(`${relative(project, link)} is a symbolic link`);
   const checkout = ancestors(root).find((one) => exists(join(one, ".git"))) ?? top;
   const inherited = ancestors(root)
     .slice(1)
@@ -86,8 +91,10 @@ export function listSourceFiles(project: string, root: string, { ignore, include
     return entries.flatMap((entry) => {
       const name = prefix + entry.name;
       const path = join(root, name);
-      // The project directory holds keys and state backups, and changes with every command.
-      if (path === resolve(project) || neverShipped.test(entry.name)) return [];
+      // A project directory holds keys and state backups, and changes with every command.
+      const isProject =
+        path === resolve(project) || (entry.isDirectory() && exists(join(path, "Pulumi.yaml")));
+      if (isProject || neverShipped.test(entry.name)) return [];
       if (isIgnored(name) && !(entry.isDirectory() && mayHoldException(name))) return [];
       // Go's vendor directory is often ignored, and is created for builds that cannot download modules.
       const vendor = /^(.*?\/)??vendor(?=\/|$)/.exec(name)?.[0];
@@ -111,6 +118,9 @@ export function unreadableSource(directory: string, error: unknown) {
     message: `the source cannot be read: ${error instanceof Error ? error.message : error}`,
     found: directory,
     allowed: "the files that the build needs",
-    remedy: "list the other files in a .gitignore in that directory",
+    remedy:
+      error instanceof LinkError
+        ? "name the link's target instead"
+        : "list the other files in a .gitignore in that directory",
   };
 }

@@ -1,3 +1,4 @@
+import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { comparableSettings } from "../../topology/summary/settings.js";
@@ -274,4 +275,18 @@ test("what a source declares is not a changed setting", () => {
     return settings && comparableSettings(settings, {});
   });
   expect(after).toEqual(before ?? {});
+});
+
+test("a source behind a symbolic link is refused, because the link would defeat the exclusions", async () => {
+  const { directory, check } = sourceProject(node, { path: "link" });
+  symlinkSync("cc", `${directory}/link`);
+  expect((await check()).findings).toContainEqual(
+    expect.objectContaining({ remedy: "name the link's target instead" }),
+  );
+});
+
+test("another Pulumi project in a source is not shipped", async () => {
+  expect(await sourceProject({ ...node, ...empty("cc/prod/Pulumi.yaml cc/prod/key") }).id()).toBe(
+    await sourceProject(node).id(),
+  );
 });

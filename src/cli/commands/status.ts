@@ -1,6 +1,8 @@
+import { StateLockedError } from "../../operations/errors.js";
 import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { loadDeployedPlan, withSharedState } from "../../operations/stack/stack-ref.js";
+import { logWarning } from "../../runtime/scope.js";
 import { resourcesOf } from "../../state/export.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
@@ -55,6 +57,7 @@ export const status: CliCommand = {
     const plan = await loadDeployedPlan(stackRef);
     const report = await collectStatus(stackRef, plan, selectServices(plan, patterns));
     const state = await stackRef.state?.catch(() => undefined);
+    if (state?.deployment?.pending_operations?.length) logWarning(new StateLockedError().message);
     const isUndeployed =
       state && resourcesOf(state).length === 0 && report.services.every((one) => one.state === "absent");
     const text = isUndeployed

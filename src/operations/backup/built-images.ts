@@ -11,6 +11,7 @@ import { quote } from "../../runtime/ssh/index.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
 import { appliedResources } from "../../state/applied.js";
 import { resourcesOf } from "../../state/export.js";
+import { servingBuilds } from "../../topology/deployed.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Manifest } from "./catalog.js";
 import { type JobSite, VolumeJob } from "./restic.js";
@@ -20,13 +21,16 @@ type Snapshot = Manifest["snapshots"][number];
 /** Saves each built image from each server that runs it. @param options for `restic backup` @throws Error */
 export async function saveBuiltImages(site: JobSite, options: readonly string[], signal: AbortSignal) {
   const saved: (Snapshot & { readonly addedBytes: number })[] = [];
+  const serving = servingBuilds({}, resourcesOf(site.state));
   for (const { spec } of appliedResources<BuildImageSpec>(resourcesOf(site.state), "images:Build"))
     for (const { name: server } of spec.servers) {
       const service = site.plan.services.find((one) => one.server === server && one.image === spec.name);
       if (!service) continue;
+      // After a failed upgrade, the last build is not the one that serves.
+      const reference = spec.reference.replace(spec.build.id, serving[spec.name] ?? spec.build.id);
       logProgress(`${service.name}: saving its image`);
       const snapshot = await withArchive(service, "running", site, async (job, shell) => {
-        await shell(saveScript(spec.reference));
+        await shell(saveScript(reference));
         return { repository: job.repository.name, ...(await job.save(options, { signal })) };
       });
       saved.push({ ...snapshot, services: [], imageOf: service.name });

@@ -7,8 +7,7 @@ import { recordLocationOf } from "../../actions/records/record-store.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { resourcesOf, versionOf } from "../../state/export.js";
-import { appliedSettings } from "../../state/settings.js";
+import { versionOf } from "../../state/export.js";
 import { stackRepository } from "../../topology/backup.js";
 import { signalName } from "../../topology/monitoring/signals.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -18,6 +17,7 @@ import type { Operation } from "../operation.js";
 import { cliCommand } from "../operation.js";
 import { startWaves } from "../power/power.js";
 import { readDeployedState } from "../stack/current-state.js";
+import { undeployedSources } from "../stack/pending-builds.js";
 import { exportState, loadPlanAndSettings } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
@@ -162,8 +162,13 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
   const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
   try {
     const { settings } = await loadPlanAndSettings(stackRef);
-    const deployed = appliedSettings(resourcesOf(state))?.fingerprints?.sources;
-    const project = await copyProjectFiles(stackRef, settings, join(staging, "files"), deployed);
+    const project = await copyProjectFiles(stackRef, settings, join(staging, "files"));
+    for (const name of await undeployedSources(stackRef, state))
+      if (project.missingFiles.every((one) => one.name !== name))
+        project.missingFiles.push({
+          name,
+          reason: "it is not the source that serves. Check that out, or run pulumi up",
+        });
     await store.repository(stackRepository).prepare();
     const { addedBytes, ...saved } = await saveVolumes(source, planned, snapshotOptions(about));
     const manifest: Manifest = { format: 1, ...about, ...project, ...saved };

@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 import { type Files, minimal, sourceProject } from "../../artifacts/fabric/testing/project.js";
 import { copyProjectFiles } from "./project-files.js";
 
-async function backUp(files: Files, deployed = {}) {
+async function backUp(files: Files) {
   const [original, copy] = [sourceProject(files), sourceProject({})];
   const [{ settings }, folder] = [original.load(), original.directory];
   if (!settings) throw new Error("invalid stack");
   const stackRef = { stack: "test", label: "test", folder, file: join(folder, "Pulumi.test.yaml") };
-  return { original, copy, saved: await copyProjectFiles(stackRef, settings, copy.directory, deployed) };
+  return { original, copy, saved: await copyProjectFiles(stackRef, settings, copy.directory) };
 }
 
 test("a saved workspace gives the same build", async () => {
@@ -24,11 +24,4 @@ test("a saved workspace gives the same build", async () => {
 
 test("a missing source is reported, and does not prevent a backup", async () => {
   expect((await backUp({})).saved).toMatchObject({ project: "", missingFiles: [{ name: "cc" }] });
-});
-
-test("an edited source is reported", async () => {
-  const deployed = { "mycc.mychannel": (await sourceProject(minimal.node).build()).checksum };
-  expect((await backUp(minimal.node, deployed)).saved.missingFiles).toEqual([]);
-  const { saved } = await backUp({ ...minimal.node, "cc/index.js": "two" }, deployed);
-  expect(saved.missingFiles).toMatchObject([{ name: "cc" }]);
 });

@@ -1,18 +1,12 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
-import {
-  contextChecksum,
-  contextRoot,
-  dockerfileName,
-  readBuildContext,
-} from "../../artifacts/images/build-context.js";
+import { contextRoot, dockerfileName, readBuildContext } from "../../artifacts/images/build-context.js";
 import type { Path } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
 import { commonAncestor } from "../../config/source-files.js";
-import type { Digests } from "../../state/settings.js";
 import { requiredImages } from "../../topology/images/sources.js";
 import { findProject } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -33,19 +27,15 @@ const scaffolded = [
 /**
  * Copies the files that `npm ci` and `pulumi up` read, except credentials and image archives, in their relative positions.
  * A missing file is reported, because the operator's working tree must not prevent a backup of the ledgers.
- * @param deployed the checksums of the deployed sources, by image
  */
 export async function copyProjectFiles(
   stackRef: StackRef,
   settings: LoadedSettings,
   target: string,
-  deployed: Digests = {},
 ): Promise<Pick<Manifest, "project" | "missingFiles">> {
   const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
-  const contexts = requiredImages(settings).flatMap(({ name, build }) =>
-    build?.context.directory === undefined
-      ? []
-      : { ...build.context, directory: build.context.directory, checksum: deployed[name] },
+  const contexts = requiredImages(settings).flatMap(({ build }) =>
+    build?.context.directory === undefined ? [] : { ...build.context, directory: build.context.directory },
   );
   const ownFiles = contexts.flatMap(({ directory: source, dockerfile }) => [
     join(source, ".dockerignore"),
@@ -58,13 +48,11 @@ export async function copyProjectFiles(
       name: relative(stackRef.folder, path),
       reason: "the project depends on this package, which does not exist",
     }));
-  const readSource = async (context: (typeof contexts)[number]) => {
-    const lacks = (reason: string) => void missingFiles.push({ name: context.directory, reason });
-    const found = await readBuildContext(directory, context).catch(({ message }: Error) => lacks(message));
-    if (found && context.checksum !== undefined && context.checksum !== contextChecksum(found))
-      lacks("it differs from the deployed source. Check that out, or run pulumi up");
-    return found ?? [];
-  };
+  const readSource = (context: (typeof contexts)[number]) =>
+    readBuildContext(directory, context).catch(({ message }: Error) => {
+      missingFiles.push({ name: context.directory, reason: message });
+      return [];
+    });
   const files = [
     stackRef.file,
     ...scaffolded.map((name) => join(stackRef.folder, name)),

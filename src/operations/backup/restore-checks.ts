@@ -19,7 +19,7 @@ import { commandHooks } from "../networks.js";
 import type { Refusal } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { undeployedSources } from "../stack/pending-builds.js";
-import { loadPlanAndSettings, updateErrors } from "../stack/stack-ref.js";
+import { loadPlanAndSettings, type StackRef, updateErrors } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import type { ProbedLocation } from "../target-operations.js";
 import { onOneLine } from "../text/lines.js";
@@ -106,16 +106,19 @@ export function restoreRefusals(request: RestoreRequest): Refusal[] {
 export async function startRefusals(
   { stackRef, plan }: Pick<Restore, "stackRef" | "plan">,
   state: StateExport,
-): Promise<Refusal[]> {
+): Promise<string[]> {
   const genesis = genesisConflicts(plan, resourcesOf(state)).map((one) => ({
     ...one,
     remedy: "use the backup's setting until the restore is complete",
   }));
-  const errors = (genesis.length > 0 ? genesis : await updateErrors(stackRef, state)).map(
+  return (genesis.length > 0 ? genesis : await updateErrors(stackRef, state)).map(
     ({ path, message, remedy }) =>
       `${path} would stop the restored network from starting: ${message}. Remedy: ${remedy}`,
   );
-  if (errors.length > 0) return errors;
+}
+
+/** Refuses a source that would be built, and could fail, while the network is down. */
+export async function sourceRefusals(stackRef: StackRef, state: StateExport): Promise<Refusal[]> {
   return (await undeployedSources(stackRef, state)).map((directory) => ({
     message: `${directory} is not the source that ran with this data, so it would be built while the network is down. Check out that source; see "Recover the project" in docs/guides/disaster-recovery.md`,
     accept: "pending-changes",

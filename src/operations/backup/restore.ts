@@ -36,6 +36,7 @@ import {
   gapRefusals,
   lostRevocations,
   restoreRefusals,
+  sourceRefusals,
   startRefusals,
 } from "./restore-checks.js";
 import { laterStates, withRevocationsOf } from "./restore-state.js";
@@ -133,6 +134,7 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
         startRefusals(run, resumed ? start : inRestore(start)),
       )),
       ...pendingChanges(stackRef, plan, start),
+      ...(await once("sources", () => sourceRefusals(stackRef, saved))),
       ...(isUnchecked ? await lostRevocations({ ...run, saved: later[0] ?? saved }, ignored) : []),
       ...partnerHeightRefusals(
         // Once the restored nodes have started, the heights of others say nothing.
@@ -295,9 +297,8 @@ async function rollback(
       refusals: [`${file} is missing. Copy it from the machine of ${earlier.by}, who started the restore`],
     };
   const [target, current] = await Promise.all([operationsOf(plan).backup(), exportState(observed)]);
-  const start = isResumed
-    ? current
-    : target.forgetAll(withRevocationsOf([current], JSON.parse(readFileSync(file, "utf8"))));
+  const previous: StateExport | undefined = isResumed ? undefined : JSON.parse(readFileSync(file, "utf8"));
+  const start = previous ? target.forgetAll(withRevocationsOf([current], previous)) : current;
   const network = networkOf(start) ?? "";
   const facts = isResumed
     ? earlier.facts
@@ -324,6 +325,7 @@ async function rollback(
     refusals: [
       ...(await startRefusals({ stackRef, plan }, inRestore(start))),
       ...pendingChanges(stackRef, plan, start),
+      ...(previous ? await sourceRefusals(stackRef, previous) : []),
     ],
     confirm: { question: "Type the stack's name to continue:", answer: stackRef.label },
     audit: { abandon: true },

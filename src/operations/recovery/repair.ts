@@ -1,7 +1,6 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { scaled } from "../../runtime/limits.js";
-import { logProgress } from "../../runtime/scope.js";
 import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
@@ -16,7 +15,7 @@ import { orphans, stuckImageDeletes } from "../inspect/orphans.js";
 import type { Operation, OperationPhase } from "../operation.js";
 import { reachableQuorums } from "../operation.js";
 import { acceptStaleState, readCurrentState } from "../stack/current-state.js";
-import { callBackend, runPulumi } from "../stack/pulumi.js";
+import { callBackend, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { editState, exportState } from "../stack/stack-ref.js";
 import { joinLines, listText } from "../text/lines.js";
@@ -114,7 +113,7 @@ const kinds = ["container", "network"] as const;
 function intentText(stackRef: Pick<StackRef, "stack">, found: FoundOrphans): string {
   return joinLines(
     `stack ${stackRef.stack}:`,
-    "  release the state lock",
+    "  release the state lock. Make sure that no update is running",
     kinds.flatMap((kind) =>
       found[kind].remove.map(({ server, name }) => `  remove ${kindNames[kind]} ${name} on ${server}`),
     ),
@@ -136,8 +135,7 @@ async function releaseLock(stackRef: StackRef): Promise<void> {
 }
 
 async function refresh(stackRef: StackRef): Promise<void> {
-  const args = ["refresh", "--yes", "--clear-pending-creates", "--non-interactive", "--suppress-outputs"];
-  await runPulumi(args, { ...stackRef, onLine: (line) => logProgress(`  ${line}`) });
+  await streamPulumi(stackRef, ["refresh", "--yes", "--clear-pending-creates"]);
 }
 
 function retainImagesInUse(state: StateExport): StateExport {

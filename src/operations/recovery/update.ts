@@ -56,10 +56,10 @@ export async function stackToRepair({
   return once(`update ${versionOf(state)}`, async () => {
     // The update has no preview and follows the destructive step, so a compile error would stop the repair halfway.
     const sources = await undeployedSources(given, state);
-    if (sources.length > 0)
+    if (sources.length > 0 && !accepted.includes("pending-changes"))
       throw new UsageError(
         `this command runs pulumi up, but the source in ${sources.join(", ")} is missing or not the deployed one; nothing was changed.\n` +
-          "Check out the deployed source, or run pulumi up first. That update may fail after the build",
+          "Check out the source that serves. To build and deploy this one, pass --accept pending-changes",
       );
     if (accepted.includes("pending-changes"))
       throwOnErrors(given.label, genesisConflicts(context.plan, resourcesOf(state)));

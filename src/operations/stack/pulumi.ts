@@ -62,7 +62,7 @@ export async function runPulumi(args: readonly string[], options: PulumiOptions)
 }
 
 /** Matches Pulumi output that is not worth showing: refreshes and unchanged resources. */
-const idle = /^@| (refresh|refreshing|unchanged) \(|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
+const idle = /^@| (refresh|refreshing|unchanged) \(| refreshing *$|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
 
 /** Like {@link runPulumi}, with its progress on stderr. */
 export async function streamPulumi(options: PulumiOptions, args: readonly string[]): Promise<void> {

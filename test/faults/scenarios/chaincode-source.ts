@@ -145,8 +145,9 @@ export const chaincodeRedefined: Scenario = episodeScenario(
 export const sourceBroken: Scenario = {
   name: "source-broken",
   title:
-    "a chaincode's source is deleted, and then edited so that its build hangs; the builder is lost with all servers",
-  holds: "a revocation and a backup are possible; a build ends with its update; a restore builds nothing",
+    "a chaincode's source cannot start, then hangs in its build, and is then deleted; the builder is lost with all servers",
+  holds:
+    "a rebuild, a revocation and a backup are possible; a build ends with its update; a restore builds nothing",
   starts: "nothing",
   testEnv: "small",
   async run(stage) {
@@ -157,7 +158,15 @@ export const sourceBroken: Scenario = {
     await testEnv.configurePermanently(withMycc(source));
     await testEnv.up();
     await withBackups(stage, async () => {
+      const rebuild = ["recover", "node", "orderer1.example.com", "--with-data", "--yes"];
+      await appendFile(join(source.path, "Dockerfile"), 'ENTRYPOINT ["/no-such-program"]\n');
+      findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "no-such-program");
+      findings.expectOutput((await stack.tryConsortium(...rebuild)).stderr, "not the deployed one");
+      assert.equal((await stack.tryConsortium("backup", "create", "--yes")).code, 3);
+      checkOut();
       await stack.consortium("backup", "create", "--yes");
+      await stack.consortium(...rebuild);
+
       await appendFile(
         join(source.path, "Dockerfile"),
         'ENV CHAINCODE_ID=a CHAINCODE_SERVER_ADDRESS=:9999\nRUN ["/chaincode"]\n',

@@ -74,7 +74,7 @@ export const totalLoss: Scenario = {
       const begun = Date.now();
       await second.shell(
         ".",
-        `RESTIC_PASSWORD=${password} restic --repo ${backend.repository}/stack restore latest --target recovered`,
+        `RESTIC_PASSWORD=${password} restic --repo ${backend.repository}/stack restore latest --tag complete --target recovered`,
       );
       const project = join(
         "recovered/files",
