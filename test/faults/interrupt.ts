@@ -13,10 +13,11 @@ export interface InterruptOptions {
   readonly delayMs: number;
   /**
    * `kill`: SIGKILL to the process only, like the OOM killer; its children keep running.
+   * `kill group`: SIGKILL to the whole process group, as when the machine fails.
    * `ctrl-c`: SIGINT to the whole process group, as a terminal does.
    * `kill provider`: SIGKILL to the package's provider, which must be a child of the process.
    */
-  readonly how: "kill" | "ctrl-c" | "kill provider";
+  readonly how: "kill" | "kill group" | "ctrl-c" | "kill provider";
 }
 
 /** The result of a command that was interrupted, or that exited before it could be interrupted. */
@@ -88,7 +89,7 @@ export async function interruptProcess(
     signalledAt = Date.now();
     process.kill(
       interruption.how === "kill" ? child.pid : -child.pid,
-      interruption.how === "kill" ? "SIGKILL" : "SIGINT",
+      interruption.how === "ctrl-c" ? "SIGINT" : "SIGKILL",
     );
   };
   const read = (line: string) => {

@@ -290,12 +290,17 @@ const replaceAbandoned: Scenario = {
         const when = (line: string) => line.endsWith(moment);
         const { at, text } = await interruptCommand(
           stack,
-          { when, delayMs: 0, how: "kill" },
+          { when, delayMs: 0, how: "kill group" },
           ...replace,
           "--with-data",
         );
         if (at === undefined) throw new Error(`the rebuild was not killed:\n${text.slice(-2000)}`);
-        await stack.consortium(...replace, "--abandon");
+        // The phase's update may have locked the state already.
+        await stack.consortium(...replace, "--abandon").catch(async (error: unknown) => {
+          findings.expectOutput(messageOf(error), "run npx consortium recover update");
+          await stack.consortium("recover", "update", "--yes");
+          await stack.consortium(...replace, "--abandon");
+        });
         if (moment === "phase release-voters")
           findings.expect(
             (await countRevoked()) === revoked,
