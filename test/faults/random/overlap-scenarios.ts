@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { objectName } from "../../../src/runtime/kubernetes/names.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { configOf } from "../../../src/topology/fabric/blocks/block.js";
@@ -5,6 +6,7 @@ import { settingsOf } from "../../../src/topology/fabric/blocks/settings.js";
 import type { PlannedService } from "../../../src/topology/model/service.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { FabricTarget } from "../../support/load/fabric.js";
+import { retryUntil } from "../../support/load/load.js";
 import { kubectlInNamespace } from "../cluster.js";
 import { mychannelOf, organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
@@ -264,7 +266,7 @@ const withPartners: Scenario = {
 const replaceAbandoned: Scenario = {
   name: "replace-abandoned",
   title:
-    "with an orderer's revocation pending, the rebuild of another is killed and abandoned: before the held voters are updated, and after it has left the channel",
+    "with an orderer's revocation pending, the rebuild of another is killed and abandoned: before the held voters are updated, and after it has left the channel, with and without its knowledge",
   holds:
     "the revocation stays unfinished until every orderer has it; the recommended commands restore three voters",
   starts: "network",
@@ -273,6 +275,7 @@ const replaceAbandoned: Scenario = {
     const { testEnv, findings } = stage;
     const { stack } = testEnv;
     const replace = ["recover", "node", "orderer2.example.com", "--yes"];
+    const missed = "has missed its removal";
     const countRevoked = async () => {
       const counts = await queryEachOrderer(testEnv, async (client) => {
         const { root } = configOf(requireBlock(await client.configBlock("mychannel")));
@@ -286,7 +289,11 @@ const replaceAbandoned: Scenario = {
       for (const [moment, reported] of [
         ["phase release-voters", "is not complete"],
         ["gets new keys in the next update", "one more failure"],
+        ["gets new keys in the next update", missed],
       ] as const) {
+        const docker = (command: string) =>
+          reported === missed && onHost("s1", `docker ${command} ${stack.name}-orderer2.example.com`);
+        await docker("stop");
         const when = (line: string) => line.endsWith(moment);
         const { at, text } = await interruptCommand(
           stack,
@@ -295,6 +302,7 @@ const replaceAbandoned: Scenario = {
           "--with-data",
         );
         if (at === undefined) throw new Error(`the rebuild was not killed:\n${text.slice(-2000)}`);
+        await docker("start");
         // The phase's update may have locked the state already.
         await stack.consortium(...replace, "--abandon").catch(async (error: unknown) => {
           findings.expectOutput(messageOf(error), "run npx consortium recover update");
@@ -306,7 +314,9 @@ const replaceAbandoned: Scenario = {
             (await countRevoked()) === revoked,
             "the channel rejects the key with which orderer0 still signs its blocks",
           );
-        findings.expectOutput((await stack.tryConsortium("status")).stdout, reported);
+        await retryUntil(Date.now() + 60_000, async () =>
+          assert.match((await stack.tryConsortium("status")).stdout, new RegExp(reported)),
+        );
         findings.note((await heal(commandsOf(testEnv))).join("; "));
         findings.expectOutput((await stack.tryConsortium("status")).stdout, '"active": 3');
       }

@@ -92,3 +92,21 @@ test("a new orderer that is catching up is left to the update", () => {
     "orderer2: is replicating channel mychannel, at height 5 of 900; pulumi up then",
   );
 });
+
+test.each([
+  { sizes: [2, 2, 3], heights: [9, 9, 5], reported: ["orderer2"] },
+  { sizes: [2, 3, 3], heights: [9, 8, 5], reported: [] },
+  { sizes: [2, 2, 3], heights: [9, 9, 10], reported: [] },
+])("with the sizes $sizes at $heights, $reported has missed its removal", ({ sizes, heights, reported }) => {
+  const quorum = orderers("LFF");
+  for (const [index, member] of Object.values(quorum.health.members).entries())
+    Object.assign(member, {
+      heights: { mychannel: heights[index] },
+      consents: { mychannel: { leads: index === 0, hasSeenLeader: true, active: 2, size: sizes[index] } },
+    });
+  expect(
+    evaluateStatus(quorum).message.flatMap(
+      (one) => /missed its removal.* node (\w+) --with-data/.exec(one)?.[1] ?? [],
+    ),
+  ).toEqual(reported);
+});

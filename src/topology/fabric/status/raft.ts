@@ -4,7 +4,8 @@ import { heightsOf, heightsOfOthers, toleratedLag } from "../../quorum/heights.j
 import type { Health } from "../../quorum/rules.js";
 import type { ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
-import { type RaftResponse, raftRules } from "../ordering/raft/quorum-rules.js";
+import { channelViews } from "../ordering/consenter-rules.js";
+import { evictedFrom, type RaftResponse, raftRules } from "../ordering/raft/quorum-rules.js";
 
 /** A channel's status as reported by its leader. */
 export interface RaftChannelStatus {
@@ -55,6 +56,7 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
   const observed = orderersIn(quorums);
   if (!observed) return [];
   const { quorum, health } = observed;
+  const responses = health as Health<RaftResponse>;
   const { channels = {} } = raftOf(quorums) ?? {};
   return quorum.members
     .filter((member) => isUp(member, health))
@@ -70,6 +72,11 @@ export function orderersWithoutVote(quorums: readonly ObservedQuorum[]): StatusF
         const [own, top = 0] = [heightsOf, heightsOfOthers].map((read) => read(health, member.name)[channel]);
         return own !== undefined && own + toleratedLag < top ? `height ${own} of ${top}` : undefined;
       };
+      const missed = channelViews(quorum, responses).find((one) =>
+        evictedFrom(one, responses).includes(member.name),
+      );
+      if (missed)
+        return warning(`has missed its removal from channel ${missed.channel}`, `${command} --with-data`);
       const isEmpty = Object.keys(heightsOf(health, member.name)).length === 0;
       return (health.rules.voteless?.(member, health) ?? []).map((channel) =>
         // A consenter without its log must not vote again with the same keys.

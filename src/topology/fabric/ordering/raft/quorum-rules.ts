@@ -1,4 +1,5 @@
 import { downMembers, isBroken, toleranceAbove } from "../../../quorum/health.js";
+import { heightsOf } from "../../../quorum/heights.js";
 import { majorityLoss } from "../../../quorum/majority.js";
 import {
   type Health,
@@ -45,12 +46,32 @@ function leadersView(views: readonly ConsenterView[], down: number): ConsenterVi
   return views.find(({ leads }) => leads) ?? (ledFromOutside ? views[0] : undefined);
 }
 
+/**
+ * Returns the orderers that have missed the block that removed them. They report themselves as consenters until Fabric's
+ * EvictionSuspicion, 10 minutes without a leader, has passed.
+ */
+export function evictedFrom(
+  { channel, views }: { readonly channel: string; readonly views: ReadonlyMap<string, ConsenterView> },
+  health: Health<RaftResponse>,
+): string[] {
+  const [leader = "", led] = [...views].find(([, { leads, active, size }]) => leads && active === size) ?? [];
+  const heightOf = (name: string) => heightsOf(health, name)[channel] ?? 0;
+  const stale = [...views].filter(
+    ([name, { size }]) => led && size > led.size && heightOf(name) < heightOf(leader),
+  );
+  // The others must account for every consenter, because a lagging one also has the old size.
+  return views.size - stale.length === led?.size ? stale.map(([name]) => name) : [];
+}
+
 /** Returns every channel with the consenters that are connected to its leader, or were until an election started. */
 function connections(quorum: Quorum, health: Health<RaftResponse>) {
   return channelViews(quorum, health).map(({ channel, views }) => {
     const size = Math.max(...[...views.values()].map((view) => view.size));
     const majority = Math.floor(size / 2) + 1;
-    const started = [...views].filter(([, { hasSeenLeader }]) => hasSeenLeader);
+    const evicted = evictedFrom({ channel, views }, health);
+    const started = [...views].filter(
+      ([name, { hasSeenLeader }]) => hasSeenLeader && !evicted.includes(name),
+    );
     const following = started.filter(([, { leads, active }]) => leads || active > 0);
     // During an election every follower reports 0, so 0 means "disconnected" only if a majority reports more.
     const active = (following.length >= majority ? following : started).map(([name]) => name);
