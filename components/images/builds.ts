@@ -1,8 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { BuildImageSpec } from "../../src/actions/images/specs.js";
 import type { Host } from "../../src/runtime/host.js";
+import { servingBuilds } from "../../src/topology/deployed.js";
 import type { BuiltImage } from "../../src/topology/images/catalogue.js";
 import { ActionResource, lastRun } from "../action.js";
+import { currentMode } from "../journal.js";
 import { onlyAfter } from "../revision.js";
 import type { CheckedStack } from "../stack.js";
 
@@ -24,6 +26,7 @@ export function buildImages(
   checked: pulumi.OutputInstance<unknown>,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.OutputInstance<unknown> {
+  const serving = servingBuilds({}, state);
   // One at a time: compilers use all CPUs, and a second build of the same source is then cached.
   return images
     .filter((image) => image.kind === "built")
@@ -35,11 +38,14 @@ export function buildImages(
         ...(isPlanned ? { optional: true as const, mirrorCa: mirrorCa?.address } : {}),
       };
       const name = `${image.name}-${image.architecture}-build`;
-      // A replaced builder need not prove the same source again. A restore must work without a package registry.
       const last = lastRun(state, "images:Build", name)?.spec;
+      const isServing =
+        serving[image.name] === image.build.id && last?.build.repository === image.build.repository;
+      // A recovery must work without a package registry, even if the builder was replaced. The delivery builds what is missing.
+      const unchanged = isServing || currentMode() ? last : undefined;
       return new ActionResource(
         name,
-        { action: "images:Build", spec: last?.reference === spec.reference ? last : spec },
+        { action: "images:Build", spec: unchanged ?? spec },
         { ...opts, dependsOn: onlyAfter(previous) },
       ).result;
     }, checked);
