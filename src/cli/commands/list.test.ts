@@ -3,7 +3,7 @@ import { selectServices } from "../../operations/selection.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import { psRows, psText } from "./ps.js";
+import { psRows, psText } from "./list.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 const services = selectServices(plan, ["kafka1", "kafka2", "kafka3"]);
