@@ -72,7 +72,8 @@ export async function startBackupServer(
 }
 
 function s3Credentials() {
-  const env = { AWS_ACCESS_KEY_ID: "backup", AWS_SECRET_ACCESS_KEY: randomBytes(16).toString("hex") };
+  // Pulumi masks every occurrence of a secret, so the ID must not be a word in a message.
+  const env = { AWS_ACCESS_KEY_ID: "LABKEY1", AWS_SECRET_ACCESS_KEY: randomBytes(16).toString("hex") };
   return { env, options: ["--auth-key", Object.values(env).join(",")] };
 }
 
