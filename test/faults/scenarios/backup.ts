@@ -320,7 +320,7 @@ const restoredWithoutState: Scenario = {
       const when = (line: string) => line === "phase discard";
       const { at } = await interruptCommand(
         stack,
-        { when, delayMs: 2000, how: "kill" },
+        { when, delayMs: 300, how: "kill" },
         ...restoreInPlace("latest"),
         ...ignore.split(" "),
       );
