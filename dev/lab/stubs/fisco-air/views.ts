@@ -3,6 +3,8 @@ import { Group, type GroupContext, type Status, timeoutMs } from "../fisco/group
 import type { Block, Ledger } from "../fisco/ledger.js";
 import { isQuorum, sealersOf } from "../fisco/quorum.js";
 
+const maxViewLead = 5;
+
 /**
  * A 3.x group. The view changes only if a leader fails to propose, so an idle chain has a constant view and no timeout,
  * even without a quorum. A node starts with a timeout, which ends when a quorum agrees on a view.
@@ -63,6 +65,9 @@ export class AirGroup extends Group {
       return heard !== undefined && heard.view > 0 && this.context.now() - heard.at <= timeoutMs;
     };
     const sealers = sealersOf(members);
+    const present = sealers.filter((id) => this.#viewOf(id) !== undefined);
+    const level = present.filter((id) => !this.#isTooFarAhead(this.#viewOf(id) ?? 0));
+    if (level.length < present.length && !isQuorum(members, level)) return;
     const leader = sealers[this.#leaderOf(tip.number + 1, view)] ?? "";
     const connected = leader === this.context.nodeId || this.peers.has(leader);
     if (
@@ -120,14 +125,21 @@ export class AirGroup extends Group {
     );
   }
 
-  /** A view more than 5 ahead needs more than the tolerated weight. A real chain halts until then; the stub does not. */
   #mayAdopt(view: number): boolean {
+    return view - this.view <= maxViewLead || !this.#isTooFarAhead(view);
+  }
+
+  /** A distant view needs more than the tolerated weight. Until then, its sealers do not count for a quorum. */
+  #isTooFarAhead(view: number): boolean {
     const { members } = this.ledger;
-    const isDistant = (other: number) => view - other > 5;
-    const rest = sealersOf(members).filter(
-      (id) => !this.peers.has(id) || isDistant(this.#heard.get(id)?.view ?? 0),
-    );
-    return !isDistant(this.view) || !isQuorum(members, rest);
+    const rest = sealersOf(members).filter((id) => view - (this.#viewOf(id) ?? 0) > maxViewLead);
+    return isQuorum(members, rest);
+  }
+
+  /** Returns undefined for a node that is not connected. */
+  #viewOf(id: string): number | undefined {
+    if (id === this.context.nodeId) return this.view;
+    return this.peers.has(id) ? this.#heard.get(id)?.view : undefined;
   }
 
   #enter(view: number): void {
