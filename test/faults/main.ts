@@ -125,7 +125,8 @@ async function runScenario(scenario: Scenario, { seed, steps, keep }: Options): 
     }
     // Each scenario gets its own random number generator, so that it behaves the same when run alone.
     await scenario.run({ testEnv, findings, seed, steps, chance: seededRandom(seed) });
-    if (!keep) await testEnv.reset().catch((error: unknown) => findings.note(`destroy: ${messageOf(error)}`));
+    if (!keep)
+      await testEnv.reset().catch((error: unknown) => findings.problem(`destroy: ${messageOf(error)}`));
   } catch (error) {
     findings.problem(messageOf(error));
     for (const frame of (error as Error).stack?.match(/at .*test\/faults.*/g) ?? [])

@@ -65,6 +65,9 @@ const claimTerminating: Episode = {
     await testEnv.up("--refresh");
     await waitForHealthyStatus(testEnv);
     findings.expect((await findVolumePath(peer)) === volume, "the peer has a different volume");
+    // The remedy has set Retain, with which the volume would outlive the stack.
+    const [name] = /pvc-[\da-f-]+/.exec(remedy) ?? [];
+    await kubectlInNamespace(`patch pv ${name} -p {"spec":{"persistentVolumeReclaimPolicy":"Delete"}}`);
   },
 };
 
