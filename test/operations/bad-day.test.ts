@@ -61,10 +61,18 @@ test("a backup that lacks a file of the project is partial, and can be restored 
   writeFileSync(join(stack.folder, "package.json"), '{ "dependencies": { "a": "file:a.tgz" } }');
   const { id, missingFiles } = await partialBackup(stack);
   expect(missingFiles).toMatchObject([{ name: "a.tgz" }]);
-  expect(await stack.expectSuccess("backup restore latest --discard-data")).toContain(
-    `The partial backup ${id}`,
-  );
+  for (const target of ["--discard-data", "peer0.org1.example.com"])
+    await stack.expectRefusal(`backup restore latest ${target}`, `${id} has newer data and lacks only a.tgz`);
   await stack.expectSuccess(`backup restore ${id} --discard-data`);
+});
+
+test("latest skips a later backup only for the peer that it lacks", async () => {
+  const stack = await stackWithBackup();
+  stack.storage.junk.add("peer1");
+  await partialBackup(stack);
+  stack.storage.junk.clear();
+  await stack.expectRefusal("backup restore latest --discard-data", "latest is ambiguous");
+  await stack.expectSuccess("backup restore latest peer1.org1.example.com");
 });
 
 test("another orderer is saved if the first one's snapshot lacks the blocks", async () => {

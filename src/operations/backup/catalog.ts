@@ -95,6 +95,11 @@ export async function listBackups(store: BackupStore, stack: string): Promise<Li
   return found.sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
+/** Returns the backups of the same network that followed this one, newest first. */
+export async function laterBackups(store: BackupStore, { stack, network, id }: Manifest) {
+  return (await listBackups(store, stack)).filter((one) => one.network === network && one.id > id).reverse();
+}
+
 /** Finds a backup and reads its manifest. @param id an ID, or `latest` for the latest complete backup @throws UsageError */
 export async function readBackup(store: BackupStore, stack: string, id: string) {
   const all = await listBackups(store, stack);
@@ -117,7 +122,8 @@ export function readSavedFile(store: BackupStore, snapshot: string, path: string
   return store.repository(stackRepository).run(["dump", "--no-lock", snapshot, path]);
 }
 
-async function readManifest(store: BackupStore, { id, snapshot }: ListedBackup): Promise<Manifest> {
+/** Reads the manifest of a listed backup. @throws UsageError if its format is unknown */
+export async function readManifest(store: BackupStore, { id, snapshot }: ListedBackup): Promise<Manifest> {
   const parsed = manifest.safeParse(JSON.parse(await readSavedFile(store, snapshot, "/manifest.json")));
   if (parsed.success) return parsed.data;
   throw new UsageError(`backup ${id} has an unknown format; use the release of consortium that created it`);

@@ -152,14 +152,19 @@ export async function lostRevocations({ plan, saved, current }: Restore, ignored
 }
 
 /** Only nodes that fetch their blocks from another quorum may start empty. Any other gap could fork the chain. */
-export function gapRefusals({ plan, manifest }: Restore): Refusal[] {
+export function essentialGaps(plan: Restore["plan"], { gaps }: Manifest): Manifest["gaps"] {
   const mayStartEmpty = ({ name }: { readonly name: string }) =>
     plan.quorums.some(
       ({ kind, members }) =>
         quorumRulesOf(kind).refillsExternally &&
         members.some((one) => one.name === name && backupMethodOf(plan, one) === "each member"),
     );
-  const needed = manifest.gaps.filter((one) => !mayStartEmpty(one));
+  return gaps.filter((one) => !mayStartEmpty(one));
+}
+
+/** Refuses a backup that lacks the data of a service. */
+export function gapRefusals({ plan, manifest }: Restore): Refusal[] {
+  const needed = essentialGaps(plan, manifest);
   if (needed.length > 0)
     return [
       `the backup is partial, and the network cannot be restored without ${namesOf(needed)}. Select a complete backup`,

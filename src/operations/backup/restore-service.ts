@@ -35,6 +35,7 @@ import {
   removeJobs,
   requireBlocks,
   restoreResult,
+  skippedBackup,
   snapshotOf,
 } from "./restore-volumes.js";
 import { otherData } from "./staging.js";
@@ -89,6 +90,9 @@ export const restoreServiceOperation: Operation<
     const unusable = [
       ...commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run, service) ?? []),
       ...services.filter((one) => !snapshotOf(manifest, one)).map(({ name }) => `the backup lacks ${name}`),
+      ...(id === "latest" && !resumed
+        ? await skippedBackup(request, run, (later) => services.every((one) => snapshotOf(later, one)))
+        : []),
       ...(isDownloaded ? [] : await backupRefusals(request, run, services)),
     ];
     if (unusable.length > 0) return refuse(...unusable);

@@ -8,7 +8,7 @@ import type { Operation } from "../operation.js";
 import { reachableQuorums } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { editState } from "../stack/stack-ref.js";
-import { listBackups } from "./catalog.js";
+import { laterBackups } from "./catalog.js";
 import type { Restore } from "./restore-volumes.js";
 import { openRestore, savedState } from "./restore-volumes.js";
 
@@ -53,10 +53,8 @@ export const restoreStateOperation: Operation<string> = {
 
 /** Returns the state of the network's latest backup, partial or not, if that is a later one. */
 export async function laterStates({ store, manifest }: Restore): Promise<StateExport[]> {
-  const later = (await listBackups(store, manifest.stack)).filter(
-    ({ id, network }) => network === manifest.network && id > manifest.id,
-  );
-  return Promise.all(later.slice(-1).map((one) => savedState(store, one)));
+  const [latest] = await laterBackups(store, manifest);
+  return latest ? [await savedState(store, latest)] : [];
 }
 
 /** Adds the certificates and revocations of other states to a state. */

@@ -23,9 +23,12 @@ import { restoreBuiltImages } from "./built-images.js";
 import type { ListedBackup, Manifest } from "./catalog.js";
 import {
   checkRepositories,
+  laterBackups,
   missingBlocks,
   missingSnapshots,
+  omissionsOf,
   readBackup,
+  readManifest,
   readSavedFile,
   repositoriesOf,
 } from "./catalog.js";
@@ -72,6 +75,28 @@ export async function openRestore(
       `the backup is of network ${own}, but the state has network ${network}. Select another backup, or use an empty backend`,
     );
   return { ...backup, stackRef, plan, current };
+}
+
+/**
+ * Refuses `latest` if a later, partial backup has newer data for this restore.
+ * @param isUsable whether a backup has the data that the restore needs
+ */
+export function skippedBackup(
+  { once }: OperationRequest<unknown>,
+  { store, manifest }: Restore,
+  isUsable: (later: Manifest) => boolean,
+): Promise<Refusal[]> {
+  return once("skipped", async () => {
+    for (const listed of await laterBackups(store, manifest)) {
+      const later = await readManifest(store, listed);
+      const lacks = omissionsOf(later).map(({ name }) => name);
+      if (isUsable(later))
+        return [
+          `latest is ambiguous: ${manifest.id} is complete, but ${later.id} has newer data and lacks only ${lacks.join(", ")}. Pass one of these IDs`,
+        ];
+    }
+    return [];
+  });
 }
 
 /** Returns why the backup of these services is unusable. Check it first, because the remedies of other refusals delete data. */

@@ -33,6 +33,7 @@ import { describeLoss, survivingLedgers } from "./ledgers.js";
 import {
   afterStart,
   checkInPlace,
+  essentialGaps,
   gapRefusals,
   lostRevocations,
   restoreRefusals,
@@ -47,6 +48,7 @@ import {
   removeJobs,
   requireBlocks,
   restoreResult,
+  skippedBackup,
 } from "./restore-volumes.js";
 
 export interface RestoreArgs {
@@ -97,6 +99,8 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
     const { manifest, saved, current } = run;
     const result = restoreResult(run);
     const unusable: Refusal[] = commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run) ?? []);
+    if (id === "latest" && !resumed)
+      unusable.push(...(await skippedBackup(request, run, (one) => essentialGaps(plan, one).length === 0)));
     if (!afterStart.includes(resumed?.phase ?? ""))
       unusable.push(...(await backupRefusals(request, run, plan.services)));
     if (unusable.length > 0) return { report: result.report, refusals: unusable };
