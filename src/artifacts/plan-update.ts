@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Finding } from "../config/findings.js";
-import { type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
+import { type LoadedSettings, type LoadedStack, throwOnErrors, withDeployedFiles } from "../config/load.js";
 import { appliedSpecs } from "../state/applied.js";
 import { appliedSettings } from "../state/settings.js";
 import type { StoredResource } from "../state/stored-resource.js";
@@ -85,7 +85,7 @@ export async function planUpdate(
 }
 
 /**
- * Plans without sources, image archives and the lock file, so that a mistake in them does not keep a stolen key valid. The
+ * Plans without sources and image archives, so that a mistake in them does not keep a stolen key valid. The
  * images are placeholders, so the update must end before its preflight.
  * @returns undefined if no revocation is pending, or the stack file itself is invalid
  */
@@ -95,7 +95,8 @@ export async function planRevocations(
   previous: readonly StoredResource[],
 ): Promise<Awaited<ReturnType<typeof planUpdate>> | undefined> {
   const imageIds = servingBuilds({}, previous);
-  const { valid, packages } = await checkWithPackages(loaded, directory, "package", {
+  const deployed = withDeployedFiles(loaded, appliedSettings(previous)?.settings);
+  const { valid, packages } = await checkWithPackages(deployed, directory, "package", {
     imageIds,
     ...networkHistory(previous),
   });

@@ -1,9 +1,11 @@
 import { z } from "zod";
+import { clone } from "./errors/assumed.js";
+import { valueAt } from "./errors/issues.js";
 import { countFindings, type Finding, hasErrors, type Path, renderFindings } from "./findings.js";
 import { type ImageLock, readImageLock } from "./image-lock.js";
 import { readNetworkFiles } from "./networks.js";
 import { parseAll } from "./parse.js";
-import { projectFiles } from "./project-files.js";
+import { projectFiles, type UnreadFile } from "./project-files.js";
 import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
 import { readServers } from "./servers.js";
 import { formatStackName, stackNameFindings } from "./stack-name.js";
@@ -25,6 +27,8 @@ export interface LoadedStack {
   readonly findings: readonly Finding[];
   /** Paths whose values are not the user's. Rules that read one of them are skipped (`assumed.ts`). */
   readonly assumed: readonly Path[];
+  /** The files that cause some of `findings` and `assumed`. */
+  readonly unread?: readonly UnreadFile[];
 }
 
 /** An invalid configuration. The message lists every finding with its remedy. */
@@ -70,7 +74,7 @@ export function loadStack(
   const excused = own.assumed.some(([key, ...below]) => below.length === 0 && sources.includes(String(key)));
   const serverFindings = servers.findings.filter(({ rule }) => !(excused && rule === "servers-missing"));
   const { lock, findings: ofLock } = readImageLock(own.value?.images.lock, where);
-  const read = own.value ? readNetworkFiles(own.value, projectFiles(where.directory)) : [];
+  const unread = own.value ? readNetworkFiles(own.value, projectFiles(where.directory)) : [];
   return {
     stack: where.stack,
     settings: own.value && servers.value && { ...own.value, servers: servers.value, imageLock: lock },
@@ -79,8 +83,35 @@ export function loadStack(
       ...own.findings,
       ...serverFindings,
       ...ofLock,
-      ...read.flatMap((one) => one.findings),
+      ...unread.flatMap((one) => one.findings),
     ],
-    assumed: [...own.assumed, ...servers.assumed, ...read.flatMap((one) => one.assumed)],
+    assumed: [...own.assumed, ...servers.assumed, ...unread.map((one) => one.setting)],
+    unread,
   };
+}
+
+/**
+ * Takes the value of each unread file from the last update. Such a file is usually part of a source, whose state must not
+ * prevent a backup or a revocation. Never deploy the result.
+ * @param deployed the settings of the last update. If there was none, the errors stay
+ */
+export function withDeployedFiles(loaded: LoadedStack, deployed: unknown): LoadedStack {
+  const { unread = [] } = loaded;
+  if (unread.length === 0 || !loaded.settings || deployed === undefined) return loaded;
+  const settings = clone(loaded.settings);
+  for (const { setting } of unread) {
+    const value = valueAt(deployed, setting);
+    if (value !== undefined) Object(valueAt(settings, setting.slice(0, -1)))[String(setting.at(-1))] = value;
+  }
+  return {
+    ...loaded,
+    settings,
+    findings: withoutUnreadFiles(loaded),
+    assumed: loaded.assumed.filter((path) => unread.every(({ setting }) => setting !== path)),
+  };
+}
+
+/** Returns the findings that no unread file causes. */
+export function withoutUnreadFiles({ findings, unread = [] }: LoadedStack): Finding[] {
+  return findings.filter((one) => unread.every((file) => !file.findings.includes(one)));
 }

@@ -9,11 +9,12 @@ export interface ProjectFiles {
   text(path: string): string | undefined;
 }
 
-/** The problems of reading such files. */
-export interface FileProblems {
+/** A file that holds the value of a setting, and is missing or invalid. */
+export interface UnreadFile {
+  /** Relative to the project directory. */
+  readonly file: string;
+  readonly setting: Path;
   readonly findings: readonly Finding[];
-  /** The settings that are unknown because a file is invalid. */
-  readonly assumed: readonly Path[];
 }
 
 /** Returns the files of a project directory. */

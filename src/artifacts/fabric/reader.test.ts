@@ -3,6 +3,9 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { secretPlaceholder } from "../../config/errors/redact.js";
+import { withDeployedFiles } from "../../config/load.js";
+import { comparableSettings } from "../../topology/summary/settings.js";
+import { checkWithPackages } from "../check.js";
 import { dockerfileName, readBuildContext } from "../images/build-context.js";
 import { type Files, minimal, sourceProject as project } from "./testing/project.js";
 
@@ -155,6 +158,22 @@ test.each<Files>([{}, { "cc/README.md": "" }, { ...source, [`${indexes}/size.jso
         ({ name }) => name,
       );
     expect(await names(files)).toEqual((await names({ ...source, [`${indexes}/size.json`]: index })) ?? []);
+  },
+);
+
+test.each(["", "{}", '[{ "name": 1 }]'])(
+  "a deployed stack keeps its plan if its collections file becomes %j",
+  async (text) => {
+    const { directory, load, write, check } = project(
+      { ...source, "c.json": JSON.stringify([prices]) },
+      { collectionsFile: "c.json" },
+    );
+    const { plan, settings } = (await check()).valid ?? expect.unreachable();
+    write({ "c.json": text });
+    const planWith = async (deployed: unknown) =>
+      (await checkWithPackages(withDeployedFiles(load(), deployed), directory, "package")).valid?.plan;
+    expect(await planWith(comparableSettings(settings, {}))).toEqual(plan);
+    expect(await planWith(undefined)).toBeUndefined();
   },
 );
 

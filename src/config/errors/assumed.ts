@@ -42,7 +42,7 @@ export function unlessAssumed<T>(check: () => T | readonly T[]): T | readonly T[
 const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
 
 /** Copies lists and plain maps. Unlike `structuredClone`, it gives a map no prototype. */
-function clone<T>(value: T): T {
+export function clone<T>(value: T): T {
   if (!isObject(value)) return value;
   if (Array.isArray(value)) return value.map(clone) as T;
   if (![null, Object.prototype].includes(Object.getPrototypeOf(value))) return value;

@@ -1,16 +1,17 @@
 import { z } from "zod";
 import { explainIssues } from "../errors/issues.js";
 import { type Finding, formatPath, type Path } from "../findings.js";
-import type { FileProblems, ProjectFiles } from "../project-files.js";
+import type { ProjectFiles, UnreadFile } from "../project-files.js";
 import { type ChaincodeSettings, collection, definitionsIn, type FabricSettings } from "./schema.js";
 import { inspectSource } from "./source/inspect.js";
 
 /** Completes newly parsed settings in place, with each chaincode's collections file and what its source declares. */
-export function readChaincodeFiles(fabric: FabricSettings, files: ProjectFiles): FileProblems[] {
-  return definitionsIn(fabric).map(({ settings, path }) => {
+export function readChaincodeFiles(fabric: FabricSettings, files: ProjectFiles): UnreadFile[] {
+  return definitionsIn(fabric).flatMap(({ settings, path }) => {
     detectSource(settings, files);
     const findings = readCollections(settings, ["fabric", ...path], files);
-    return { findings, assumed: findings.length > 0 ? [["fabric", ...path, "collections"]] : [] };
+    const { collectionsFile: file = "" } = settings;
+    return findings.length > 0 ? { file, setting: ["fabric", ...path, "collections"], findings } : [];
   });
 }
 

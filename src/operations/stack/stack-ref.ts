@@ -5,7 +5,14 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
 import { planUpdate } from "../../artifacts/plan-update.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
-import { ConfigurationError, type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
+import {
+  ConfigurationError,
+  type LoadedStack,
+  loadStack,
+  throwOnErrors,
+  withDeployedFiles,
+  withoutUnreadFiles,
+} from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
@@ -126,8 +133,9 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
   const { label, file } = stackRef;
   const { raw, findings } = readSettings(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
-  const { loaded, directory } = loadWithLogins(stackRef, edit(raw));
-  const { resources, ...deployed } = await readDeployed(stackRef, loaded, directory);
+  const { loaded: local, directory } = loadWithLogins(stackRef, edit(raw));
+  const { resources, ...deployed } = await readDeployed(stackRef, local, directory);
+  const loaded = withDeployedFiles(local, appliedSettings(resources)?.settings);
   const { valid, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
@@ -166,7 +174,7 @@ export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig)
   const { settings } = loaded;
   resolveSshPathsFrom(directory);
   useLocalLogins(
-    settings && !hasErrors(loaded.findings)
+    settings && !hasErrors(withoutUnreadFiles(loaded))
       ? Object.keys(settings.servers).map((name) => sshTarget(settings, name))
       : [],
   );
@@ -188,7 +196,7 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
   const { raw, findings } = readSettings(stackRef.file);
   const { loaded } = applied ? loadWithLogins(stackRef, raw) : {};
   const settings = loaded?.settings;
-  if (!applied || !settings || hasErrors([...findings, ...loaded.findings]))
+  if (!applied || !settings || hasErrors([...findings, ...withoutUnreadFiles(loaded)]))
     return loadPlan({ ...stackRef, state });
   // For example, the build that still serves after a failed upgrade.
   const [left] = unplannedWorkloads(applied.plan, resources);
@@ -210,7 +218,8 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
  */
 export function pendingSettings(stackRef: StackRef, state: State, ignored?: RegExp): string[] {
   const { raw } = readSettings(stackRef.file);
-  const [applied, { settings }] = [appliedSettings(state), loadWithLogins(stackRef, raw).loaded];
+  const applied = appliedSettings(state);
+  const { settings } = withDeployedFiles(loadWithLogins(stackRef, raw).loaded, applied?.settings);
   if (!applied || !settings) return [];
   const local = JSON.parse(JSON.stringify(comparableSettings(settings, raw)));
   return changedSettingLines(applied.settings, withoutIgnoredChanges(applied.settings, local, ignored));

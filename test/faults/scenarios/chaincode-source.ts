@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
 import { appendFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { changedContainers, onHost } from "../../e2e/support/hosts.js";
@@ -145,7 +146,7 @@ export const chaincodeRedefined: Scenario = episodeScenario(
 export const sourceBroken: Scenario = {
   name: "source-broken",
   title:
-    "a chaincode's source cannot start, then hangs in its build, and is then deleted; the builder is lost with all servers",
+    "a chaincode's source cannot start, then hangs in its build, and is then deleted with its collections file; the builder is lost with all servers",
   holds:
     "a rebuild, a revocation and a backup are possible; a build ends with its update; a restore builds nothing",
   starts: "nothing",
@@ -153,7 +154,12 @@ export const sourceBroken: Scenario = {
   async run(stage) {
     const { testEnv, findings } = stage;
     const { stack } = testEnv;
-    const checkOut = () => fromBinary("deployed", { server: "s2" });
+    const checkOut = () => {
+      const binary = fromBinary("deployed", { server: "s2" });
+      const collectionsFile = join(binary.path, "collections.json");
+      writeFileSync(collectionsFile, JSON.stringify([{ name: "prices", policy: "OR('Org5MSP.member')" }]));
+      return { ...binary, collectionsFile };
+    };
     const source = checkOut();
     await testEnv.configurePermanently(withMycc(source));
     await testEnv.up();
@@ -190,20 +196,19 @@ export const sourceBroken: Scenario = {
       findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "pulumi up --skip-preview");
       const output = await testEnv.pulumiError("up", "--skip-preview");
       findings.expectOutput(output, "mychannel has the revocations of User1@org1.example.com");
-      findings.expectOutput(output, "there is no such directory");
+      findings.expectOutput(output, "the file cannot be read");
       assert.deepEqual(changedContainers(before, await testEnv.containers()), []);
       assert.equal((await stack.tryConsortium("backup", "create", "--yes")).code, 3);
       await stack.consortium("backup", "prune", "--yes");
+      findings.expectOutput((await stack.tryConsortium("status")).stdout, "mychannel");
 
       checkOut();
       await testEnv.replaceHosts(findings.logProgress);
-      const { code, stderr } = await stack.tryConsortium(
-        "backup",
-        "restore",
-        "latest",
-        "--accept=unreachable-servers",
-        "--yes",
-      );
+      const restore = (id: string) =>
+        stack.tryConsortium("backup", "restore", id, "--accept=unreachable-servers", "--yes");
+      const [, partial] = /(\w+) has newer data/.exec((await restore("latest")).stderr) ?? [];
+      assert.ok(partial, "latest has skipped the partial backup");
+      const { code, stderr } = await restore(partial);
       assert.equal(code, 0, stderr);
       findings.expect(!stderr.includes(": building "), "the restore has built the chaincode");
       await stack.consortium("ledger", "verify", "--write", "--org=Org1");
