@@ -30,6 +30,8 @@ export interface NodeHealth {
   readonly works: boolean;
   /** Empty for a healthy node. */
   readonly problems: readonly string[];
+  /** The command that lets it take part in consensus again. */
+  readonly next?: string;
 }
 
 /** The health of a chain. */
@@ -56,7 +58,10 @@ export function evaluateChain(declared: DeclaredChain, health: SealerHealth): Ch
       // The role and version of a node with another ID are not those of this member.
       const isOwn = (member.id ?? node.state.nodeId) === node.state.nodeId;
       const minor = isOwn ? minorProblems(node, member, declared, consensus) : [];
-      return [member.name, { works: blocking.length === 0, problems: [...blocking, ...minor] }];
+      const remedy = consensus.ahead.includes(node.name) && {
+        next: `npx consortium service restart ${node.name}`,
+      };
+      return [member.name, { works: blocking.length === 0, problems: [...blocking, ...minor], ...remedy }];
     }),
   );
   const weights = [

@@ -1,8 +1,10 @@
 import { describe, expect, test } from "vitest";
+import { evaluateChain } from "../health/evaluate.js";
 import type { FiscoNodeState } from "../health/readings.js";
 import type { SealerResponse } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
 import { fourNodes, planOf, settingsOf } from "../testing/chain.js";
+import { desiredOf, observedChain } from "../testing/health.js";
 import { chainFindings, evaluateChainStatus } from "./status.js";
 
 describe("chain", () => {
@@ -109,4 +111,12 @@ describe("chain", () => {
     expect(evaluateChainStatus(undefined, seen("mmmm"))).toBeUndefined();
     expect(evaluateChainStatus(fisco, { quorums: [] })).toBeUndefined();
   });
+});
+
+test("the restart of a sealer that is ahead in its view is the next command", () => {
+  const health = observedChain("1 1 1 1", { version: "3.2.0", but: { all: { view: 1 }, 1: { view: 74 } } });
+  const chain = evaluateChain({ version: "3.2.0", nodes: desiredOf("1 1 1 1") }, health);
+  expect(chainFindings(chain, new Set()).flatMap(({ next }) => next ?? [])).toEqual([
+    "npx consortium service restart 1",
+  ]);
 });

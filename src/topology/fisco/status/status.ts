@@ -90,8 +90,15 @@ export function partnerFindings(fisco: Pick<FiscoPlan, "partners">, health: Seal
 export function chainFindings(chain: ChainHealth, reported: ReadonlySet<string>): StatusFinding[] {
   const ofNodes = Object.entries(chain.nodes)
     .filter(([name]) => !reported.has(name))
-    .flatMap(([name, { works, problems }]) =>
-      problems.map((message): StatusFinding => ({ level: works ? "warn" : "bad", subject: name, message })),
+    .flatMap(([name, { works, problems, next }]) =>
+      problems.map(
+        (message): StatusFinding => ({
+          level: works ? "warn" : "bad",
+          subject: name,
+          message,
+          ...(next && { next }),
+        }),
+      ),
     );
   if (chain.state === "healthy") return ofNodes;
   const level = chain.state === "quorum lost" ? "bad" : "warn";
