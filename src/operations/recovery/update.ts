@@ -90,6 +90,20 @@ export const inMode =
 export async function createVolumes(stackRef: StackRef, signal: AbortSignal): Promise<void> {
   logProgress("creating the volumes");
   await streamPulumi({ ...stackRef, signal }, ["refresh", "--yes", "--skip-preview"]);
+  const targets = await previewTargets(stackRef, signal);
+  if (targets.length === 0) return;
+  try {
+    await runUpdate(stackRef, signal, ...targets.flatMap((urn) => ["--target", urn]));
+  } catch (error) {
+    // After it has applied all targets, Pulumi fails if a resource that awaits deletion depends on one, as after an
+    // interrupted update. Targeting that resource would also update or delete a node.
+    const left = await previewTargets(stackRef, signal).catch(() => targets);
+    if (left.length > 0) throw error;
+    logProgress("the volumes are ready despite these errors; a later update deletes the replaced resources");
+  }
+}
+
+async function previewTargets(stackRef: StackRef, signal: AbortSignal): Promise<string[]> {
   const { code, stdout, stderr } = await attemptPulumi(["preview", "--json", "--non-interactive"], {
     ...stackRef,
     signal,
@@ -97,8 +111,7 @@ export async function createVolumes(stackRef: StackRef, signal: AbortSignal): Pr
   const { steps = [], diagnostics = [] } = parseJsonFields(stdout) as Preview;
   const errors = diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
   if (code !== 0) throw new Error(`pulumi preview failed\n${errors.join("")}${stderr}`);
-  const targets = volumeTargets(steps);
-  if (targets.length > 0) await runUpdate(stackRef, signal, ...targets.flatMap((urn) => ["--target", urn]));
+  return volumeTargets(steps);
 }
 
 /** The parts of `pulumi preview --json` that are read. */
