@@ -135,6 +135,17 @@ test.each(["set aside", "discard", "download peer1", "up", "import delete-previo
   },
 );
 
+test("a restore continues after a failed update of the volumes only if all its targets are applied", async () => {
+  const stack = await stackWithBackup();
+  stack.effects.fail("create volumes");
+  await stack.expectFailure("backup restore latest --discard-data", "cannot create volumes");
+  stack.effects.before("create volumes", () => {
+    stack.volumeStep = "same";
+    throw new Error("a resource will be destroyed but was not specified in --target list");
+  });
+  await stack.expectSuccess("backup restore latest");
+});
+
 test("the previous data stays if the restored ledgers have other hashes", async () => {
   const stack = await stackWithBackup();
   stack.nodes.history = "fork";

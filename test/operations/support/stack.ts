@@ -52,6 +52,8 @@ export class FakeStack {
   readonly outputs: Record<string, unknown> = {};
   /** The number of updates that are needed until a preview shows no changes. */
   pendingUpdates = 0;
+  /** What a preview shows for a volume. */
+  volumeStep: "create" | "same" = "create";
   /** The servers' records, by `SERVER NAME`. */
   readonly records = new Map<string, unknown>();
   /** The shared audit log. Undefined if no server can write it. */
@@ -160,7 +162,7 @@ export class FakeStack {
       return succeeded();
     }
     if (command === "preview" && subcommand === "--json")
-      return json({ steps: [{ op: "create", newState: { urn: "docker:Volume::ledger" } }] });
+      return json({ steps: [{ op: this.volumeStep, newState: { urn: "docker:Volume::ledger" } }] });
     if (command === "preview") return { ...succeeded(), code: this.pendingUpdates > 0 ? 1 : 0 };
     if (command === "whoami") return json({ url: "s3://state" });
     if (command === "config") return json({ objectValue: backup });
