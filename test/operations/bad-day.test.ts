@@ -72,6 +72,8 @@ test("latest skips a later backup only for the peer that it lacks", async () => 
   await partialBackup(stack);
   stack.storage.junk.clear();
   await stack.expectRefusal("backup restore latest --discard-data", "latest is ambiguous");
+  stack.nodes.get("peer1").status = "absent";
+  stack.storage.contents.delete("peer1");
   await stack.expectSuccess("backup restore latest peer1.org1.example.com");
 });
 
