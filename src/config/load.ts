@@ -106,12 +106,12 @@ export function withDeployedFiles(loaded: LoadedStack, deployed: unknown): Loade
   return {
     ...loaded,
     settings,
-    findings: withoutUnreadFiles(loaded),
+    findings: findingsExceptUnread(loaded),
     assumed: loaded.assumed.filter((path) => unread.every(({ setting }) => setting !== path)),
   };
 }
 
 /** Returns the findings that no unread file causes. */
-export function withoutUnreadFiles({ findings, unread = [] }: LoadedStack): Finding[] {
+export function findingsExceptUnread({ findings, unread = [] }: LoadedStack): Finding[] {
   return findings.filter((one) => unread.every((file) => !file.findings.includes(one)));
 }

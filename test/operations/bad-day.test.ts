@@ -74,7 +74,9 @@ test("latest skips a later backup only for the peer that it lacks", async () => 
   await stack.expectRefusal("backup restore latest --discard-data", "latest is ambiguous");
   stack.nodes.get("peer1").status = "absent";
   stack.storage.contents.delete("peer1");
-  await stack.expectSuccess("backup restore latest peer1.org1.example.com");
+  expect(await stack.expectSuccess("backup restore latest peer1.org1.example.com")).toContain(
+    "The partial backup",
+  );
 });
 
 test("another orderer is saved if the first one's snapshot lacks the blocks", async () => {

@@ -99,3 +99,11 @@ test("an orderer is not rebuilt while it votes in a channel that the stack file 
   stack.nodes.get("orderer0").heights.old = 5;
   await stack.expectRefusal("recover node orderer1.example.com --with-data", "would not rejoin old");
 });
+
+test("latest is refused if a partial backup has a newer snapshot of the sibling", async () => {
+  const stack = await withLostPeer("trade", "audit");
+  vi.advanceTimersByTime(60_000);
+  stack.storage.junk.add("peer1");
+  expect((await stack.run("backup create")).status).toBe(3);
+  await stack.expectRefusal(`backup restore latest ${peer1} --from ${peer0}`, "latest is ambiguous");
+});

@@ -31,11 +31,11 @@ import {
   backupRefusals,
   compareBlocks,
   fillingPhases,
+  newerBackupRefusals,
   openRestore,
   removeJobs,
   requireBlocks,
   restoreResult,
-  skippedBackup,
   snapshotOf,
 } from "./restore-volumes.js";
 import { otherData } from "./staging.js";
@@ -87,11 +87,12 @@ export const restoreServiceOperation: Operation<
         message: `${unfinishedText(earlier)}, or add --abandon to give it up`,
         next: earlier.next,
       });
+    const sources = from === undefined ? services : [selectService(plan, from)];
     const unusable = [
       ...commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run, service) ?? []),
       ...services.filter((one) => !snapshotOf(manifest, one)).map(({ name }) => `the backup lacks ${name}`),
       ...(id === "latest" && !resumed
-        ? await skippedBackup(request, run, (later) => services.every((one) => snapshotOf(later, one)))
+        ? await newerBackupRefusals(request, run, (later) => sources.every((one) => snapshotOf(later, one)))
         : []),
       ...(isDownloaded ? [] : await backupRefusals(request, run, services)),
     ];

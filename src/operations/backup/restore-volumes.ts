@@ -81,7 +81,7 @@ export async function openRestore(
  * Refuses `latest` if a later, partial backup has newer data for this restore.
  * @param isUsable whether a backup has the data that the restore needs
  */
-export function skippedBackup(
+export function newerBackupRefusals(
   { once }: OperationRequest<unknown>,
   { store, manifest }: Restore,
   isUsable: (later: Manifest) => boolean,

@@ -44,11 +44,11 @@ import { laterStates, withRevocationsOf } from "./restore-state.js";
 import {
   backupRefusals,
   fillingPhases,
+  newerBackupRefusals,
   openRestore,
   removeJobs,
   requireBlocks,
   restoreResult,
-  skippedBackup,
 } from "./restore-volumes.js";
 
 export interface RestoreArgs {
@@ -100,7 +100,9 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
     const result = restoreResult(run);
     const unusable: Refusal[] = commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run) ?? []);
     if (id === "latest" && !resumed)
-      unusable.push(...(await skippedBackup(request, run, (one) => essentialGaps(plan, one).length === 0)));
+      unusable.push(
+        ...(await newerBackupRefusals(request, run, (one) => essentialGaps(plan, one).length === 0)),
+      );
     if (!afterStart.includes(resumed?.phase ?? ""))
       unusable.push(...(await backupRefusals(request, run, plan.services)));
     if (unusable.length > 0) return { report: result.report, refusals: unusable };

@@ -7,11 +7,11 @@ import { planUpdate } from "../../artifacts/plan-update.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import {
   ConfigurationError,
+  findingsExceptUnread,
   type LoadedStack,
   loadStack,
   throwOnErrors,
   withDeployedFiles,
-  withoutUnreadFiles,
 } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
@@ -174,7 +174,7 @@ export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig)
   const { settings } = loaded;
   resolveSshPathsFrom(directory);
   useLocalLogins(
-    settings && !hasErrors(withoutUnreadFiles(loaded))
+    settings && !hasErrors(findingsExceptUnread(loaded))
       ? Object.keys(settings.servers).map((name) => sshTarget(settings, name))
       : [],
   );
@@ -196,7 +196,7 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
   const { raw, findings } = readSettings(stackRef.file);
   const { loaded } = applied ? loadWithLogins(stackRef, raw) : {};
   const settings = loaded?.settings;
-  if (!applied || !settings || hasErrors([...findings, ...withoutUnreadFiles(loaded)]))
+  if (!applied || !settings || hasErrors([...findings, ...findingsExceptUnread(loaded)]))
     return loadPlan({ ...stackRef, state });
   // For example, the build that still serves after a failed upgrade.
   const [left] = unplannedWorkloads(applied.plan, resources);
