@@ -53,6 +53,14 @@ test("another chaincode version in the file gives the deployed services, and one
   expect(printed).toMatch(/^warning: the local settings differ .*mycc.version: 1.0 → 0.9.*\n$/);
 });
 
+test("a missing collections file gives the deployed services, and a warning", async () => {
+  const { plan, printed } = await inspectWith(({ fabric }) =>
+    Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { collectionsFile: "c.json" }),
+  );
+  expect(plan.services).toEqual(deployed.services);
+  expect(printed).toContain("warning: c.json is missing or invalid, so pulumi up will fail");
+});
+
 test("the file's keyFile also applies to a server that is read from the state", async () => {
   await inspectWith(({ servers }) => Object.assign(servers?.k1 ?? {}, { ssh: { keyFile: "mine" } }));
   expect(deployed.servers.slice(0, 2).map(({ ssh }) => localLogin(ssh).keyFile)).toEqual(["mine", undefined]);

@@ -198,6 +198,8 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
   const settings = loaded?.settings;
   if (!applied || !settings || hasErrors([...findings, ...findingsExceptUnread(loaded)]))
     return loadPlan({ ...stackRef, state });
+  for (const file of new Set(loaded.unread?.map((one) => one.file)))
+    warn(`${file} is missing or invalid, so pulumi up will fail. For details, run npx consortium validate`);
   // For example, the build that still serves after a failed upgrade.
   const [left] = unplannedWorkloads(applied.plan, resources);
   if (left !== undefined) {

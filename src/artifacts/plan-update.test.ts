@@ -1,0 +1,20 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { storedAction } from "../state/testing.js";
+import { fabricNetworkType } from "../topology/fabric/network-type.js";
+import { minimal, sourceProject } from "./fabric/testing/project.js";
+import { planRevocations, planUpdate } from "./plan-update.js";
+
+test("the missing source of a deployed chaincode refuses the update, but not a pending revocation", async () => {
+  const { directory, load, id } = sourceProject(minimal.go);
+  const state = [storedAction("index:Revision", { imageIds: { "mycc.mychannel": await id() } })];
+  rmSync(join(directory, "cc"), { recursive: true });
+  await expect(planUpdate(load(), directory, [])).rejects.toThrow("there is no such directory");
+  expect(await planRevocations(load(), directory, state)).toBeUndefined();
+
+  const pending = vi.spyOn(fabricNetworkType, "hasPendingRevocations").mockReturnValue(true);
+  onTestFinished(() => pending.mockRestore());
+  const planned = await planRevocations(load(), directory, state);
+  expect(planned?.plan.networks.fabric?.channels).toMatchObject([{ chaincodes: [{ name: "mycc" }] }]);
+});
