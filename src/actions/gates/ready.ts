@@ -36,7 +36,7 @@ export const ready: Action<
         return { quorum: quorum.name, state: "bootstrapping", ...(rules.leaderLast ? { order: names } : {}) };
       refuseDataLoss(quorum, found, rules);
       if (rules.newMembersLast) requireAppendOnlyMembers(quorum, found);
-      const joining = names.filter((name) => !recordedMembers(found).has(name));
+      const joining = joiningMembers(quorum, found);
       const leaving = [...recordedMembers(found)].filter((name) => !names.includes(name));
       const alone = rules.afterLoss === "rejoin" ? membersWithDataLoss(quorum, found) : [];
       if (spec.scope === "creations")
@@ -202,6 +202,12 @@ function recordedMembers(found: StoredStateByServer): ReadonlySet<string> {
   return new Set(bootstrapMarkersIn(found).flatMap(({ members }) => Object.keys(members)));
 }
 
+/** Returns the names of the members that were added after the quorum was last healthy. */
+export function joiningMembers(quorum: GateQuorum, found: StoredStateByServer): string[] {
+  const known = recordedMembers(found);
+  return quorum.members.map(({ name }) => name).filter((name) => !known.has(name));
+}
+
 /** Returns the members of a bootstrapped quorum that have lost their data, with the affected volumes. */
 function losses(quorum: GateQuorum, found: StoredStateByServer) {
   const known = recordedMembers(found);
@@ -238,14 +244,16 @@ export function refuseDataLoss(
   }: Pick<QuorumRules, "refill" | "afterLoss" | "recovery" | "maxEmpty" | "refillsExternally">,
 ): void {
   const lost = losses(quorum, found);
-  const size = quorum.members.length;
+  const joining = joiningMembers(quorum, found);
+  const members = quorum.members.filter(({ name }) => !joining.includes(name));
+  const size = members.length;
   const left = size - lost.length;
   const noMajority = left <= size / 2;
   const blocked = afterLoss === "never starts empty" || (afterLoss === "rejoin" && noMajority);
   const refused = lost.filter(({ accepted }) => !accepted || blocked);
   if (refused.length === 0) return;
   const advice = (): string[] => {
-    const survivor = quorum.members.find((one) => lost.every(({ member }) => member !== one));
+    const survivor = members.find((one) => lost.every(({ member }) => member !== one));
     const backup = "If there is a backup, restore it into the volume and run pulumi up again.";
     if (afterLoss === "never starts empty") return [`${backup} If the data is lost: ${refill}`];
     const tooMany = !refillsExternally && noMajority && lost.length > (maxEmpty?.(size) ?? 0);

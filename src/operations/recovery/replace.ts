@@ -1,5 +1,5 @@
 import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
-import { membersWithDataLoss, refuseDataLoss } from "../../actions/gates/ready.js";
+import { joiningMembers, membersWithDataLoss, refuseDataLoss } from "../../actions/gates/ready.js";
 import { bootstrapMarkersIn, readStoredState } from "../../actions/records/stored-state.js";
 import { poll } from "../../runtime/poll.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -235,6 +235,7 @@ async function assessMember(
     accepted: own.accepted.includes(service.name) || (isResumed && hasData),
     withData,
     lost: membersWithDataLoss(quorum, kept),
+    joining: joiningMembers(quorum, kept),
     unreplicated: withData ? await unreplicated(service, context) : [],
   });
   // Evaluate the gates as if every loss were already accepted.

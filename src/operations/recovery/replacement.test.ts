@@ -125,3 +125,12 @@ test.each([
   const found = { name: "1", quorum, health, data: "gone", accepted: false, withData: false } as const;
   expect(planReplacement({ ...found, lost: [...lost] }).refused.length === 0).toBe(allowed);
 });
+
+test.each([
+  { title: "a new orderer has no container", roles: "-LF-", joining: ["orderer1"], allowed: true },
+  { title: "an older orderer has no container", roles: "-LF-", joining: [], allowed: false },
+  { title: "a new and an older orderer have none", roles: "-L--", joining: ["orderer1"], allowed: false },
+])("a rebuild while $title gives allowed=$allowed", ({ roles, joining, allowed }) => {
+  const found = { ...orderers(roles), data: "gone", accepted: false, withData: false, joining } as const;
+  expect(planReplacement(found).refused.length === 0).toBe(allowed);
+});

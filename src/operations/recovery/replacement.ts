@@ -16,6 +16,8 @@ export interface FoundMember {
   readonly withData: boolean;
   /** Members of its quorum whose data is missing. Default: none. */
   readonly lost?: readonly string[];
+  /** Members that an unfinished update is adding. Default: none. */
+  readonly joining?: readonly string[];
   /** Data that no other running node has, as reported by the network type. Default: none. */
   readonly unreplicated?: readonly string[];
 }
@@ -32,7 +34,8 @@ export interface Replacement {
 }
 
 /** Decides how to rebuild a member, and whether its quorum can operate without it in the meantime. */
-export function planReplacement(found: FoundMember): Replacement {
+export function planReplacement(planned: FoundMember): Replacement {
+  const found = withoutUncreatedMembers(planned);
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);
   // A broken member can be rebuilt without a quorum only if its data can come from outside or from the survivors.
@@ -61,6 +64,16 @@ export function planReplacement(found: FoundMember): Replacement {
     ],
     warnings: [],
   };
+}
+
+/** A new member without a container is not down: it has no vote yet, and no update can create it before the rebuild. */
+function withoutUncreatedMembers(found: FoundMember): FoundMember {
+  const { quorum, health, joining = [] } = found;
+  const members = quorum.members.filter(
+    ({ name }) =>
+      name === found.name || !joining.includes(name) || health.members[name]?.container.status !== "absent",
+  );
+  return { ...found, quorum: { ...quorum, members } };
 }
 
 /** Checks that all members with data are up and have everything that this member lost. */
