@@ -38,7 +38,7 @@ import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
-import { raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
+import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
 import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked } from "./scenarios/revoked.js";
 import { rotated } from "./scenarios/rotated.js";
@@ -60,6 +60,7 @@ export const scenarios: readonly Scenario[] = [
   addressChanged,
   ...randomFabric,
   raftQuorumLost,
+  additionUnfinished,
   raftRestored,
   diskLostInRotation,
   badDay,

@@ -79,6 +79,11 @@ describe("a member that the quorum must readmit", () => {
     expect(refuse({ 1: "absent", 2: "absent", 3: "data" })).toThrow("Only 1 of 3 members have their data");
   });
 
+  test("cannot be rebuilt from a member that is still joining", () => {
+    const found = kept(markerFor("kafka2", "kafka3"), { 1: "empty", 2: "absent", 3: "data" }, ["kafka2"]);
+    expect(() => refuseDataLoss(quorum, found, raftRules)).toThrow(/Only 1 of 2 members.*--from kafka3/s);
+  });
+
   test("is not recommended for a restore, because a backup lacks the latest acknowledged writes", () => {
     const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "data", 2: "absent", 3: "data" }), letIn);
     expect(refuse).toThrow("start the member with an empty volume: it gets new keys.");

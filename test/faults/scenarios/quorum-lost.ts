@@ -3,6 +3,7 @@ import { ledgerVolumes } from "../../../src/actions/fabric/ledger/ledger-volumes
 import { withVolumes } from "../../../src/runtime/volume.js";
 import { hasFabric } from "../../../src/topology/fabric/types.js";
 import { onHost } from "../../e2e/support/hosts.js";
+import { applyChange } from "../changes.js";
 import { redefineChaincode } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import { fetchBlockHashes, findOrdererLeader } from "../orderers.js";
@@ -214,3 +215,38 @@ export const raftRestored: Scenario = {
     await expectOneChain(stage);
   },
 };
+
+/** Adds an orderer after others have lost their disks, and runs the command that the failed update recommends. */
+const addedAfterLoss = (id: number, lost: readonly string[], command: string): Episode =>
+  applyChange(
+    {
+      title: `${command} completes the addition of orderer${id}`,
+      interrupts: true,
+      edit(config) {
+        config["consortium:fabric"].ordering.orderers[`orderer${id}`] = {
+          server: "s4",
+          port: 7050 + 100 * id,
+        };
+      },
+      shows: ({ ordering }) => ordering.consenters.length === id + 1,
+    },
+    async (stage) => {
+      const { testEnv } = stage;
+      await Promise.all(lost.map((name) => testEnv.loseDisk(name)));
+      const output = await expectFailure(stage, "pulumi up", "have lost their data");
+      await testEnv.stack.consortium(...recommended(output, command), "--accept=pending-changes", "--yes");
+      await expectOneChain(stage);
+    },
+  );
+
+export const additionUnfinished: Scenario = episodeScenario(
+  {
+    name: "addition-unfinished",
+    title:
+      "an update that adds an orderer fails because one of three disks is lost, and another because two of four are",
+    holds:
+      "the new orderer counts neither as down nor as a survivor; the recommended commands succeed; nothing is lost",
+    testEnv: "raft",
+  },
+  [addedAfterLoss(3, [orderers[1]], "recover node"), addedAfterLoss(4, orderers.slice(1), "recover quorum")],
+);
