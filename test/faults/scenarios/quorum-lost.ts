@@ -217,14 +217,14 @@ export const raftRestored: Scenario = {
 };
 
 /** Adds an orderer after others have lost their disks, and runs the command that the failed update recommends. */
-const addedAfterLoss = (id: number, lost: readonly string[], command: string): Episode =>
+const addedAfterLoss = (id: number, server: string, disks: number, command: string): Episode =>
   applyChange(
     {
       title: `${command} completes the addition of orderer${id}`,
       interrupts: true,
       edit(config) {
         config["consortium:fabric"].ordering.orderers[`orderer${id}`] = {
-          server: "s4",
+          server,
           port: 7050 + 100 * id,
         };
       },
@@ -232,6 +232,8 @@ const addedAfterLoss = (id: number, lost: readonly string[], command: string): E
     },
     async (stage) => {
       const { testEnv } = stage;
+      const leader = await findOrdererLeader(testEnv);
+      const lost = orderers.filter((name) => name !== leader).slice(0, disks);
       await Promise.all(lost.map((name) => testEnv.loseDisk(name)));
       const output = await expectFailure(stage, "pulumi up", "have lost their data");
       await testEnv.stack.consortium(...recommended(output, command), "--accept=pending-changes", "--yes");
@@ -248,5 +250,5 @@ export const additionUnfinished: Scenario = episodeScenario(
       "the new orderer counts neither as down nor as a survivor; the recommended commands succeed; nothing is lost",
     testEnv: "raft",
   },
-  [addedAfterLoss(3, [orderers[1]], "recover node"), addedAfterLoss(4, orderers.slice(1), "recover quorum")],
+  [addedAfterLoss(3, "s4", 1, "recover node"), addedAfterLoss(4, "s1", 2, "recover quorum")],
 );
