@@ -8,9 +8,11 @@ import { planRevocations, planUpdate } from "./plan-update.js";
 
 test("the missing source of a deployed chaincode refuses the update, but not a pending revocation", async () => {
   const { directory, load, id } = sourceProject(minimal.go);
-  const state = [storedAction("index:Revision", { imageIds: { "mycc.mychannel": await id() } })];
+  const state = [
+    storedAction("index:Revision", { identities: [], imageIds: { "mycc.mychannel": await id() } }),
+  ];
   rmSync(join(directory, "cc"), { recursive: true });
-  await expect(planUpdate(load(), directory, [])).rejects.toThrow("there is no such directory");
+  await expect(planUpdate(load(), directory, state)).rejects.toThrow("there is no such directory");
   expect(await planRevocations(load(), directory, state)).toBeUndefined();
 
   const pending = vi.spyOn(fabricNetworkType, "hasPendingRevocations").mockReturnValue(true);

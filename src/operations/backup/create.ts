@@ -167,7 +167,8 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
       if (project.missingFiles.every((one) => one.name !== name))
         project.missingFiles.push({
           name,
-          reason: "it is not the source that serves. Check that out, or deploy a valid one with pulumi up",
+          reason:
+            "it is not the deployed version. Check out that version, or deploy a valid one with pulumi up",
         });
     await store.repository(stackRepository).prepare();
     const { addedBytes, ...saved } = await saveVolumes(source, planned, snapshotOptions(about));

@@ -66,7 +66,7 @@ export function planReplacement(planned: FoundMember): Replacement {
   };
 }
 
-/** A new member without a container is not down: it has no vote yet, and no update can create it before the rebuild. */
+/** Omits the joining members that have no container. They have no vote yet, so they must not count as down. */
 function withoutUncreatedMembers(found: FoundMember): FoundMember {
   const { quorum, health, joining = [] } = found;
   const members = quorum.members.filter(

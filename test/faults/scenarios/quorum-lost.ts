@@ -217,10 +217,10 @@ export const raftRestored: Scenario = {
 };
 
 /** Adds an orderer after others have lost their disks, and runs the command that the failed update recommends. */
-const addedAfterLoss = (id: number, server: string, disks: number, command: string): Episode =>
+const addedAfterLoss = (id: number, server: string, lostDisks: number, command: string): Episode =>
   applyChange(
     {
-      title: `${command} completes the addition of orderer${id}`,
+      title: `orderer${id} is a consenter after ${command} and pulumi up`,
       interrupts: true,
       edit(config) {
         config["consortium:fabric"].ordering.orderers[`orderer${id}`] = {
@@ -233,7 +233,7 @@ const addedAfterLoss = (id: number, server: string, disks: number, command: stri
     async (stage) => {
       const { testEnv } = stage;
       const leader = await findOrdererLeader(testEnv);
-      const lost = orderers.filter((name) => name !== leader).slice(0, disks);
+      const lost = orderers.filter((name) => name !== leader).slice(0, lostDisks);
       await Promise.all(lost.map((name) => testEnv.loseDisk(name)));
       const output = await expectFailure(stage, "pulumi up", "have lost their data");
       await testEnv.stack.consortium(...recommended(output, command), "--accept=pending-changes", "--yes");
