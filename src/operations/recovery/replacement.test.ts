@@ -9,12 +9,16 @@ const channel = (leads: boolean, active: number) => ({
   consents: { mychannel: { leads, hasSeenLeader: true, active, size: 3 } },
 });
 const running = { container: { status: "running", restarts: 0 }, serves: true } as const;
-/** Orderer roles: `L` leader, `F` follower, `f` has the blocks but no vote, `n` has joined no channel, `-` down. */
+/**
+ * Orderer roles: `L` leader, `F` follower, `f` has the blocks but no vote, `n` has joined no channel, `c` is in a crash
+ * loop, `-` has no container.
+ */
 const responses: Readonly<Record<string, (active: number) => RaftResponse>> = {
   L: (active) => ({ ...running, ...channel(true, active) }),
   F: () => ({ ...running, ...channel(false, 0) }),
   f: () => ({ ...running, heights: { mychannel: 9 }, consents: {} }),
   n: () => ({ ...running, heights: {}, consents: {} }),
+  c: () => ({ container: { status: "restarting", restarts: 5 }, serves: false, heights: {} }),
   "-": () => ({ container: { status: "absent", restarts: 0 }, serves: false, heights: {} }),
 };
 
@@ -71,7 +75,7 @@ describe("a member is not replaced", () => {
 
   test("while the remaining members are not a majority", () => {
     expect(refused("L--", "gone")).toEqual([
-      "the quorum cannot operate without orderer3: 1 of 3 would be left, a majority is 2",
+      "the quorum cannot operate without orderer3: 1 of 3 would be left, a majority is 2; restore first: orderer2",
     ]);
   });
 });
@@ -128,6 +132,8 @@ test.each([
 
 test.each([
   { title: "a new orderer has no container", roles: "-LF-", joining: ["orderer1"], allowed: true },
+  { title: "a new orderer is in a crash loop", roles: "cLF-", joining: ["orderer1"], allowed: true },
+  { title: "an older orderer is in a crash loop", roles: "cLF-", joining: [], allowed: false },
   { title: "an older orderer has no container", roles: "-LF-", joining: [], allowed: false },
   { title: "a new and an older orderer have none", roles: "-L--", joining: ["orderer1"], allowed: false },
 ])("a rebuild while $title gives allowed=$allowed", ({ roles, joining, allowed }) => {

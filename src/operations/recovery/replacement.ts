@@ -25,7 +25,7 @@ export interface FoundMember {
 /** The rebuild decision, with its refusals and warnings. */
 export interface Replacement {
   /**
-   * `begin`: start with empty volumes. `delete and begin`: delete the volumes first. `go on`: resume an interrupted
+   * `begin`: start with empty volumes. `delete and begin`: delete the volumes first. `continue`: resume an interrupted
    * rebuild.
    */
   readonly strategy: "begin" | "delete and begin" | "continue";
@@ -35,7 +35,7 @@ export interface Replacement {
 
 /** Decides how to rebuild a member, and whether its quorum can operate without it in the meantime. */
 export function planReplacement(planned: FoundMember): Replacement {
-  const found = withoutUncreatedMembers(planned);
+  const found = withoutPendingMembers(planned);
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);
   // A broken member can be rebuilt without a quorum only if its data can come from outside or from the survivors.
@@ -43,10 +43,14 @@ export function planReplacement(planned: FoundMember): Replacement {
     (health.rules.refillsExternally || survivorsRefill(found)) && isBroken(quorum, name, health);
   // If the other members' certificates have expired, the update renews them first. They then add this member back.
   const renewed = data === "gone" && health.rules.afterLoss === "rejoin" && awaitsRenewal(health, name);
+  const down = quorum.members
+    .map((one) => one.name)
+    .filter((other) => other !== name && !found.lost?.includes(other) && isBroken(quorum, other, health));
+  const remedy = down.length > 0 ? `; restore first: ${down.join(", ")}` : "";
   const refusals =
     refused === undefined || harmless || renewed
       ? []
-      : [`the quorum cannot operate without ${name}: ${refused}`];
+      : [`the quorum cannot operate without ${name}: ${refused}${remedy}`];
   if (accepted || (!withData && data === "there" && missingLedgers(quorum, health, name).length > 0))
     return { strategy: "continue", refused: refusals, warnings };
   if (data === "gone") return { strategy: "begin", refused: refusals, warnings };
@@ -66,12 +70,11 @@ export function planReplacement(planned: FoundMember): Replacement {
   };
 }
 
-/** Omits the joining members that have no container. They have no vote yet, so they must not count as down. */
-function withoutUncreatedMembers(found: FoundMember): FoundMember {
-  const { quorum, health, joining = [] } = found;
+/** Omits the joining members that are not up. They have no vote yet, so they must not count as down. */
+function withoutPendingMembers(found: FoundMember): FoundMember {
+  const { name, quorum, health, joining = [] } = found;
   const members = quorum.members.filter(
-    ({ name }) =>
-      name === found.name || !joining.includes(name) || health.members[name]?.container.status !== "absent",
+    (one) => one.name === name || !joining.includes(one.name) || isUp(one, health),
   );
   return { ...found, quorum: { ...quorum, members } };
 }

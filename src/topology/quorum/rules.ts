@@ -108,7 +108,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
    * Restrictions on a member that lost its data. Default: only the operator's confirmation is required.
    * - `never starts empty`: the member cannot start with empty volumes, even with confirmation. `refill` describes the
    *   alternative.
-   * - `let in by the others`: the member gets new keys and regains its vote only at the end of the update that
+   * - `rejoin`: the member gets new keys and regains its vote only at the end of the update that
    *   recreates it. A majority must still have their data, and no other member may change in that update. A backup
    *   cannot be used, because it lacks the acknowledgements that the member sent after the backup was taken.
    */

@@ -241,14 +241,42 @@ const addedAfterLoss = (id: number, server: string, lostDisks: number, command: 
     },
   );
 
+const lostDuringCrashLoop: Episode = {
+  title:
+    "a disk is lost while a new orderer is in a crash loop, and is rebuilt after the addition is reverted",
+  interrupts: true,
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    await testEnv.configure((config) => {
+      config["consortium:fabric"].ordering.orderers.orderer9 = { server: "s4", port: 7950 };
+      Object.assign(config, {
+        "consortium:overrides": { "orderer9.example.com": { env: { GOMEMLIMIT: "invalid" } } },
+      });
+    });
+    await expectFailure(stage, "pulumi up", "malformed GOMEMLIMIT");
+    await testEnv.loseDisk(orderers[2]);
+    const output = await expectFailure(stage, "pulumi up --refresh", "have lost their data");
+    const command = [...recommended(output, "recover node"), "--yes"];
+    const refusal = await expectFailure(stage, command.join(" "), "Revert them");
+    findings.expect(!refusal.includes("cannot operate"), `the new orderer counts as down: ${refusal}`);
+    await testEnv.configure();
+    await testEnv.stack.consortium(...command);
+    await expectOneChain(stage);
+  },
+};
+
 export const additionUnfinished: Scenario = episodeScenario(
   {
     name: "addition-unfinished",
     title:
-      "an update that adds an orderer fails because one of three disks is lost, and another because two of four are",
+      "updates that add an orderer fail: it is in a crash loop, one of three disks is lost, two of four are",
     holds:
       "the new orderer counts neither as down nor as a survivor; the recommended commands succeed; nothing is lost",
     testEnv: "raft",
   },
-  [addedAfterLoss(3, "s4", 1, "recover node"), addedAfterLoss(4, "s1", 2, "recover quorum")],
+  [
+    lostDuringCrashLoop,
+    addedAfterLoss(3, "s4", 1, "recover node"),
+    addedAfterLoss(4, "s1", 2, "recover quorum"),
+  ],
 );
