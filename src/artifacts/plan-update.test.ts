@@ -1,8 +1,10 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { loadStack } from "../config/load.js";
 import { storedAction } from "../state/testing.js";
 import { fabricNetworkType } from "../topology/fabric/network-type.js";
+import { referenceStack } from "../topology/testing/stack.js";
 import { minimal, sourceProject } from "./fabric/testing/project.js";
 import { planRevocations, planUpdate } from "./plan-update.js";
 
@@ -19,4 +21,15 @@ test("the missing source of a deployed chaincode refuses the update, but not a p
   onTestFinished(() => pending.mockRestore());
   const planned = await planRevocations(load(), directory, state);
   expect(planned?.plan.networks.fabric?.channels).toMatchObject([{ chaincodes: [{ name: "mycc" }] }]);
+});
+
+test("a pending revocation is planned once a new chaincode without a source is removed", async () => {
+  const { directory, load } = sourceProject({});
+  const state = [storedAction("index:Revision", { identities: [], imageIds: {} })];
+  const pending = vi.spyOn(fabricNetworkType, "hasPendingRevocations").mockReturnValue(true);
+  onTestFinished(() => pending.mockRestore());
+  expect(await planRevocations(load(), directory, state)).toBeUndefined();
+
+  const reverted = loadStack(referenceStack(), { stack: "test", directory });
+  expect(await planRevocations(reverted, directory, state)).toBeDefined();
 });
