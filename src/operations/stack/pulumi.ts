@@ -1,3 +1,6 @@
+import { readdir, rm, stat } from "node:fs/promises";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
 import { partnerCheckName } from "../../actions/partners.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { componentType } from "../../state/component.js";
@@ -39,11 +42,33 @@ export async function attemptPulumi(
       : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;
-  const result = await withPassphrase(
-    () => tryRun(argv, { ...options, cwd: folder }),
-    ({ code, stderr }) => (code === 0 ? "" : stderr),
-  );
+  const attempt = () =>
+    withPassphrase(
+      () => tryRun(argv, { ...options, cwd: folder }),
+      ({ code, stderr }) => (code === 0 ? "" : stderr),
+    );
+  let result = await attempt();
+  if (args[0] === "stack" && result.code !== 0 && result.stderr.includes("failed to load checkpoint: EOF")) {
+    // If this fails, the next attempt reports Pulumi's error.
+    await removeEmptyAttributes(folder).catch(() => {});
+    result = await attempt();
+  }
   return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", pulumiMissing) };
+}
+
+/**
+ * Repairs a file backend after Pulumi was killed. It replaces a checkpoint atomically, but rewrites the optional
+ * `.attrs` file beside it in place, and cannot read the checkpoint while that file is empty.
+ */
+async function removeEmptyAttributes(folder: string): Promise<void> {
+  const { url } = JSON.parse((await callBackend(["whoami", "--json"], { folder })).stdout) as { url: string };
+  const [, path] = /^file:\/\/([^?]*)/.exec(url) ?? [];
+  if (path === undefined) return;
+  const stacks = resolve(folder, path.replace(/^~/, homedir), ".pulumi", "stacks");
+  for (const name of await readdir(stacks, { recursive: true })) {
+    const file = join(stacks, name);
+    if (name.endsWith(".attrs") && (await stat(file)).size === 0) await rm(file, { force: true });
+  }
 }
 
 /** Like {@link attemptPulumi}, for a short command that only accesses the backend, such as `stack export`. */
