@@ -26,7 +26,7 @@ import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { prepareRebuild, unplannedLedgers, waitUntilRebuilt } from "./rebuild-member.js";
 import type { Replacement } from "./replacement.js";
-import { planReplacement } from "./replacement.js";
+import { failedAdditions, planReplacement } from "./replacement.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "./update.js";
 
 /** The result of `recover node`. */
@@ -38,6 +38,8 @@ export interface ReplaceReport extends Replacement {
   readonly refill: string;
   /** Other members that have lost their data. `pulumi up` continues only when all losses are accepted. */
   readonly alsoLost: readonly string[];
+  /** Members that an unfinished update is adding. */
+  readonly joining: readonly string[];
 }
 
 export interface ReplaceArgs {
@@ -144,6 +146,11 @@ export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
         ...refused,
         ...(isVoter ? unplanned : []).map((message) => ({ message, accept: "outage" as const })),
         ...(earlier && refused.length > 0 ? await missingContainers(request, service) : []),
+        ...failedAdditions(
+          found.joining.filter((name) => name !== service.name),
+          quorum,
+          health,
+        ),
         ...pendingChanges(stackRef, plan, state),
       ],
       audit: { service: service.name, strategy },
@@ -227,6 +234,7 @@ async function assessMember(
     );
   const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
   const hasData = volumes.every((volume) => own.volumes[volume] === "data");
+  const joining = joiningMembers(quorum, kept);
   const replacement = planReplacement({
     name: service.name,
     quorum,
@@ -235,7 +243,7 @@ async function assessMember(
     accepted: own.accepted.includes(service.name) || (isResumed && hasData),
     withData,
     lost: membersWithDataLoss(quorum, kept),
-    joining: joiningMembers(quorum, kept),
+    joining,
     unreplicated: withData ? await unreplicated(service, context) : [],
   });
   // Evaluate the gates as if every loss were already accepted.
@@ -259,6 +267,7 @@ async function assessMember(
     service: service.name,
     server: service.server,
     volumes,
+    joining,
     refill: health.rules.refill,
     alsoLost: lost.filter((name) => name !== service.name && !known.includes(name)),
   };

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { type RaftResponse, raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import type { Health } from "../../topology/quorum/rules.js";
 import { brokers, ensemble, ledgers, quorumOf, sealers } from "../../topology/quorum/testing.js";
-import { type FoundMember, missingLedgers, planReplacement } from "./replacement.js";
+import { type FoundMember, failedAdditions, missingLedgers, planReplacement } from "./replacement.js";
 
 const channel = (leads: boolean, active: number) => ({
   heights: { mychannel: 9 },
@@ -139,4 +139,13 @@ test.each([
 ])("a rebuild while $title gives allowed=$allowed", ({ roles, joining, allowed }) => {
   const found = { ...orderers(roles), data: "gone", accepted: false, withData: false, joining } as const;
   expect(planReplacement(found).refused.length === 0).toBe(allowed);
+});
+
+test.each([
+  { title: "is in a crash loop", roles: "cLF-", refusals: 1 },
+  { title: "has no container", roles: "-LF-", refusals: 0 },
+  { title: "is running", roles: "nLF-", refusals: 0 },
+])("a new orderer that $title gives $refusals refusals", ({ roles, refusals }) => {
+  const { quorum, health } = orderers(roles);
+  expect(failedAdditions(["orderer1"], quorum, health)).toHaveLength(refusals);
 });

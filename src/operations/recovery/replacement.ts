@@ -1,7 +1,8 @@
-import { isBroken, isUp } from "../../topology/quorum/health.js";
+import { downMembers, isBroken, isUp } from "../../topology/quorum/health.js";
 import { heightsOf, heightsOfOthers } from "../../topology/quorum/heights.js";
 import { lossWithout } from "../../topology/quorum/may-restart.js";
 import type { Health, Quorum } from "../../topology/quorum/rules.js";
+import type { Refusal } from "../operation.js";
 
 /** The observed state of a member that is to be rebuilt. */
 export interface FoundMember {
@@ -77,6 +78,16 @@ function withoutPendingMembers(found: FoundMember): FoundMember {
     (one) => one.name === name || !joining.includes(one.name) || isUp(one, health),
   );
   return { ...found, quorum: { ...quorum, members } };
+}
+
+/** Refuses a rebuild whose update would wait for a joining member that was created, but does not start. */
+export function failedAdditions(joining: readonly string[], quorum: Quorum, health: Health): Refusal[] {
+  return downMembers(quorum, health)
+    .filter(({ member }) => joining.includes(member) && health.members[member]?.container.status !== "absent")
+    .map(({ member, condition }) => ({
+      message: `the rebuild would wait for the new member ${member}, which is down (${condition}). First correct or remove it in the stack file`,
+      accept: "pending-changes",
+    }));
 }
 
 /** Checks that all members with data are up and have everything that this member lost. */

@@ -36,7 +36,7 @@ export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExpor
     resourcesOf(state),
     isRotating ? withCaRotations : appliedInRecovery,
   );
-  const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete, unless they remove a lost server`;
+  const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete, unless they remove a lost server or correct a failed update`;
   return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
 }
 

@@ -257,10 +257,10 @@ const lostDuringCrashLoop: Episode = {
     await testEnv.loseDisk(orderers[2]);
     const output = await expectFailure(stage, "pulumi up --refresh", "have lost their data");
     const command = [...recommended(output, "recover node"), "--yes"];
-    const refusal = await expectFailure(stage, command.join(" "), "Revert them");
+    const refusal = await expectFailure(stage, command.join(" "), "First correct or remove it");
     findings.expect(!refusal.includes("cannot operate"), `the new orderer counts as down: ${refusal}`);
     await testEnv.configure();
-    await testEnv.stack.consortium(...command);
+    await testEnv.stack.consortium(...command, "--accept=pending-changes");
     await expectOneChain(stage);
   },
 };
