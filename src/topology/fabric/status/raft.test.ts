@@ -6,7 +6,7 @@ import { healthyObservation, plan } from "../../status/testing.js";
 import { type RaftResponse, raftRules } from "../ordering/raft/quorum-rules.js";
 import { fabricStatus } from "./status.js";
 
-/** Three orderers, of which all running ones are connected to the leader. `L` leads, `F` follows, `-` is down. */
+/** Three consenters, of which all running ones are connected to the leader. `L` leads, `F` follows, `-` is down. */
 function orderers(roles: string, height = 9): ObservedQuorum {
   const active = roles.replaceAll("-", "").length;
   const members = [...roles].map((role, index): [string, RaftResponse] => [
@@ -49,6 +49,11 @@ test.each([
   {
     roles: "FL-",
     line: "2 of 3 orderers; mychannel led by orderer1, connected to 2 of 3",
+    message: ["warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum"],
+  },
+  {
+    roles: "FL--",
+    line: "2 of 4 orderers; mychannel led by orderer1, connected to 2 of 3",
     message: ["warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum"],
   },
   {

@@ -119,7 +119,8 @@ export const raftRules = consenterRules<ConsenterView>(
     ...participationRules(connections, "has no connection to a Raft leader"),
     tolerance(quorum, health, only) {
       const down = downMembers(quorum, health).length;
-      const [first, ...others] = connections(quorum, health)
+      const channels = connections(quorum, health);
+      const [first, ...others] = channels
         .filter(({ channel }) => !only || channel === only)
         .map(({ channel, views, size, majority, active }) => {
           const leader = leadersView([...views.values()], down);
@@ -132,8 +133,10 @@ export const raftRules = consenterRules<ConsenterView>(
             ? { failures: voting - majority, reason: `${voting} of ${size} are active in channel ${channel}` }
             : { failures: -1, reason: `channel ${channel} has no leader` };
         });
+      // An orderer that is being added does not raise the majority until it is a consenter.
+      const consenters = first ? Math.max(...channels.map(({ size }) => size)) : Infinity;
       // No consenter can report more tolerance than the members that are up allow.
-      const planned = toleranceAbove(raftQuorum(quorum.members.length), quorum, health);
+      const planned = toleranceAbove(raftQuorum(Math.min(consenters, quorum.members.length)), quorum, health);
       if (first) return lowest(first, ...others, ...(quorum.shared ? [] : [planned]));
       return quorum.shared
         ? { failures: 0, reason: "none of the stack's orderers reports a channel" }
