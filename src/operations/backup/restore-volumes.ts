@@ -87,15 +87,19 @@ export function newerBackupRefusals(
   isUsable: (later: Manifest) => boolean,
 ): Promise<Refusal[]> {
   return once("skipped", async () => {
+    const usable: string[] = [];
     for (const listed of await laterBackups(store, manifest)) {
       const later = await readManifest(store, listed);
       const lacks = omissionsOf(later).map(({ name }) => name);
-      if (isUsable(later))
-        return [
-          `latest is ambiguous: ${manifest.id} is complete, but ${later.id} has newer data and lacks only ${lacks.join(", ")}. Pass one of these IDs`,
-        ];
+      if (isUsable(later)) usable.push(`${later.id} has newer data and lacks only ${lacks.join(", ")}`);
     }
-    return [];
+    return usable.length === 0
+      ? []
+      : [
+          ["latest is ambiguous. Pass one of these IDs:", ...usable, `${manifest.id} is complete`].join(
+            "\n    ",
+          ),
+        ];
   });
 }
 

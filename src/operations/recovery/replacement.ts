@@ -85,7 +85,7 @@ export function failedAdditions(joining: readonly string[], quorum: Quorum, heal
   return downMembers(quorum, health)
     .filter(({ member }) => joining.includes(member) && health.members[member]?.container.status !== "absent")
     .map(({ member, condition }) => ({
-      message: `the rebuild would wait for the new member ${member}, which is down (${condition}). First correct or remove it in the stack file`,
+      message: `the rebuild would wait for the new member ${member}, which is down (${condition}). First correct or remove it in the stack file (docs/guides/changes.md#roll-back-a-failed-update)`,
       accept: "pending-changes",
     }));
 }
