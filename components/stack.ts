@@ -5,9 +5,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { checkSigners } from "../src/actions/networks.js";
 import { recordLocationOf } from "../src/actions/records/record-store.js";
 import { acceptedIn } from "../src/actions/risks.js";
-import { planRevocations, planUpdate } from "../src/artifacts/plan-update.js";
+import { planRevocations, planUpdate, revocationObstacles } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
-import type { Finding } from "../src/config/findings.js";
+import { type Finding, hasErrors } from "../src/config/findings.js";
 import {
   ConfigurationError,
   type LoadedStack,
@@ -201,12 +201,16 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
  */
 async function planOrRevoke(loaded: LoadedStack, previous: readonly StoredResource[]) {
   try {
-    return { planned: await planUpdate(loaded, process.cwd(), previous) };
+    const planned = await planUpdate(loaded, process.cwd(), previous);
+    if (!currentMode()) throwOnErrors(loaded.stack, revocationObstacles(planned, previous));
+    return { planned };
   } catch (error) {
     if (!(error instanceof ConfigurationError) || currentMode()) throw error;
     const planned = await planRevocations(loaded, process.cwd(), previous);
     if (!planned) throw error;
-    if (!pulumi.runtime.isDryRun()) return { planned, refusal: runError(error.message) };
+    // The caller reports the errors that also refuse the revocations.
+    if (!pulumi.runtime.isDryRun() || hasErrors(revocationObstacles(planned, previous)))
+      return { planned, refusal: runError(error.message) };
     error.message += `\n\nA revocation is pending. To publish it despite these errors, and change no service: pulumi up --skip-preview --stack ${loaded.stack}`;
     throw error;
   }

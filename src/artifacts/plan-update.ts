@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { Finding } from "../config/findings.js";
-import { type LoadedSettings, type LoadedStack, throwOnErrors, withDeployedFiles } from "../config/load.js";
+import { type Finding, hasErrors } from "../config/findings.js";
+import { fileFallbacks, type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
 import { appliedSpecs } from "../state/applied.js";
 import { appliedSettings } from "../state/settings.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { PackageDepth, Packages } from "../topology/context.js";
-import { type DeploymentRecord, networkHistory, servingBuilds } from "../topology/deployed.js";
+import { checkChanges, type DeploymentRecord, networkHistory, servingBuilds } from "../topology/deployed.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
@@ -95,13 +95,14 @@ export async function planRevocations(
   previous: readonly StoredResource[],
 ): Promise<Awaited<ReturnType<typeof planUpdate>> | undefined> {
   const imageIds = servingBuilds({}, previous);
-  const deployed = withDeployedFiles(loaded, appliedSettings(previous)?.settings);
-  const { valid, packages } = await checkWithPackages(deployed, directory, "package", {
-    imageIds,
-    ...networkHistory(previous),
-  });
-  if (!valid || !networkTypes.some((kind) => kind.hasPendingRevocations?.(valid.plan, previous)))
-    return undefined;
+  const history = { imageIds, ...networkHistory(previous) };
+  const candidates = [];
+  for (const one of fileFallbacks(loaded, appliedSettings(previous)?.settings)) {
+    const { valid, packages } = await checkWithPackages(one, directory, "package", history);
+    if (valid && hasPendingRevocations(valid.plan, previous)) candidates.push({ ...valid, packages });
+  }
+  const valid = candidates.find((one) => !hasErrors(revocationObstacles(one, previous))) ?? candidates[0];
+  if (!valid) return undefined;
   const images = neededImages(valid.plan).map(({ name, servers }) => ({
     kind: "reference" as const,
     name,
@@ -109,7 +110,21 @@ export async function planRevocations(
     servers: servers.map((server) => server.name),
   }));
   const unread = { sources: {}, sourceFiles: {}, missing: [], warnings: [] };
-  return { ...valid, ...unread, written: valid.settings, images, imageIds, packages };
+  return { ...valid, ...unread, written: valid.settings, images, imageIds };
+}
+
+function hasPendingRevocations(plan: Plan, previous: readonly StoredResource[]): boolean {
+  return networkTypes.some((kind) => kind.hasPendingRevocations?.(plan, previous));
+}
+
+/** Returns the findings about an update's changes if a revocation depends on that update, and otherwise none. */
+export function revocationObstacles(
+  { settings, plan }: { readonly settings: LoadedSettings; readonly plan: Plan },
+  previous: readonly StoredResource[],
+): readonly Finding[] {
+  return hasPendingRevocations(plan, previous)
+    ? checkChanges(settings, plan, previous, new Date()).findings
+    : [];
 }
 
 /** Returns the deployed IDs of the images that cannot be read. An edited source gets another ID, as it would in an update. */

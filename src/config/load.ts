@@ -5,7 +5,7 @@ import { countFindings, type Finding, hasErrors, type Path, renderFindings } fro
 import { type ImageLock, readImageLock } from "./image-lock.js";
 import { readNetworkFiles } from "./networks.js";
 import { parseAll } from "./parse.js";
-import { projectFiles, type UnreadFile } from "./project-files.js";
+import { projectFiles, type SettingFile } from "./project-files.js";
 import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
 import { readServers } from "./servers.js";
 import { formatStackName, stackNameFindings } from "./stack-name.js";
@@ -27,8 +27,9 @@ export interface LoadedStack {
   readonly findings: readonly Finding[];
   /** Paths whose values are not the user's. Rules that read one of them are skipped (`assumed.ts`). */
   readonly assumed: readonly Path[];
-  /** The files that cause some of `findings` and `assumed`. */
-  readonly unread?: readonly UnreadFile[];
+  readonly files?: readonly SettingFile[];
+  /** Those of `files` that cause some of `findings` and `assumed`. */
+  readonly unread?: readonly SettingFile[];
 }
 
 /** An invalid configuration. The message lists every finding with its remedy. */
@@ -74,7 +75,8 @@ export function loadStack(
   const excused = own.assumed.some(([key, ...below]) => below.length === 0 && sources.includes(String(key)));
   const serverFindings = servers.findings.filter(({ rule }) => !(excused && rule === "servers-missing"));
   const { lock, findings: ofLock } = readImageLock(own.value?.images.lock, where);
-  const unread = own.value ? readNetworkFiles(own.value, projectFiles(where.directory)) : [];
+  const files = own.value ? readNetworkFiles(own.value, projectFiles(where.directory)) : [];
+  const unread = files.filter(({ findings }) => findings.length > 0);
   return {
     stack: where.stack,
     settings: own.value && servers.value && { ...own.value, servers: servers.value, imageLock: lock },
@@ -86,6 +88,7 @@ export function loadStack(
       ...unread.flatMap((one) => one.findings),
     ],
     assumed: [...own.assumed, ...servers.assumed, ...unread.map((one) => one.setting)],
+    files,
     unread,
   };
 }
@@ -109,6 +112,16 @@ export function withDeployedFiles(loaded: LoadedStack, deployed: unknown): Loade
     findings: findingsExceptUnread(loaded),
     assumed: loaded.assumed.filter((path) => unread.every(({ setting }) => setting !== path)),
   };
+}
+
+/**
+ * Returns the stacks to try in order: {@link withDeployedFiles}, and then the same for every file, because a well-formed
+ * file can violate a rule.
+ */
+export function fileFallbacks(loaded: LoadedStack, deployed: unknown): LoadedStack[] {
+  const { files = [], unread = [] } = loaded;
+  const replaced = files.length > unread.length ? [unread, files] : [unread];
+  return replaced.map((some) => withDeployedFiles({ ...loaded, unread: some }, deployed));
 }
 
 /** Returns the findings that no unread file causes. */

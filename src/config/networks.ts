@@ -6,7 +6,7 @@ import { fabricUnsupported } from "./fabric/unsupported.js";
 import { fisco } from "./fisco/schema.js";
 import { fiscoTiers } from "./fisco/tiers.js";
 import { fiscoUnsupported } from "./fisco/unsupported.js";
-import type { ProjectFiles, UnreadFile } from "./project-files.js";
+import type { ProjectFiles, SettingFile } from "./project-files.js";
 import type { TierRows } from "./tier-rows.js";
 import { wefe } from "./wefe/schema.js";
 import { wefeUnsupported } from "./wefe/unsupported.js";
@@ -39,6 +39,6 @@ export const unsupportedFeatures: readonly UnsupportedFeature[] = [
 export function readNetworkFiles(
   settings: { readonly fabric?: FabricSettings | undefined },
   files: ProjectFiles,
-): UnreadFile[] {
+): SettingFile[] {
   return settings.fabric ? readChaincodeFiles(settings.fabric, files) : [];
 }

@@ -9,11 +9,12 @@ export interface ProjectFiles {
   text(path: string): string | undefined;
 }
 
-/** A file that holds the value of a setting, and is missing or invalid. */
-export interface UnreadFile {
+/** A file that holds the value of a setting. */
+export interface SettingFile {
   /** Relative to the project directory. */
   readonly file: string;
   readonly setting: Path;
+  /** Empty unless the file is missing or malformed. */
   readonly findings: readonly Finding[];
 }
 

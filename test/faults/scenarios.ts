@@ -40,7 +40,7 @@ import { persistence } from "./scenarios/persistence.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
 import { additionsReverted } from "./scenarios/reverted.js";
-import { kafkaRevoked, revoked } from "./scenarios/revoked.js";
+import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
 import { rotated } from "./scenarios/rotated.js";
 import { signer } from "./scenarios/signer.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
@@ -70,6 +70,7 @@ export const scenarios: readonly Scenario[] = [
   persistence,
   expiredWithLostDisk,
   revoked,
+  revokedDespiteCollections,
   rotated,
   ownRoot,
   signer,

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
 import { selectServices } from "../../src/operations/selection.js";
-import { loadDeployedPlan } from "../../src/operations/stack/stack-ref.js";
+import { undeployedSources } from "../../src/operations/stack/pending-builds.js";
+import { loadDeployedPlan, loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { localLogin } from "../../src/runtime/ssh/local.js";
 import type { StateResource } from "../../src/state/export.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
@@ -35,8 +36,8 @@ async function inspectWith(edit: (stack: ReferenceStack) => unknown, others: rea
       config: Object.fromEntries(Object.entries(raw).map(([key, one]) => [`consortium:${key}`, one])),
     }),
   );
-  const plan = await loadDeployedPlan({ stack: "dev", label: "dev", file, folder, state });
-  return { plan, printed: stderr.mock.calls.join("") };
+  const stackRef = { stack: "dev", label: "dev", file, folder, state };
+  return { stackRef, plan: await loadDeployedPlan(stackRef), printed: stderr.mock.calls.join("") };
 }
 
 test("an unchanged stack file gives the deployed plan without a warning", async () => {
@@ -59,6 +60,22 @@ test("a missing collections file gives the deployed services, and a warning", as
   );
   expect(plan.services).toEqual(deployed.services);
   expect(printed).toContain("warning: c.json is missing or invalid, so pulumi up will fail");
+});
+
+test.each([
+  { title: "is the deployed one", collections: [], undeployed: [] },
+  {
+    title: "violates a rule",
+    collections: [{ name: "a", policy: "OR('NoMSP.member')" }],
+    undeployed: ["c.json"],
+  },
+])("a collections file that $title lets commands run, and $undeployed is undeployed", async (row) => {
+  const { stackRef } = await inspectWith(({ fabric }) =>
+    Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { collectionsFile: "c.json" }),
+  );
+  writeFileSync(join(stackRef.folder, "c.json"), JSON.stringify(row.collections));
+  expect((await loadPlan(stackRef)).services).toEqual(deployed.services);
+  expect(await undeployedSources(stackRef, await stackRef.state)).toEqual(row.undeployed);
 });
 
 test("the file's keyFile also applies to a server that is read from the state", async () => {

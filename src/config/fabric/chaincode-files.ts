@@ -1,17 +1,17 @@
 import { z } from "zod";
 import { explainIssues } from "../errors/issues.js";
 import { type Finding, formatPath, type Path } from "../findings.js";
-import type { ProjectFiles, UnreadFile } from "../project-files.js";
+import type { ProjectFiles, SettingFile } from "../project-files.js";
 import { type ChaincodeSettings, collection, definitionsIn, type FabricSettings } from "./schema.js";
 import { inspectSource } from "./source/inspect.js";
 
 /** Completes newly parsed settings in place, with each chaincode's collections file and what its source declares. */
-export function readChaincodeFiles(fabric: FabricSettings, files: ProjectFiles): UnreadFile[] {
+export function readChaincodeFiles(fabric: FabricSettings, files: ProjectFiles): SettingFile[] {
   return definitionsIn(fabric).flatMap(({ settings, path }) => {
     detectSource(settings, files);
     const findings = readCollections(settings, ["fabric", ...path], files);
-    const { collectionsFile: file = "" } = settings;
-    return findings.length > 0 ? { file, setting: ["fabric", ...path, "collections"], findings } : [];
+    const { collectionsFile: file } = settings;
+    return file === undefined ? [] : { file, setting: ["fabric", ...path, "collections"], findings };
   });
 }
 

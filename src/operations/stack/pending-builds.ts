@@ -1,23 +1,37 @@
+import { isDeepStrictEqual } from "node:util";
 import { readImageIds } from "../../artifacts/images/ids.js";
 import { assumedIds } from "../../artifacts/plan-update.js";
+import { valueAt } from "../../config/errors/issues.js";
 import { loadStack } from "../../config/load.js";
 import { type StateExport, storedResources } from "../../state/export.js";
+import { appliedSettings } from "../../state/settings.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import { requiredImages } from "../../topology/images/sources.js";
+import { comparableSettings } from "../../topology/summary/settings.js";
 import { findProject, readSettings } from "./project.js";
 import type { StackRef } from "./stack-ref.js";
 
 /** Returns the source directories and files that are missing or invalid, or that differ from those of the builds that serve in this state. */
 export async function undeployedSources(stackRef: StackRef, state: StateExport): Promise<string[]> {
   const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
-  const { settings, unread = [] } = loadStack(readSettings(stackRef.file).raw, {
-    stack: stackRef.label,
-    directory,
+  const { raw } = readSettings(stackRef.file);
+  const { settings, files: all = [] } = loadStack(raw, { stack: stackRef.label, directory });
+  const resources = storedResources(state);
+  const [current, applied] = [
+    settings && comparableSettings(settings, raw),
+    appliedSettings(resources)?.settings,
+  ];
+  const changed = all.filter(({ setting, findings }) => {
+    const deployed = valueAt(applied, setting);
+    return (
+      findings.length > 0 ||
+      (deployed !== undefined && !isDeepStrictEqual(deployed, valueAt(current, setting)))
+    );
   });
-  const files = [...new Set(unread.map(({ file }) => file))];
+  const files = [...new Set(changed.map(({ file }) => file))];
   const built = settings ? requiredImages(settings).filter(({ build }) => build && !build.releases) : [];
   if (!settings || built.length === 0) return files;
-  const [read, resources] = [await readImageIds({ settings }, directory), storedResources(state)];
+  const read = await readImageIds({ settings }, directory);
   const local = { ...assumedIds(read, resources), ...read.ids };
   // After a failed upgrade, this is not the build of the last update.
   const serving = servingBuilds(local, resources);

@@ -7,6 +7,7 @@ import { planUpdate } from "../../artifacts/plan-update.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import {
   ConfigurationError,
+  fileFallbacks,
   findingsExceptUnread,
   type LoadedStack,
   loadStack,
@@ -135,17 +136,19 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const { loaded: local, directory } = loadWithLogins(stackRef, edit(raw));
   const { resources, ...deployed } = await readDeployed(stackRef, local, directory);
-  const loaded = withDeployedFiles(local, appliedSettings(resources)?.settings);
-  const { valid, findings: all } = await checkWithPackages(
-    { ...loaded, findings: [...findings, ...loaded.findings] },
-    directory,
-    "package",
-    deployed,
-  );
-  throwOnErrors(label, all);
-  if (!valid)
-    throw new UsageError(`${file}: cannot be planned; run npx consortium validate --stack ${stackRef.stack}`);
-  return { ...valid, plan: asDeployed(valid.plan, resources) };
+  let errors: readonly Finding[] | undefined;
+  for (const loaded of fileFallbacks(local, appliedSettings(resources)?.settings)) {
+    const { valid, findings: all } = await checkWithPackages(
+      { ...loaded, findings: [...findings, ...loaded.findings] },
+      directory,
+      "package",
+      deployed,
+    );
+    if (valid && !hasErrors(all)) return { ...valid, plan: asDeployed(valid.plan, resources) };
+    errors ??= all;
+  }
+  throwOnErrors(label, errors ?? []);
+  throw new UsageError(`${file}: cannot be planned; run npx consortium validate --stack ${stackRef.stack}`);
 }
 
 /** Adds what the gates of a command need from the state. */

@@ -6,7 +6,7 @@ import { certificateIn, publicKeyIn } from "../../../src/state/pki.js";
 import { fingerprintOf, summarize } from "../../../src/topology/formats/certificate-summary.js";
 import { changedContainers } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
-import { type Edit, organizationOf } from "../edits.js";
+import { type Edit, organizationOf, redefineChaincode } from "../edits.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
@@ -82,6 +82,45 @@ export const revoked: Scenario = {
       .map(({ status }) => status)
       .join();
     findings.expect(statuses.endsWith("revoked,revoked,valid"), `certs list shows ${eve} as ${statuses}`);
+  },
+};
+
+export const revokedDespiteCollections: Scenario = {
+  name: "revoked-despite-collections",
+  title:
+    "users are revoked while a collections file is malformed, names a foreign organisation, or drops a collection",
+  holds:
+    "the stolen certificates are rejected; no container changes; the update succeeds with the deployed file",
+  starts: "nothing",
+  testEnv: "small",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const write = (text: string) => writeFile(join(testEnv.stack.folder, "collections.json"), text);
+    const sharedWith = (mspId: string) =>
+      JSON.stringify([{ name: "prices", policy: `OR('Org1MSP.member','${mspId}.member')` }]);
+    const mistakes = { Ann: "[", Bob: sharedWith("NoMSP"), Eve: "[]" };
+    await write(sharedWith("Org5MSP"));
+    await testEnv.configurePermanently((config) => {
+      organizationOf(config, "Org5").users = ["User1", ...Object.keys(mistakes)];
+      redefineChaincode(config, { sequence: 1, collectionsFile: "collections.json" });
+    });
+    await testEnv.up();
+    const before = await testEnv.containers();
+    for (const [user, text] of Object.entries(mistakes)) {
+      const identity = `${user}@org5.example.com`;
+      const stolen = await steal(testEnv, [identity]);
+      await expectAccess(stage, stolen, ["mychannel"], "granted");
+      await write(text);
+      await testEnv.stack.consortium("certs", "revoke", identity, "--yes");
+      findings.expectOutput(await testEnv.pulumiError("preview"), "pulumi up --skip-preview");
+      findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "has the revocations of");
+      await expectAccess(stage, stolen, ["mychannel"], "denied", false);
+    }
+    const changed = changedContainers(before, await testEnv.containers());
+    findings.expect(changed.length === 0, `the refused updates replaced ${changed.join(", ")}`);
+    await write(sharedWith("Org5MSP"));
+    await testEnv.up();
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
   },
 };
 
