@@ -69,7 +69,7 @@ describe("a member is not replaced", () => {
 
   test("while another member has no vote, with or without a leader", () => {
     const refusal =
-      "the quorum cannot operate without orderer3: 1 of 3 consenters of mychannel would be left, but a majority is 2";
+      "the quorum cannot operate without orderer3: 1 of 3 consenters of mychannel would be left, but a majority is 2; for the next step, run npx consortium status";
     expect([refused("fL-", "gone"), refused("fF-", "gone")]).toEqual([[refusal], [refusal]]);
   });
 

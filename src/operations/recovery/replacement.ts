@@ -47,11 +47,12 @@ export function planReplacement(planned: FoundMember): Replacement {
   const down = quorum.members
     .map((one) => one.name)
     .filter((other) => other !== name && !found.lost?.includes(other) && isBroken(quorum, other, health));
-  const remedy = down.length > 0 ? `; restore first: ${down.join(", ")}` : "";
+  const remedy =
+    down.length > 0 ? `restore first: ${down.join(", ")}` : "for the next step, run npx consortium status";
   const refusals =
     refused === undefined || harmless || renewed
       ? []
-      : [`the quorum cannot operate without ${name}: ${refused}${remedy}`];
+      : [`the quorum cannot operate without ${name}: ${refused}; ${remedy}`];
   if (accepted || (!withData && data === "there" && missingLedgers(quorum, health, name).length > 0))
     return { strategy: "continue", refused: refusals, warnings };
   if (data === "gone") return { strategy: "begin", refused: refusals, warnings };
