@@ -95,14 +95,15 @@ export const revokedDespiteCollections: Scenario = {
   testEnv: "small",
   async run(stage) {
     const { testEnv, findings } = stage;
-    const write = (text: string) => writeFile(join(testEnv.stack.folder, "collections.json"), text);
+    const collectionsFile = join(testEnv.stack.folder, "collections.json");
+    const write = (text: string) => writeFile(collectionsFile, text);
     const sharedWith = (mspId: string) =>
       JSON.stringify([{ name: "prices", policy: `OR('Org1MSP.member','${mspId}.member')` }]);
     const mistakes = { Ann: "[", Bob: sharedWith("NoMSP"), Eve: "[]" };
     await write(sharedWith("Org5MSP"));
     await testEnv.configurePermanently((config) => {
       organizationOf(config, "Org5").users = ["User1", ...Object.keys(mistakes)];
-      redefineChaincode(config, { sequence: 1, collectionsFile: "collections.json" });
+      redefineChaincode(config, { sequence: 1, collectionsFile });
     });
     await testEnv.up();
     const before = await testEnv.containers();
