@@ -1,11 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
 import type { Finding } from "../../config/findings.js";
 import { ruleGroups } from "../../topology/rules/index.js";
 import { stackWith } from "../../topology/rules/testing/stack.js";
+import { referenceStack } from "../../topology/testing/stack.js";
 import { validateFile } from "./validate.js";
 
 const project = join(import.meta.dirname, "../../..");
@@ -212,4 +213,17 @@ test.each([
   { file: "package.json", status: 1 },
 ])("validating $file exits with status $status", async ({ file, status }) => {
   expect((await validateFile(join(project, file), "text")).status).toBe(status);
+});
+
+test("paths are relative to the program's directory, as in pulumi up", async () => {
+  const stack = referenceStack();
+  Object.assign(stack.fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { collectionsFile: "c.json" });
+  const file = stackFile(stack);
+  mkdirSync(join(directory, "program"));
+  writeFileSync(join(directory, "program/c.json"), "[]");
+  expect((await validateFile(file, "text")).output).toContain("collectionsFile: the file cannot be read");
+
+  writeFileSync(join(directory, "Pulumi.yaml"), "name: test\nruntime: nodejs\nmain: program");
+  onTestFinished(() => rmSync(join(directory, "Pulumi.yaml")));
+  expect((await validateFile(file, "text")).status).toBe(0);
 });

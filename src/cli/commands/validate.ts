@@ -9,7 +9,7 @@ import {
 } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
 import type { ExitStatus } from "../../operations/errors.js";
-import { readSettings } from "../../operations/stack/project.js";
+import { findProject, readSettings } from "../../operations/stack/project.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { sanitize } from "../../runtime/sanitize.js";
@@ -54,10 +54,11 @@ export async function validateFile(file: string, format: "text" | "json"): Promi
 }
 
 async function check(file: string): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
-  const { stack, directory, raw, findings } = readSettings(file);
+  const { stack, directory: folder, raw, findings } = readSettings(file);
   const unreadable = findings.some(({ rule }) => rule === "file");
   if (Object.keys(raw).length === 0)
     return { checked: { findings, valid: undefined }, readable: !unreadable };
+  const directory = findProject(folder)?.programFolder ?? folder;
   const loaded = loadStack(raw, { stack, directory });
   const all = { ...loaded, findings: [...findings, ...loaded.findings] };
   return { checked: await checkWithPackages(all, directory, "package"), readable: true };
