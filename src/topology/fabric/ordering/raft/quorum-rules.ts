@@ -133,8 +133,10 @@ export const raftRules = consenterRules<ConsenterView>(
             ? { failures: voting - majority, reason: `${voting} of ${size} are active in channel ${channel}` }
             : { failures: -1, reason: `channel ${channel} has no leader` };
         });
-      // An orderer that is being added does not raise the majority until it is a consenter.
-      const consenters = first ? Math.max(...channels.map(({ size }) => size)) : Infinity;
+      // An orderer that is being added does not raise the majority until it is a consenter. The size is the largest
+      // that is reported, so a single orderer could understate it only if no other one reports.
+      const isConfirmed = channels.some(({ views }) => views.size > 1);
+      const consenters = first && isConfirmed ? Math.max(...channels.map(({ size }) => size)) : Infinity;
       // No consenter can report more tolerance than the members that are up allow.
       const planned = toleranceAbove(raftQuorum(Math.min(consenters, quorum.members.length)), quorum, health);
       if (first) return lowest(first, ...others, ...(quorum.shared ? [] : [planned]));
