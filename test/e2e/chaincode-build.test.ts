@@ -75,6 +75,18 @@ test("an edit of a shared Go module compiles only that module and the chaincode,
   expect(lines.filter((line) => /^[\w./]+$/.test(line))).toEqual(["example.com/shared", "cc"]);
 });
 
+test("a vendored module for Go 1.13 builds without a network", async () => {
+  await ensureImages("go-chaincode", () => {});
+  const { directory, buildAndRun } = project({
+    "cc/go.mod": "module cc\ngo 1.13\nrequire example.com/lib v1.0.0\nreplace example.com/lib => ../lib",
+    "cc/main.go": 'package main\nimport "example.com/lib"\nfunc main() { println(lib.Text) }',
+    "lib/go.mod": "module example.com/lib\ngo 1.13",
+    "lib/a.go": 'package lib\nconst Text = "vendored"',
+  });
+  await run(["go", "-C", join(directory, "cc"), "mod", "vendor"]);
+  expect((await buildAndRun("none")).printed).toBe("vendored");
+});
+
 test("an edit of a Node.js chaincode installs nothing, and its build has limits and runs no dependency's script", async () => {
   await ensureImages("node-chaincode", () => {});
   const cgroup = "memory.max cpu.max memory/memory.limit_in_bytes cpu/cpu.cfs_quota_us";

@@ -88,9 +88,10 @@ const runIn = (directory: string, command: string) => `RUN cd ${quote(inImage(di
  * With GOTOOLCHAIN=auto, a module may require a later patch release than the pinned image has.
  */
 function go(source: DetectedSource): string {
-  const flags = "-trimpath -tags timetzdata";
   const args = "ARG GOPROXY GONOSUMDB GOFLAGS";
   const isVendored = manifestsOf(source).some((path) => posix.basename(path) === "vendor");
+  // By default, Go ignores the vendor directory of a module that declares a version before 1.14.
+  const flags = `-trimpath -tags timetzdata${isVendored ? " -mod=vendor" : ""}`;
   return `ARG BUILDER
 FROM $BUILDER AS modules
 ${args}
