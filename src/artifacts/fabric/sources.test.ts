@@ -208,7 +208,7 @@ test.each<[string, Files, Files]>([
   ],
   ["import shim from", { ...go, ...main('"github.com/hyperledger/fabric/core/chaincode/shim"') }, main("")],
   [
-    "go get",
+    "@v1.2.2 && go mod tidy -go=1.19",
     {
       ...api("v1.1.1"),
       ...main('"github.com/hyperledger/fabric-contract-api-go/contractapi"'),

@@ -120,11 +120,14 @@ function requireServer(tree: SourceTree, main: string, module: string, modules: 
   // contractapi/contract_chaincode.go reads CHAINCODE_SERVER_ADDRESS since 1.2.0. A replacement may be any version.
   const manifest = readCode(join(module, "go.mod"));
   const [api] = captures(manifest, /hyperledger\/fabric-contract-api-go\s+(v(?:0|1\.[01])\.\S+)/g);
+  // Version 1.2.2 needs Go 1.19. Before 1.17, vendor/modules.txt does not record that, so the build would fail.
+  const [minor = "16"] = captures(manifest, /^\s*go\s+1\.(\d+)/gm);
+  const tidy = Number(minor) < 19 ? "go mod tidy -go=1.19" : "go mod tidy";
   if (api && !/fabric-contract-api-go.*=>/.test(manifest) && fileWith(/fabric-contract-api-go\/contractapi"/))
     throw new SourceError({
       message: "this version of the contract API cannot run as a service",
       found: `fabric-contract-api-go ${api}`,
       allowed: "v1.2.0 or later",
-      remedy: `in ${tree.show(module)}, run: go get github.com/hyperledger/fabric-contract-api-go@v1.2.2 && go mod tidy${exists(join(module, "vendor")) ? " && go mod vendor" : ""}`,
+      remedy: `in ${tree.show(module)}, run: go get github.com/hyperledger/fabric-contract-api-go@v1.2.2 && ${tidy}${exists(join(module, "vendor")) ? " && go mod vendor" : ""}`,
     });
 }
