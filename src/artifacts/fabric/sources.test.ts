@@ -228,6 +228,11 @@ test.each<[string, Files, Files]>([
   ["npm add fabric-shim", { "cc/package.json": "{}" }, node],
   ["yarn add fabric-shim", { ...node, ...locked("2.1.2") }, locked("2.5.8")],
   ["replace shim.start", { ...node, "cc/index.js": "shim.start(cc)" }, { "cc/index.js": "shim.server(cc)" }],
+  [
+    '"build": "tsc"',
+    { ...manifest({ main: "dist/index.js", scripts: { compile: "tsc" } }), ...empty("cc/tsconfig.json") },
+    manifest({ main: "dist/index.js", scripts: { build: "tsc" } }),
+  ],
   ['"main"', manifest({ main: undefined }), node],
   ["move the credential", { ...node, "cc/.npmrc": "//a/:_authToken=x" }, { "cc/.npmrc": "fund=false" }],
   [

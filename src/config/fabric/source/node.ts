@@ -252,6 +252,14 @@ function ownStart(tree: SourceTree, directory: string): string | undefined {
       remedy:
         "replace shim.start(cc) with shim.server(cc, { ccid: process.env.CHAINCODE_ID, address: process.env.CHAINCODE_SERVER_ADDRESS }).start()",
     });
+  const has = (...names: string[]) => tree.present(directory, ...names).length > 0;
+  if (main && has("tsconfig.json") && !scripts.build && !scripts.postinstall && !has(main, `${main}.js`))
+    throw new SourceError({
+      message: "the main module is not among the source files, and no `build` script compiles it",
+      found: tree.show(join(directory, main)),
+      allowed: "a TypeScript package with a `build` or `postinstall` script",
+      remedy: 'add the compile command to `scripts` in package.json, as in "build": "tsc"',
+    });
   if (main) return undefined;
   throw new SourceError({
     message: "package.json has no `main`, from which Fabric loads the contracts",
