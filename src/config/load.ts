@@ -27,6 +27,7 @@ export interface LoadedStack {
   readonly findings: readonly Finding[];
   /** Paths whose values are not the user's. Rules that read one of them are skipped (`assumed.ts`). */
   readonly assumed: readonly Path[];
+  /** The files that hold the values of settings, such as collections files. */
   readonly files?: readonly SettingFile[];
   /** Those of `files` that cause some of `findings` and `assumed`. */
   readonly unread?: readonly SettingFile[];

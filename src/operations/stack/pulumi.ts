@@ -57,7 +57,7 @@ export async function attemptPulumi(
 }
 
 /**
- * Repairs a file backend after Pulumi was killed. It replaces a checkpoint atomically, but rewrites the optional
+ * Repairs a file backend after Pulumi was killed. Pulumi replaces a checkpoint atomically, but rewrites the optional
  * `.attrs` file beside it in place, and cannot read the checkpoint while that file is empty.
  */
 async function removeEmptyAttributes(folder: string): Promise<void> {

@@ -121,6 +121,7 @@ function requireServer(tree: SourceTree, main: string, module: string, modules: 
   const manifest = readCode(join(module, "go.mod"));
   const [api] = captures(manifest, /hyperledger\/fabric-contract-api-go\s+(v(?:0|1\.[01])\.\S+)/g);
   // Version 1.2.2 needs Go 1.19. Before 1.17, vendor/modules.txt does not record that, so the build would fail.
+  // Without a go directive, Go assumes 1.16.
   const [minor = "16"] = captures(manifest, /^\s*go\s+1\.(\d+)/gm);
   const tidy = Number(minor) < 19 ? "go mod tidy -go=1.19" : "go mod tidy";
   if (api && !/fabric-contract-api-go.*=>/.test(manifest) && fileWith(/fabric-contract-api-go\/contractapi"/))
