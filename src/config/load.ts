@@ -29,8 +29,6 @@ export interface LoadedStack {
   readonly assumed: readonly Path[];
   /** The files that hold the values of settings, such as collections files. */
   readonly files?: readonly SettingFile[];
-  /** Those of `files` that cause some of `findings` and `assumed`. */
-  readonly unread?: readonly SettingFile[];
 }
 
 /** An invalid configuration. The message lists every finding with its remedy. */
@@ -77,7 +75,7 @@ export function loadStack(
   const serverFindings = servers.findings.filter(({ rule }) => !(excused && rule === "servers-missing"));
   const { lock, findings: ofLock } = readImageLock(own.value?.images.lock, where);
   const files = own.value ? readNetworkFiles(own.value, projectFiles(where.directory)) : [];
-  const unread = files.filter(({ findings }) => findings.length > 0);
+  const unread = unreadFiles({ files });
   return {
     stack: where.stack,
     settings: own.value && servers.value && { ...own.value, servers: servers.value, imageLock: lock },
@@ -90,8 +88,12 @@ export function loadStack(
     ],
     assumed: [...own.assumed, ...servers.assumed, ...unread.map((one) => one.setting)],
     files,
-    unread,
   };
+}
+
+/** Returns the files that are missing or malformed. They cause some of the stack's `findings` and `assumed`. */
+export function unreadFiles({ files = [] }: Pick<LoadedStack, "files">): SettingFile[] {
+  return files.filter(({ findings }) => findings.length > 0);
 }
 
 /**
@@ -100,10 +102,13 @@ export function loadStack(
  * @param deployed the settings of the last update. If there was none, the errors stay
  */
 export function withDeployedFiles(loaded: LoadedStack, deployed: unknown): LoadedStack {
-  const { unread = [] } = loaded;
-  if (unread.length === 0 || !loaded.settings || deployed === undefined) return loaded;
+  return replaceFiles(loaded, unreadFiles(loaded), deployed);
+}
+
+function replaceFiles(loaded: LoadedStack, files: readonly SettingFile[], deployed: unknown): LoadedStack {
+  if (files.length === 0 || !loaded.settings || deployed === undefined) return loaded;
   const settings = clone(loaded.settings);
-  for (const { setting } of unread) {
+  for (const { setting } of files) {
     const value = valueAt(deployed, setting);
     if (value !== undefined) Object(valueAt(settings, setting.slice(0, -1)))[String(setting.at(-1))] = value;
   }
@@ -111,7 +116,7 @@ export function withDeployedFiles(loaded: LoadedStack, deployed: unknown): Loade
     ...loaded,
     settings,
     findings: findingsExceptUnread(loaded),
-    assumed: loaded.assumed.filter((path) => unread.every(({ setting }) => setting !== path)),
+    assumed: loaded.assumed.filter((path) => files.every(({ setting }) => setting !== path)),
   };
 }
 
@@ -120,12 +125,13 @@ export function withDeployedFiles(loaded: LoadedStack, deployed: unknown): Loade
  * file can violate a rule.
  */
 export function fileFallbacks(loaded: LoadedStack, deployed: unknown): LoadedStack[] {
-  const { files = [], unread = [] } = loaded;
+  const { files = [] } = loaded;
+  const unread = unreadFiles(loaded);
   const replaced = files.length > unread.length ? [unread, files] : [unread];
-  return replaced.map((some) => withDeployedFiles({ ...loaded, unread: some }, deployed));
+  return replaced.map((some) => replaceFiles(loaded, some, deployed));
 }
 
 /** Returns the findings that no unread file causes. */
-export function findingsExceptUnread({ findings, unread = [] }: LoadedStack): Finding[] {
-  return findings.filter((one) => unread.every((file) => !file.findings.includes(one)));
+export function findingsExceptUnread({ findings, files = [] }: LoadedStack): Finding[] {
+  return findings.filter((one) => files.every((file) => !file.findings.includes(one)));
 }

@@ -9,7 +9,7 @@ import {
 } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
 import type { ExitStatus } from "../../operations/errors.js";
-import { findProject, readSettings } from "../../operations/stack/project.js";
+import { programFolderOf, readSettings } from "../../operations/stack/project.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { sanitize } from "../../runtime/sanitize.js";
@@ -58,7 +58,7 @@ async function check(file: string): Promise<{ readonly checked: CheckedStack; re
   const unreadable = findings.some(({ rule }) => rule === "file");
   if (Object.keys(raw).length === 0)
     return { checked: { findings, valid: undefined }, readable: !unreadable };
-  const directory = findProject(folder)?.programFolder ?? folder;
+  const directory = programFolderOf(folder);
   const loaded = loadStack(raw, { stack, directory });
   const all = { ...loaded, findings: [...findings, ...loaded.findings] };
   return { checked: await checkWithPackages(all, directory, "package"), readable: true };

@@ -5,7 +5,7 @@ import { readMirrorCa } from "../../artifacts/ca-files.js";
 import { imageLockText, type LockedImage } from "../../config/image-lock.js";
 import { type LoadedSettings, loadStack, throwOnErrors } from "../../config/load.js";
 import { UsageError } from "../../operations/errors.js";
-import { findProject, readSettings } from "../../operations/stack/project.js";
+import { programFolderOf, readSettings } from "../../operations/stack/project.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { checkStack } from "../../topology/check.js";
 import { sha256 } from "../../topology/formats/sha256.js";
@@ -37,7 +37,7 @@ export interface StackImages {
 export async function loadStackImages(stackRef: StackRef): Promise<StackImages> {
   const { raw, findings } = readSettings(stackRef.file);
   throwOnErrors(stackRef.label, findings);
-  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
+  const directory = programFolderOf(stackRef.folder);
   const loaded = loadStack(raw, { stack: stackRef.label, directory });
   const { settings } = loaded;
   const relevant = checkStack(loaded).findings.filter(

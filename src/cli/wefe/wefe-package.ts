@@ -1,7 +1,7 @@
 import { dirname, relative, resolve } from "node:path";
 import { stringify } from "yaml";
 import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
-import { findProject } from "../../operations/stack/project.js";
+import { programFolderOf } from "../../operations/stack/project.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import type { VendorPort } from "../../topology/wefe/package/types.js";
@@ -41,7 +41,7 @@ export const wefePackage: CliCommand<{ readonly images?: readonly string[] }> = 
       .option("--images <file...>", "the package's image archives (docker save)"),
   json: "print the report as JSON {path, kind, sha256, services, networks, archives, findings, pins}",
   async run({ options: { images = [] }, paint }, path: string) {
-    const root = findProject(".")?.programFolder ?? process.cwd();
+    const root = programFolderOf(process.cwd());
     const report = await readWefePackage(path, images, {
       project: root,
       inStack: (file) => relative(root, resolve(file)),

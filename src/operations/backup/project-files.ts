@@ -8,7 +8,7 @@ import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
 import { commonAncestor } from "../../config/source-files.js";
 import { requiredImages } from "../../topology/images/sources.js";
-import { findProject } from "../stack/project.js";
+import { programFolderOf } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import type { Manifest } from "./catalog.js";
 
@@ -33,7 +33,7 @@ export async function copyProjectFiles(
   settings: LoadedSettings,
   target: string,
 ): Promise<Pick<Manifest, "project" | "missingFiles">> {
-  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
+  const directory = programFolderOf(stackRef.folder);
   const contexts = requiredImages(settings).flatMap(({ build }) =>
     build?.context.directory === undefined ? [] : { ...build.context, directory: build.context.directory },
   );

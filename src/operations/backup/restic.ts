@@ -24,7 +24,7 @@ import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
 import type { CommandContext } from "../command-context.js";
 import { UsageError } from "../errors.js";
-import { findProject, readSettings } from "../stack/project.js";
+import { programFolderOf, readSettings } from "../stack/project.js";
 import { callBackend } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
@@ -191,7 +191,7 @@ export async function openStore(stackRef: StackRef): Promise<BackupStore> {
         .join("\n"),
     );
   const { caFile } = parsed.data;
-  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
+  const directory = programFolderOf(stackRef.folder);
   return storeOf({ ...parsed.data, caFile: caFile && resolve(directory, caFile) });
 }
 

@@ -6,7 +6,7 @@ import { writePublicFile } from "../../artifacts/exchanged-file.js";
 import { InvalidFileError, maxExchangedBytes, type Sealed } from "../../topology/exchange.js";
 import { UsageError } from "../errors.js";
 import type { Change, Outcome } from "../outcome.js";
-import { findProject } from "./project.js";
+import { programFolderOf } from "./project.js";
 import type { StackRef } from "./stack-ref.js";
 
 /** The directory of imported files, relative to the project directory. */
@@ -14,7 +14,7 @@ export const partnersDirectory = "partners";
 
 /** Returns the absolute path of a file that a stack file refers to. */
 export function projectPath({ folder }: StackRef, path: string): string {
-  return resolve(findProject(folder)?.programFolder ?? folder, path);
+  return resolve(programFolderOf(folder), path);
 }
 
 /** Returns the text of an exchanged JSON file. */

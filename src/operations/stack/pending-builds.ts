@@ -8,12 +8,12 @@ import { appliedSettings } from "../../state/settings.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import { requiredImages } from "../../topology/images/sources.js";
 import { comparableSettings } from "../../topology/summary/settings.js";
-import { findProject, readSettings } from "./project.js";
+import { programFolderOf, readSettings } from "./project.js";
 import type { StackRef } from "./stack-ref.js";
 
 /** Returns the source directories and files that are missing or invalid, or that differ from those of the builds that serve in this state. */
 export async function undeployedSources(stackRef: StackRef, state: StateExport): Promise<string[]> {
-  const directory = findProject(stackRef.folder)?.programFolder ?? stackRef.folder;
+  const directory = programFolderOf(stackRef.folder);
   const { raw } = readSettings(stackRef.file);
   const { settings, files: all = [] } = loadStack(raw, { stack: stackRef.label, directory });
   const resources = storedResources(state);

@@ -49,6 +49,11 @@ export function findProject(directory: string): Project | undefined {
   };
 }
 
+/** Returns the directory to which paths in the settings are relative. Outside a project, that is `folder` itself. */
+export function programFolderOf(folder: string): string {
+  return findProject(folder)?.programFolder ?? folder;
+}
+
 /** Returns the project of the working directory. @throws UsageError if there is none */
 export function currentProject(): Project {
   const project = findProject(".");

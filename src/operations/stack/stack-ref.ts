@@ -12,6 +12,7 @@ import {
   type LoadedStack,
   loadStack,
   throwOnErrors,
+  unreadFiles,
   withDeployedFiles,
 } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
@@ -50,7 +51,7 @@ import {
 } from "../../topology/summary/settings.js";
 import { StateLockedError, UsageError } from "../errors.js";
 import { withPassphrase } from "./passphrase.js";
-import { currentProject, findProject, readSettings } from "./project.js";
+import { currentProject, findProject, programFolderOf, readSettings } from "./project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
 
 /** A stack, its stack file and the project directory in which Pulumi runs. */
@@ -172,7 +173,7 @@ export async function updateErrors(stackRef: StackRef, state: StateExport): Prom
 
 /** Loads the settings, and makes all connections use their SSH logins. */
 export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig) {
-  const directory = findProject(folder)?.programFolder ?? folder;
+  const directory = programFolderOf(folder);
   const loaded = loadStack(raw, { stack: label, directory });
   const { settings } = loaded;
   resolveSshPathsFrom(directory);
@@ -201,7 +202,7 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
   const settings = loaded?.settings;
   if (!applied || !settings || hasErrors([...findings, ...findingsExceptUnread(loaded)]))
     return loadPlan({ ...stackRef, state });
-  for (const file of new Set(loaded.unread?.map((one) => one.file)))
+  for (const file of new Set(unreadFiles(loaded).map((one) => one.file)))
     warn(`${file} is missing or invalid, so pulumi up will fail. For details, run npx consortium validate`);
   // For example, the build that still serves after a failed upgrade.
   const [left] = unplannedWorkloads(applied.plan, resources);
