@@ -1,4 +1,5 @@
 /** Runs the built-in Dockerfiles on local Docker, with the lab's base images and with small stubs instead of Fabric's shims. */
+
 import { randomUUID } from "node:crypto";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
@@ -85,6 +86,23 @@ test("a vendored module for Go 1.13 builds without a network", async () => {
   });
   await run(["go", "-C", join(directory, "cc"), "mod", "vendor"]);
   expect((await buildAndRun("none")).printed).toBe("vendored");
+});
+
+test("the remedy for an old contract API vendors a newer one, with the Go version that it needs", async () => {
+  const api = "github.com/hyperledger/fabric-contract-api-go";
+  const { directory, check } = project({
+    "cc/go.mod": `module cc\ngo 1.13\nrequire ${api} v1.1.1`,
+    "cc/main.go": `package main\nimport "${api}/contractapi"\nfunc main() { contractapi.NewChaincode() }`,
+    "cc/vendor/modules.txt": "",
+  });
+  const findings = (await check()).findings.filter(({ severity }) => severity === "error");
+  expect(findings).toMatchObject([{ remedy: expect.stringMatching(/^in cc, run: /) }]);
+  const command = findings[0]?.remedy.replace("in cc, run: ", "");
+  const list = `go list -mod=vendor -f '{{.Module.Version}} go {{.Module.GoVersion}}' ${api}/contractapi`;
+  expect(await run(["sh", "-c", `${command} && ${list}`], { cwd: join(directory, "cc") })).toBe(
+    "v1.2.2 go 1.19\n",
+  );
+  expect((await check()).valid).toBeDefined();
 });
 
 test("an edit of a Node.js chaincode installs nothing, and its build has limits and runs no dependency's script", async () => {

@@ -66,6 +66,17 @@ test("a backup that lacks a file of the project is partial, and can be restored 
   await stack.expectSuccess(`backup restore ${id} --discard-data`);
 });
 
+test("an ambiguous latest lists every usable backup", async () => {
+  const stack = await stackWithBackup();
+  const lines: string[] = [];
+  for (const peer of ["peer0", "peer1"]) {
+    stack.storage.junk.add(peer);
+    lines.push(`${(await partialBackup(stack)).id} has newer data and lacks only ${peer}`);
+    stack.storage.junk.clear();
+  }
+  for (const line of lines) await stack.expectRefusal("backup restore latest --discard-data", line);
+});
+
 test("latest skips a later backup only for the peer that it lacks", async () => {
   const stack = await stackWithBackup();
   stack.storage.junk.add("peer1");
