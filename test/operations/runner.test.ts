@@ -3,36 +3,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import type { OperationPhase, Procedure } from "../../src/operations/operation.js";
 import { journalWith, storedJournal } from "../../src/state/testing.js";
-import { type Example, examples } from "./support/examples.js";
+import { examples } from "./support/examples.js";
+import { arranged, completed, intercept, killedAfter, worldOf } from "./support/runs.js";
 import { FakeStack } from "./support/stack.js";
-
-async function arranged({ input, given }: Example): Promise<FakeStack> {
-  vi.restoreAllMocks();
-  const stack = new FakeStack(input);
-  await given?.(stack);
-  return stack;
-}
-
-/** Passes each plan of an operation through `change`, with the number of the call. */
-function intercept(
-  { operation }: Example,
-  change: (planned: Procedure<unknown>, call: number) => Procedure<unknown>,
-) {
-  const { plan } = operation;
-  let calls = 0;
-  return vi
-    .spyOn(operation, "plan")
-    .mockImplementation(async (...args) => change((await plan(...args)) as Procedure<unknown>, ++calls));
-}
-
-const worldOf = ({ journal, nodes, storage, resources }: FakeStack) => ({
-  journal,
-  down: nodes.down(),
-  data: [storage.contents, storage.previous, storage.staged].map((one) => Object.fromEntries(one)),
-  state: resources.map(({ urn }) => urn),
-});
 
 test("every operation has an example", () => {
   const root = join(import.meta.dirname, "../../src/operations");
@@ -68,32 +42,11 @@ describe.each(examples)("$line", { timeout: 120_000 }, (example) => {
   });
 
   test("converges after a kill after each phase, with the command that it recommends", async () => {
-    const reference = await arranged(example);
-    let names: string[] = [];
-    intercept(example, (planned) => {
-      names = planned.phases.map(({ name }) => name);
-      return planned;
-    });
-    await reference.expectSuccess(line);
-    expect(names).not.toEqual([]);
-    for (const name of names) {
-      const stack = await arranged(example);
-      const killed = (phase: OperationPhase): OperationPhase => ({
-        ...phase,
-        async run(signal) {
-          await phase.run?.(signal);
-          throw new Error("killed");
-        },
-      });
-      const spy = intercept(example, (planned) => ({
-        ...planned,
-        phases: planned.phases.map((one) => (one.name === name ? killed(one) : one)),
-      }));
-      const { report } = await stack.run(`${line} --json`);
-      expect(report).toMatchObject({ done: false, failed: "killed" });
-      spy.mockRestore();
-      const { output } = await stack.run(report.next[0]?.replace("npx consortium ", "") ?? line);
-      expect(worldOf(stack), `after ${name}: ${output}`).toEqual(worldOf(reference));
+    const { phases, world } = await completed(example);
+    for (const name of phases) {
+      const { stack, next = line } = await killedAfter(name, example);
+      const { output } = await stack.run(next.replace("npx consortium ", ""));
+      expect(worldOf(stack), `after ${name}: ${output}`).toEqual(world);
     }
   });
 });

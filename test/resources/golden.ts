@@ -1,19 +1,17 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { expect, vi } from "vitest";
 import { stringify } from "yaml";
-import { deployTar } from "../../dev/lab/wefe-package/build.js";
-import { packageTags } from "../../dev/lab/wefe-package/tags.js";
-import { writeManyImages, writeOciArchive } from "../../src/artifacts/images/testing/archives.js";
+import { writeOciArchive } from "../../src/artifacts/images/testing/archives.js";
 import { imageLockText, type LockedImage } from "../../src/config/image-lock.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
 import { digestOf } from "../../src/topology/images/manifest.js";
 import { pulledSources, releaseArchives } from "../../src/topology/images/sources.js";
 import type { MaterialSources } from "../../src/topology/model/material.js";
 import { byName } from "../../src/topology/names.js";
 import * as material from "../../src/topology/summary/material.js";
+import { writeWefeFixture } from "../support/wefe-package.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, runProgram } from "./program.js";
 
@@ -73,24 +71,10 @@ export async function prepareExample(file: string, archives: string) {
   );
   for (const note of archived.filter((name) => !pulled.includes(name)))
     await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
-  const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
+  const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives, project);
   const files = withFiles(`test/snapshots/inventories/${stack}.yaml`, raw, archives, vendorPackage);
   const paths = [relative(project, archives), archives];
   return { stack, raw: withLock(stack, files, join(archives, "images.lock")), paths };
-}
-
-/** Writes the WeFe package fixture with tiny images. Returns its stack file entry. */
-async function writeWefeFixture(folder: string) {
-  const tar = join(folder, "wefe.tar");
-  const images = join(folder, "allImages.tar");
-  writeFileSync(tar, await deployTar());
-  const tags = Object.values(packageTags).flat();
-  await writeManyImages(
-    images,
-    tags.map((tag) => ({ tags: [tag], layers: [Buffer.from("layer")], note: tag })),
-  );
-  const pinned = (file: string) => ({ path: relative(project, file), sha256: sha256(readFileSync(file)) });
-  return { ...pinned(tar), images: { amd64: [pinned(images)] } };
 }
 
 /** Returns the stack with lab-generated files replaced by files available in every clone. */

@@ -3,7 +3,7 @@ import { SimulatedStack } from "../support/simulated/stack.js";
 
 /**
  * Has `VERSION/NAME.yaml`, a stack file, and `VERSION/NAME.json.br`, the decrypted state that this release created from it.
- * Its keys have never been on a server.
+ * Its keys have never been on a server. `VERSION/NAME/` has the other files of the project, if it needs any.
  */
 export const fixtures = checkoutPath("test/upgrade/fixtures");
 

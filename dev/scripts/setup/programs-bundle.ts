@@ -116,8 +116,8 @@ export async function ensureProgramsBundle(): Promise<{
   }
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  // Tests on simulated hosts replace entries of the registry.
-  const forTests = { "actions-registry": "src/actions/registry.ts" };
+  // Tests on simulated hosts replace entries of the registry, which the component must share.
+  const forTests = { "actions-registry": "src/actions/registry.ts", public: "components/public.ts" };
   const own = (await bundlePrograms(folder, forTests)).filter((path) => !path.startsWith("node_modules/"));
   await recordInputs([...own, "package-lock.json"]);
   await writeCacheKey("bundle", checksum);

@@ -7,7 +7,8 @@ import { simulatedVariable } from "../../../dev/providers/docker/simulated.js";
 import { nodeBundle } from "../../../dev/tools/bundle.js";
 import { toolEnvironment } from "../../../dev/tools/environment.js";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
-import { lastLines, type ProcessResult, tryRun } from "../../../src/runtime/process.js";
+import { lastLines, type ProcessResult, run, tryRun } from "../../../src/runtime/process.js";
+import type { StateExport } from "../../../src/state/export.js";
 
 /** One run of a step. */
 export interface StepRun {
@@ -42,17 +43,20 @@ export class SimulatedStack {
     const entryPoints = { stubs: checkoutPath("test/support/simulated/main.ts") };
     await build({ ...nodeBundle, entryPoints, outdir: folder });
     const { providers } = await buildPlugins(join(folder, "plugins"));
-    const stubbed = `import { load } from "../../../bin/bundle.mjs";
+    const loader = 'import { load } from "../../../bin/bundle.mjs";';
+    const stubbed = `${loader}
 (await import("./stubs.js")).stubActions((await load("actions/registry")).actions);`;
     const files = {
       // Commands import `consortium/action`, which this package then provides.
       "package.json": JSON.stringify({
         name: "consortium",
         type: "module",
-        exports: { "./action": "./action.mjs", "./package.json": "./package.json" },
+        exports: { ".": "./public.mjs", "./action": "./action.mjs", "./package.json": "./package.json" },
       }),
       "action.mjs": `${stubbed}\nawait import("../../../bin/action.mjs");\n`,
-      "run.mjs": `${stubbed}\nexport default (await import("../../../run.mjs")).default;\n`,
+      "run.mjs": `${stubbed}\nexport default (await import("./program.mjs")).default;\n`,
+      "program.mjs": 'export { default } from "../../../run.mjs";\n',
+      "public.mjs": `${loader}\nexport const { Consortium } = await load("public");\n`,
       "pulumi-resource-consortium": `#!/usr/bin/env node\n${stubbed}\nawait import("../../../bin/pulumi-resource-consortium");\n`,
       "Pulumi.yaml": stringify({
         ...parse(await readFile(checkoutPath("Pulumi.yaml"), "utf8")),
@@ -97,6 +101,21 @@ export class SimulatedStack {
     ]);
     if (code !== 0) throw new Error(`pulumi ${args.join(" ")} failed\n${lastLines(stdout + stderr, 60)}`);
     return stdout + stderr;
+  }
+
+  /** Returns the state, with its secrets encrypted. */
+  async exportState(): Promise<StateExport> {
+    return JSON.parse(await this.pulumi("stack", "export"));
+  }
+
+  async importState(state: StateExport): Promise<void> {
+    await writeFile(join(this.folder, "state.json"), JSON.stringify(state));
+    await this.pulumi("stack", "import", "--file", "state.json");
+  }
+
+  /** Runs a command that needs no server, and returns its output. @throws Error if it fails */
+  consortium(...args: string[]): Promise<string> {
+    return run([checkoutPath("consortium"), ...args, "--stack", "sim"], { cwd: this.folder, env: this.env });
   }
 
   /** Runs `consortium plan` without the passphrase and the SSH agent. */
