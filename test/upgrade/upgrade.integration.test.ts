@@ -1,6 +1,6 @@
 /** Updates the states of each release with today's code. See "Upgrade policy" in CONTRIBUTING.md. */
 
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
@@ -26,25 +26,52 @@ test("this version has fixtures (npm run fixture)", () => {
   expect(names).toContain(`${manifest.version}/raft`);
 });
 
-test.each(names)(
-  "an update from %s keeps every volume, container and key",
-  { timeout: 300_000 },
-  async (name) => {
-    const stack = await fixtureStack("2025-01-02");
-    copyFileSync(join(fixtures, `${name}.yaml`), join(stack.folder, "Pulumi.sim.yaml"));
-    const state = brotliDecompressSync(readFileSync(join(fixtures, `${name}.json.br`))).toString();
-    writeFileSync(join(stack.folder, "state.json"), state);
-    await stack.pulumi("stack", "import", "--file", "state.json");
-    const before = durableResources(state);
-    for (const part of [":Volume", ":Container", "plaintext"]) expect(before.join()).toContain(part);
-
-    const { code, stdout, stderr } = await stack.plan();
-    expect(code, stdout + stderr).toBe(0);
-    const { text } = await stack.up();
+/** Imports a fixture. @returns its stack, and a function that lists the volumes, containers and keys that are gone */
+async function imported(name: string) {
+  const stack = await fixtureStack("2025-01-02");
+  const unpack = (path: string) => brotliDecompressSync(readFileSync(join(fixtures, path)));
+  copyFileSync(join(fixtures, `${name}.yaml`), join(stack.folder, "Pulumi.sim.yaml"));
+  for (const file of existsSync(join(fixtures, name)) ? readdirSync(join(fixtures, name)) : [])
+    writeFileSync(join(stack.folder, file.replace(/\.br$/, "")), unpack(join(name, file)));
+  const state = unpack(`${name}.json.br`).toString();
+  await stack.importState(JSON.parse(state));
+  const before = durableResources(state);
+  for (const part of [":Volume", ":Container", "plaintext"]) expect(before.join()).toContain(part);
+  const lost = async () => {
     const after = durableResources(await stack.pulumi("stack", "export", "--show-secrets"));
-    expect(
-      before.filter((one) => !after.includes(one)),
-      text,
-    ).toEqual([]);
+    return before.filter((one) => !after.includes(one));
+  };
+  return { stack, lost };
+}
+
+const timeout = 300_000;
+const unfinished = names.filter((name) => name.endsWith("/unfinished"));
+
+test.each(names.filter((name) => !unfinished.includes(name)))(
+  "an update from %s keeps every volume, container and key",
+  { timeout },
+  async (name) => {
+    const { stack, lost } = await imported(name);
+    // A component's settings are in its program, which cannot run without the passphrase.
+    if (!name.endsWith("/component")) {
+      const { code, stdout, stderr } = await stack.plan();
+      expect(code, stdout + stderr).toBe(0);
+    }
+    const { text } = await stack.up();
+    expect(await lost(), text).toEqual([]);
+    expect(text).not.toMatch(/\d+ replaced/);
+  },
+);
+
+test.each(unfinished)(
+  "an update from %s names the command that continues the operation",
+  { timeout },
+  async (name) => {
+    const { stack, lost } = await imported(name);
+    await expect(stack.up()).rejects.toThrow(
+      "Next: npx consortium recover node orderer2.example.com --stack sim",
+    );
+    expect(await lost()).toEqual([]);
+    expect(await stack.pulumi("preview")).not.toMatch(/\d+ to (replace|delete)/);
   },
 );
