@@ -28,7 +28,7 @@ function fail(message) {
 
 /**
  * Loads an entry point.
- * @param {"index" | "cli/main" | "actions/main" | "provider/main"} program The source path, without `src/` and `.ts`.
+ * @param {"index" | "public" | "cli/main" | "actions/main" | "provider/main"} program The source path, without `src/` and `.ts`.
  */
 export async function load(program) {
   const [major, minor] = process.versions.node.split(".").map(Number);
@@ -56,5 +56,7 @@ export async function load(program) {
   if (isFresh()) return import(at(`.cache/bundle/${file}`).href);
   const { register } = await import("tsx/esm/api");
   register();
-  return import(program === "index" ? "../index.ts" : `../src/${program}.ts`);
+  return import(
+    { index: "../index.ts", public: "../components/public.ts" }[program] || `../src/${program}.ts`
+  );
 }

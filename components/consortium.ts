@@ -4,7 +4,7 @@ import type { Finding } from "../src/config/findings.js";
 import { type LoadedStack, loadStack } from "../src/config/load.js";
 import { componentType, settingsFileVariable } from "../src/state/component.js";
 import { type FlowOutput, flowsOutput } from "../src/topology/flows.js";
-import { createNetworks, type StackOutputs } from "./networks.js";
+import { type CreateTarget, createNetworks, loadTarget, type StackOutputs } from "./networks.js";
 import { runError } from "./run-error.js";
 import { type ConsortiumSettings, plainSettings } from "./settings.js";
 import { type CheckedStack, checkedStack } from "./stack.js";
@@ -33,9 +33,14 @@ export class Consortium extends pulumi.ComponentResource {
   /** The consortium's outputs. Addresses are plain text, and keys are secrets. */
   readonly outputs: ConsortiumOutputs;
 
-  private constructor(name: string, stack: CheckedStack, opts: pulumi.ComponentResourceOptions) {
+  private constructor(
+    name: string,
+    stack: CheckedStack,
+    createTarget: CreateTarget,
+    opts: pulumi.ComponentResourceOptions,
+  ) {
     super(componentType, name, {}, opts);
-    this.outputs = { ...createNetworks(stack, this), flows: flowsOutput(stack.plan.flows) };
+    this.outputs = { ...createNetworks(stack, createTarget, this), flows: flowsOutput(stack.plan.flows) };
     // The CLI reads them here, because the program might not export them.
     this.registerOutputs({ ...this.outputs });
   }
@@ -60,6 +65,7 @@ export class Consortium extends pulumi.ComponentResource {
     }
     const loaded = loadStack(raw, { stack, directory: process.cwd() });
     const checked = { ...(await checkedStack(withFindings(loaded, findings), raw)), secretEnv };
+    const createTarget = await loadTarget(checked.plan);
     // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
     if (created !== undefined)
       throw runError(
@@ -70,6 +76,7 @@ export class Consortium extends pulumi.ComponentResource {
     return new Consortium(
       name,
       login && password ? { ...checked, login: { ...login, password } } : checked,
+      createTarget,
       opts,
     );
   }

@@ -3,14 +3,13 @@ import { readBundled } from "../src/cli/checkout.js";
 import { journalIn } from "../src/state/journal.js";
 import { formatRecord } from "../src/state/records.js";
 import { referencesByName } from "../src/topology/images/catalogue.js";
-import { hasCluster } from "../src/topology/model/plan.js";
-import type { DeploymentTarget, DeploymentTargetArgs } from "./deployment-target.js";
+import { hasCluster, type Plan } from "../src/topology/model/plan.js";
+import type { DeploymentTarget, DeploymentTargetArgs, StateParent } from "./deployment-target.js";
 import { DockerTarget } from "./docker/target.js";
 import { fabricComponents } from "./fabric/network-type.js";
 import { fiscoComponents } from "./fisco/network-type.js";
 import { buildImages } from "./images/builds.js";
 import { JournalRecord } from "./journal.js";
-import { KubernetesTarget } from "./kubernetes/target.js";
 import { Monitoring } from "./monitoring/monitoring.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
 import { partnerCheck } from "./partner-check.js";
@@ -39,11 +38,24 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
   readonly versions: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
+export type CreateTarget = (args: DeploymentTargetArgs, parent: StateParent) => DeploymentTarget;
+
+/** Chooses a plan's deployment target. The Kubernetes SDK takes 0.4 s to load, so only a cluster loads it. */
+export async function loadTarget(plan: Plan): Promise<CreateTarget> {
+  if (!hasCluster(plan)) return (args, parent) => new DockerTarget(args, parent);
+  const { KubernetesTarget } = await import("./kubernetes/target.js");
+  return (args, parent) => new KubernetesTarget(plan, args, parent);
+}
+
 /**
  * Creates a stack's networks: first their genesis records, then the shared deployment target, then their services.
  * @param parent the common parent of all resources; by default, the root stack resource
  */
-export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): StackOutputs {
+export function createNetworks(
+  stack: CheckedStack,
+  createTarget: CreateTarget,
+  parent?: pulumi.Resource,
+): StackOutputs {
   const { plan, secrets, previous, refusal, unavailable = [] } = stack;
   const networks = kinds.flatMap((kind) => {
     const network = kind.create(plan, parent, {
@@ -93,9 +105,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   const stateParent = holder
     ? { name: holder.key, parent: holder.network, before: { parent } }
     : { name: "network", ...(parent ? { parent } : {}) };
-  const target: DeploymentTarget = hasCluster(plan)
-    ? new KubernetesTarget(plan, args, stateParent)
-    : new DockerTarget(args, stateParent);
+  const target = createTarget(args, stateParent);
   const created = new Map<string, DeployedNetwork>();
   for (const { key, network } of networks)
     created.set(key, network.deployTo(target, { secrets, made: created }));

@@ -1,7 +1,7 @@
 import { createPrivateKey, generateKeyPairSync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test } from "vitest";
-import { createNetworks } from "../../components/networks.js";
+import { createNetworks, loadTarget } from "../../components/networks.js";
 import { throwOnErrors } from "../../src/config/load.js";
 import { appliedResources } from "../../src/state/applied.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
@@ -48,15 +48,18 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
     "prod",
     async () => {
       const record = { digest: "", identities: [], imageIds: {} };
-      const created = createNetworks({
-        settings: {},
-        sources: {},
-        previous,
-        record,
-        plan: reconciled?.plan ?? plan,
-        images: [image],
-        secrets: new Map(),
-      });
+      const created = createNetworks(
+        {
+          settings: {},
+          sources: {},
+          previous,
+          record,
+          plan: reconciled?.plan ?? plan,
+          images: [image],
+          secrets: new Map(),
+        },
+        await loadTarget(plan),
+      );
       outputs = await pulumi.runtime.serializeProperties("outputs", created);
     },
     old,

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test } from "vitest";
-import { createNetworks } from "../../components/networks.js";
+import { createNetworks, loadTarget } from "../../components/networks.js";
 import { secretEnvDigest } from "../../components/service/material.js";
 import { hideSecretEnv, plainSettings } from "../../components/settings.js";
 import { loadCheckedStack } from "../../components/stack.js";
@@ -28,7 +28,7 @@ beforeAll(async () => {
     pulumi.runtime.setAllConfig(Object.fromEntries(config), ["consortium:overrides"]);
     const stack = await loadCheckedStack();
     plan = stack.plan;
-    createNetworks(stack);
+    createNetworks(stack, await loadTarget(stack.plan));
     const broker = stack.plan.services.find(({ name }) => name === "kafka1") as PlannedService;
     const digestOf = (salt: string, value: string) =>
       secretEnvDigest(

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test, vi } from "vitest";
-import { createNetworks } from "../../components/networks.js";
+import { createNetworks, loadTarget } from "../../components/networks.js";
 import * as settings from "../../src/state/settings.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { renderServices } from "../../src/topology/render.js";
@@ -66,15 +66,18 @@ beforeAll(async () => {
     servers: [...new Set(plan.services.filter(({ image }) => image === name).map(({ server }) => server))],
   }));
   all = await underMocks("prod", async () => {
-    const created = createNetworks({
-      previous: [],
-      settings: {},
-      sources: {},
-      record: { digest: "", identities: [], imageIds: {} },
-      plan,
-      images,
-      secrets: planned.secrets,
-    });
+    const created = createNetworks(
+      {
+        previous: [],
+        settings: {},
+        sources: {},
+        record: { digest: "", identities: [], imageIds: {} },
+        plan,
+        images,
+        secrets: planned.secrets,
+      },
+      await loadTarget(plan),
+    );
     outputs = { endpoints: created.endpoints, byHand: created.byHand, versions: created.versions };
   });
 }, 60_000);

@@ -72,6 +72,15 @@ export interface Issued extends CaDatabase {
 const pkiResourceName =
   /^(?:(.+@.+)|(.+)-identity|(.+-(?:tls|operator))|(.+-(?:tls|admin)?ca(?:-\d+)?))-(cert|key)(?:-(\d+))?$/;
 
+/** By public key, PEM. Parsing a key is slow, and one run reads the state's identities at least five times. */
+const fingerprints = new Map<string, string>();
+
+function cachedFingerprint(publicKey: string): string {
+  const fingerprint = fingerprints.get(publicKey) ?? fingerprintOf(publicKey);
+  fingerprints.set(publicKey, fingerprint);
+  return fingerprint;
+}
+
 /** Reads the CA database from the state and adds certificates missing after an upgrade or an interrupted run. */
 export function issuedIn(state: readonly StoredResource[]): Issued {
   const recorded = state.find(({ name }) => name === caDatabaseName)?.outputs.input as CaDatabase | undefined;
@@ -92,7 +101,7 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
         identity: signer ?? ca ?? tls?.replace(/-tls$/, "") ?? "",
         resource: name,
         generation: Number(generation),
-        fingerprint: fingerprintOf(String(publicKeyIn(resource))),
+        fingerprint: cachedFingerprint(String(publicKeyIn(resource))),
         ...(urn.includes("$consortium:signer:") && { isExternal: true }),
       });
   }
