@@ -4,10 +4,12 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { temporaryFiles } from "./test/support/temporary-files.js";
 
+const cpuTime = "test/support/cpu-time.ts";
+
 /** Settings of all tests that do not use the lab. The timeouts only detect hangs. */
 const withoutLab = {
   globalSetup: "test/support/temporary-files.ts",
-  setupFiles: "test/support/clean-environment.ts",
+  setupFiles: [cpuTime, "test/support/clean-environment.ts"],
   env: { TMPDIR: temporaryFiles },
   testTimeout: 60_000,
   hookTimeout: 60_000,
@@ -29,7 +31,7 @@ const integration = "**/*.integration.test.ts";
 /** These tests require Docker and root. */
 const e2e = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
 /** Those of them that deploy a network to a lab, the slowest first. */
-const networks = ["lifecycle", "fabric", "kubernetes", "tutorial", "wefe", "fisco3"].map(
+const networks = ["lifecycle", "fabric", "kubernetes", "tutorial", "wefe", "fisco3", "destroy"].map(
   (name) => `test/e2e/${name}.test.ts`,
 );
 /** These tests boot a virtual machine, which is too slow for every CI run. */
@@ -54,6 +56,7 @@ class SlowestFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     maxWorkers: "100%",
+    tags: [{ name: "full", description: "Too slow for every CI run. `npm run test:full` includes it." }],
     sequence: { sequencer: SlowestFirst },
     projects: [
       {
@@ -85,6 +88,7 @@ export default defineConfig({
         test: {
           name: "docker",
           include: e2e,
+          setupFiles: cpuTime,
           ...twoAtOnce,
           exclude: [...generated, ...networks],
           testTimeout: 900_000,
@@ -95,7 +99,7 @@ export default defineConfig({
         test: {
           name: "e2e",
           include: networks,
-          setupFiles: "test/e2e/support/own-lab.ts",
+          setupFiles: [cpuTime, "test/e2e/support/own-lab.ts"],
           ...twoAtOnce,
           testTimeout: 1_200_000,
           hookTimeout: 900_000,

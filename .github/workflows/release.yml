@@ -9,8 +9,10 @@ permissions:
 jobs:
   checks:
     uses: ./.github/workflows/checks.yml
+  full:
+    uses: ./.github/workflows/full.yml
   release:
-    needs: checks
+    needs: [checks, full]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -13,7 +13,7 @@ export interface Usage {
 /** The sampling interval. It is long because each sample reads the whole process table, which costs CPU time. */
 const milliseconds = 500;
 /** The unit of CPU time on Linux (sysconf _SC_CLK_TCK), on every architecture that Docker supports. */
-const ticksPerSecond = 100;
+export const ticksPerSecond = 100;
 const pageMiB = 4096 / 1024 ** 2;
 
 /** Samples the descendants of a process until it is stopped. The root process is not counted. */

@@ -1,3 +1,4 @@
+// @module-tag full
 /** Runs the built-in Dockerfiles on local Docker, with the lab's base images and with small stubs instead of Fabric's shims. */
 
 import { randomUUID } from "node:crypto";

@@ -57,7 +57,7 @@ beforeAll(async () => {
   await stack.plantRegistryLogin(registryLogin);
 });
 
-describe("a wrong host key and a host that is down", () => {
+describe("a wrong host key and a host that is down", { tags: "full" }, () => {
   test("are both reported in the same error, before any server is changed", async () => {
     const before = await countLogins();
     await injectFault(lab, "stop", ["k4"], {});
@@ -123,7 +123,7 @@ describe("without changes", () => {
   });
 });
 
-describe("changing the stack file:", () => {
+describe("changing the stack file:", { tags: "full" }, () => {
   test("new genesis settings fail the preview, which lists the changed settings", async () => {
     await stack.configure((config) => {
       const { ordering } = config["consortium:fabric"];
@@ -165,7 +165,7 @@ describe("changing the stack file:", () => {
   });
 });
 
-describe("faults", () => {
+describe("faults", { tags: "full" }, () => {
   test("after all hosts lose power, the network recovers automatically and commits a transfer", async () => {
     await injectFault(lab, "power-cut", [...referenceHostNames], {});
     expect(await values("write")).toEqual([7, 7, 7, 7]);

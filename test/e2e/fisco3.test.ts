@@ -81,7 +81,7 @@ beforeAll(async () => {
   logProgress(`testing ${image.description}`);
   version = image.version;
   releaseArchive = await splitAirImage(cachePath("images", "fisco-bcos-air.tar"), cachePath("images"));
-  await onHost("a1", "mkdir -p /mnt/disk2");
+  await onHost("a1", "mkdir -p /mnt/disk2/ledgers");
   stack = await LabStack.create("fisco3", "examples/Pulumi.fisco3.yaml");
   await configure();
   bundle = join(await mkdtemp(join(tmpdir(), "sdk-")), "bank");
@@ -133,14 +133,16 @@ test("a server has only the keys of its own nodes", async () => {
   expect(new Set(found.flat().map(({ sha256 }) => sha256)).size).toBe(11);
 });
 
-test("the Java SDK deploys and calls a contract with the files from the sdk command", async () => {
+test("the Java SDK deploys and calls a contract with the files from the sdk command", {
+  tags: "full",
+}, async () => {
   const application = join(bundle, "..", "application");
   await stack.consortium("sdk", "insurer", "--out", application);
   const sdk = await FiscoSdk.build(airSdkVersion);
   expect(await sdk.useContract(application, "from the bundle")).toMatchObject({ after: "from the bundle" });
 });
 
-test("only the admin account can remove a node", async () => {
+test("only the admin account can remove a node", { tags: "full" }, async () => {
   await stack.consortium("sdk", "bank", "--admin", "--out", bundle);
   expect(await removeObserver("another account")).not.toBe(0);
   expect((await roles()).at(-1)).toBe("observer");
@@ -148,12 +150,13 @@ test("only the admin account can remove a node", async () => {
   expect((await roles()).at(-1)).toBe("free");
 });
 
-test("an update of another node and of the system settings does not undo that removal, but the remedy from drift does", async () => {
+test("an update of another node and of the system settings does not undo that removal, but the remedy from drift does", {
+  tags: "full",
+}, async () => {
   await configure(
     { dataDirectory: "/mnt/disk2/ledgers" },
     { compatibilityVersion: version, systemConfig: { tx_count_limit: 2000 } },
   );
-  await onHost("a1", "mkdir /mnt/disk2/ledgers");
   const { text } = await stack.up();
   expect(text).toContain("tx_count_limit: 1000 → 2000 (block");
   expect(text).toContain(`compatibility_version: 3.7.2 → ${version} (IRREVERSIBLE) (block`);
@@ -166,7 +169,9 @@ test("an update of another node and of the system settings does not undo that re
   expect((await roles()).at(-1)).toBe("observer");
 });
 
-test("three sealers that are restored from an old backup during hibernation do not fork the chain", async () => {
+test("three sealers that are restored from an old backup during hibernation do not fork the chain", {
+  tags: "full",
+}, async () => {
   const inVolumes = (script: string) =>
     Promise.all(
       [1, 2, 3].map((node) =>
@@ -189,7 +194,9 @@ test("three sealers that are restored from an old backup during hibernation do n
   expect((await status()).chain?.summary).toBe(healthy);
 });
 
-test("a frozen sealer is reported although the others are still connected to it", async () => {
+test("a frozen sealer is reported although the others are still connected to it", {
+  tags: "full",
+}, async () => {
   await onHost("a2", "docker kill -s STOP fisco3-node1");
   const { chain } = await status().finally(() => onHost("a2", "docker kill -s CONT fisco3-node1"));
   expect(chain?.summary).toBe("degraded but available: 3 of 4 sealers active, 3 required");

@@ -167,16 +167,20 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       { outside: { type: "TLSRoute", host: "a.example", gateway: { name: "front", namespace: "default" } } },
       "gateway: the cluster has no TLSRoute",
     ],
-  ])("check reports exactly one finding for the cluster settings %j", async (changes, output) => {
-    await configure(changes);
-    const { servers } = JSON.parse((await stack.tryConsortium("check")).stdout) as {
-      servers: PreflightReport[];
-    };
-    const open = servers.flatMap(({ rows }) => rows).filter(({ verdict }) => verdict !== "pass");
-    expect(open.map(({ check, found }) => `${check}: ${found}`)).toEqual([expect.stringContaining(output)]);
-  });
+  ])(
+    "check reports exactly one finding for the cluster settings %j",
+    { tags: "full" },
+    async (changes, output) => {
+      await configure(changes);
+      const { servers } = JSON.parse((await stack.tryConsortium("check")).stdout) as {
+        servers: PreflightReport[];
+      };
+      const open = servers.flatMap(({ rows }) => rows).filter(({ verdict }) => verdict !== "pass");
+      expect(open.map(({ check, found }) => `${check}: ${found}`)).toEqual([expect.stringContaining(output)]);
+    },
+  );
 
-  test("pulumi up with an invalid setting changes nothing", async () => {
+  test("pulumi up with an invalid setting changes nothing", { tags: "full" }, async () => {
     await configure({ storageClass: "fast" });
     expect(await refusal("up", "--yes")).toContain("set cluster.storageClass to one of: local, manual");
     expect(await k("get namespace fabric --ignore-not-found")).toBe("");
@@ -237,7 +241,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     ).toBeGreaterThan(5e6);
   });
 
-  test("manual changes are reported as drift, and up --refresh repairs them without replacing a pod", async () => {
+  test("manual changes are reported as drift, and up --refresh repairs them without replacing a pod", {
+    tags: "full",
+  }, async () => {
     const pods = await podIds();
     await k("delete networkpolicy/orderer0-example-com");
     await k('patch pdb/consortium-orderers --patch={"spec":{"minAvailable":0}}');
@@ -268,7 +274,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await claims()).toBe(inUse);
   });
 
-  test("status and drift report lost records, and the procedure in docs/networks/kubernetes.md restores them", async () => {
+  test("status and drift report lost records, and the procedure in docs/networks/kubernetes.md restores them", {
+    tags: "full",
+  }, async () => {
     const network = await k("get configmap/consortium-records --output=jsonpath={.data.network}");
     await k("delete configmap/consortium-records");
     for (const command of ["status", "drift"])
@@ -288,7 +296,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     ).toHaveLength(9);
   });
 
-  test("restart --rebuild-state finishes although a webhook adds a container that keeps running", async () => {
+  test("restart --rebuild-state finishes although a webhook adds a container that keeps running", {
+    tags: "full",
+  }, async () => {
     await injectSidecars();
     await stack.consortium("service", "restart", "bar.org5.example.com", "--rebuild-state", "--yes");
     expect(await k("get pod/bar-org5-example-com-0 --output=jsonpath={.spec.containers[*].name}")).toBe(
@@ -296,7 +306,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     );
   });
 
-  test("the preview rejects a namespace change and a smaller volume", async () => {
+  test("the preview rejects a namespace change and a smaller volume", { tags: "full" }, async () => {
     await configure({ namespace: "other" });
     expect(await refusal("preview")).toContain("a running network cannot be moved");
     await configure({ disks: { peer: "512MiB" } });
@@ -308,7 +318,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await callWithBundle(stack)).toMatch(/\.2\d\d:7051$/);
   });
 
-  test("a client commits through one gateway port, which routes to the nodes by SNI", async () => {
+  test("a client commits through one gateway port, which routes to the nodes by SNI", {
+    tags: "full",
+  }, async () => {
     await startGateway(logProgress);
     await configure({
       outside: { type: "TLSRoute", host: front, gateway: { name: "front", namespace: "default" } },
@@ -319,7 +331,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect((await stack.consortium<StatusReport>("status")).alarms).not.toHaveProperty("outside-address");
   });
 
-  test("a client commits through a NodePort, and switching to it replaces no pod if the host name is unchanged", async () => {
+  test("a client commits through a NodePort, and switching to it replaces no pod if the host name is unchanged", {
+    tags: "full",
+  }, async () => {
     const pods = await podIds();
     await configure({ outside: { type: "NodePort", host: front } });
     await stack.up();

@@ -1,3 +1,4 @@
+// @module-tag full
 /**
  * Runs docs/tutorial.md as a user who has only the packed archive. Each `sh` block is run, and must print the lines of
  * the `text` block that follows it.

@@ -150,7 +150,7 @@ describe("the first up", () => {
   });
 });
 
-describe("data", () => {
+describe("data", { tags: "full" }, () => {
   test("outlives its containers and is never initialised again", async () => {
     await sql("CREATE TABLE wefe_board.kept (n INT); INSERT INTO wefe_board.kept VALUES (42)");
     // The write must be in the journal before the container is killed.
@@ -182,7 +182,7 @@ describe("data", () => {
   });
 });
 
-describe("changing the union's address", () => {
+describe("changing the union's address", { tags: "full" }, () => {
   test("replaces only the services that use it, first in the union and then in the WeFe member", async () => {
     const own = addressOf("u1");
     const other = own.replace(/\d+$/, (last) => String(Number(last) + 100));
@@ -212,7 +212,7 @@ describe("changing the union's address", () => {
   });
 });
 
-describe("lost data", () => {
+describe("lost data", { tags: "full" }, () => {
   const mysql = () => `${stack.name}-alpha-mysql`;
   const volume = () => `$(docker volume ls -q --filter name=^${mysql()}-data-mysql)`;
   const folder = () => `$(docker volume inspect --format '{{.Mountpoint}}' ${volume()})`;

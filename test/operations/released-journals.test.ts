@@ -55,17 +55,21 @@ const released = readdirSync(fixtures)
     })),
   );
 
-test.each(released)("$line of $version can be finished after each phase", async ({ line, byPhase }) => {
-  const example =
-    reproducible.find((one) => one.line === line) ?? expect.unreachable(`no example runs ${line}`);
-  const { world } = await completed(example);
-  for (const [phase, journal] of Object.entries(byPhase)) {
-    const { stack } = await killedAfter(phase, example);
-    const outputs = { json: JSON.stringify(journal) };
-    stack.resources = stack.resources.map((one) => (one.type === journalType ? { ...one, outputs } : one));
-    for (const key of stack.records.keys()) if (key.endsWith(" journal")) stack.records.set(key, journal);
-    const { next } = unfinishedIn(journal)[0] ?? expect.unreachable();
-    const { output } = await stack.run(next.replace("npx consortium ", ""));
-    expect(worldOf(stack), `after ${phase}: ${output}`).toEqual(world);
-  }
-});
+test.each(released)(
+  "$line of $version can be finished after each phase",
+  { tags: "full" },
+  async ({ line, byPhase }) => {
+    const example =
+      reproducible.find((one) => one.line === line) ?? expect.unreachable(`no example runs ${line}`);
+    const { world } = await completed(example);
+    for (const [phase, journal] of Object.entries(byPhase)) {
+      const { stack } = await killedAfter(phase, example);
+      const outputs = { json: JSON.stringify(journal) };
+      stack.resources = stack.resources.map((one) => (one.type === journalType ? { ...one, outputs } : one));
+      for (const key of stack.records.keys()) if (key.endsWith(" journal")) stack.records.set(key, journal);
+      const { next } = unfinishedIn(journal)[0] ?? expect.unreachable();
+      const { output } = await stack.run(next.replace("npx consortium ", ""));
+      expect(worldOf(stack), `after ${phase}: ${output}`).toEqual(world);
+    }
+  },
+);

@@ -11,6 +11,7 @@ export default class TimedJsonReporter extends JsonReporter {
         path: module.relativeModuleId,
         project: module.project.name,
         seconds: (setupDuration + collectDuration + duration) / 1000,
+        ...module.meta(),
       });
     }
     return super.onTestRunEnd(modules);

@@ -4,6 +4,8 @@ export interface FileResult {
   readonly path: string;
   readonly project: string;
   readonly seconds: number;
+  /** Of the worker and its child processes, without lab hosts. Absent if no test ran. */
+  readonly cpuSeconds?: number;
   readonly status: "passed" | "failed";
   /** The error of its import or of a hook. */
   readonly message: string;
@@ -57,9 +59,10 @@ function timesOf(files: readonly FileResult[]): string[] {
     return [
       "",
       `${title}: ${minutes.toFixed(1)} min in ${own.length} files${own.length > listed ? "; the slowest:" : ""}`,
-      ...own.slice(0, listed).map(({ path, seconds, assertionResults }) => {
+      ...own.slice(0, listed).map(({ path, seconds, cpuSeconds, assertionResults }) => {
+        const cpu = cpuSeconds === undefined ? "" : `, ${cpuSeconds.toFixed(0)} CPU s`;
         const skipped = assertionResults.filter(isSkipped).length;
-        return `${seconds.toFixed(0).padStart(6)} s  ${path}${skipped > 0 ? ` (${skipped} skipped)` : ""}`;
+        return `${seconds.toFixed(0).padStart(6)} s  ${path}${cpu}${skipped > 0 ? ` (${skipped} skipped, or left to test:full)` : ""}`;
       }),
     ];
   });
