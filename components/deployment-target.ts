@@ -11,6 +11,7 @@ import type { ChannelRollout } from "./quorum/channel-rollout.js";
 import type { Workload } from "./quorum/member.js";
 import type { Material } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
+import type { WithTeardown } from "./teardown.js";
 
 /** The inputs of a deployment target. */
 export interface DeploymentTargetArgs {
@@ -115,6 +116,7 @@ export interface DeploymentTarget {
   readonly network: NetworkIdentity;
   /** The teardown resource. All services and volumes depend on it, so it is deleted last. */
   readonly end: pulumi.Resource;
+  readonly withTeardown: WithTeardown;
   /** Returns a server by name. @throws Error if it is not in the plan */
   server(name: string): PreparedServer;
   /** Returns the id of a service's image on its server. @throws Error if the image is not delivered to that server */

@@ -16,6 +16,7 @@ import {
   throwOnErrors,
 } from "../src/config/load.js";
 import { readYaml } from "../src/config/yaml/yaml-file.js";
+import { refuseUnfinishedDestroy } from "../src/state/destroy.js";
 import { requireFormat, StatusError } from "../src/state/records.js";
 import type { Digests } from "../src/state/settings.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
@@ -26,6 +27,7 @@ import type { Plan } from "../src/topology/model/plan.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { comparableSettings } from "../src/topology/summary/settings.js";
 import { runCheck } from "./action.js";
+import { untrackedRefusal } from "./docker/untracked.js";
 import { currentMode, obeyJournal } from "./journal.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
@@ -152,6 +154,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
   try {
     const previous = await readPreviousState();
     requireFormat(previous, `the state of stack ${stack}`);
+    refuseUnfinishedDestroy(previous, pulumi.getStack());
     if (pulumi.runtime.hasEngine()) requirePackage();
     const unfinished = obeyJournal(stack, previous);
     const { planned, refusal = unfinished } = await planOrRevoke(loaded, previous);
@@ -171,7 +174,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
-      refusal,
+      refusal: refusal ?? (await untrackedRefusal(reconciled.plan, previous)),
       ...signers,
       settings: comparableSettings(written, shown),
       secrets,

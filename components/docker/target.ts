@@ -40,6 +40,7 @@ import {
   dataVolumes,
   describeContainer,
 } from "../service/service.js";
+import { type WithTeardown, withTeardown } from "../teardown.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
@@ -50,6 +51,7 @@ export class DockerTarget implements DeploymentTarget {
   readonly network: NetworkIdentity;
   /** The teardown resource, on which every volume and container depends. */
   readonly end: pulumi.Resource;
+  readonly withTeardown: WithTeardown;
   readonly #images: Images;
   readonly #keep: boolean;
   readonly #secretEnv: Material;
@@ -115,19 +117,20 @@ export class DockerTarget implements DeploymentTarget {
     const recorded = revision(network.id, checked.result);
     this.end = teardown(
       stateParent.name,
-      { plan, network, registry: ownRegistry?.address, mirror: mirrorCa?.address, previous: stack.previous },
+      { ...stack, network, registry: ownRegistry?.address, mirror: mirrorCa?.address },
       {
         ...stackResourceOptions(stateParent, `${defaultNamePrefix}-teardown`),
         dependsOn: [recorded],
         hooks: refuseReplacement(stateParent.name, stack.previous),
       },
     );
+    this.withTeardown = withTeardown(plan, this.end);
     this.#servers = new Map(
       plan.servers.map((server) => [
         server.name,
         new Server(
           server.name,
-          { server, network, registries: logins, ownRegistry, mirrorCa },
+          { server, network, registries: logins, ownRegistry, mirrorCa, withTeardown: this.withTeardown },
           { ...stackResourceOptions(stateParent, server.name), dependsOn: [checked, this.end] },
         ),
       ]),
@@ -199,7 +202,7 @@ export class DockerTarget implements DeploymentTarget {
     return new Quorum(
       type,
       quorum.name,
-      { ...args, partnerCheck: this.#partnerCheck },
+      { ...args, partnerCheck: this.#partnerCheck, withTeardown: this.withTeardown },
       { parent: options.parent },
     );
   }

@@ -131,6 +131,7 @@ export class Images extends pulumi.ComponentResource {
           provider: this.#args.server(server).provider,
           dependsOn: upload(server) ?? [],
           retainOnDelete: !owns,
+          ...this.#args.server(server).withTeardown,
         },
       );
       const present = this.#present.get(server) ?? new Map<string, docker.RemoteImage>();

@@ -11,6 +11,7 @@ import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import { commandOnDelete } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { onlyAfter } from "../revision.js";
+import { type WithTeardown, withTeardown } from "../teardown.js";
 
 /** Server-side apply annotations that let the stack file override manual changes. */
 const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": fieldManager };
@@ -20,8 +21,9 @@ export const notAwaited = { "pulumi.com/skipAwait": "true" };
 
 /** A namespace that a network owns, with the metadata and options that its objects share. */
 export class Namespace extends pulumi.ComponentResource {
-  /** The ownership record, which is deleted last. With `data: delete`, deleting it also deletes the volumes. */
+  /** The ownership record, which is deleted last. With `data: delete`, deleting it also deletes all objects. */
   readonly claim: command.local.Command;
+  readonly withTeardown: WithTeardown;
   readonly #provider: k8s.Provider;
   readonly #before: pulumi.Resource[];
   readonly #plan: ClusterPlan;
@@ -104,6 +106,7 @@ export class Namespace extends pulumi.ComponentResource {
         ]),
       },
     );
+    this.withTeardown = withTeardown(plan, this.claim);
     this.#before = [this.claim, ...created];
     this.registerOutputs({});
   }
@@ -124,6 +127,9 @@ export class Namespace extends pulumi.ComponentResource {
 
   /** Returns an object's resource options. */
   options(opts: pulumi.CustomResourceOptions): pulumi.CustomResourceOptions {
-    return pulumi.mergeOptions({ provider: this.#provider, dependsOn: this.#before }, opts);
+    return pulumi.mergeOptions(
+      { provider: this.#provider, dependsOn: this.#before, ...this.withTeardown },
+      opts,
+    );
   }
 }

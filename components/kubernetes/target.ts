@@ -42,6 +42,7 @@ import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { silenceHooks } from "../service/silence.js";
 import { changes } from "../summary.js";
+import type { WithTeardown } from "../teardown.js";
 import { Namespace, notAwaited } from "./namespace.js";
 import { describePod, type PodContext } from "./pod.js";
 
@@ -49,6 +50,7 @@ import { describePod, type PodContext } from "./pod.js";
 export class KubernetesTarget implements DeploymentTarget {
   readonly network: NetworkIdentity;
   readonly end: pulumi.Resource;
+  readonly withTeardown: WithTeardown;
   readonly #context: PodContext;
   /** The health gate of each member's quorum, indexed by member name. */
   readonly #healthGate = new Gates();
@@ -93,6 +95,7 @@ export class KubernetesTarget implements DeploymentTarget {
       options,
     );
     this.end = namespace.claim;
+    this.withTeardown = namespace.withTeardown;
     const silence = silenceHooks(
       plan,
       (resource, { name }) => resource === `${name}-pod` && changes.restarted.has(name),
@@ -178,7 +181,7 @@ export class KubernetesTarget implements DeploymentTarget {
     const created = new Quorum(
       type,
       quorum.name,
-      { ...args, partnerCheck: this.#partnerCheck },
+      { ...args, partnerCheck: this.#partnerCheck, withTeardown: this.withTeardown },
       { parent: options.parent },
     );
     for (const { name } of quorum.members) this.#healthGate.set(name, created.healthGate);

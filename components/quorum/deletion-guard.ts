@@ -11,6 +11,7 @@ import { currentMode, skipsNodes } from "../journal.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { resolvedValue } from "../outputs.js";
 import { failRun } from "../run-error.js";
+import type { WithTeardown } from "../teardown.js";
 import type { MemberUpdate, Workload } from "./member.js";
 
 /** Throws unless the quorum member can be deleted now. Receives the member's last applied settings. */
@@ -57,6 +58,7 @@ export class DeletionGuard {
     args: Pick<MemberUpdate, "after"> &
       Pick<DeletionSpec, "partnerCheck"> & {
         readonly parent: pulumi.Resource;
+        readonly withTeardown: WithTeardown;
         readonly firstCheck: (() => Promise<void>) | undefined;
       },
     create: (after: MemberUpdate["after"]) => Workload,
@@ -87,6 +89,8 @@ export class DeletionGuard {
         dependsOn: [running.resource],
         deleteBeforeReplace: true,
         replaceOnChanges: ["triggers"],
+        // In a destroy, the guard has nothing to check but the partners.
+        ...(args.partnerCheck ? {} : args.withTeardown),
       },
     );
     return running;

@@ -10,6 +10,7 @@ import { Gates } from "../gates.js";
 import { currentMode, heldMembers } from "../journal.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { resolvedValue } from "../outputs.js";
+import type { WithTeardown } from "../teardown.js";
 import { CreationGuard } from "./creation-guard.js";
 import { DeletionGuard } from "./deletion-guard.js";
 import type { DescribeMember, Workload } from "./member.js";
@@ -26,6 +27,7 @@ export interface QuorumArgs
   readonly previous: readonly StoredResource[];
   readonly describe: DescribeMember;
   readonly partnerCheck: PartnerCheckSpec | undefined;
+  readonly withTeardown: WithTeardown;
 }
 
 /**
@@ -143,6 +145,7 @@ export class Quorum extends pulumi.ComponentResource {
         {
           parent: this,
           partnerCheck: args.partnerCheck,
+          withTeardown: args.withTeardown,
           after: Promise.all([isNew, recorded]).then(([created]) => (created ? [ready] : [ready, before])),
           async firstCheck() {
             if (newKey?.isDeployed === false) {

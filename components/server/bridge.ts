@@ -37,6 +37,7 @@ export function bridge(
     // Ignore `options`, because Docker merges `default-network-opts` from daemon.json into it. The stack never changes it.
     {
       ...opts,
+      ...server.withTeardown,
       parent: server,
       provider: server.provider,
       deleteBeforeReplace: true,

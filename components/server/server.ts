@@ -9,6 +9,7 @@ import type { MirrorCa } from "../../src/topology/context.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
 import { ActionResource, commandOnDelete, withStateCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
+import type { WithTeardown } from "../teardown.js";
 import { dockerHost, dockerSshOptions } from "./connection.js";
 import { prepareScript } from "./prepare-script.js";
 
@@ -27,6 +28,7 @@ export interface ServerArgs {
   /** The stack's own registry, whose certificate Docker on this server must trust. */
   readonly ownRegistry?: { readonly address: string; readonly caPem: pulumi.Input<string> } | undefined;
   readonly mirrorCa?: MirrorCa | undefined;
+  readonly withTeardown: WithTeardown;
 }
 
 /** A server that is prepared for containers, with a Docker provider that connects over SSH. */
@@ -36,12 +38,14 @@ export class Server extends pulumi.ComponentResource {
   /** The server, with the addresses and login that steps use. */
   readonly forSteps: Host;
   readonly prepared: command.local.Command;
+  readonly withTeardown: WithTeardown;
 
   constructor(name: string, args: ServerArgs, opts: pulumi.ComponentResourceOptions) {
     super("consortium:server:Server", name, {}, opts);
     const { server, network, ownRegistry } = args;
 
     this.forSteps = stepServer(server);
+    this.withTeardown = args.withTeardown;
 
     const { dataRoot, docker: installation } = server;
     const common = { stack: network.stack, registry: ownRegistry?.address, mirror: args.mirrorCa?.address };
@@ -65,7 +69,7 @@ export class Server extends pulumi.ComponentResource {
     this.prepared = commandOnDelete(
       `${name}-prepare`,
       { action: "release-server", create: actionCommand("prepare-server"), spec },
-      { parent: this, hooks: withStateCheck() },
+      { parent: this, hooks: withStateCheck(), ...this.withTeardown },
     );
     const hostsFile =
       server.hosts &&

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { storedCommand } from "../../src/state/testing.js";
-import { formerServers } from "./teardown.js";
+import { deliveredImages, formerServers } from "./teardown.js";
 
 const hosts = (names: string) =>
   [...names].map((name) => ({ name, ssh: { host: name, port: 22, user: "root", hostKey: "" } }));
@@ -14,4 +14,26 @@ test.each([
 ])("the teardown remembers the servers '$gives' when $title", ({ before, former, now, gives }) => {
   const spec = { servers: hosts(before), formerServers: former ? hosts(former) : undefined };
   expect(formerServers(hosts(now), [storedCommand("teardown", spec)])).toEqual(hosts(gives));
+});
+
+test("the teardown lists each server's planned, stored and earlier images, except pulled ones", () => {
+  const stored = (name: string, keepLocally: boolean) => ({
+    urn: name,
+    name: `${name}-on-a`,
+    type: "docker:index/remoteImage:RemoteImage",
+    outputs: { name, keepLocally },
+  });
+  const previous = [
+    storedCommand("teardown", { images: { a: ["earlier"] } }),
+    stored("replaced", false),
+    stored("pulled", true),
+  ];
+  const planned = [
+    { kind: "loaded", reference: "new", servers: ["a", "b"] },
+    { kind: "reference", reference: "pulled", servers: ["a"] },
+  ] as const;
+  expect(deliveredImages(hosts("ab"), planned, previous)).toEqual({
+    a: ["earlier", "new", "replaced"],
+    b: ["new"],
+  });
 });

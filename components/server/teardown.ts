@@ -4,7 +4,9 @@ import { stepServer } from "../../src/actions/gates/member.js";
 import type { TeardownSpec } from "../../src/actions/teardown/teardown.js";
 import type { Host, SshHost } from "../../src/runtime/host.js";
 import { commandSpecs } from "../../src/state/applied.js";
+import { ownResources } from "../../src/state/component.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { ResolvedImage } from "../../src/topology/images/catalogue.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { commandOnDelete } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
@@ -12,6 +14,7 @@ import type { NetworkIdentity } from "../network-identity.js";
 export interface TeardownArgs {
   readonly plan: Plan;
   readonly network: NetworkIdentity;
+  readonly images: readonly ResolvedImage[];
   /** The stack's own registry, `host:port`. */
   readonly registry: string | undefined;
   /** The mirror whose CA the stack installs, `host[:port]`. */
@@ -21,14 +24,14 @@ export interface TeardownArgs {
 }
 
 /**
- * Creates a resource that does nothing until it is deleted. With `data: delete`, deleting it removes the retained
- * volumes and the stack's files from all servers that the stack has ever used. It must not depend on a server or a key, because running
- * `destroy --target-dependents` on that server or key would then delete all data. The resource is also created with
- * `data: keep`, so that changing `data` only updates an input.
+ * Creates a resource that does nothing until it is deleted. With `data: delete`, deleting it removes the containers, the
+ * volumes, the delivered images and the stack's files from all servers that the stack has ever used.
+ * It must not depend on a server or a key, because running `destroy --target-dependents` on that server or key would then
+ * delete all data. The resource is also created with `data: keep`, so that changing `data` only updates an input.
  */
 export function teardown(
   name: string,
-  { plan, network, registry, mirror, previous }: TeardownArgs,
+  { plan, network, images, registry, mirror, previous }: TeardownArgs,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
   const former = formerServers(plan.servers, previous);
@@ -44,6 +47,10 @@ export function teardown(
         registry,
         mirror,
         formerServers: former.length > 0 ? former : undefined,
+        images:
+          plan.data === "delete"
+            ? deliveredImages([...plan.servers, ...former], images, previous)
+            : undefined,
       },
     },
     opts,
@@ -55,4 +62,26 @@ export function formerServers(current: readonly SshHost[], previous: readonly St
   const { servers = [], formerServers: earlier = [] } =
     commandSpecs<TeardownSpec>(previous, "teardown")[0] ?? {};
   return [...earlier, ...servers].filter(({ name }) => current.every((one) => one.name !== name));
+}
+
+/**
+ * Returns the references of the images that the stack delivers or has delivered, by server. An update deletes replaced
+ * images last, and may fail before that. They stay listed afterwards, so that the next update has no change.
+ */
+export function deliveredImages(
+  servers: readonly Pick<Host, "name">[],
+  images: readonly Pick<ResolvedImage, "kind" | "reference" | "servers">[],
+  previous: readonly StoredResource[],
+): Record<string, string[]> {
+  const listed = new Map(Object.entries(commandSpecs<TeardownSpec>(previous, "teardown")[0]?.images ?? {}));
+  const stored = ownResources(previous).filter(
+    ({ type, outputs }) => type.endsWith(":RemoteImage") && !outputs.keepLocally,
+  );
+  const planned = images.filter(({ kind }) => kind !== "reference");
+  const on = (server: string) => [
+    ...(listed.get(server) ?? []),
+    ...stored.filter(({ name }) => name.endsWith(`-on-${server}`)).map(({ outputs }) => String(outputs.name)),
+    ...planned.filter((image) => image.servers.includes(server)).map(({ reference }) => reference),
+  ];
+  return Object.fromEntries(servers.map(({ name }) => [name, [...new Set(on(name))].sort()]));
 }

@@ -205,6 +205,7 @@ export function createContainer(
 ): docker.Container {
   return new docker.Container(service.container, described.args, {
     ...opts,
+    ...server.withTeardown,
     provider: server.provider,
     hooks: withReport(service.container, described.args, withStateCheck(opts.hooks)),
     // Docker returns these fields in plain text, and the provider stores the response in the state.

@@ -1,5 +1,6 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { uploadName } from "../../src/actions/wefe/upload/scripts.js";
 import type { UploadText } from "../../src/actions/wefe/upload/specs.js";
 import { asHost } from "../../src/runtime/pod.js";
 import { actionCommand } from "../../src/state/applied.js";
@@ -79,7 +80,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
             server: target.server(placement.server),
             material,
           },
-          { parent: this, dependsOn: [target.end] },
+          { parent: this, dependsOn: [target.end], ...target.withTeardown },
         ),
       ]),
     );
@@ -235,7 +236,7 @@ function uploadedFiles(
   const secret = texts.filter(isSecret);
   const spec = {
     stack: network.stack,
-    name: "wefe",
+    name: uploadName,
     root,
     server: asHost(server.forSteps),
     package: from,

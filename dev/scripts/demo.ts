@@ -99,11 +99,13 @@ async function up(name: string): Promise<void> {
 
 async function down(name: string): Promise<void> {
   const { stack, hosts, proof } = demoByName(name);
+  // Checkpoints take most of a destroy's time, and it creates nothing that the state could lose.
+  process.env.PULUMI_SKIP_CHECKPOINTS = "true";
   const context = await demoContext(stack);
   await timed("pulumi destroy", async () => {
     if (!proof) return partnersDown();
     if (!(await findStack(stack, context))) return console.log(`there is no stack ${stack}`);
-    await show(["pulumi", "destroy", "--yes", "--stack", stack], context);
+    await show(["pulumi", "destroy", "--yes", "--skip-preview", "--stack", stack], context);
     await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], context);
     await removeSalt(stack, context);
   });

@@ -33,6 +33,11 @@ export interface NetworkActions {
   prepareStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Checks that the external signers can sign what an update of this state needs. Undefined if there are none. */
   checkSigners?(plan: Plan, state: readonly StoredResource[]): Promise<SignerCheck | undefined>;
+  /**
+   * Returns shell code that removes the files which a stack has uploaded to a server, if there are any.
+   * @param root prefix of every path: "" on a server, a temporary directory in tests
+   */
+  removeUploads?(stack: string, root: string): string;
   /** Default readiness checks by role, for services outside a quorum that have no checks in the plan. */
   readonly checks?: Readonly<Record<string, (service: PlannedService) => readonly ReadyCheck[]>>;
 }

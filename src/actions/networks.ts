@@ -51,3 +51,10 @@ export async function checkSigners(plan: Plan, state: readonly StoredResource[])
   const all = await Promise.all(kinds.map((kind) => kind.checkSigners?.(plan, state)));
   return all.find(Boolean) ?? { findings: [], unavailable: [] };
 }
+
+/** Returns {@link NetworkActions.removeUploads} of every network type, each in a subshell. */
+export function removeUploadsCommands(stack: string, root: string): string[] {
+  return kinds
+    .flatMap((kind) => kind.removeUploads?.(stack, root) ?? [])
+    .map((command) => `(\n${command}\n)`);
+}

@@ -40,6 +40,7 @@ export const actions = {
   "kubernetes:PodRevision": async () => (await import("./kubernetes/replace-pod.js")).replacePod,
   ...networkActions,
   "partner-check": async () => (await import("./partners.js")).partnerCheck,
+  "untracked-containers": async () => (await import("./teardown/untracked.js")).untrackedContainers,
   teardown: async () => (await import("./teardown/teardown.js")).teardown,
 } satisfies Actions;
 

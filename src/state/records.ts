@@ -39,6 +39,9 @@ export const damaged = (name: string, problem: string) =>
     `the record ${name} in the state is ${problem}, so changes cannot be validated. Undo the edit of the state: pulumi stack import --file EARLIER_EXPORT`,
   );
 
+/** Checks whether a resource is the preflight of servers or of a cluster. */
+export const isPreflight = ({ type = "" }: State[number]) => /^consortium:gate:\w*Preflight$/.test(type);
+
 function stashesIn(state: State): Map<string, unknown> {
   const stashes = ownResources(state).filter(({ type }) => type === "pulumi:index:Stash");
   return new Map(stashes.map(({ urn = "", outputs }) => [urn.split("::").at(-1) ?? "", outputs?.input]));
@@ -56,7 +59,7 @@ export function requireFormat(state: State, subject: string): void {
   // An update runs these actions only after it has stored the format.
   if (
     format === undefined &&
-    state.some(({ type = "" }) => /^consortium:(index:Revision|gate:\w*Preflight)$/.test(type))
+    state.some((one) => isPreflight(one) || one.type === "consortium:index:Revision")
   )
     throw damaged(formatRecord.name, "missing");
   const deployed = /(consortium\/step'\)"|steps\/run\.mjs) (revision|preflight|cluster-preflight)$/;

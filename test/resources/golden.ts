@@ -143,6 +143,7 @@ function lineOf(one: Registration, all: readonly Registration[]): string {
     ...(one.parent === "" ? [] : [`parent: ${one.parent.split("::").at(-1)}`]),
     ...(one.protect ? ["protect: true"] : []),
     ...(one.retainOnDelete ? ["retainOnDelete: true"] : []),
+    ...(one.deletedWith ? [`deletedWith: ${one.deletedWith}`] : []),
     ...(one.deleteBeforeReplace ? ["deleteBeforeReplace: true"] : []),
     ...(one.dependsOn.length > 0 ? [`dependsOn: [${one.dependsOn.map(scalar).join(", ")}]`] : []),
   ];

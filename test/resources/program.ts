@@ -12,6 +12,8 @@ export interface Registration {
   readonly provider: string | undefined;
   readonly protect: boolean;
   readonly retainOnDelete: boolean;
+  /** Name of the resource whose deletion includes this one. Empty if there is none. */
+  readonly deletedWith: string;
   readonly deleteBeforeReplace: boolean;
   readonly replaceOnChanges: readonly string[];
   readonly ignoreChanges: readonly string[];
@@ -27,6 +29,7 @@ export interface Registration {
 
 interface RegisterRequest {
   getParent(): string;
+  getDeletedwith(): string;
   getType(): string;
   getName(): string;
   getProtect(): boolean | undefined;
@@ -173,6 +176,7 @@ export async function underMocks(
           parent: request?.getParent() ?? "",
           aliases: (request?.getAliasesList() ?? []).map(aliasText),
           retainOnDelete: request?.getRetainondelete() ?? false,
+          deletedWith: nameOf(request?.getDeletedwith() ?? ""),
           deleteBeforeReplace: request?.getDeletebeforereplace() ?? false,
           replaceOnChanges: request?.getReplaceonchangesList() ?? [],
           ignoreChanges: request?.getIgnorechangesList() ?? [],

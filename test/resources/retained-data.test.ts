@@ -48,3 +48,7 @@ test("with `data: keep`, no protected resource depends on a container", () => {
   );
   expect([...observed].filter(({ type }) => type.endsWith(":Container")).map(({ name }) => name)).toEqual([]);
 });
+
+test("with `data: keep`, no deletion is left to the teardown", () => {
+  expect(all.filter(({ deletedWith }) => deletedWith !== "")).toEqual([]);
+});

@@ -3,7 +3,7 @@ command:local:Command:
   a2-prepare: 65a1fd07b603f04f
   a3-prepare: 371952791fefd9b0
   a4-prepare: 1ac174092740ac7f
-  network-teardown: 8db6373ff12bc72b
+  network-teardown: 1cae543cb1132ad9
   node0-quorum-check: 632fa8958554d5a0
   node1-quorum-check: 51dfec62494743fc
   node2-quorum-check: fda5572b8d4d07e1

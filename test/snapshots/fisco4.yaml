@@ -3,7 +3,7 @@ command:local:Command:
   f2-prepare: c31019a3bb1fcfda
   f3-prepare: 2ee6f982ae895bb7
   f4-prepare: fa4a2cd73b8b0ccd
-  network-teardown: 8a2963152d638a06
+  network-teardown: fd7ca5b612af526c
   node0-quorum-check: e800c758ee1220bd
   node1-quorum-check: 5bf439ce0fdc5221
   node2-quorum-check: d016f19d380af335

@@ -1,7 +1,7 @@
 command:local:Command:
   m1-prepare: c22719c72e708bef
   m1-wefe-files: e44fc5f0c9b717cc
-  network-teardown: 1ac0facdc5615561
+  network-teardown: 981d285a3cea2f6d
   node0-quorum-check: 3a1bc804c2c35299
   node1-quorum-check: b3a542a2d568adba
   u1-prepare: 09b70548d098f747

@@ -55,25 +55,20 @@ export const labelRecords: Action<NamespaceSpec> = {
 /** A stack that does not use these kinds may not have permission to list them. */
 const customKinds: readonly ObjectKind[] = ["TLSRoute", "PodMonitor", "PrometheusRule"];
 
-/** Managed kinds, in deletion order. Includes kinds that Pulumi deletes, to clean up after an interrupted update. */
-const managedKinds: readonly ObjectKind[] = [
-  "Deployment",
-  "StatefulSet",
-  ...customKinds,
-  "Service",
-  "NetworkPolicy",
-  "PodDisruptionBudget",
-  "Secret",
-  "PersistentVolumeClaim",
-  "ConfigMap",
+/** The kinds that hold no data, in deletion order. The kinds of one row are deleted together. */
+const workloadKinds: readonly (readonly ObjectKind[])[] = [
+  ["Deployment", "StatefulSet"],
+  [...customKinds, "Service", "NetworkPolicy", "PodDisruptionBudget", "Secret"],
 ];
 
-/** Runs when the stack is destroyed. Deletes all objects labelled with the network's ID, unless data is retained. */
+/**
+ * Runs when the stack is destroyed, and deletes the objects that are labelled with the network's ID. With `data: keep`,
+ * the claims and the records stay. After an interrupted change of that setting, the engine leaves workloads to this action.
+ */
 export const leaveNamespace: Action<NamespaceSpec> = {
   async run({ cluster, network, data, createNamespace }) {
-    if (data === "keep") return;
     const api = await connectApi(cluster);
-    for (const kind of managedKinds) {
+    const deleteAll = async (kind: ObjectKind) => {
       const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
         [labelKey.network]: network,
       });
@@ -81,7 +76,11 @@ export const leaveNamespace: Action<NamespaceSpec> = {
       await Promise.all(
         found.map(({ metadata }) => deleteAndWait(api, pathOf(cluster.namespace, kind, metadata?.name))),
       );
-    }
+    };
+    for (const kinds of workloadKinds) await Promise.all(kinds.map(deleteAll));
+    if (data === "keep") return;
+    await deleteAll("PersistentVolumeClaim");
+    await deleteAll("ConfigMap");
     const path = namespacePath(cluster.namespace);
     if (
       createNamespace &&

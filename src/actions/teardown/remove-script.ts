@@ -1,5 +1,6 @@
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, stateDirectory } from "../../runtime/stored-names.js";
+import { removeUploadsCommands } from "../networks.js";
 
 export interface RemoveArgs {
   readonly stack: string;
@@ -15,7 +16,7 @@ export function mirrorCaPath(stack: string, mirror: string, root: string): strin
 }
 
 /**
- * Returns a script, for `sh -s` as root, that removes what `prepareScript` created for the stack and prints what remains.
+ * Returns a script, for `sh -s` as root, that removes the stack's uploads and what `prepareScript` created, and prints what remains.
  * The script removes nothing while the server has containers or volumes of the stack. This makes it safe when the
  * resource is replaced, because Pulumi deletes the old resource after the new one has prepared the server. When a stack
  * or a server is removed, the containers are deleted first.
@@ -38,6 +39,7 @@ export function removeScript(args: RemoveArgs, root = ""): string {
     // No message: in a destroy, the teardown deletes the volumes later and runs this script again.
     "  exit 0",
     "fi",
+    ...removeUploadsCommands(args.stack, root),
     `rm -rf ${quote(`${consortium}/${args.stack}`)}`,
     `rmdir ${quote(consortium)} 2>/dev/null || true`,
     ...(args.mirror === undefined

@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
-import { removeVolumesCommand, teardown } from "./teardown.js";
+import { removeObjectsScript, type TeardownSpec, teardown } from "./teardown.js";
 
 let root: string;
 beforeEach(() => {
@@ -14,45 +14,72 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-/** Runs the command with the given Docker stub, and records every call. */
-function run(docker: string): { code: number | null; out: string; calls: string[] } {
-  writeFileSync(join(root, "docker"), `#!/bin/sh\necho "$*" >>${root}/calls\n${docker}\n`, { mode: 0o755 });
-  const { status, stdout } = spawnSync("/bin/sh", ["-c", removeVolumesCommand("prod", "3f9a", "root")], {
-    encoding: "utf8",
+const deleted: TeardownSpec = {
+  stack: "prod",
+  network: "3f9a",
+  data: "delete",
+  servers: [],
+  images: { k1: ["kafka:1"], k2: ["other:1"] },
+};
+const calls = () => readFileSync(join(root, "calls"), "utf8").trim().split("\n");
+
+function stubDocker(responses: string): void {
+  writeFileSync(join(root, "docker"), `#!/bin/sh\necho "$*" >>${root}/calls\n${responses}\n`, {
+    mode: 0o755,
+  });
+}
+
+/** Runs the script of server k1 with the given Docker stub. */
+function run(responses: string, spec = deleted) {
+  stubDocker(responses);
+  writeFileSync(join(root, "sleep"), "", { mode: 0o755 });
+  const { status } = spawnSync("/bin/sh", ["-s"], {
+    input: removeObjectsScript(spec, "k1"),
     env: { PATH: `${root}:/usr/bin:/bin` },
   });
-  const calls = join(root, "calls");
-  return {
-    code: status,
-    out: stdout,
-    calls: existsSync(calls) ? readFileSync(calls, "utf8").trim().split("\n") : [],
-  };
+  return { code: status, calls: calls() };
 }
 
 const filters = "--filter label=consortium.stack=prod --filter label=consortium.network=3f9a";
+const deployed =
+  'case "$1 $2" in "ps -aq") echo c1 c2 ;; "network ls") echo n1 ;; "volume ls") echo v1 ;; esac';
+const workloads = [`ps -aq ${filters}`, "rm -f -v c1 c2", `network ls -q ${filters}`, "network rm n1"];
 
-test("teardown removes leftover containers and Docker networks before it removes the volumes", () => {
-  const responses =
-    'case "$1 $2" in "ps -aq") echo c1 ;; "network ls") echo n1 ;; "network rm") echo n1 ;; "volume ls") printf "prod-kafka1-data\\nprod-registry-data\\n" ;; "volume rm") echo "$4" ;; esac';
-  expect(run(responses)).toEqual({
+test("with data: delete, teardown kills all containers at once, and then removes the volumes and the server's images", () => {
+  expect(run(deployed)).toEqual({
     code: 0,
-    out: "prod-kafka1-data\nprod-registry-data\n",
     calls: [
-      `ps -aq ${filters}`,
-      "rm -f -v c1",
-      `network ls -q ${filters}`,
-      "network rm n1",
+      ...workloads,
       `volume ls -q ${filters}`,
-      expect.stringMatching(/^volume inspect .* prod-kafka1-data$/),
-      "volume rm -f prod-kafka1-data",
-      expect.stringMatching(/^volume inspect .* prod-registry-data$/),
-      "volume rm -f prod-registry-data",
+      expect.stringMatching(/^volume inspect .* v1$/),
+      "volume rm -f v1",
+      "rmi kafka:1",
     ],
   });
 });
 
+test("with data: keep, teardown stops remaining containers gracefully, and touches no volume", () => {
+  expect(run(deployed, { ...deleted, data: "keep" })).toEqual({
+    code: 0,
+    calls: [`ps -aq ${filters}`, "stop c1 c2", ...workloads],
+  });
+});
+
 test("removal succeeds on a server with nothing left", () => {
-  expect(run("")).toMatchObject({ code: 0, out: "" });
+  expect(run("").code).toBe(0);
+});
+
+test.each([
+  { error: "Error: No such image: kafka:1", code: 0 },
+  { error: "Error response from daemon: conflict: unable to remove repository reference", code: 0 },
+  { error: "Error response from daemon: read-only file system", code: 1 },
+])("if docker rmi prints $error, the script exits with $code", ({ error, code }) => {
+  expect(run(`[ "$1" != rmi ] || { echo "${error}" >&2; exit 1; }`).code).toBe(code);
+});
+
+test("teardown fails before the volumes if a container cannot be removed in two attempts", () => {
+  const attempt = workloads.slice(0, 2);
+  expect(run(`${deployed}; [ "$1" != rm ]`)).toEqual({ code: 1, calls: [...attempt, ...attempt] });
 });
 
 test("teardown fails if Docker Engine does not respond", () => {
@@ -63,28 +90,13 @@ test("teardown fails if a volume cannot be removed", () => {
   expect(run('case "$1 $2" in "volume ls") echo v ;; "volume rm") exit 1 ;; esac').code).toBe(1);
 });
 
-test("a user other than root uses sudo for every call", () => {
-  const command = removeVolumesCommand("prod", "3f9a", "deploy");
-  expect(command.match(/docker (ps|rm|network|volume)/g)).toHaveLength(7);
-  expect(command.match(/sudo -n docker (ps|rm|network|volume)/g)).toHaveLength(7);
-  expect(command).toContain('sudo -n rm -rf "$at"');
-});
-
-test("no server is contacted when the data is retained", async () => {
-  const server = {
-    name: "k1",
-    address: "192.0.2.1",
-    ssh: { host: "192.0.2.1", port: 22, user: "root", hostKey: "none" },
-  };
-  const spec = { stack: "prod", network: "3f9a", data: "keep", servers: [server] } as const;
-  expect(await teardown.run(spec, {})).toEqual({ kept: true });
-});
-
 test("teardown removes the volumes on former servers, and only warns about one that is gone", async () => {
   const agent = await startAgent();
   const server = await startServer({ authorized: agent.publicKey });
   // Reporting a container keeps the script that removes the stack's files away from this machine's /var/lib.
-  run('case "$1 $2" in "volume ls") echo old ;; "volume rm") echo "$4" ;; "ps --all") echo c1 ;; esac');
+  stubDocker(
+    'case "$1 $2" in "volume ls") echo old ;; "volume rm") echo "$4" ;; "ps --all") echo c1 ;; esac',
+  );
   vi.stubEnv("PATH", `${root}:${process.env.PATH}`);
   vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
   const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
@@ -105,6 +117,7 @@ test("teardown removes the volumes on former servers, and only warns about one t
     servers: [],
     formerServers,
   } as const;
-  expect(await teardown.run(spec, {})).toEqual({ removed: ["old"] });
+  await teardown.run(spec, {});
+  expect(calls()).toContain("volume rm -f old");
   expect(stderr.mock.calls.join()).toContain("warning: former server port1 was not cleaned up");
 });

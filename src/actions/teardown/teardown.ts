@@ -1,10 +1,9 @@
-import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
+import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { noLimit } from "../../runtime/limits.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { dockerOf, outputOf, rootShell, sudoOf } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { type DialPolicy, dial } from "../../runtime/ssh/index.js";
+import type { DialPolicy } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
@@ -23,65 +22,80 @@ export interface TeardownSpec {
   readonly registry?: string;
   /** The mirror whose CA the stack installed, `host[:port]`. */
   readonly mirror?: string;
+  /** The references of the images that the stack has delivered, by server. Images from the user's registries stay. */
+  readonly images?: Readonly<Record<string, readonly string[]>>;
 }
 
 /**
- * Returns a command that removes this network's volumes from a server and prints their names; missing volumes are
- * ignored. It runs after the containers and Docker networks in the state are deleted. Any that still exist were left
- * behind by a killed run, and are removed first.
+ * Returns an idempotent script, for `sh -s` as root, that removes this network's containers and Docker networks from a
+ * server. With `data: delete`, it kills the containers, and also removes the volumes and the delivered images.
  */
-export function removeVolumesCommand(stack: string, network: string, user: string): string {
-  const docker = dockerOf(user);
+export function removeObjectsScript({ stack, network, data, images }: TeardownSpec, server: string): string {
   const filters = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`]
     .map((label) => `--filter ${quote(`label=${label}`)}`)
     .join(" ");
-  // Each list is assigned to a variable first, because `set -e` ignores a failed command inside a `for` list.
+  // Each list is assigned to a variable first, because `set -e` ignores a failed command substitution in an argument.
+  const onContainers = (command: string) =>
+    `left=$(docker ps -aq ${filters}); [ -z "$left" ] || docker ${command} $left`;
+  const workloads = [
+    // Docker refuses a second removal while that of a killed destroy is in progress.
+    `${onContainers("rm -f -v")} || { sleep 5; ${onContainers("rm -f -v")}; }`,
+    `nets=$(docker network ls -q ${filters}); [ -z "$nets" ] || docker network rm $nets`,
+  ];
+  const volumes = `names=$(docker volume ls -q ${filters}); for v in $names; do ${removeVolume("")}; done`;
   return [
     "set -eu",
+    // Output to a lost connection would end the script between a volume and its directory.
+    "exec >/dev/null",
     // The first update may have failed before it installed Docker.
-    "command -v docker >/dev/null || [ -S /var/run/docker.sock ] || exit 0",
-    `left=$(${docker} ps -aq ${filters})`,
-    `for c in $left; do ${docker} rm -f -v "$c" >/dev/null; done`,
-    `nets=$(${docker} network ls -q ${filters})`,
-    `for n in $nets; do ${docker} network rm "$n" >/dev/null; done`,
-    `names=$(${docker} volume ls -q ${filters})`,
-    `for v in $names; do ${removeVolume(sudoOf(user))}; done`,
-  ].join("; ");
+    "command -v docker || [ -S /var/run/docker.sock ] || exit 0",
+    ...(data === "keep"
+      ? [onContainers("stop"), ...workloads]
+      : [...workloads, volumes, ...(images?.[server] ?? []).map(removeImage)]),
+    "",
+  ].join("\n");
 }
 
-async function removeVolumes(spec: TeardownSpec, server: Host, policy?: DialPolicy): Promise<string[]> {
-  const connection = await dial(server.ssh, policy);
-  try {
-    const command = removeVolumesCommand(spec.stack, spec.network, server.ssh.user);
-    const { code, stdout, stderr } = await connection.exec(command, { timeoutSeconds: noLimit });
-    if (code !== 0)
-      throw new Error(`${server.name}: removing volumes failed (exit ${code}): ${stderr.trim()}`);
-    const files = await connection.exec(rootShell(server.ssh.user), { stdin: removeScript(spec) });
-    logProgress(`${server.name}: ${outputOf(server.name, "removing the stack's files", files).trim()}`);
-    return stdout.split("\n").filter((name) => name !== "");
-  } finally {
-    await connection.close();
-  }
+/** Ignores an image that is already gone, and one that another stack uses, which Docker calls a conflict. */
+function removeImage(reference: string): string {
+  return `error=$(docker rmi ${quote(reference)} 2>&1) || case $error in *"No such image"* | *conflict:*) ;; *) echo "$error" >&2; exit 1 ;; esac`;
 }
 
-/** Runs when the stack is destroyed, after its containers are deleted. Removes the data unless the stack keeps it. */
+function cleanUp(spec: TeardownSpec, server: Host, policy?: DialPolicy): Promise<void> {
+  return ConnectionPool.during(async (connections) => {
+    const script = removeObjectsScript(spec, server.name);
+    await connections.runAsRoot(server, "removing the stack's Docker objects", script, noLimit);
+    const remaining = await connections.runAsRoot(server, "removing the stack's files", removeScript(spec));
+    if (remaining !== "") logProgress(`${server.name}: ${remaining.trim()}`);
+  }, policy);
+}
+
+/**
+ * Runs when the stack is destroyed, on all servers in parallel. It removes containers also with `data: keep`: after an
+ * interrupted change of that setting, the engine still leaves some of them to the teardown.
+ */
 export const teardown: Action<TeardownSpec> = {
   async run(spec) {
-    if (spec.data === "keep") return { kept: true };
-    const results = await Promise.allSettled(spec.servers.map((server) => removeVolumes(spec, server)));
-    const failures = results.flatMap((r) => (r.status === "rejected" ? [String(r.reason)] : []));
-    if (failures.length > 0) throw new Error(failures.join("\n"));
+    const results = await Promise.allSettled(spec.servers.map((server) => cleanUp(spec, server)));
+    const failures = results.flatMap((one) => (one.status === "rejected" ? [messageOf(one.reason)] : []));
+    if (failures.length > 0)
+      throw new Error(
+        [
+          ...failures,
+          "The teardown is not finished. Fix the cause, then run pulumi destroy again.",
+          'If a server is permanently lost, see "Finish an interrupted destroy" in docs/guides/teardown.md.',
+        ].join("\n"),
+      );
     // A former server may have been decommissioned, which must not prevent the teardown.
-    const former = (spec.formerServers ?? []).map((server) =>
-      removeVolumes(spec, server, interactiveDialPolicy).catch((error: unknown) => {
-        logWarning(
-          `former server ${server.name} was not cleaned up: ${messageOf(error)}\n` +
-            `If it still exists, list its volumes there: docker volume ls --filter label=${labelKey.network}=${spec.network}`,
-        );
-        return [];
-      }),
+    await Promise.all(
+      (spec.formerServers ?? []).map((server) =>
+        cleanUp(spec, server, interactiveDialPolicy).catch((error: unknown) =>
+          logWarning(
+            `former server ${server.name} was not cleaned up: ${messageOf(error)}\n` +
+              `If it still exists, list its volumes there: docker volume ls --filter label=${labelKey.network}=${spec.network}`,
+          ),
+        ),
+      ),
     );
-    const removed = results.flatMap((r) => (r.status === "fulfilled" ? r.value : []));
-    return { removed: [...removed, ...(await Promise.all(former)).flat()].sort() };
   },
 };

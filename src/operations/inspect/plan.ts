@@ -6,6 +6,7 @@ import { readers } from "../../artifacts/networks.js";
 import { planUpdate } from "../../artifacts/plan-update.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import { ConfigurationError } from "../../config/load.js";
+import { refuseUnfinishedDestroy } from "../../state/destroy.js";
 import { revealSecrets, storedResources } from "../../state/export.js";
 import { blockingUpdate, journalIn, unfinishedText } from "../../state/journal.js";
 import { appliedSettings } from "../../state/settings.js";
@@ -44,6 +45,7 @@ export async function planReport(
     );
   const state = await exportState(stackRef);
   const previous = revealSecrets(storedResources(state)) as StoredResource[];
+  refuseUnfinishedDestroy(previous, stackRef.stack);
   const [settings, applied] = [comparableSettings(loaded.settings, raw), appliedSettings(previous)];
   const findings = blockingUpdate(journalIn(previous), acceptedIn(stackRef.label)).map(
     (entry): Finding => ({

@@ -114,5 +114,11 @@ async function destroyProtectedResources(stackRef: StackRef, state: StateExport)
   const selected = stackRef.component ? own.map(({ urn }) => urn) : ["--all"];
   if (selected.length > 0)
     await runPulumi(["state", "unprotect", ...selected, "--yes", "--non-interactive"], stackRef);
-  await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], { ...stackRef, onLine });
+  // Checkpoints take most of the time, and every deletion can be repeated. A state with other resources keeps them.
+  const env = stackRef.component ? {} : { PULUMI_SKIP_CHECKPOINTS: "true" };
+  await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], {
+    ...stackRef,
+    onLine,
+    env,
+  });
 }

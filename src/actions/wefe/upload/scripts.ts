@@ -2,6 +2,9 @@ import { quote } from "../../../runtime/ssh/quote.js";
 import { markerDirectory } from "../../../topology/drift/marker.js";
 import type { UploadRoot } from "./specs.js";
 
+/** The name of the package's upload. Servers store it in the marker's name. */
+export const uploadName = "wefe";
+
 /** The desired state of a file under the root. */
 export interface WantedFile {
   /** Relative to the root. */
@@ -139,13 +142,20 @@ export function unpackCommand(placement: UploadRoot, base = ""): string {
  * @param run ID of the run whose files are removed; undefined for a run that printed no ID.
  */
 export function removeCommand(placement: UploadRoot, run: string | undefined, base = ""): string {
+  return [
+    `by=$(sed -n 's/^run //p' ${uploadMarkerFile(placement, base)} 2>/dev/null)`,
+    `if [ -n "$by" ] && [ "$by" != ${quote(run ?? "")} ]; then echo kept; exit 0; fi`,
+    removeAnyRunCommand(placement, base),
+  ].join("\n");
+}
+
+/** Like {@link removeCommand}, whichever run has uploaded the files. */
+export function removeAnyRunCommand(placement: UploadRoot, base: string): string {
   const stamp = uploadMarkerFile(placement, base);
   const root = quote(placement.root);
   return [
     "set -eu",
     `[ -f ${stamp} ] || exit 0`,
-    `by=$(sed -n 's/^run //p' ${stamp})`,
-    `if [ -n "$by" ] && [ "$by" != ${quote(run ?? "")} ]; then echo kept; exit 0; fi`,
     ...linkSafeFunctions(placement),
     `sed -n 's/^file [0-9a-f]* //p' ${stamp} | while read -r path; do remove "$path"; done`,
     `[ ! -d ${root} ] || find ${root} -depth -type d -empty -exec rmdir {} \\;`,

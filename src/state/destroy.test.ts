@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { refuseUnfinishedDestroy } from "./destroy.js";
+import { settingsOutput, settingsType } from "./settings.js";
+import { storedJournal } from "./testing.js";
+
+const settings = { type: settingsType, outputs: { gzip: settingsOutput({ settings: {}, plan: {} }) } };
+
+test.each([
+  { title: "a new stack", state: [] },
+  { title: "a stack whose first preflight failed", state: [{ type: settingsType }] },
+  { title: "a stack on servers", state: [settings, { type: "consortium:gate:Preflight" }] },
+  { title: "a stack on a cluster", state: [settings, { type: "consortium:gate:ClusterPreflight" }] },
+  {
+    title: "a stack that is restored to another cluster",
+    state: [settings, storedJournal("restore", "start")],
+  },
+])("$title can be updated", ({ state }) => {
+  expect(() => refuseUnfinishedDestroy(state, "dev")).not.toThrow();
+});
+
+test("a stack that has its settings but no preflight must be destroyed first", () => {
+  expect(() => refuseUnfinishedDestroy([settings], "dev")).toThrow("pulumi destroy --stack dev");
+});

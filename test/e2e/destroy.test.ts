@@ -1,0 +1,88 @@
+// @module-tag full
+/** Interrupted destroys of the Raft demo, with `data: delete`. The tests depend on each other and run in order. */
+
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { beforeAll, expect, test } from "vitest";
+import { downHosts } from "../../dev/lab/down.js";
+import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
+import { up as labUp } from "../../dev/lab/hosts.js";
+import { currentLab } from "../../dev/lab/lab.js";
+import { containers, findLeftovers } from "./support/hosts.js";
+import { balances, LabStack } from "./support/stack.js";
+
+const lab = currentLab();
+const hosts = ["s1", "s2", "s3", "s4"];
+const cleanHosts = { s1: "", s2: "", s3: "", s4: "" };
+const destroy = ["destroy", "--yes", "--skip-preview", "--non-interactive", "--stack", "destroyed"];
+let stack: LabStack;
+
+const startHosts = () =>
+  labUp(lab, { names: hosts, disk: undefined, promise: undefined, logProgress: console.log });
+
+/** Omits the outputs, which would push the diagnostics out of the error. */
+const up = (...args: string[]) => stack.up("--suppress-outputs", ...args);
+
+/** Kills a destroy and all its processes at a line of its output, and releases the lock. */
+async function killDestroyAt(line: RegExp): Promise<void> {
+  const child = stack.spawnPulumi(...destroy);
+  const exited = once(child, "exit");
+  for await (const printed of createInterface(child.stdout)) if (line.test(printed)) break;
+  process.kill(-Number(child.pid), "SIGKILL");
+  expect(await exited).toEqual([null, "SIGKILL"]);
+  // Any command repairs the file backend, if the kill has truncated one of its `.attrs` files.
+  await stack.tryConsortium("certs", "list");
+  expect(await stack.pulumi("cancel", "--yes", "--stack", stack.name)).toMatchObject({ code: 0 });
+}
+
+beforeAll(async () => {
+  await startHosts();
+  stack = await LabStack.create("destroyed", "Pulumi.dev.yaml");
+  await stack.up();
+});
+
+test("the teardown cannot be replaced", async () => {
+  const before = await containers(stack.name, hosts);
+  await expect(up("--replace", "**::fabric-teardown")).rejects.toThrow("would tear the network down");
+  expect(await containers(stack.name, hosts)).toEqual(before);
+});
+
+test("after an early kill, up names the command with which the network returns with its data", async () => {
+  await balances(stack, "write");
+  await killDestroyAt(/Container \S*orderer\S* deleted/);
+  await expect(up()).rejects.toThrow("npx consortium recover update --stack destroyed");
+  await stack.consortium("recover", "update", "--yes");
+  await stack.up();
+  expect((await balances(stack, "write")).map(({ A }) => A)).toEqual([8, 8, 8]);
+});
+
+test("after a late kill, up names the destroy", async () => {
+  await killDestroyAt(/LocallySignedCert \S+ deleted/);
+  await expect(up()).rejects.toThrow("pulumi destroy --stack destroyed");
+});
+
+test("with a server down, destroy cleans up the others and fails, and up names the destroy", async () => {
+  await injectFault(lab, "stop", ["s3"], {});
+  const { code, stdout } = await stack.pulumi(...destroy);
+  await healFaults(lab, ["s3"]);
+  expect(code).not.toBe(0);
+  expect(stdout).toContain("run pulumi destroy again");
+  expect(await findLeftovers(hosts)).toEqual({ ...cleanHosts, s3: expect.stringContaining("destroyed-") });
+  await expect(up()).rejects.toThrow("pulumi destroy --stack destroyed");
+});
+
+test("another destroy finishes, and up then creates a new network", async () => {
+  expect(await stack.pulumi(...destroy)).toMatchObject({ code: 0 });
+  expect(await findLeftovers(hosts)).toEqual(cleanHosts);
+  await stack.up();
+  expect((await balances(stack)).map(({ A }) => A)).toEqual([10, 10, 10]);
+});
+
+test("a destroy that has failed on a lost server finishes after recover server", async () => {
+  await downHosts(lab, ["s3"], console.log);
+  await startHosts();
+  expect((await stack.pulumi(...destroy)).stdout).toContain("If a server is permanently lost");
+  await stack.consortium("recover", "server", "s3", "--yes");
+  await stack.destroy();
+  expect(await findLeftovers(hosts)).toEqual(cleanHosts);
+});
