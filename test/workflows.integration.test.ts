@@ -94,9 +94,10 @@ test("every job of this repository that runs tests first installs their programs
   for (const text of jobs) expect(text.split('"run":')[0]).toContain("./.github/actions/setup");
 });
 
-test("a release waits for the lifecycle test", () => {
-  const { checks, release } = parse(textOf(".github/workflows/release.yml")).jobs;
-  expect(release.needs).toBe("checks");
+test("a release waits for the lifecycle test and for test:full", () => {
+  const { checks, full, release } = parse(textOf(".github/workflows/release.yml")).jobs;
+  expect(release.needs).toEqual(["checks", "full"]);
+  expect(textOf(full.uses)).toContain("npm run test:full");
   expect(textOf(checks.uses)).toContain("npm run test:e2e -- test/e2e/lifecycle.test.ts");
 });
 

@@ -27,6 +27,7 @@ const results: Record<string, (spec: Spec) => unknown> = {
     ),
   }),
   "nodes-in-use": ({ quorums }) => quorums.flatMap(({ members }) => members.map(({ name }) => name)),
+  "untracked-containers": () => [],
   "gate:Migration": ({ transition }) => transition,
   "fabric:GenesisHash": () => ({ hash: sha256("block 0") }),
   "fabric:ChannelConfig": ({ managed }) => ({ revisions: managed.revisions }),
