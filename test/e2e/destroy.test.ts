@@ -83,6 +83,16 @@ test("a destroy that has failed on a lost server finishes after recover server",
   await startHosts();
   expect((await stack.pulumi(...destroy)).stdout).toContain("If a server is permanently lost");
   await stack.consortium("recover", "server", "s3", "--yes");
-  await stack.destroy();
+  expect(await stack.pulumi(...destroy)).toMatchObject({ code: 0 });
+  expect(await findLeftovers(hosts)).toEqual(cleanHosts);
+});
+
+test("with data: keep, the ledgers outlive a destroy until the network is purged", async () => {
+  await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
+  await stack.up();
+  expect(await stack.pulumi(...destroy, "--exclude-protected")).toMatchObject({ code: 0 });
+  expect(await containers(stack.name, hosts)).toEqual({});
+  expect((await findLeftovers(hosts)).s1).toContain("destroyed-orderer0.example.com-ledger");
+  await stack.consortium("network", "purge", "--yes");
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);
 });

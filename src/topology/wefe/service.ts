@@ -22,9 +22,6 @@ import { oldArmImages, type WefeStage, wefeHostNames } from "./services.js";
 import type { SideService } from "./sides.js";
 import type { WefeChange, WefeContext } from "./types.js";
 
-/** The package's directory on a server (WeFe deployment manual, 2.1). */
-export const packageRoot = "/opt/wefe";
-
 /** A planned service, with the changes to the vendor's settings and the findings about them. */
 export interface ServicePlan {
   /** The package's service from which it was planned. */
