@@ -5,6 +5,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { checkSigners } from "../src/actions/networks.js";
 import { recordLocationOf } from "../src/actions/records/record-store.js";
 import { acceptedIn } from "../src/actions/risks.js";
+import { refuseUnfinishedDestroy } from "../src/actions/teardown/unfinished.js";
 import { planRevocations, planUpdate, revocationObstacles } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
@@ -16,7 +17,6 @@ import {
   throwOnErrors,
 } from "../src/config/load.js";
 import { readYaml } from "../src/config/yaml/yaml-file.js";
-import { refuseUnfinishedDestroy } from "../src/state/destroy.js";
 import { requireFormat, StatusError } from "../src/state/records.js";
 import type { Digests } from "../src/state/settings.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
@@ -154,7 +154,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
   try {
     const previous = await readPreviousState();
     requireFormat(previous, `the state of stack ${stack}`);
-    refuseUnfinishedDestroy(previous, pulumi.getStack());
+    refuseUnfinishedDestroy(previous, pulumi.getStack(), stack);
     if (pulumi.runtime.hasEngine()) requirePackage();
     const unfinished = obeyJournal(stack, previous);
     const { planned, refusal = unfinished } = await planOrRevoke(loaded, previous);

@@ -5,7 +5,8 @@
 
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { Argument, Command } from "commander";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { labEnvironment } from "../lab/environment.js";
@@ -68,8 +69,13 @@ async function demoContext(stack: string): Promise<DemoContext> {
   return { checkout: projectOf(stack), env: await labEnvironment() };
 }
 
+/** Exists during a destroy. It writes no checkpoints, so after a kill, the state lists resources that are gone. */
+const destroyMarker = (stack: string) => join(stateFolder, `${stack}.destroying`);
+
 async function up(name: string): Promise<void> {
   const { stack, hosts, promise, proof } = demoByName(name);
+  if (existsSync(destroyMarker(stack)))
+    throw new Error(`the teardown of this demo is unfinished. Run it again: npm run demo -- down ${name}`);
   await timed("set-up: tools, plugins, engine, images", () =>
     show([...node, "dev/scripts/setup.ts", "--demo", name]),
   );
@@ -102,6 +108,7 @@ async function down(name: string): Promise<void> {
   // Checkpoints take most of a destroy's time, and it creates nothing that the state could lose.
   process.env.PULUMI_SKIP_CHECKPOINTS = "true";
   const context = await demoContext(stack);
+  await writeFile(destroyMarker(stack), "");
   await timed("pulumi destroy", async () => {
     if (!proof) return partnersDown();
     if (!(await findStack(stack, context))) return console.log(`there is no stack ${stack}`);
@@ -109,6 +116,7 @@ async function down(name: string): Promise<void> {
     await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], context);
     await removeSalt(stack, context);
   });
+  await rm(destroyMarker(stack));
   if (hosts.length === 0)
     await timed("cluster down", () => show([...node, "dev/lab/main.ts", "kubernetes", "down"]));
   const hasCluster = existsSync(kubeconfigFile);

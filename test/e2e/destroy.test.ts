@@ -8,6 +8,7 @@ import { downHosts } from "../../dev/lab/down.js";
 import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
+import { withAccepted } from "../../src/actions/risks.js";
 import { containers, findLeftovers } from "./support/hosts.js";
 import { balances, LabStack } from "./support/stack.js";
 
@@ -56,6 +57,14 @@ test("after an early kill, up names the command with which the network returns w
   expect((await balances(stack, "write")).map(({ A }) => A)).toEqual([8, 8, 8]);
 });
 
+test("after a targeted destroy of the preflight, up names the override with which the data returns", async () => {
+  const targets = ["--target", "**::preflight", "--target-dependents"];
+  expect(await stack.pulumi(...destroy, ...targets)).toMatchObject({ code: 0 });
+  await expect(up()).rejects.toThrow("CONSORTIUM_ACCEPT=destroyed:stale-state pulumi up");
+  await withAccepted(stack.name, ["stale-state"], up);
+  expect((await balances(stack)).map(({ A }) => A)).toEqual([8, 8, 8]);
+});
+
 test("after a late kill, up names the destroy", async () => {
   await killDestroyAt(/LocallySignedCert \S+ deleted/);
   await expect(up()).rejects.toThrow("pulumi destroy --stack destroyed");
@@ -66,6 +75,7 @@ test("with a server down, destroy cleans up the others and fails, and up names t
   const { code, stdout } = await stack.pulumi(...destroy);
   await healFaults(lab, ["s3"]);
   expect(code).not.toBe(0);
+  expect(stdout).toContain("s3 was not cleaned up");
   expect(stdout).toContain("run pulumi destroy again");
   expect(await findLeftovers(hosts)).toEqual({ ...cleanHosts, s3: expect.stringContaining("destroyed-") });
   await expect(up()).rejects.toThrow("pulumi destroy --stack destroyed");

@@ -77,7 +77,11 @@ function cleanUp(spec: TeardownSpec, server: Host, policy?: DialPolicy): Promise
 export const teardown: Action<TeardownSpec> = {
   async run(spec) {
     const results = await Promise.allSettled(spec.servers.map((server) => cleanUp(spec, server)));
-    const failures = results.flatMap((one) => (one.status === "rejected" ? [messageOf(one.reason)] : []));
+    const failures = results.flatMap((one, index) =>
+      one.status === "rejected"
+        ? `${spec.servers[index]?.name} was not cleaned up: ${messageOf(one.reason)}`
+        : [],
+    );
     if (failures.length > 0)
       throw new Error(
         [

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { acceptedIn } from "../../actions/risks.js";
+import { refuseUnfinishedDestroy } from "../../actions/teardown/unfinished.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readers } from "../../artifacts/networks.js";
 import { planUpdate } from "../../artifacts/plan-update.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import { ConfigurationError } from "../../config/load.js";
-import { refuseUnfinishedDestroy } from "../../state/destroy.js";
 import { revealSecrets, storedResources } from "../../state/export.js";
 import { blockingUpdate, journalIn, unfinishedText } from "../../state/journal.js";
 import { appliedSettings } from "../../state/settings.js";
@@ -45,7 +45,7 @@ export async function planReport(
     );
   const state = await exportState(stackRef);
   const previous = revealSecrets(storedResources(state)) as StoredResource[];
-  refuseUnfinishedDestroy(previous, stackRef.stack);
+  refuseUnfinishedDestroy(previous, stackRef.stack, stackRef.label);
   const [settings, applied] = [comparableSettings(loaded.settings, raw), appliedSettings(previous)];
   const findings = blockingUpdate(journalIn(previous), acceptedIn(stackRef.label)).map(
     (entry): Finding => ({

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { refuseUnfinishedDestroy } from "./destroy.js";
-import { settingsOutput, settingsType } from "./settings.js";
-import { storedJournal } from "./testing.js";
+import { settingsOutput, settingsType } from "../../state/settings.js";
+import { storedJournal } from "../../state/testing.js";
+import { refuseUnfinishedDestroy } from "./unfinished.js";
 
 const settings = { type: settingsType, outputs: { gzip: settingsOutput({ settings: {}, plan: {} }) } };
 
@@ -15,9 +15,9 @@ test.each([
     state: [settings, storedJournal("restore", "start")],
   },
 ])("$title can be updated", ({ state }) => {
-  expect(() => refuseUnfinishedDestroy(state, "dev")).not.toThrow();
+  expect(() => refuseUnfinishedDestroy(state, "dev", "dev")).not.toThrow();
 });
 
 test("a stack that has its settings but no preflight must be destroyed first", () => {
-  expect(() => refuseUnfinishedDestroy([settings], "dev")).toThrow("pulumi destroy --stack dev");
+  expect(() => refuseUnfinishedDestroy([settings], "dev", "dev")).toThrow("pulumi destroy --stack dev");
 });
