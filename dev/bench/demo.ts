@@ -1,7 +1,7 @@
-/** Measures the demo and a network on six servers, and compares them with another checkout on the same hosts. */
+/** Compares the operations on the demo with another checkout and with the floor, and values of `--parallel`. */
 
 import { statSync, watch } from "node:fs";
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { appendFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
 import { cachePath, root } from "../../src/cli/checkout.js";
@@ -9,21 +9,22 @@ import { selecting } from "../../src/cli/testing.js";
 import { loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { run } from "../../src/runtime/process.js";
+import { generatedNetwork } from "../../test/support/simulated/network.js";
+import type * as simulated from "../../test/support/simulated/stack.js";
 import { labEnvironment } from "../lab/environment.js";
 import { up as labUp } from "../lab/hosts.js";
 import type { Inventory } from "../lab/inventory.js";
 import { currentLab } from "../lab/lab.js";
 import { hostNames } from "../lab/names.js";
+import { compare, type Figures, timesOf } from "./comparison.js";
 import { loadImages, removeHosts } from "./environment.js";
 import { delayProxy } from "./latency.js";
 import { sshUsageDelta, timed } from "./measure.js";
-import { tableOf } from "./report.js";
+import { networkSize } from "./scale.js";
 import { countSsh, sshUse } from "./ssh-use.js";
-import { median } from "./statistics.js";
 
 /** A deployment to measure. */
 interface Deployment {
-  readonly title: string;
   readonly file: string;
   readonly servers: number;
   readonly images: "delivered" | "preloaded";
@@ -31,61 +32,145 @@ interface Deployment {
   readonly roundTripMs?: number;
 }
 
-const six = { file: "dev/bench/stack-6.yaml", servers: 6, images: "preloaded" } as const;
-const deployments: readonly Deployment[] = [
-  { title: "The demo, with image delivery", file: "Pulumi.dev.yaml", servers: 4, images: "delivered" },
-  { title: "Six servers", ...six },
-  { title: "Six servers, with a round trip of 80 ms", ...six, roundTripMs: 80 },
-];
-
-const headings = {
-  seconds: "first `up`, s",
-  cpuSeconds: "its CPU, s",
-  peakMiB: "its peak memory, MiB",
-  writtenMB: "state that it writes, MB",
-  mostLogins: "its SSH logins on one server",
-  preview: "preview, s",
-  previewCpu: "its CPU, s",
-  status: "`status`, s",
-  statusCpu: "its CPU, s",
+const demo: Deployment = { file: "Pulumi.dev.yaml", servers: 4, images: "delivered" };
+const distant: Deployment = {
+  file: "dev/bench/stack-6.yaml",
+  servers: 6,
+  images: "preloaded",
+  roundTripMs: 80,
 };
-type Figures = Record<keyof typeof headings, number>;
+
+const up = ["up", "--yes", "--skip-preview"];
+const destroy = ["destroy", "--yes", "--skip-preview"];
+const withoutCheckpoints = { PULUMI_SKIP_CHECKPOINTS: "true" };
 
 /** Returns the report. @param baseline another checkout, after `npm ci` and `npm run setup` */
 export async function benchDemo(runs: number, baseline: string | undefined): Promise<string> {
-  const sections = [];
-  for (const deployment of deployments)
-    sections.push(`## ${deployment.title}`, await compare(deployment, runs, baseline));
-  return sections.join("\n\n");
+  const checkouts = [{ title: "this revision", path: root }];
+  if (baseline) {
+    const commit = await run(["git", "rev-parse", "--short", "HEAD"], { cwd: baseline });
+    checkouts.push({ title: commit.trim(), path: baseline });
+  }
+  let resources: number | undefined;
+  const revisions = checkouts.map(({ title, path }) => ({
+    title,
+    async run() {
+      const figures = await measureDemo(path);
+      resources ??= figures.resources;
+      return figures;
+    },
+  }));
+  const ofDemo = await compare(
+    [...revisions, { title: "floor", run: () => measureFloor(resources ?? 0) }],
+    runs,
+  );
+  await removeHosts(hostNames(demo.servers), console.log);
+  const large = await Promise.all(
+    checkouts.map(async ({ title, path }) => ({ title, run: await simulate(path) })),
+  );
+  return [
+    "## The demo, with image delivery",
+    ofDemo,
+    "## 48 simulated servers",
+    await compare(large, runs),
+  ].join("\n\n");
 }
 
-async function compare(deployment: Deployment, runs: number, baseline: string | undefined): Promise<string> {
-  const checkouts = [root, ...(baseline === undefined ? [] : [baseline])];
-  const figures = checkouts.map((): Figures[] => []);
-  for (let nth = 0; nth < runs; nth++)
-    for (const [at, checkout] of checkouts.entries()) {
-      const measured = await measureDeployment(deployment, checkout);
-      console.log(deployment.title, checkout, measured);
-      figures[at]?.push(measured);
-    }
-  await removeHosts(hostNames(deployment.servers), console.log);
-  const commit = baseline && (await run(["git", "rev-parse", "--short", "HEAD"], { cwd: baseline })).trim();
-  const rows = Object.entries(headings).map(([key, title]) => {
-    const [own = 0, other] = figures.map((all) => median(all.map((one) => one[key as keyof Figures])));
-    const digits = own < 10 ? 2 : 1;
-    return [
-      title,
-      own.toFixed(digits),
-      ...(other ? [other.toFixed(digits), `**${(own / other).toFixed(2)}**`] : []),
-    ];
+/** Returns the report. Pulumi's default is 4 for each CPU. */
+export async function benchParallel(runs: number): Promise<string> {
+  const contenders = ["8", "64"].map((limit) => ({
+    title: `\`--parallel ${limit}\``,
+    async run() {
+      const { pulumi } = await createNetworkProject(root, distant);
+      return timesOf("first `up`", () => pulumi([...up, "--parallel", limit]));
+    },
+  }));
+  return compare(contenders, runs).finally(() => removeHosts(hostNames(distant.servers), console.log));
+}
+
+async function measureDemo(checkout: string): Promise<Figures> {
+  const project = await createNetworkProject(checkout, demo);
+  const { pulumi, file, env } = project;
+  const readSshUse = () => inParallel(4, hostNames(demo.servers), (host) => sshUse(currentLab(), host));
+  const before = await readSshUse();
+  const deployed = {
+    ...(await measureFirstUp(project)),
+    "first `up`, SSH logins on one server": sshUsageDelta(before, await readSshUse()).mostLogins,
+    ...(await measureUnchanged(project)),
+    ...(await timesOf("`status`", () =>
+      run([join(checkout, "consortium"), "status", ...selecting(file)], { cwd: checkout, env }),
+    )),
+  };
+  const changed = parse(await readFile(file, "utf8"));
+  const { peers } = changed.config["consortium:fabric"].organizations.Org1;
+  peers.peer0 = { server: peers.peer0, logLevel: "debug" };
+  await writeFile(file, stringify(changed));
+  return {
+    ...deployed,
+    ...(await timesOf("one peer's change", () => pulumi(up))),
+    ...(await measureDestroy(project)),
+  };
+}
+
+async function measureFloor(resources: number): Promise<Figures> {
+  // The state also has the stack and the provider.
+  const project = await createProject(root, "dev/bench/floor.cjs", {
+    FLOOR_RESOURCES: String(resources - 2),
   });
-  return tableOf([`median of ${runs}`, "this revision", ...(commit ? [commit, "ratio"] : [])], rows);
+  return {
+    ...(await measureFirstUp(project)),
+    ...(await measureUnchanged(project)),
+    ...(await measureDestroy(project)),
+  };
 }
 
-/** Deploys to new hosts, with a checkout's stack file and tools, and this checkout's images. */
-async function measureDeployment(deployment: Deployment, checkout: string): Promise<Figures> {
-  const hosts = hostNames(deployment.servers);
-  const inventory = await createHosts(deployment);
+async function measureFirstUp({ pulumi, stacks }: Project): Promise<Figures> {
+  // For each checkpoint, the backend copies the file to a backup, and renames the new state to it.
+  let written = 0;
+  const checkpoints = watch(stacks, (_, file) => {
+    if (file === "bench.json" || file === "bench.json.bak") written += statSync(join(stacks, file)).size;
+  });
+  const { seconds, cpuSeconds, peakMiB } = await timed(() => pulumi(up)).finally(() => checkpoints.close());
+  return {
+    resources: JSON.parse(await pulumi(["stack", "export"])).deployment.resources.length,
+    "first `up`, s": seconds,
+    "first `up`, CPU s": cpuSeconds,
+    "first `up`, peak MiB": peakMiB,
+    "first `up`, MB of state written": written / 1e6,
+  };
+}
+
+async function measureUnchanged({ pulumi }: Project): Promise<Figures> {
+  return {
+    ...(await timesOf("preview", () => pulumi(["preview", "--expect-no-changes"]))),
+    ...(await timesOf("`up` without changes", () => pulumi([...up, "--expect-no-changes"]))),
+  };
+}
+
+async function measureDestroy({ pulumi }: Project): Promise<Figures> {
+  const plain = await timesOf("destroy", () => pulumi(destroy));
+  await pulumi(up, withoutCheckpoints);
+  return {
+    ...plain,
+    ...(await timesOf("destroy without checkpoints", () => pulumi(destroy, withoutCheckpoints))),
+  };
+}
+
+/** Deploys to simulated servers with a checkout's program. @returns a function that measures a preview */
+async function simulate(checkout: string): Promise<() => Promise<Figures>> {
+  const { SimulatedStack }: typeof simulated = await import(
+    join(checkout, "test/support/simulated/stack.ts")
+  );
+  const stack = await SimulatedStack.create("scale", withoutCheckpoints);
+  await stack.configure(generatedNetwork(networkSize(48)));
+  await stack.up();
+  return () => timesOf("preview", () => stack.pulumi("preview", "--expect-no-changes"));
+}
+
+type Project = Awaited<ReturnType<typeof createProject>>;
+
+/** Creates an empty stack that uses a checkout's tools. @param main the program, relative to the checkout */
+async function createProject(checkout: string, main: string, variables: Readonly<Record<string, string>>) {
   const folder = join(checkout, ".cache", "bench", "demo");
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
@@ -94,46 +179,34 @@ async function measureDeployment(deployment: Deployment, checkout: string): Prom
     PATH: `${join(checkout, ".cache", "tools", "bin")}:${process.env.PATH}`,
     PULUMI_HOME: join(checkout, ".cache", "pulumi"),
     PULUMI_BACKEND_URL: `file://${folder}`,
+    ...variables,
   };
-  const read = async (file: string) => parse(await readFile(join(checkout, file), "utf8"));
-  const [project, { config }] = [await read("Pulumi.yaml"), await read(deployment.file)];
-  config["consortium:inventory"] = join(folder, "inventory.yaml");
-  config["consortium:images"].archives = cachePath("images");
+  const project = parse(await readFile(join(checkout, "Pulumi.yaml"), "utf8"));
   for (const provider of project.plugins?.providers ?? []) provider.path = join(checkout, provider.path);
-  const files = {
-    "Pulumi.yaml": stringify({ ...project, main: relative(folder, join(checkout, "run.mjs")) }),
-    "Pulumi.bench.yaml": stringify({ config }),
-    "inventory.yaml": stringify(inventory),
-  };
-  for (const [file, text] of Object.entries(files)) await writeFile(join(folder, file), text);
-  const pulumi = (...args: string[]) =>
-    run(["pulumi", ...args, "--stack", "bench", "--non-interactive"], { cwd: folder, env });
-  await pulumi("stack", "init");
-
-  // For each checkpoint, the backend copies the file to a backup, and renames the new state to it.
-  const stacks = join(folder, ".pulumi", "stacks", project.name);
-  let written = 0;
-  const checkpoints = watch(stacks, (_, file) => {
-    if (file === "bench.json" || file === "bench.json.bak") written += statSync(join(stacks, file)).size;
-  });
-  const readSshUse = () => inParallel(4, hosts, (host) => sshUse(currentLab(), host));
-  const before = await readSshUse();
-  const up = await timed(() => pulumi("up", "--yes", "--skip-preview")).finally(() => checkpoints.close());
-  const { mostLogins } = sshUsageDelta(before, await readSshUse());
-  const preview = await timed(() => pulumi("preview", "--expect-no-changes"));
-  const file = join(folder, "Pulumi.bench.yaml");
-  const status = await timed(() =>
-    run([join(checkout, "consortium"), "status", ...selecting(file)], { cwd: checkout, env }),
+  await writeFile(
+    join(folder, "Pulumi.yaml"),
+    stringify({ ...project, main: relative(folder, join(checkout, main)) }),
   );
-  return {
-    ...up,
-    writtenMB: written / 1e6,
-    mostLogins,
-    preview: preview.seconds,
-    previewCpu: preview.cpuSeconds,
-    status: status.seconds,
-    statusCpu: status.cpuSeconds,
-  };
+  const pulumi = (args: readonly string[], added: typeof variables = {}) =>
+    run(["pulumi", ...args, "--stack", "bench", "--non-interactive"], {
+      cwd: folder,
+      env: { ...env, ...added },
+    });
+  await pulumi(["stack", "init"]);
+  const stacks = join(folder, ".pulumi", "stacks", project.name);
+  return { folder, file: join(folder, "Pulumi.bench.yaml"), stacks, env, pulumi };
+}
+
+/** Creates new hosts, and a stack with a checkout's stack file and this checkout's images. */
+async function createNetworkProject(checkout: string, deployment: Deployment): Promise<Project> {
+  const inventory = await createHosts(deployment);
+  const project = await createProject(checkout, "run.mjs", {});
+  const { config } = parse(await readFile(join(checkout, deployment.file), "utf8"));
+  config["consortium:inventory"] = join(project.folder, "inventory.yaml");
+  config["consortium:images"].archives = cachePath("images");
+  await writeFile(config["consortium:inventory"], stringify(inventory));
+  await appendFile(project.file, stringify({ config }));
+  return project;
 }
 
 /** Recreates the hosts. @returns their inventory */

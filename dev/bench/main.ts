@@ -12,7 +12,7 @@ import { ensureProgramsBundle } from "../scripts/setup/programs-bundle.js";
 import { benchBackup } from "./backup.js";
 import { consortium, destroy } from "./consortium.js";
 import { ansible, pyinfra, recipe, shell } from "./contenders.js";
-import { benchDemo } from "./demo.js";
+import { benchDemo, benchParallel } from "./demo.js";
 import {
   type BenchEnvironment,
   createBenchEnvironment,
@@ -188,16 +188,27 @@ async function record(name: string, title: string, report: () => Promise<string>
 program
   .command("demo")
   .description(
-    "measure the first up, a preview and status of the demo, and of six servers with and without latency",
+    "compare the operations on the demo with the floor, and measure a preview on 48 simulated servers",
   )
   .option("--baseline <checkout>", "compare with this checkout, after npm ci and npm run setup", (path) =>
     resolve(path),
   )
   .option("--runs <number>", "number of runs", parseRuns, 3)
   .action(({ runs, baseline }: { runs: number; baseline?: string }) =>
-    record("demo", "The demo and six servers", async () => {
-      await rejectOtherStacks([6]);
+    record("demo", "The demo, the floor and 48 servers", async () => {
+      await rejectOtherStacks([4]);
       return benchDemo(runs, baseline);
+    }),
+  );
+
+program
+  .command("parallel")
+  .description("compare values of pulumi up --parallel on six servers, with a round trip of 80 ms")
+  .option("--runs <number>", "number of runs", parseRuns, 3)
+  .action(({ runs }: { runs: number }) =>
+    record("parallel", "Six servers, with a round trip of 80 ms", async () => {
+      await rejectOtherStacks([6]);
+      return benchParallel(runs);
     }),
   );
 

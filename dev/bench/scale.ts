@@ -6,9 +6,14 @@ import { SimulatedStack, type StepRun } from "../../test/support/simulated/stack
 import { timed } from "./measure.js";
 import { bytes, tableOf } from "./report.js";
 
-/** Returns the report. The network has an organisation for every 4 servers, and a channel for every 12.5. */
+/** The network has an organisation for every 4 servers, and a channel for every 12.5. */
+export function networkSize(servers: number) {
+  return { servers, organizations: Math.floor(servers / 4), channels: Math.ceil(servers / 12.5) };
+}
+
+/** Returns the report. */
 export async function benchScale(servers: number): Promise<string> {
-  const size = { servers, organizations: Math.floor(servers / 4), channels: Math.ceil(servers / 12.5) };
+  const size = networkSize(servers);
   // The state would be written twice for every resource: about 250 GB for 200 servers.
   const stack = await SimulatedStack.create("scale", { PULUMI_SKIP_CHECKPOINTS: "true" });
   const settings = generatedNetwork(size);
