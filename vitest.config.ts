@@ -8,6 +8,8 @@ const cpuTime = "test/support/cpu-time.ts";
 
 /** Settings of all tests that do not use the lab. The timeouts only detect hangs. */
 const withoutLab = {
+  // Loading the same modules for each file would take most of the time.
+  isolate: false,
   globalSetup: "test/support/temporary-files.ts",
   setupFiles: [cpuTime, "test/support/clean-environment.ts"],
   env: { TMPDIR: temporaryFiles },
@@ -16,9 +18,9 @@ const withoutLab = {
 };
 
 const generated = ["node_modules/**", ".cache/**", "dist/**"];
-/** Pulumi's mocks and module mocks apply to a whole process, so these files are isolated. */
+/** These files run the program or mock modules, so each needs its own module instances. */
 const mocked = [
-  "test/{resources,operations}/**/*.test.ts",
+  "test/resources/**/*.test.ts",
   ...["components", "src", "test", "dev"]
     .flatMap((folder) =>
       readdirSync(join(import.meta.dirname, folder), { recursive: true }).map((file) => `${folder}/${file}`),
@@ -46,7 +48,7 @@ class SlowestFirst extends BaseSequencer {
     const first = [
       ...networks,
       "test/simulated.integration.test.ts",
-      "test/status.integration.test.ts",
+      "test/upgrade/upgrade.integration.test.ts",
     ].flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));
     return [...new Set([...first, ...(await super.sort(files))])];
   }
@@ -64,15 +66,19 @@ export default defineConfig({
           name: "unit",
           include: ["**/*.test.ts"],
           exclude: [...generated, ...mocked, integration, ...e2e, vm],
-          // Loading the same modules for each file would take most of the time.
-          isolate: false,
           ...withoutLab,
         },
       },
       {
         // As in tsconfig.json: the example imports this package by name.
         resolve: { alias: { consortium: join(import.meta.dirname, "components/public.ts") } },
-        test: { name: "program", include: mocked, exclude: generated, ...withoutLab },
+        test: {
+          name: "program",
+          include: mocked,
+          exclude: generated,
+          ...withoutLab,
+          setupFiles: [...withoutLab.setupFiles, "test/support/reset-modules.ts"],
+        },
       },
       {
         test: {
@@ -80,7 +86,6 @@ export default defineConfig({
           include: [integration],
           ...twoAtOnce,
           exclude: generated,
-          isolate: false,
           ...withoutLab,
         },
       },

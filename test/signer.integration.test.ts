@@ -1,3 +1,4 @@
+// @module-tag full
 /** The shipped signers on the real Vault and SoftHSM, and the real engine and program on simulated hosts. */
 
 import { generateKeyPairSync, verify, X509Certificate } from "node:crypto";

@@ -1,3 +1,4 @@
+// @module-tag full
 /** The status records, with the real engine and program on simulated hosts. The tests share one stack, in order. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -5,7 +6,7 @@ import { beforeAll, expect, test, vi } from "vitest";
 import { checkoutPath } from "../src/cli/checkout.js";
 import { forgetServer, withoutReferences } from "../src/operations/stack/forget-state.js";
 import { loadPlan } from "../src/operations/stack/stack-ref.js";
-import { holdsSecret, nameIn, resourcesOf, type StateExport, storedResources } from "../src/state/export.js";
+import { holdsSecret, nameIn, resourcesOf, storedResources } from "../src/state/export.js";
 import { bundleText } from "../src/topology/fabric/blocks/testing/bundles.js";
 import { organization } from "../src/topology/fabric/blocks/testing/network.js";
 import { endpointChanges } from "../src/topology/fabric/history/endpoint-history.js";
@@ -33,11 +34,10 @@ const upgrade: Edit = ({ fabric, images }) => {
     images.references[name] = `198.51.100.254:5000/${name}@sha256:${sha256(`${name} 3.1`)}`;
 };
 
-const exported = async () => JSON.parse(await stack.pulumi("stack", "export")) as StateExport;
 const inputOf = async (name: string) =>
-  resourcesOf(await exported()).find(({ urn }) => nameIn(urn) === name)?.outputs?.input;
+  resourcesOf(await stack.exportState()).find(({ urn }) => nameIn(urn) === name)?.outputs?.input;
 
-const storedState = async () => storedResources(await exported());
+const storedState = async () => storedResources(await stack.exportState());
 
 async function planOf(...edits: Edit[]) {
   await configure(...edits);
@@ -49,11 +49,6 @@ async function planOf(...edits: Edit[]) {
   });
   if (!hasFabric(plan)) throw new Error("the stack has no Fabric network");
   return plan;
-}
-
-async function store(state: StateExport) {
-  await writeFile(join(stack.folder, "state.json"), JSON.stringify(state));
-  await stack.pulumi("stack", "import", "--file", "state.json");
 }
 
 /** Runs `pulumi up --skip-preview`, which must fail without a stack trace and before it changes a resource. */
@@ -75,7 +70,7 @@ beforeAll(async () => {
 });
 
 test("records have no secret and no dependency", async () => {
-  const records = resourcesOf(await exported()).filter(({ urn }) => urn.endsWith("-status"));
+  const records = resourcesOf(await stack.exportState()).filter(({ urn }) => urn.endsWith("-status"));
   // Two channels, two for each of two chaincodes, and three quorums.
   expect(records).toHaveLength(9);
   expect(records.filter((one) => holdsSecret(one) || one.dependencies?.length)).toEqual([]);
@@ -85,12 +80,12 @@ test.each([
   { record: "status-format", reason: "the record status-format in the state is missing" },
   { record: "orderers-version-status", reason: "orderers-version-status in the state is missing" },
 ])("a state without $record is refused", async ({ record, reason }) => {
-  const state = await exported();
+  const state = await stack.exportState();
   const lost = new Set(resourcesOf(state).flatMap(({ urn }) => (nameIn(urn) === record ? urn : [])));
   const resources = resourcesOf(state).flatMap((one) =>
     lost.has(one.urn) ? [] : withoutReferences(one, lost),
   );
-  await store({ ...state, deployment: { ...state.deployment, resources } });
+  await stack.importState({ ...state, deployment: { ...state.deployment, resources } });
   try {
     await expectRefusal(reason);
     if (record !== "status-format") return;
@@ -98,7 +93,7 @@ test.each([
     const { code, stderr } = await stack.run(["node", checkoutPath("bin/consortium.mjs"), ...forget]);
     expect([code, stderr]).toEqual([2, expect.stringContaining(reason)]);
   } finally {
-    await store(state);
+    await stack.importState(state);
   }
 });
 
@@ -117,7 +112,7 @@ test("an upgrade is not recorded if it stops before the first node", async () =>
 
 test("an upgrade that fails after the first node cannot be reverted, also after forget", async () => {
   await failAt("gate:InSync");
-  await store(forgetServer(await exported(), "s0").state);
+  await stack.importState(forgetServer(await stack.exportState(), "s0").state);
   await configure();
   await expectRefusal("an update may have started Fabric 3.1 on the volumes of orderers");
 });
@@ -185,6 +180,6 @@ test("a channel counts as shared once a partner's admission has started", async 
     Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { sequence: 2 });
   });
   await failAt("fabric:ChannelConfig");
-  const { state } = forgetServer(await exported(), "s0");
+  const { state } = forgetServer(await stack.exportState(), "s0");
   expect(sharedOrdering(await planOf(upgrade), resourcesOf(state))).toEqual(["ch0"]);
 });

@@ -28,7 +28,7 @@ jobs:
       - name: lint, types and unit tests
         run: npm test
       - name: integration tests, some of which need root
-        run: sudo -EH env "PATH=$PATH" npx vitest run --project integration
+        run: sudo -EH env "PATH=$PATH" npx vitest run --project integration --tagsFilter='!full'
   lifecycle:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

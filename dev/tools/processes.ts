@@ -51,9 +51,7 @@ export class ProcessTreeMonitor {
   }
 
   async #probe(): Promise<void> {
-    const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry));
-    const all = (await Promise.all(pids.map(readProcess))).filter((one) => one !== undefined);
-    const tree = processTree(this.#root, all);
+    const tree = processTree(this.#root, await listProcesses());
     const children = tree.filter(({ pid }) => pid !== this.#root);
     // Keep the maximum, so that the total does not drop when an orphaned process leaves the tree.
     this.#ticks = Math.max(this.#ticks, descendantTicks(this.#root, tree));
@@ -89,6 +87,12 @@ export function processTree(root: number, all: readonly Process[]): Process[] {
     for (const { pid, parent } of all) if (found.has(parent)) found.add(pid);
   }
   return all.filter(({ pid }) => found.has(pid));
+}
+
+/** Reads the process table. */
+export async function listProcesses(): Promise<Process[]> {
+  const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry));
+  return (await Promise.all(pids.map(readProcess))).filter((one) => one !== undefined);
 }
 
 async function readProcess(pid: string): Promise<Process | undefined> {

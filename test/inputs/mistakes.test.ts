@@ -6,6 +6,7 @@ import { schemaRules } from "../../src/config/errors/schema-rules.js";
 import { type Finding, formatPath } from "../../src/config/findings.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { isOptional } from "../../src/config/schema-walk.js";
+import { isFullRun } from "../support/full.js";
 import {
   applyRemedy,
   errorsOf,
@@ -88,23 +89,24 @@ function newFindings({ raw }: Place, changed: Raw): Finding[] {
   return validate(changed).findings.filter((finding) => !known.includes(idOf(finding)));
 }
 
-/** The first place of each key of the schema gets every mistake. Its other places take turns. */
-const cases = places.flatMap((location, nth) => {
+/** Returns the mistakes that apply to a place, from the nth on. */
+function* casesAt(location: Place, nth: number) {
   const all = Object.entries(mistakes);
-  const first = places.find(({ pattern }) => pattern === location.pattern) === location;
-  const found = [];
   for (const [mistake, make] of [...all.slice(nth % all.length), ...all.slice(0, nth % all.length)]) {
     const broken = make(location);
     if (broken)
-      found.push({
-        location,
-        broken,
-        first,
-        title: `${location.stack}: ${mistake} at ${formatPath(location.path)}`,
-      });
-    if (broken && !first) break;
+      yield { location, broken, title: `${location.stack}: ${mistake} at ${formatPath(location.path)}` };
   }
-  return found;
+}
+
+/**
+ * In a full run, the first place of each key of the schema gets every mistake, and its other places get one each.
+ * Otherwise, only the first place gets one.
+ */
+const cases = places.flatMap((location, nth) => {
+  const isFirst = places.find(({ pattern }) => pattern === location.pattern) === location;
+  if (isFirst && isFullRun()) return [...casesAt(location, nth)];
+  return isFirst || isFullRun() ? (casesAt(location, nth).next().value ?? []) : [];
 });
 
 let results: readonly ((typeof cases)[number] & { readonly findings: readonly Finding[] })[] | undefined;

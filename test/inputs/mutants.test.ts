@@ -4,6 +4,7 @@ import { valueAt } from "../../src/config/errors/issues.js";
 import { hasErrors } from "../../src/config/findings.js";
 import { firewallsOf } from "../../src/topology/firewall/openings.js";
 import { renderServices } from "../../src/topology/render.js";
+import { isFullRun } from "../support/full.js";
 import { applyRemedy, examples, moved, pathsIn, type Raw, validate, withValue } from "./examples.js";
 
 /** A fixed seed keeps the test deterministic. Use other seeds to find more bugs. */
@@ -54,7 +55,7 @@ test("a mutated example is either fully planned or rejected with a path and a re
       renderServices(valid.plan, valid.settings.images, valid.plan.services);
       firewallsOf(valid.plan, { operator: [], clients: [] });
     }),
-    { seed, numRuns: 600 },
+    { seed, numRuns: isFullRun() ? 600 : 150 },
   );
 });
 
@@ -68,6 +69,6 @@ test("a remedy resolves its finding also when the stack has several mistakes", {
         expect(left.filter(({ path, rule }) => path === finding.path && rule === finding.rule)).toEqual([]);
       }
     }),
-    { seed, numRuns: 200 },
+    { seed, numRuns: isFullRun() ? 200 : 50 },
   );
 });

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -34,10 +34,7 @@ test("pins are written on request and match afterwards", () => {
   expect(readFileSync(file, "utf8")).toBe("kafka1: 4567\n");
 });
 
-test.each(readdirSync(import.meta.dirname).filter((name) => name.startsWith("golden-")))(
-  "%s uses a vitest snapshot only for the resources, so -u cannot update the pins",
-  (name) => {
-    const text = readFileSync(join(import.meta.dirname, name), "utf8");
-    expect(text.match(/expect\(.*\)\.toMatch\w+/g)).toEqual(["expect(resources).toMatchFileSnapshot"]);
-  },
-);
+test("only the resource lists are vitest snapshots, so -u cannot update the pins", () => {
+  const text = readFileSync(join(import.meta.dirname, "golden.test.ts"), "utf8");
+  expect(text.match(/expect\(.*\)\.toMatch\w+/g)).toEqual(["expect(resources).toMatchFileSnapshot"]);
+});

@@ -153,8 +153,8 @@ export function runProgram(
 }
 
 /**
- * Runs part of the program under mocks and returns its registrations, sorted by type and name. Call it only once per
- * process: the SDK's runtime cannot be restarted.
+ * Runs part of the program under mocks and returns its registrations, sorted by type and name. The components keep state in
+ * their modules, so a second call needs `vi.resetModules()`.
  * @param registrations receives each resource as it is registered, so that a program that never exits can be inspected
  */
 export async function underMocks(

@@ -6,6 +6,7 @@ import { parseStat, ticksPerSecond } from "../../dev/tools/processes.js";
 declare module "vitest" {
   interface TaskMeta {
     cpuSeconds?: number;
+    labCpuSeconds?: number;
   }
 }
 

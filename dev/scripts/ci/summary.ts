@@ -6,17 +6,20 @@ export interface FileResult {
   readonly seconds: number;
   /** Of the worker and its child processes, without lab hosts. Absent if no test ran. */
   readonly cpuSeconds?: number;
+  /** Of its lab's hosts, with their containers. */
+  readonly labCpuSeconds?: number;
   readonly status: "passed" | "failed";
   /** The error of its import or of a hook. */
   readonly message: string;
   readonly assertionResults: readonly {
     readonly fullName: string;
     readonly status: string;
+    readonly tags?: readonly string[];
     readonly failureMessages: readonly string[] | null;
   }[];
 }
 
-/** Every test of this file must run. */
+/** Every test of this file must run, except those of `npm run test:full`. */
 const lifecycle = "test/e2e/lifecycle.test.ts";
 
 const groups = [
@@ -59,10 +62,11 @@ function timesOf(files: readonly FileResult[]): string[] {
     return [
       "",
       `${title}: ${minutes.toFixed(1)} min in ${own.length} files${own.length > listed ? "; the slowest:" : ""}`,
-      ...own.slice(0, listed).map(({ path, seconds, cpuSeconds, assertionResults }) => {
+      ...own.slice(0, listed).map(({ path, seconds, cpuSeconds, labCpuSeconds, assertionResults }) => {
         const cpu = cpuSeconds === undefined ? "" : `, ${cpuSeconds.toFixed(0)} CPU s`;
+        const lab = labCpuSeconds === undefined ? "" : ` and ${labCpuSeconds.toFixed(0)} in its lab`;
         const skipped = assertionResults.filter(isSkipped).length;
-        return `${seconds.toFixed(0).padStart(6)} s  ${path}${cpu}${skipped > 0 ? ` (${skipped} skipped, or left to test:full)` : ""}`;
+        return `${seconds.toFixed(0).padStart(6)} s  ${path}${cpu}${lab}${skipped > 0 ? ` (${skipped} skipped, or left to test:full)` : ""}`;
       }),
     ];
   });
@@ -72,7 +76,8 @@ const isSkipped = ({ status }: { readonly status: string }) => status !== "passe
 
 function failuresIn({ path, status, message, assertionResults: tests }: FileResult): string[] {
   const failed = tests.filter((test) => test.status === "failed");
-  const skipped = path === lifecycle ? tests.filter(isSkipped) : [];
+  const skipped =
+    path === lifecycle ? tests.filter((test) => isSkipped(test) && !test.tags?.includes("full")) : [];
   return [
     ...skipped.map(({ fullName }) => `${path} ${fullName}: it was skipped`),
     ...failed.map(({ fullName, failureMessages }) => `${path} ${fullName}\n${failureMessages?.join("\n")}`),

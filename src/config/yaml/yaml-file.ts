@@ -14,6 +14,9 @@ export type YamlContent =
 /** Maximum file size in bytes, enough for 3,000 servers. Worst-case parsing at this size takes seconds. */
 export const maxFileBytes = 1024 ** 2;
 
+/** The last content of each file, by its name in findings. One command reads the stack file several times. */
+const parsed = new Map<string, { readonly text: string; readonly content: YamlContent }>();
+
 /** Reads a YAML file. @param shown the file name to use in findings */
 export function readYaml(path: string, shown: string): YamlContent {
   let bytes: Buffer;
@@ -24,7 +27,11 @@ export function readYaml(path: string, shown: string): YamlContent {
   }
   if (bytes.length > maxFileBytes) return { ok: false, findings: [tooLarge(shown)] };
   if (!isUtf8(bytes)) return { ok: false, findings: [notText(shown)] };
-  return parseYaml(bytes.toString("utf8"), shown);
+  const text = bytes.toString("utf8");
+  const last = parsed.get(shown);
+  const content = last?.text === text ? last.content : parseYaml(text, shown);
+  parsed.set(shown, { text, content });
+  return structuredClone(content);
 }
 
 /**
@@ -63,7 +70,7 @@ export function parseYaml(text: string, shown: string): YamlContent {
 
 /** Reads at most one byte more than the size limit, because a device or pipe may never reach end-of-file. */
 function readUpToLimit(path: string): Buffer {
-  const bytes = Buffer.alloc(maxFileBytes + 1);
+  const bytes = Buffer.allocUnsafe(maxFileBytes + 1);
   const file = openSync(path, "r");
   try {
     let length = 0;

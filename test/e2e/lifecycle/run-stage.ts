@@ -6,6 +6,7 @@ import { poll } from "../../../src/runtime/poll.js";
 import { Findings } from "../../faults/result.js";
 import { expectAccess } from "../../faults/scenarios/revoked.js";
 import { seededRandom } from "../../faults/seeded-random.js";
+import { isFullRun } from "../../support/full.js";
 import { announcedOutages, findOutage } from "../../support/load/outage.js";
 import { countOutcomes, type LoadRecord, longestGap } from "../../support/load/record.js";
 import { ChannelClient } from "./client.js";
@@ -45,7 +46,7 @@ export async function runStage(stage: Stage, network: Network): Promise<StageRes
   findings.expect(stage.outage !== "none" || announced.length === 0, "an avoidable outage was announced");
   const [operations] = await Promise.all([
     readOperations(network),
-    stage.isContinued || checkConverged(context),
+    stage.isContinued || checkCommands(stage, context),
     ...clients.map((client) => client.waitForCommits()),
   ]);
 
@@ -85,25 +86,33 @@ async function readOperations({ testEnv, history }: Network): Promise<Operations
   };
 }
 
-async function checkConverged({ stack, findings, history }: StageContext): Promise<void> {
+async function checkCommands({ convergence }: Stage, context: StageContext): Promise<void> {
+  // `status` and `drift` copy files from the same containers, and would slow each other down.
+  if (convergence === "always" || isFullRun()) await checkConverged(context);
+  await checkStatus(context);
+}
+
+async function checkConverged({ stack, findings }: StageContext): Promise<void> {
+  const [preview, drift] = await Promise.all([
+    stack.pulumi("preview", "--expect-no-changes", "--suppress-outputs", "--stack", stack.name),
+    stack.tryConsortium("drift"),
+  ]);
+  findings.expect(preview.code === 0, `changes are pending: ${preview.stdout.slice(-3000)}${preview.stderr}`);
+  findings.expect(drift.code === 0, `drift: ${drift.stdout}${drift.stderr}`);
+}
+
+async function checkStatus({ stack, findings, history }: StageContext): Promise<void> {
   const unexpectedAlarms = async () =>
     (await status({ stack })).findings.filter(({ alarm }) => {
       // All hosts report this machine's load.
       if (alarm === "node-cpu" || alarm === "node-memory") return false;
       return alarm !== "backup-overdue" || (history.backup !== undefined && !history.isBackupDue);
     });
-  const [preview, drift] = await Promise.all([
-    stack.pulumi("preview", "--expect-no-changes", "--suppress-outputs", "--stack", stack.name),
-    stack.tryConsortium("drift"),
-  ]);
-  // `status` and `drift` copy files from the same containers, and would slow each other down.
   const alarms = await poll(
     { pauseMs: 2000 },
     unexpectedAlarms,
     (found, elapsedMs) => found.length === 0 || elapsedMs > 60_000,
   );
-  findings.expect(preview.code === 0, `changes are pending: ${preview.stdout.slice(-3000)}${preview.stderr}`);
-  findings.expect(drift.code === 0, `drift: ${drift.stdout}${drift.stderr}`);
   findings.expect(alarms.length === 0, `status: ${JSON.stringify(alarms)}`);
 }
 

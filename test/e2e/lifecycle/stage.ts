@@ -51,6 +51,8 @@ export interface Stage {
   readonly audit?: "all";
   /** Set for a phase of an operation that the next stage continues. Only the last phase checks changes, drift and `status`. */
   readonly isContinued?: boolean;
+  /** Set to check for pending changes and drift in every run. Default: only in `npm run test:full`. */
+  readonly convergence?: "always";
   run(context: StageContext): Promise<void>;
 }
 

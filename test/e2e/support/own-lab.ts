@@ -1,7 +1,7 @@
 /** Gives each file its own empty lab and state backend, so that two networks can run at once. */
 import { rm } from "node:fs/promises";
 import { basename } from "node:path";
-import { afterAll, beforeAll, expect } from "vitest";
+import { afterAll, beforeAll, expect, TestRunner } from "vitest";
 
 // Not VITEST_POOL_ID: two workers can have the same. The name is short because it is part of socket paths.
 const file = basename(expect.getState().testPath ?? expect.unreachable());
@@ -13,13 +13,24 @@ process.env.PULUMI_SKIP_CHECKPOINTS = "true";
 const { down } = await import("../../../dev/lab/down.js");
 const { currentLab } = await import("../../../dev/lab/lab.js");
 const { stateFolder } = await import("../../../dev/tools/environment.js");
+const { measureLab } = await import("./lab-cpu-time.js");
+
+const { meta } = TestRunner.getCurrentSuite().file;
+let stopMeasuring: ReturnType<typeof measureLab> | undefined;
 
 beforeAll(async () => {
   await down(currentLab(), () => {});
   await rm(stateFolder, { recursive: true, force: true });
+  stopMeasuring = measureLab();
 });
 
-afterAll(() => down(currentLab(), () => {}));
+afterAll(async () => {
+  try {
+    meta.labCpuSeconds = (await stopMeasuring?.()) ?? 0;
+  } finally {
+    await down(currentLab(), () => {});
+  }
+});
 
 // In CI, one network is deployed with the oldest supported Node.js.
 if (expect.getState().testPath?.endsWith("/fisco3.test.ts"))

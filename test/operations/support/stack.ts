@@ -1,4 +1,6 @@
+import crypto from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
@@ -28,11 +30,15 @@ import { FakeNodes } from "./nodes.js";
 import { stacks } from "./stacks.js";
 import { FakeStorage, succeeded } from "./storage.js";
 
-// Deriving the repositories' passwords would take most of the time.
-vi.mock("node:crypto", async (original) => ({
-  ...(await original<object>()),
-  scryptSync: (_password: string, salt: string) => Buffer.from(salt),
-}));
+/** Deriving the repositories' passwords would take most of the time. */
+function skipKeyDerivation(): void {
+  const scrypt = vi.spyOn(crypto, "scryptSync").mockImplementation((_, salt) => Buffer.from(String(salt)));
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    scrypt.mockRestore();
+    syncBuiltinESMExports();
+  });
+}
 
 const backup = { repository: "rest:https://backup.example.com/dev", password: "sixteen characters" };
 
@@ -69,6 +75,7 @@ export class FakeStack {
 
   constructor(input: StackInput = stacks.raft) {
     useSimulatedTime();
+    skipKeyDerivation();
     onTestFinished(() => rmSync(this.folder, { recursive: true }));
     const settings = Object.entries({ ...input, backup: { ...backup, password: { secure: "v1:secret" } } });
     const config = Object.fromEntries(settings.map(([key, value]) => [`consortium:${key}`, value]));

@@ -49,6 +49,7 @@ async function checkWithoutSigner({ testEnv, stack }: StageContext): Promise<voi
 /** The restore in place is refused, killed once and resumed. */
 export const restore: Stage = {
   name: "restore",
+  convergence: "always",
   outage: "intended",
   audit: "all",
   async run(context) {

@@ -36,6 +36,7 @@ function caRotationPhase(phase: string, update: Stage["run"]): Stage {
   return {
     name: `CA rotation (${phase})`,
     isContinued: phase !== "complete",
+    convergence: "always",
     async run(context) {
       expect(await context.stack.consortium("certs", "rotate-ca", "Org5", "--yes")).toMatchObject({ phase });
       await update(context);

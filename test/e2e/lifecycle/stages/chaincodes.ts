@@ -30,6 +30,7 @@ export const chaincodeUpgrade: Stage = {
 /** It stores transient data for a user with an attribute. The ledger has only the hash. */
 export const chaincodeFromSource: Stage = {
   name: "chaincode from source",
+  convergence: "always",
   outage: "none",
   async run(context) {
     const { testEnv, stack } = context;

@@ -6,6 +6,7 @@ import { type Stage, status } from "../stage.js";
 
 export const deployment: Stage = {
   name: "first update",
+  convergence: "always",
   async run({ stack, user, inventory, vault }) {
     const engines = await onHosts("docker info --format '{{.ServerVersion}} {{.DriverStatus}}'", [
       "s1",

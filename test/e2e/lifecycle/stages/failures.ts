@@ -74,6 +74,7 @@ async function browseLedger({ stack }: StageContext, page: Page): Promise<void> 
 /** Follows "Replace a lost server" in docs/guides/recovery.md, for an orderer and the clients' own peer with its CouchDB. */
 export const serverLost: Stage = {
   name: "lost server",
+  convergence: "always",
   audit: "all",
   async run(context) {
     const { testEnv, stack } = context;
