@@ -6,8 +6,16 @@ import ts from "typescript";
 /** The imports of each source file, including type-only ones, as checkout paths or package names. */
 export type Imports = ReadonlyMap<string, readonly string[]>;
 
+const importsByRoot = new Map<string, Imports>();
+
 /** Returns the imports of every TypeScript file in the checkout, except tests. */
 export function importsOf(root: string): Imports {
+  const imports = importsByRoot.get(root) ?? readImports(root);
+  importsByRoot.set(root, imports);
+  return imports;
+}
+
+function readImports(root: string): Imports {
   const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard", "*.ts"], {
     cwd: root,
     encoding: "utf8",

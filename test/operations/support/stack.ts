@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { expect, onTestFinished, vi } from "vitest";
 import { stringify } from "yaml";
 import { currentMode, obeyJournal } from "../../../components/journal.js";
@@ -21,6 +22,7 @@ import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import type { StateResource } from "../../../src/state/export.js";
 import { journalIn } from "../../../src/state/journal.js";
 import { storedAction } from "../../../src/state/testing.js";
+import * as check from "../../../src/topology/check.js";
 import * as catalogue from "../../../src/topology/images/catalogue.js";
 import { planNetwork } from "../../../src/topology/plan.js";
 import type { StatusFinding } from "../../../src/topology/status/report.js";
@@ -37,6 +39,18 @@ function skipKeyDerivation(): void {
   onTestFinished(() => {
     scrypt.mockRestore();
     syncBuiltinESMExports();
+  });
+}
+
+const { checkStack } = check;
+let lastCheck: { readonly args: unknown; readonly result: check.CheckedStack } | undefined;
+
+/** Every command validates and plans its stack, which is a pure function, and most tests use the same one. */
+function reusePlan(): void {
+  vi.spyOn(check, "checkStack").mockImplementation((...args) => {
+    if (!lastCheck || !isDeepStrictEqual(lastCheck.args, args))
+      lastCheck = { args, result: checkStack(...args) };
+    return lastCheck.result;
   });
 }
 
@@ -76,6 +90,7 @@ export class FakeStack {
   constructor(input: StackInput = stacks.raft) {
     useSimulatedTime();
     skipKeyDerivation();
+    reusePlan();
     onTestFinished(() => rmSync(this.folder, { recursive: true }));
     const settings = Object.entries({ ...input, backup: { ...backup, password: { secure: "v1:secret" } } });
     const config = Object.fromEntries(settings.map(([key, value]) => [`consortium:${key}`, value]));
