@@ -36,6 +36,7 @@ import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
 import type { SecretEnv } from "./service/material.js";
 import { hideSecretEnv, maskUnwritten } from "./settings.js";
+import { stackFilePath } from "./stack-file.js";
 
 /** A validated stack, with its plan and resolved images. */
 export interface CheckedStack {
@@ -106,7 +107,7 @@ export async function loadCheckedStack(): Promise<CheckedStack> {
   const shown = rawConfiguration();
   const raw = Object.entries(shown).map(([key, value]) => {
     if (!isConfigSecret(`${namespace}${key}`)) return [key, value];
-    const written = readStackFile(stackFilePath(where.stack)).raw[key];
+    const written = readStackFile(stackFilePath(where.directory, where.stack)).raw[key];
     shown[key] = maskUnwritten(value, written);
     return [key, hideSecretEnv(value, written, [key], secretEnv)];
   });
@@ -135,13 +136,6 @@ function requirePackage(): void {
     throw runError(
       `Pulumi.yaml: plugins.providers lacks the provider of this package. Add:\nplugins:\n  providers:\n    - { name: consortium, path: ${JSON.stringify(relative(folder, bin))} }`,
     );
-}
-
-/** Returns the default path of a stack's file. Pulumi does not tell a program which file it has read. */
-function stackFilePath(stack: string): string {
-  const project = readYaml(resolve("Pulumi.yaml"), "Pulumi.yaml");
-  const folder = project.ok ? valueAt(project.value, ["stackConfigDir"]) : undefined;
-  return resolve(typeof folder === "string" ? folder : ".", `Pulumi.${stack}.yaml`);
 }
 
 /**

@@ -1,5 +1,10 @@
-import type * as pulumi from "@pulumi/pulumi";
+import { existsSync, realpathSync } from "node:fs";
+import { relative } from "node:path";
+import * as pulumi from "@pulumi/pulumi";
 import type { Plan } from "../src/topology/model/plan.js";
+import { commandOnDelete } from "./action.js";
+import type { CheckedStack } from "./stack.js";
+import { stackFilePath } from "./stack-file.js";
 
 /** The options of a resource that the teardown removes too. */
 export type WithTeardown = Pick<pulumi.CustomResourceOptions, "deletedWith">;
@@ -11,4 +16,22 @@ export type WithTeardown = Pick<pulumi.CustomResourceOptions, "deletedWith">;
  */
 export function withTeardown({ data }: Pick<Plan, "data">, teardown: pulumi.Resource): WithTeardown {
   return data === "delete" ? { deletedWith: teardown } : {};
+}
+
+/**
+ * Makes `pulumi destroy` fail while a change to `data: keep` is not applied. The resource stays after that change,
+ * because its deletion would run the check.
+ * @param opts.dependsOn the preflight and the teardown, so that it is deleted before the keys and the data
+ */
+export function dataCheck(
+  { plan, previous }: Pick<CheckedStack, "plan" | "previous">,
+  opts: pulumi.CustomResourceOptions,
+): void {
+  const name = "data-check";
+  if (plan.data === "keep" && previous.every((one) => one.name !== name)) return;
+  const stack = pulumi.getStack();
+  const root = pulumi.runtime.getRootDirectory();
+  // Without symbolic links, the relative path is the same for every operator.
+  const file = relative(".", stackFilePath(existsSync(root) ? realpathSync(root) : ".", stack));
+  commandOnDelete(name, { action: name, spec: { stack, file, data: plan.data } }, opts);
 }

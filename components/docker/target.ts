@@ -40,7 +40,7 @@ import {
   dataVolumes,
   describeContainer,
 } from "../service/service.js";
-import { type WithTeardown, withTeardown } from "../teardown.js";
+import { dataCheck, type WithTeardown, withTeardown } from "../teardown.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
@@ -124,6 +124,7 @@ export class DockerTarget implements DeploymentTarget {
         hooks: refuseReplacement(stateParent.name, stack.previous),
       },
     );
+    dataCheck(stack, { ...stackResourceOptions(stateParent, "data-check"), dependsOn: [checked, this.end] });
     this.withTeardown = withTeardown(plan, this.end);
     this.#servers = new Map(
       plan.servers.map((server) => [

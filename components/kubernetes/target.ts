@@ -42,7 +42,7 @@ import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { silenceHooks } from "../service/silence.js";
 import { changes } from "../summary.js";
-import type { WithTeardown } from "../teardown.js";
+import { dataCheck, type WithTeardown } from "../teardown.js";
 import { Namespace, notAwaited } from "./namespace.js";
 import { describePod, type PodContext } from "./pod.js";
 
@@ -95,6 +95,7 @@ export class KubernetesTarget implements DeploymentTarget {
       options,
     );
     this.end = namespace.claim;
+    dataCheck(stack, { ...options, dependsOn: [checked, this.end] });
     this.withTeardown = namespace.withTeardown;
     const silence = silenceHooks(
       plan,

@@ -56,9 +56,9 @@ async function timed(title: string, work: () => Promise<void>): Promise<void> {
 function report(): void {
   console.log("");
   for (const { title, seconds } of done)
-    console.log(`${title.padEnd(60)} ${seconds.toFixed(1).padStart(7)} s`);
+    console.log(`${title.padEnd(66)} ${seconds.toFixed(1).padStart(7)} s`);
   const total = done.reduce((sum, { seconds }) => sum + seconds, 0);
-  console.log(`${"total".padEnd(60)} ${total.toFixed(1).padStart(7)} s`);
+  console.log(`${"total".padEnd(66)} ${total.toFixed(1).padStart(7)} s`);
 }
 
 const node = [process.execPath, "--import", "tsx"] as const;

@@ -41,6 +41,7 @@ export const actions = {
   ...networkActions,
   "partner-check": async () => (await import("./partners.js")).partnerCheck,
   "untracked-containers": async () => (await import("./teardown/untracked.js")).untrackedContainers,
+  "data-check": async () => (await import("./teardown/data-check.js")).dataCheck,
   teardown: async () => (await import("./teardown/teardown.js")).teardown,
 } satisfies Actions;
 

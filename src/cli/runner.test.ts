@@ -612,13 +612,17 @@ describe("purge in a program that passes the stack file's settings to the compon
   const id = { urn: `${own}$x::fabric-id`, type: "random:index/randomId:RandomId", outputs: { hex: "3f9a" } };
 
   test("unprotects and destroys only the component", async () => {
+    const format = { urn: `${own}$pulumi:index:Stash::status-format`, type: "pulumi:index:Stash" };
     stubs.resources = [
       { ...id, protect: true },
+      { ...format, protect: true },
       { urn: "::database", type: "aws:rds:Instance", protect: true },
     ];
     await run("network purge --yes");
-    expect(writes.filter((line) => line.startsWith("pulumi"))).toEqual([
-      expect.stringContaining(`pulumi state unprotect ${id.urn} --yes`),
+    expect(writes.filter((line) => /^pulumi (?!stack import)/.test(line))).toEqual([
+      expect.stringContaining(
+        `pulumi state unprotect ${id.urn} ${format.urn} ${own}$consortium:index:Journal::journal --yes`,
+      ),
       expect.stringContaining(`--target **${own}**`),
     ]);
   });

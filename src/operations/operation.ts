@@ -88,6 +88,8 @@ export interface OperationPhase {
   edit?(state: StateExport): StateExport;
   /** Returns the mode of the `pulumi up` that `run` starts. */
   update?(): Promise<Omit<UpdateMode, "host" | "pid">>;
+  /** Set if the phase deletes the state and the servers' records, and thereby ends the journal. */
+  readonly deletesJournal?: true;
   /** Must be safe to repeat after a kill at any point. @param signal aborted when the lease ends */
   run?(signal: AbortSignal): Promise<unknown>;
 }

@@ -285,6 +285,7 @@ async function runPhases<Facts>(
       logProgress(`phase ${phase.name}`);
     }
     await phase.run?.(signal);
+    if (phase.deletesJournal) return;
   }
   if (own || ends.length > 0) await record(own?.remains);
 }

@@ -3,6 +3,7 @@
 
 import { once } from "node:events";
 import { createInterface } from "node:readline";
+import { PassThrough } from "node:stream";
 import { beforeAll, expect, test } from "vitest";
 import { downHosts } from "../../dev/lab/down.js";
 import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
@@ -24,17 +25,21 @@ const startHosts = () =>
 /** Omits the outputs, which would push the diagnostics out of the error. */
 const up = (...args: string[]) => stack.up("--suppress-outputs", ...args);
 
-/** Kills a destroy and all its processes at a line of its output, and releases the lock. */
-async function killDestroyAt(line: RegExp): Promise<void> {
-  const child = stack.spawnPulumi(...destroy);
+/** Kills a command and all its processes at a line of its output, and releases the lock. */
+async function killAt(line: RegExp, child: ReturnType<LabStack["spawnPulumi"]>): Promise<void> {
+  const output = new PassThrough();
+  child.stdout.pipe(output, { end: false });
+  child.stderr.pipe(output);
   const exited = once(child, "exit");
-  for await (const printed of createInterface(child.stdout)) if (line.test(printed)) break;
+  for await (const printed of createInterface(output)) if (line.test(printed)) break;
   process.kill(-Number(child.pid), "SIGKILL");
   expect(await exited).toEqual([null, "SIGKILL"]);
   // Any command repairs the file backend, if the kill has truncated one of its `.attrs` files.
   await stack.tryConsortium("certs", "list");
   expect(await stack.pulumi("cancel", "--yes", "--stack", stack.name)).toMatchObject({ code: 0 });
 }
+
+const killDestroyAt = (line: RegExp) => killAt(line, stack.spawnPulumi(...destroy));
 
 beforeAll(async () => {
   await startHosts();
@@ -60,7 +65,12 @@ test("after an early kill, up names the command with which the network returns w
 test("after a targeted destroy of the preflight, up names the override with which the data returns", async () => {
   const targets = ["--target", "**::preflight", "--target-dependents"];
   expect(await stack.pulumi(...destroy, ...targets)).toMatchObject({ code: 0 });
-  await expect(up()).rejects.toThrow("CONSORTIUM_ACCEPT=destroyed:stale-state pulumi up");
+  await expect(up()).rejects.toThrow("CONSORTIUM_ACCEPT=destroyed:stale-state pulumi preview");
+  const { stdout } = await withAccepted(stack.name, ["stale-state"], () =>
+    stack.pulumi("preview", "--stack", stack.name),
+  );
+  expect(stdout).toMatch(/Container \S+ create/);
+  expect(stdout).not.toMatch(/((PrivateKey|Cert|GenesisBlock|Stash) \S+|teardown) create/);
   await withAccepted(stack.name, ["stale-state"], up);
   expect((await balances(stack)).map(({ A }) => A)).toEqual([8, 8, 8]);
 });
@@ -97,12 +107,25 @@ test("a destroy that has failed on a lost server finishes after recover server",
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);
 });
 
-test("with data: keep, the ledgers outlive a destroy until the network is purged", async () => {
-  await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
+test("a change to data: keep that is not applied yet stops a destroy, and the network returns with its data", async () => {
   await stack.up();
+  await balances(stack, "write");
+  await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
+  expect((await stack.pulumi(...destroy, "--exclude-protected")).stdout).toContain(
+    "pulumi up --stack destroyed",
+  );
+  await expect(up()).rejects.toThrow("npx consortium recover update --stack destroyed");
+  await stack.consortium("recover", "update", "--yes");
+  await stack.up();
+  expect((await balances(stack)).map(({ A }) => A)).toEqual([9, 9, 9]);
+});
+
+test("with data: keep, the ledgers outlive a destroy, and after a killed purge, up names the purge", async () => {
   expect(await stack.pulumi(...destroy, "--exclude-protected")).toMatchObject({ code: 0 });
   expect(await containers(stack.name, hosts)).toEqual({});
   expect((await findLeftovers(hosts)).s1).toContain("destroyed-orderer0.example.com-ledger");
+  await killAt(/-prepare deleted/, stack.spawnConsortium("network", "purge", "--yes"));
+  await expect(up()).rejects.toThrow("npx consortium network purge");
   await stack.consortium("network", "purge", "--yes");
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);
 });

@@ -57,6 +57,5 @@ test("no command has connected directly to the server behind the jump host", asy
   );
 });
 
-test("commands operate a component, and leave the program's other resources alone", { tags: "full" }, () =>
-  operateComponent(network),
-);
+test("commands operate a component, and leave the program's other resources alone", () =>
+  operateComponent(network));

@@ -145,6 +145,7 @@ describe("data", () => {
         .map(({ name }) => name),
     );
     expect([...below].sort()).toEqual([
+      "data-check",
       "test-bar.org5.example.com-ledger",
       "test-chaincode-on-p1",
       "test-chaincode-on-p2",
@@ -242,6 +243,7 @@ test("shared resources keep their state when a Fabric network is added to a stac
         .map(({ name, aliases }) => [name, aliases]),
     ),
   ).toEqual({
+    "data-check": ["::data-check"],
     "fabric-id": ["::network-id"],
     "fabric-teardown": ["::network-teardown"],
     images: ["::images"],

@@ -14,12 +14,11 @@ export interface FileResult {
   readonly assertionResults: readonly {
     readonly fullName: string;
     readonly status: string;
-    readonly tags?: readonly string[];
     readonly failureMessages: readonly string[] | null;
   }[];
 }
 
-/** Every test of this file must run, except those of `npm run test:full`. */
+/** Every test of this file must run. */
 const lifecycle = "test/e2e/lifecycle.test.ts";
 
 const groups = [
@@ -76,8 +75,7 @@ const isSkipped = ({ status }: { readonly status: string }) => status !== "passe
 
 function failuresIn({ path, status, message, assertionResults: tests }: FileResult): string[] {
   const failed = tests.filter((test) => test.status === "failed");
-  const skipped =
-    path === lifecycle ? tests.filter((test) => isSkipped(test) && !test.tags?.includes("full")) : [];
+  const skipped = path === lifecycle ? tests.filter(isSkipped) : [];
   return [
     ...skipped.map(({ fullName }) => `${path} ${fullName}: it was skipped`),
     ...failed.map(({ fullName, failureMessages }) => `${path} ${fullName}\n${failureMessages?.join("\n")}`),

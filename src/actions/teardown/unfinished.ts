@@ -18,9 +18,9 @@ export function refuseUnfinishedDestroy(state: State, stack: string, label: stri
   throw new StatusError(
     [
       `stack ${stack} is partly destroyed, and its state may lack keys. Nothing was changed.`,
-      `To finish the destroy, after which pulumi up creates a new network: pulumi destroy --stack ${stack}`,
-      `If the destroy had targets, and deleted no key or genesis block: ${acceptance(label, "stale-state")} pulumi up --stack ${stack}`,
-      'See "Finish an interrupted destroy" in docs/guides/teardown.md',
+      `To keep the network, first check what the state lacks: ${acceptance(label, "stale-state")} pulumi preview --stack ${stack}`,
+      'See "Keep a partly destroyed network" in docs/guides/teardown.md',
+      `To finish the destroy, which permanently deletes the ledgers: pulumi destroy --stack ${stack}`,
     ].join("\n"),
   );
 }

@@ -75,7 +75,7 @@ interface RestoreFacts {
 }
 
 /** A restore replaces whatever these were working on. */
-const superseded = ["hibernate", "migrate", "recover node", "recover quorum", "restore-service"];
+const superseded = ["purge", "hibernate", "migrate", "recover node", "recover quorum", "restore-service"];
 const beforeDiscard = ["import-state", "set-aside"];
 
 /** Restores the state and all volumes, and starts the network. */

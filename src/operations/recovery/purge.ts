@@ -3,7 +3,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { componentType, inComponent } from "../../state/component.js";
 import type { StateExport } from "../../state/export.js";
 import { limitedTo, nameIn, resourcesOf } from "../../state/export.js";
-import { unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { unfinishedIn, unfinishedText, withJournal } from "../../state/journal.js";
 import { formatRecord } from "../../state/records.js";
 import { networkIdUrn } from "../../state/stored-names.js";
 import { UsageError } from "../errors.js";
@@ -16,7 +16,7 @@ import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
 
 /** Deletes the data and the keys of a destroyed stack, and with them its journal. */
-export const purgeOperation: Operation<object> = {
+export const purgeOperation: Operation<object, object> = {
   kind: "purge",
   allowedDuring: "any",
   async plan({ stackRef: given, observed, context: { plan }, journal }) {
@@ -50,9 +50,15 @@ export const purgeOperation: Operation<object> = {
       confirm: { question: "Type the stack's name to confirm the deletion:", answer: stackRef.label },
       audit: { removed: removed.toSorted() },
       lease: reachableQuorums,
+      journal: { command: "network purge", facts: {} },
       phases: [
         { name: "delete-volumes", run: () => remove(decision) },
-        { name: "destroy", run: () => destroyProtectedResources(stackRef, state) },
+        {
+          name: "destroy",
+          deletesJournal: true,
+          // By then, the state has a journal, which is protected too.
+          run: () => destroyProtectedResources(stackRef, withJournal(state, journal, new Date())),
+        },
       ],
       finish: async () => ({ text: `${stackRef.stack} is purged\n` }),
     };

@@ -1,0 +1,27 @@
+import { readStackFile } from "../../config/stack-file.js";
+import type { Action } from "../action.js";
+import type { TeardownSpec } from "./teardown.js";
+
+interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
+  /** The stack file, relative to the program's directory. */
+  readonly file: string;
+}
+
+/**
+ * Runs in `pulumi destroy`, before it deletes a key or a volume. A destroy does not run the program, so it would apply
+ * the `data: delete` of the last update although the stack file no longer has it.
+ */
+export const dataCheck: Action<DataCheckSpec> = {
+  async run({ stack, file, data }) {
+    const { raw } = readStackFile(file);
+    // The settings of a component are in the user's program.
+    if (data === "keep" || raw.data === "delete" || Object.keys(raw).length === 0) return;
+    throw new Error(
+      [
+        `${file} keeps the data, but the last update had data: delete. No volume or key was deleted.`,
+        `To keep the data, apply the setting first: pulumi up --stack ${stack}`,
+        "To delete it permanently, set consortium:data to delete, and run the destroy again.",
+      ].join("\n"),
+    );
+  },
+};
