@@ -10,8 +10,6 @@ const cpuTime = "test/support/cpu-time.ts";
 const withoutLab = {
   // Loading the same modules for each file would take most of the time.
   isolate: false,
-  // Planning allocates many short-lived objects.
-  execArgv: ["--max-semi-space-size=64"],
   globalSetup: "test/support/temporary-files.ts",
   setupFiles: [cpuTime, "test/support/clean-environment.ts"],
   env: { TMPDIR: temporaryFiles },

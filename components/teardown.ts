@@ -1,9 +1,9 @@
 import { existsSync, realpathSync } from "node:fs";
 import { relative } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { commandOnDelete } from "./action.js";
-import type { CheckedStack } from "./stack.js";
 import { stackFilePath } from "./stack-file.js";
 
 /** The options of a resource that the teardown removes too. */
@@ -24,7 +24,7 @@ export function withTeardown({ data }: Pick<Plan, "data">, teardown: pulumi.Reso
  * @param opts.dependsOn the preflight and the teardown, so that it is deleted before the keys and the data
  */
 export function dataCheck(
-  { plan, previous }: Pick<CheckedStack, "plan" | "previous">,
+  { plan, previous }: { readonly plan: Plan; readonly previous: readonly StoredResource[] },
   opts: pulumi.CustomResourceOptions,
 ): void {
   const name = "data-check";

@@ -33,6 +33,7 @@ import { replaceOperation } from "../../../src/operations/recovery/replace.js";
 import * as target from "../../../src/operations/target.js";
 import type { TargetOperations } from "../../../src/operations/target-operations.js";
 import * as ssh from "../../../src/runtime/ssh/index.js";
+import { formatRecord } from "../../../src/state/records.js";
 import { storedCommand, storedJournal } from "../../../src/state/testing.js";
 import { type Genesis, genesisBlock } from "../../../src/topology/fabric/blocks/index.js";
 import { origin, raftChannel } from "../../../src/topology/fabric/blocks/testing/network.js";
@@ -238,13 +239,15 @@ export const examples: readonly Example[] = [
   {
     line: "network purge --stack dev",
     operation: purgeOperation,
-    given: ({ storage }) =>
+    given(stack) {
+      stack.store(formatRecord.name, "pulumi:index:Stash", { input: formatRecord.input });
       withTarget({
         findRetained: async () => ({
           decision: { kind: "purge", volumes: [], bridges: [], others: [] },
-          remove: async () => storage.contents.clear(),
+          remove: async () => stack.storage.contents.clear(),
         }),
-      }),
+      });
+    },
   },
   {
     line: "volumes delete old --stack dev",
