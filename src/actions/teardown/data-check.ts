@@ -2,7 +2,7 @@ import { readStackFile } from "../../config/stack-file.js";
 import type { Action } from "../action.js";
 import type { TeardownSpec } from "./teardown.js";
 
-interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
+export interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
   /** The stack file, relative to the program's directory. */
   readonly file: string;
 }
