@@ -95,7 +95,8 @@ export function createNetworks(
           checked: buildImages(stack, checked, opts),
           certificates: issued,
         },
-        opts,
+        // The state must stay readable for as long as it has the teardown, which depends on the revision.
+        { ...opts, dependsOn: [format] },
       );
       const exporter = plan.monitoring && readBundled("exporter.mjs");
       summarize({ ...stack, hasLogin: stack.login !== undefined, exporter, isRecorded }, opts);

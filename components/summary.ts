@@ -27,11 +27,14 @@ export function reportTransactions(
 
 /** The program's private keys by resource name, and whether this run creates them. */
 const keys = new Map<string, boolean>();
+/** The components that hold these keys, with their certificates. */
+export const keyComponents = new Set<pulumi.Resource>();
 let keyCreated: pulumi.ResourceHook | undefined;
 
 /** Returns the options of a private key, so that the summary can name the keys that an update deletes or replaces. */
 export function trackedKey(name: string, opts: pulumi.CustomResourceOptions): pulumi.CustomResourceOptions {
   keys.set(name, false);
+  if (opts.parent) keyComponents.add(opts.parent);
   keyCreated ??= new pulumi.ResourceHook("key-created", (key) => void keys.set(key.name, true), {
     onDryRun: true,
   });

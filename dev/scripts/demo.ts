@@ -5,10 +5,11 @@
 
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Argument, Command } from "commander";
 import { checkoutPath } from "../../src/cli/checkout.js";
+import { currentProcessId, hasExited } from "../../src/runtime/process-id.js";
 import { labEnvironment } from "../lab/environment.js";
 import { presentHosts } from "../lab/hosts.js";
 import { kubeconfigFile } from "../lab/kubernetes/folder.js";
@@ -69,7 +70,7 @@ async function demoContext(stack: string): Promise<DemoContext> {
   return { checkout: projectOf(stack), env: await labEnvironment() };
 }
 
-/** Exists during a destroy. It writes no checkpoints, so after a kill, the state lists resources that are gone. */
+/** Names the process of a destroy. That writes no checkpoints, so after a kill, the state lists resources that are gone. */
 const destroyMarker = (stack: string) => join(stateFolder, `${stack}.destroying`);
 
 async function up(name: string): Promise<void> {
@@ -108,10 +109,12 @@ async function down(name: string): Promise<void> {
   // Checkpoints take most of a destroy's time, and it creates nothing that the state could lose.
   process.env.PULUMI_SKIP_CHECKPOINTS = "true";
   const context = await demoContext(stack);
-  await writeFile(destroyMarker(stack), "");
+  const wasInterrupted = await readFile(destroyMarker(stack), "utf8").then(hasExited, () => false);
+  await writeFile(destroyMarker(stack), currentProcessId() ?? "");
   await timed("pulumi destroy", async () => {
     if (!proof) return partnersDown();
     if (!(await findStack(stack, context))) return console.log(`there is no stack ${stack}`);
+    if (wasInterrupted) await show(["pulumi", "cancel", "--yes", "--stack", stack], context);
     await show(["pulumi", "destroy", "--yes", "--skip-preview", "--stack", stack], context);
     await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], context);
     await removeSalt(stack, context);

@@ -1,9 +1,6 @@
 // @module-tag full
 /** Interrupted destroys of the Raft demo, with `data: delete`. The tests depend on each other and run in order. */
 
-import { once } from "node:events";
-import { createInterface } from "node:readline";
-import { PassThrough } from "node:stream";
 import { beforeAll, expect, test } from "vitest";
 import { downHosts } from "../../dev/lab/down.js";
 import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
@@ -11,6 +8,7 @@ import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { withAccepted } from "../../src/actions/risks.js";
 import { containers, findLeftovers } from "./support/hosts.js";
+import { killAt, killDestroyAt } from "./support/kill.js";
 import { balances, LabStack } from "./support/stack.js";
 
 const lab = currentLab();
@@ -24,22 +22,6 @@ const startHosts = () =>
 
 /** Omits the outputs, which would push the diagnostics out of the error. */
 const up = (...args: string[]) => stack.up("--suppress-outputs", ...args);
-
-/** Kills a command and all its processes at a line of its output, and releases the lock. */
-async function killAt(line: RegExp, child: ReturnType<LabStack["spawnPulumi"]>): Promise<void> {
-  const output = new PassThrough();
-  child.stdout.pipe(output, { end: false });
-  child.stderr.pipe(output);
-  const exited = once(child, "exit");
-  for await (const printed of createInterface(output)) if (line.test(printed)) break;
-  process.kill(-Number(child.pid), "SIGKILL");
-  expect(await exited).toEqual([null, "SIGKILL"]);
-  // Any command repairs the file backend, if the kill has truncated one of its `.attrs` files.
-  await stack.tryConsortium("certs", "list");
-  expect(await stack.pulumi("cancel", "--yes", "--stack", stack.name)).toMatchObject({ code: 0 });
-}
-
-const killDestroyAt = (line: RegExp) => killAt(line, stack.spawnPulumi(...destroy));
 
 beforeAll(async () => {
   await startHosts();
@@ -55,7 +37,7 @@ test("the teardown cannot be replaced", async () => {
 
 test("after an early kill, up names the command with which the network returns with its data", async () => {
   await balances(stack, "write");
-  await killDestroyAt(/Container \S*orderer\S* deleted/);
+  await killDestroyAt(stack, /Container \S*orderer\S* deleted/);
   await expect(up()).rejects.toThrow("npx consortium recover update --stack destroyed");
   await stack.consortium("recover", "update", "--yes");
   await stack.up();
@@ -76,13 +58,16 @@ test("after a targeted destroy of the preflight, up names the override with whic
 });
 
 test("after a late kill, up names the destroy", async () => {
-  await killDestroyAt(/LocallySignedCert \S+ deleted/);
+  await killDestroyAt(stack, /LocallySignedCert \S+ deleted/);
   await expect(up()).rejects.toThrow("pulumi destroy --stack destroyed");
 });
 
 test("with a server down, destroy cleans up the others and fails, and up names the destroy", async () => {
   await injectFault(lab, "stop", ["s3"], {});
   const { code, stdout } = await stack.pulumi(...destroy);
+  await expect(up()).rejects.toThrow("pulumi destroy --stack destroyed");
+  // This also deletes every record that the teardown does not depend on.
+  expect((await stack.pulumi(...destroy, "--continue-on-error")).code).not.toBe(0);
   await healFaults(lab, ["s3"]);
   expect(code).not.toBe(0);
   expect(stdout).toContain("s3 was not cleaned up");
@@ -124,7 +109,7 @@ test("with data: keep, the ledgers outlive a destroy, and after a killed purge, 
   expect(await stack.pulumi(...destroy, "--exclude-protected")).toMatchObject({ code: 0 });
   expect(await containers(stack.name, hosts)).toEqual({});
   expect((await findLeftovers(hosts)).s1).toContain("destroyed-orderer0.example.com-ledger");
-  await killAt(/-prepare deleted/, stack.spawnConsortium("network", "purge", "--yes"));
+  await killAt(stack, /-prepare deleted/, stack.spawnConsortium("network", "purge", "--yes"));
   await expect(up()).rejects.toThrow("npx consortium network purge");
   await stack.consortium("network", "purge", "--yes");
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);

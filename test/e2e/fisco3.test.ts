@@ -15,6 +15,7 @@ import { splitAirImage } from "../../dev/lab/images/fisco-bcos-air/variants.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { submit } from "../../src/actions/fisco/submit.js";
+import { withAccepted } from "../../src/actions/risks.js";
 import { cachePath } from "../../src/cli/checkout.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
 import { loadPlan, resolveStack } from "../../src/operations/stack/stack-ref.js";
@@ -200,6 +201,25 @@ test("a frozen sealer is reported although the others are still connected to it"
   await onHost("a2", "docker kill -s STOP fisco3-node1");
   const { chain } = await status().finally(() => onHost("a2", "docker kill -s CONT fisco3-node1"));
   expect(chain?.summary).toBe("degraded but available: 3 of 4 sealers active, 3 required");
+});
+
+test("before a change to data: keep is applied, even destroy --continue-on-error deletes no key or ledger", {
+  tags: "full",
+}, async () => {
+  const { number, hash } = await stack.consortium<DescribedBlock>("ledger", "block");
+  await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
+  const destroy = ["destroy", "--yes", "--skip-preview", "--continue-on-error", "--stack", stack.name];
+  expect((await stack.pulumi(...destroy)).stdout).toContain("No volume or key was deleted");
+  await configure();
+  await expect(stack.up("--suppress-outputs")).rejects.toThrow("is partly destroyed");
+  await withAccepted(stack.name, ["stale-state"], async () => {
+    const { stdout } = await stack.pulumi("preview", "--stack", stack.name);
+    expect(stdout).toMatch(/Container \S+ create/);
+    expect(stdout).not.toMatch(/(PrivateKey|RandomBytes|Cert) \S+ create/);
+    await stack.consortium("recover", "update", "--yes");
+    await stack.up();
+  });
+  expect(await stack.consortium("ledger", "block", String(number))).toMatchObject({ hash });
 });
 
 test("destroy leaves no stack resources and no ledger on any server", async () => {

@@ -23,8 +23,9 @@ import type { DriftReport } from "../../src/cli/commands/drift.js";
 import type { StatsReport } from "../../src/operations/target-operations.js";
 import { run, tryRun } from "../../src/runtime/process.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
+import { killDestroyAt } from "./support/kill.js";
 import { callWithBundle } from "./support/sdk.js";
-import { type Configuration, LabStack } from "./support/stack.js";
+import { balances, type Configuration, LabStack } from "./support/stack.js";
 
 const logProgress = (line: string) => console.log(line);
 const machines = [controlPlane, "n1", "n2", "n3"];
@@ -357,6 +358,29 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     ].join();
     const secrets = [token, ...keys, ...keys.map((key) => atob(key).split("\n")[1] ?? "")];
     expect(secrets.filter((secret) => everywhere.includes(secret)).length).toBe(0);
+  });
+
+  describe("the teardown", { tags: "full" }, () => {
+    test("cannot be replaced", async () => {
+      const pods = await podIds();
+      const output = await refusal("up", "--yes", "--replace", "**::namespace-claim");
+      expect(output).toContain("would tear the network down");
+      expect(await podIds()).toBe(pods);
+    });
+
+    test("after an early kill of a destroy, up keeps the pods and their data", async () => {
+      const pods = await podIds();
+      const written = await balances(stack, "write");
+      await killDestroyAt(stack, /StatefulSet \S*orderer\S* deleted/);
+      await stack.up();
+      expect(await podIds()).toBe(pods);
+      expect(await balances(stack)).toEqual(written);
+    });
+
+    test("after a late kill, up names the destroy", async () => {
+      await killDestroyAt(stack, /LocallySignedCert \S+ deleted/);
+      expect(await refusal("up", "--yes")).toContain(`pulumi destroy --stack ${stack.name}`);
+    });
   });
 
   test("destroy leaves no namespace and no volume", async () => {

@@ -4,19 +4,22 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { dataCheck } from "./data-check.js";
 
+const refused = "pulumi up --stack dev";
+
 test.each([
-  { applied: "delete", config: "consortium:data: keep", error: "pulumi up --stack dev" },
-  { applied: "delete", config: "consortium:tier: trial", error: "pulumi up --stack dev" },
-  { applied: "delete", config: "consortium:data: delete", error: "none" },
-  { applied: "delete", config: "aws:region: eu-west-1", error: "none" },
-  { applied: "keep", config: "consortium:data: keep", error: "none" },
+  { applied: "delete", written: "delete", config: "consortium:data: keep", error: refused },
+  { applied: "delete", written: "delete", config: "consortium:tier: trial", error: refused },
+  { applied: "delete", written: "delete", config: "consortium:data: delete", error: "none" },
+  { applied: "delete", written: "delete", config: "aws:region: eu-west-1", error: "none" },
+  { applied: "delete", written: undefined, config: "consortium:tier: trial", error: "none" },
+  { applied: "delete", written: undefined, config: "consortium:data: keep", error: refused },
+  { applied: "keep", written: "keep", config: "consortium:tier: trial", error: "none" },
 ] as const)(
-  "a destroy after $applied, with $config in the file: $error",
-  async ({ applied, config, error }) => {
+  "a destroy after $applied, if the file had $written and now has $config: $error",
+  async ({ applied, written, config, error }) => {
     const file = join(mkdtempSync(join(tmpdir(), "project-")), "Pulumi.dev.yaml");
     writeFileSync(file, `config:\n  ${config}\n`);
-    expect(
-      await dataCheck.run({ stack: "dev", file, data: applied }, {}).then(() => "none", String),
-    ).toContain(error);
+    const spec = { stack: "dev", file, data: applied, written };
+    expect(await dataCheck.run(spec, {}).then(() => "none", String)).toContain(error);
   },
 );

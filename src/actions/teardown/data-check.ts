@@ -5,6 +5,8 @@ import type { TeardownSpec } from "./teardown.js";
 export interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
   /** The stack file, relative to the program's directory. */
   readonly file: string;
+  /** `consortium:data` in that file at the last update. Absent if the setting came from elsewhere, such as a program. */
+  readonly written?: unknown;
 }
 
 /**
@@ -12,10 +14,11 @@ export interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
  * the `data: delete` of the last update although the stack file no longer has it.
  */
 export const dataCheck: Action<DataCheckSpec> = {
-  async run({ stack, file, data }) {
+  async run({ stack, file, data, written }) {
     const { raw } = readStackFile(file);
-    // The settings of a component are in the user's program.
-    if (data === "keep" || raw.data === "delete" || Object.keys(raw).length === 0) return;
+    // A job that destroys a temporary stack may not have its file.
+    if (Object.keys(raw).length === 0) return;
+    if (data === "keep" || raw.data === "delete" || raw.data === written) return;
     throw new Error(
       [
         `${file} keeps the data, but the last update had data: delete. No volume or key was deleted.`,

@@ -1,14 +1,17 @@
 import { expect, test } from "vitest";
 import { settingsOutput, settingsType } from "../../state/settings.js";
-import { storedJournal } from "../../state/testing.js";
+import { storedCommand, storedJournal } from "../../state/testing.js";
 import { refuseUnfinishedDestroy } from "./unfinished.js";
 
 const settings = { type: settingsType, outputs: { gzip: settingsOutput({ settings: {}, plan: {} }) } };
+const preflight = { type: "consortium:gate:Preflight" };
+const teardown = storedCommand("teardown", { data: "delete" });
 
 test.each([
   { title: "a new stack", state: [] },
   { title: "a stack whose first preflight failed", state: [{ type: settingsType }] },
-  { title: "a stack on servers", state: [settings, { type: "consortium:gate:Preflight" }] },
+  { title: "a stack on servers", state: [settings, preflight, teardown] },
+  { title: "a stack whose data was kept", state: [preflight, storedCommand("teardown", { data: "keep" })] },
   { title: "a stack on a cluster", state: [settings, { type: "consortium:gate:ClusterPreflight" }] },
   {
     title: "a stack that is restored to another cluster",
@@ -18,6 +21,10 @@ test.each([
   expect(() => refuseUnfinishedDestroy(state, "dev", "dev")).not.toThrow();
 });
 
-test("a stack that has its settings but no preflight must be destroyed first", () => {
-  expect(() => refuseUnfinishedDestroy([settings], "dev", "dev")).toThrow("pulumi destroy --stack dev");
+test.each([
+  { title: "its settings but no preflight", state: [settings] },
+  { title: "a teardown but no settings", state: [preflight, teardown] },
+  { title: "only a namespace's teardown", state: [storedCommand("leave-namespace", { data: "delete" })] },
+])("a stack that has $title must be destroyed first", ({ state }) => {
+  expect(() => refuseUnfinishedDestroy(state, "dev", "dev")).toThrow("pulumi destroy --stack dev");
 });
