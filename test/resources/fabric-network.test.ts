@@ -130,7 +130,7 @@ describe("data", () => {
     expect(inputs).toMatchObject({ delete: `node -e "import('consortium/action')" teardown` });
     expect(inputs).not.toHaveProperty("create");
     expect(dependsOn).toEqual(["fabric-id", "revision-publish"]);
-    expect(named("revision-publish").dependsOn).toEqual(["fabric-id", "revision"]);
+    expect(named("revision-publish").dependsOn).toEqual(["fabric-id", "revision", "status-format"]);
     expect(named("revision").dependsOn).toEqual(["fabric-id"]);
     const servers = all.filter(({ type }) => type === "consortium:server:Server");
     expect(servers.filter((one) => one.dependsOn.includes("fabric-teardown"))).toHaveLength(13);
