@@ -1,3 +1,4 @@
+// @module-tag full
 /** The real engine and program on simulated hosts: what previews show, and how the provider ends. */
 
 import { spawn } from "node:child_process";

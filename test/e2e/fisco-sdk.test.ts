@@ -1,3 +1,4 @@
+// @module-tag full
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FiscoSdk } from "./support/fisco-sdk.js";
 import { LoopbackChain } from "./support/loopback-chain.js";

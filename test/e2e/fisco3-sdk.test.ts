@@ -1,3 +1,4 @@
+// @module-tag full
 import { expect, onTestFinished, test } from "vitest";
 import { AirChain, stubCommand } from "../../dev/lab/stubs/fisco-air/testing/chain.js";
 import { airSdkVersion, FiscoSdk } from "./support/fisco-sdk.js";
