@@ -70,7 +70,7 @@ async function demoContext(stack: string): Promise<DemoContext> {
   return { checkout: projectOf(stack), env: await labEnvironment() };
 }
 
-/** Names the process of a destroy. That writes no checkpoints, so after a kill, the state lists resources that are gone. */
+/** Holds the process ID during a destroy. Without checkpoints, a killed destroy leaves deleted resources in the state. */
 const destroyMarker = (stack: string) => join(stateFolder, `${stack}.destroying`);
 
 async function up(name: string): Promise<void> {
