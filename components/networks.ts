@@ -17,6 +17,7 @@ import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import { summarize } from "./summary.js";
+import { dataCheck } from "./teardown.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
 /** The network types, in creation order. */
@@ -125,9 +126,14 @@ export function createNetworks(
       },
       parent ? { parent } : {},
     );
+  const components = [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])];
+  const destroyCheck = dataCheck("destroy-check", stack, {
+    ...(parent && { parent }),
+    dependsOn: components,
+  });
   partnerCheck(plan, previous, {
     ...(parent && { parent }),
-    dependsOn: [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])],
+    dependsOn: [...components, ...(destroyCheck ? [destroyCheck] : [])],
   });
   const certificates = monitoring?.certificates ?? ofNetworks;
   resolveIssued(certificates);

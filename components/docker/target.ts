@@ -124,7 +124,10 @@ export class DockerTarget implements DeploymentTarget {
         hooks: refuseReplacement(stateParent.name, stack.previous),
       },
     );
-    dataCheck(stack, { ...stackResourceOptions(stateParent, "data-check"), dependsOn: [checked, this.end] });
+    dataCheck("data-check", stack, {
+      ...stackResourceOptions(stateParent, "data-check"),
+      dependsOn: [checked, this.end],
+    });
     this.withTeardown = withTeardown(plan, this.end);
     this.#servers = new Map(
       plan.servers.map((server) => [

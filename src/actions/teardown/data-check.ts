@@ -1,5 +1,6 @@
 import { readStackFile } from "../../config/stack-file.js";
 import type { Action } from "../action.js";
+import { acceptance, acceptedIn } from "../risks.js";
 import type { TeardownSpec } from "./teardown.js";
 
 export interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
@@ -16,9 +17,17 @@ export interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
 export const dataCheck: Action<DataCheckSpec> = {
   async run({ stack, file, data, written }) {
     const { raw } = readStackFile(file);
-    // A job that destroys a temporary stack may not have its file.
-    if (Object.keys(raw).length === 0) return;
     if (data === "keep" || raw.data === "delete" || raw.data === written) return;
+    if (Object.keys(raw).length === 0) {
+      if (acceptedIn(stack).includes("data-loss")) return;
+      throw new Error(
+        [
+          `${file} is missing or has no settings, so it is unknown whether the data may still be deleted. No volume or key was deleted.`,
+          `Restore the file. After pulumi stack rename, first rename the stack back to ${stack}.`,
+          `To delete the data permanently, run the destroy again with ${acceptance(stack, "data-loss")}`,
+        ].join("\n"),
+      );
+    }
     throw new Error(
       [
         `${file} keeps the data, but the last update had data: delete. No volume or key was deleted.`,
