@@ -17,7 +17,6 @@ import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import { summarize } from "./summary.js";
-import { dataCheck } from "./teardown.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
 /** The network types, in creation order. */
@@ -126,14 +125,9 @@ export function createNetworks(
       },
       parent ? { parent } : {},
     );
-  const components = [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])];
-  const destroyCheck = dataCheck("destroy-check", stack, {
-    ...(parent && { parent }),
-    dependsOn: components,
-  });
   partnerCheck(plan, previous, {
     ...(parent && { parent }),
-    dependsOn: [...components, ...(destroyCheck ? [destroyCheck] : [])],
+    dependsOn: [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])],
   });
   const certificates = monitoring?.certificates ?? ofNetworks;
   resolveIssued(certificates);

@@ -24,23 +24,18 @@ export function withTeardown({ data }: Pick<Plan, "data">, teardown: pulumi.Reso
  * Makes `pulumi destroy` fail while a change to `data: keep` is not applied. The resource stays after that change,
  * because its deletion would run the check. It depends on the networks' keys, because after a failed deletion,
  * `--continue-on-error` keeps only that resource's dependencies.
- * @param name `destroy-check` depends on all networks, so a refused destroy deletes nothing of them. A failed update does
- * not reach it, so `data-check` depends only on the preflight and the teardown.
+ * @param opts.dependsOn the preflight and the teardown, so that it is deleted before the genesis blocks and the data
  */
 export function dataCheck(
-  name: "data-check" | "destroy-check",
   { plan, previous }: { readonly plan: Plan; readonly previous: readonly StoredResource[] },
   opts: pulumi.CustomResourceOptions,
-): pulumi.Resource | undefined {
-  if (plan.data === "keep" && previous.every((one) => one.name !== name)) return undefined;
+): void {
+  const name = "data-check";
+  if (plan.data === "keep" && previous.every((one) => one.name !== name)) return;
   const stack = pulumi.getStack();
   const root = pulumi.runtime.getRootDirectory();
   // Without symbolic links, the relative path is the same for every operator.
   const file = relative(".", stackFilePath(existsSync(root) ? realpathSync(root) : ".", stack));
   const spec = { stack, file, data: plan.data, written: readStackFile(file).raw.data };
-  return commandOnDelete(
-    name,
-    { action: "data-check", spec },
-    pulumi.mergeOptions(opts, { dependsOn: [...keyComponents] }),
-  );
+  commandOnDelete(name, { action: name, spec }, pulumi.mergeOptions(opts, { dependsOn: [...keyComponents] }));
 }

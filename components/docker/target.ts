@@ -124,10 +124,7 @@ export class DockerTarget implements DeploymentTarget {
         hooks: refuseReplacement(stateParent.name, stack.previous),
       },
     );
-    dataCheck("data-check", stack, {
-      ...stackResourceOptions(stateParent, "data-check"),
-      dependsOn: [checked, this.end],
-    });
+    dataCheck(stack, { ...stackResourceOptions(stateParent, "data-check"), dependsOn: [checked, this.end] });
     this.withTeardown = withTeardown(plan, this.end);
     this.#servers = new Map(
       plan.servers.map((server) => [

@@ -95,7 +95,7 @@ export class KubernetesTarget implements DeploymentTarget {
       options,
     );
     this.end = namespace.claim;
-    dataCheck("data-check", stack, { ...options, dependsOn: [checked, this.end] });
+    dataCheck(stack, { ...options, dependsOn: [checked, this.end] });
     this.withTeardown = namespace.withTeardown;
     const silence = silenceHooks(
       plan,

@@ -92,33 +92,26 @@ test("a destroy that has failed on a lost server finishes after recover server",
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);
 });
 
-test("a change to data: keep that is not applied yet stops a destroy before it deletes anything", async () => {
+test("after pulumi stack rename, a destroy is refused, and the network returns with its data", async () => {
   await stack.up();
   await balances(stack, "write");
-  const before = await containers(stack.name, hosts);
+  await stack.pulumi("stack", "rename", "renamed", "--stack", stack.name);
+  const { stdout } = await stack.pulumi(...destroy.with(-1, "renamed"));
+  await stack.pulumi("stack", "rename", stack.name, "--stack", "renamed");
+  expect(stdout).toContain("rename the stack back to destroyed");
+  await stack.consortium("recover", "update", "--yes");
+  await stack.up();
+  expect((await balances(stack)).map(({ A }) => A)).toEqual([9, 9, 9]);
+});
+
+test("a change to data: keep that is not applied yet stops a destroy, and the network returns with its data", async () => {
   await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
   expect((await stack.pulumi(...destroy, "--exclude-protected")).stdout).toContain(
     "pulumi up --stack destroyed",
   );
-  await stack.configure();
-  await up("--expect-no-changes");
-  expect(await containers(stack.name, hosts)).toEqual(before);
-});
-
-test("after pulumi stack rename, even destroy --continue-on-error keeps the network", async () => {
-  const before = await containers(stack.name, hosts);
-  await stack.pulumi("stack", "rename", "renamed", "--stack", stack.name);
-  const { stdout } = await stack.pulumi(...destroy.with(-1, "renamed"), "--continue-on-error");
-  await stack.pulumi("stack", "rename", stack.name, "--stack", "renamed");
-  expect(stdout).toContain("rename the stack back to destroyed");
-  await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
-  await expect(up()).rejects.toThrow("is partly destroyed");
-  await withAccepted(stack.name, ["stale-state"], async () => {
-    const { stdout } = await stack.pulumi("preview", "--stack", stack.name);
-    expect(stdout).not.toMatch(/((PrivateKey|Cert|GenesisBlock|Stash|Container) \S+|teardown) create/);
-    await up();
-  });
-  expect(await containers(stack.name, hosts)).toEqual(before);
+  await expect(up()).rejects.toThrow("npx consortium recover update --stack destroyed");
+  await stack.consortium("recover", "update", "--yes");
+  await stack.up();
   expect((await balances(stack)).map(({ A }) => A)).toEqual([9, 9, 9]);
 });
 

@@ -214,7 +214,9 @@ test("before a change to data: keep is applied, even destroy --continue-on-error
   await expect(stack.up("--suppress-outputs")).rejects.toThrow("is partly destroyed");
   await withAccepted(stack.name, ["stale-state"], async () => {
     const { stdout } = await stack.pulumi("preview", "--stack", stack.name);
-    expect(stdout).not.toMatch(/(PrivateKey|RandomBytes|Cert|Container|Stash) \S+ create/);
+    expect(stdout).toMatch(/Container \S+ create/);
+    expect(stdout).not.toMatch(/(PrivateKey|RandomBytes|Cert) \S+ create/);
+    await stack.consortium("recover", "update", "--yes");
     await stack.up();
   });
   expect(await stack.consortium("ledger", "block", String(number))).toMatchObject({ hash });

@@ -1,7 +1,6 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: c68d215c89c2c17f
   data-check: 78ee690677a69632
-  destroy-check: 78ee690677a69632
   fabric-teardown: b8995b0f4cded0ec
   foo27.org5.example.com-quorum-check: 88533cfd929f022e
   orderer0.example.com-quorum-check: 60f8ae5e29836ab4

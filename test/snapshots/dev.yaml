@@ -1,7 +1,6 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: 4c6206997cc796d6
   data-check: 237e6d6b7ab6fa4f
-  destroy-check: 237e6d6b7ab6fa4f
   fabric-teardown: ed45a2eef31b6862
   foo27.org5.example.com-quorum-check: 0c360f680c6e8e57
   orderer0.example.com-quorum-check: e4a79a3f4d9a2ea3

@@ -4,7 +4,6 @@ command:local:Command:
   a3-prepare: 371952791fefd9b0
   a4-prepare: 1ac174092740ac7f
   data-check: 864ae26efbe327de
-  destroy-check: 864ae26efbe327de
   network-teardown: 1cae543cb1132ad9
   node0-quorum-check: 632fa8958554d5a0
   node1-quorum-check: 51dfec62494743fc

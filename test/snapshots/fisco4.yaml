@@ -1,6 +1,5 @@
 command:local:Command:
   data-check: a828ff29e11456da
-  destroy-check: a828ff29e11456da
   f1-prepare: 0bcd82025d2c1760
   f2-prepare: c31019a3bb1fcfda
   f3-prepare: 2ee6f982ae895bb7

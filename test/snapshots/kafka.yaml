@@ -5,7 +5,6 @@ command:local:Command:
   b4-prepare: 1f1b42256e447a21
   bar.org5.example.com-quorum-check: a2717ea009b39f65
   data-check: 45dfefb4e0be08e7
-  destroy-check: 45dfefb4e0be08e7
   fabric-teardown: 16d34f911eb2600b
   foo27.org5.example.com-quorum-check: f32152ab5bf318e2
   kafka1-quorum-check: 748595dbe88f4df1

@@ -1,7 +1,6 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: 2b5d7605a499f574
   data-check: 4a8dd3a399493cae
-  destroy-check: 4a8dd3a399493cae
   foo27.org5.example.com-quorum-check: 24168667476fe166
   namespace-claim: 5cfeb08344554a50
   orderer0.example.com-quorum-check: 170bd780b7cac010

@@ -1,7 +1,6 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: e16d50cd1a82f32b
   data-check: f7c8d2ad1d0057b8
-  destroy-check: f7c8d2ad1d0057b8
   fabric-teardown: e53e3eb0ae3c30e6
   foo27.org5.example.com-quorum-check: 047055c95164f3fb
   k1-prepare: 371cd68db0e830cd

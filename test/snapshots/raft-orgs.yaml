@@ -1,7 +1,6 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: 1399f0427c9907de
   data-check: be58114a4ad240be
-  destroy-check: be58114a4ad240be
   fabric-teardown: 860ecbd509fa2e6c
   foo27.org5.example.com-quorum-check: 78cdca7e49296894
   orderer0.example.com-quorum-check: c3a368e58e5d3b85

@@ -1,6 +1,5 @@
 command:local:Command:
   data-check: 7811bc6f01b04722
-  destroy-check: 7811bc6f01b04722
   m1-prepare: c22719c72e708bef
   m1-wefe-files: e44fc5f0c9b717cc
   network-teardown: 981d285a3cea2f6d
