@@ -92,6 +92,18 @@ test("a destroy that has failed on a lost server finishes after recover server",
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);
 });
 
+test("after pulumi stack rename, the override that the refusal names deletes the network", async () => {
+  await stack.up();
+  await stack.pulumi("stack", "rename", "renamed", "--stack", stack.name);
+  const destroyRenamed = () => stack.pulumi(...destroy.with(-1, "renamed"));
+  const refused = await destroyRenamed();
+  const accepted = await withAccepted(stack.name, ["data-loss"], destroyRenamed);
+  await stack.pulumi("stack", "rename", stack.name, "--stack", "renamed");
+  expect(refused.stdout).toContain("CONSORTIUM_ACCEPT=destroyed:data-loss");
+  expect(accepted).toMatchObject({ code: 0 });
+  expect(await findLeftovers(hosts)).toEqual(cleanHosts);
+});
+
 test("after pulumi stack rename, a destroy is refused, and the network returns with its data", async () => {
   await stack.up();
   await balances(stack, "write");
