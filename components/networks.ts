@@ -17,6 +17,7 @@ import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import { summarize } from "./summary.js";
+import { dataCheck, keptRecords } from "./teardown.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
 /** The network types, in creation order. */
@@ -125,6 +126,8 @@ export function createNetworks(
       },
       parent ? { parent } : {},
     );
+  if (keptRecords.length > 0)
+    dataCheck("records-check", stack, { ...(parent && { parent }), dependsOn: [...keptRecords] });
   partnerCheck(plan, previous, {
     ...(parent && { parent }),
     dependsOn: [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])],

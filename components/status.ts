@@ -3,6 +3,7 @@ import type { ResourceType, SpecOf } from "../src/actions/registry.js";
 import { type RecordKind, readRecords, recordName, type State } from "../src/state/records.js";
 import type { ActionResource } from "./action.js";
 import { withoutDependency } from "./outputs.js";
+import { keptRecord } from "./teardown.js";
 
 /** Writes the status records of one kind. A record waits for its steps, but has no dependency on them in the state. */
 export class StatusRecords<Value extends object> {
@@ -28,7 +29,7 @@ export class StatusRecords<Value extends object> {
     const input = Promise.all(after.map(({ result }) => withoutDependency(result))).then((results) =>
       pulumi.runtime.isDryRun() || !results.includes(undefined) ? next(before) : (before ?? {}),
     );
-    return new pulumi.Stash(recordName(this.#kind, subject), { input }, this.#opts);
+    return keptRecord(recordName(this.#kind, subject), input, this.#opts);
   }
 
   /** Keeps all other records in the state, and marks them as removed after these steps. Call it last. */

@@ -6,7 +6,6 @@ import type { StoredResource } from "../src/state/stored-resource.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { commandOnDelete } from "./action.js";
 import { stackFilePath } from "./stack-file.js";
-import { keyComponents } from "./summary.js";
 
 /** The options of a resource that the teardown removes too. */
 export type WithTeardown = Pick<pulumi.CustomResourceOptions, "deletedWith">;
@@ -20,22 +19,33 @@ export function withTeardown({ data }: Pick<Plan, "data">, teardown: pulumi.Reso
   return data === "delete" ? { deletedWith: teardown } : {};
 }
 
+/** The records and genesis blocks that `data: keep` protects, and that the preflight does not depend on. */
+export const keptRecords: pulumi.Input<pulumi.Resource>[] = [];
+
+/** Registers a record that a refused destroy keeps. */
+export function keptRecord(name: string, input: unknown, opts: pulumi.CustomResourceOptions): pulumi.Stash {
+  const record = new pulumi.Stash(name, { input }, opts);
+  keptRecords.push(record);
+  return record;
+}
+
 /**
  * Makes `pulumi destroy` fail while a change to `data: keep` is not applied. The resource stays after that change,
- * because its deletion would run the check. It depends on the networks' keys, because after a failed deletion,
- * `--continue-on-error` keeps only that resource's dependencies.
- * @param opts.dependsOn the preflight and the teardown, so that it is deleted before the genesis blocks and the data
+ * because its deletion would run the check. After a failed deletion, `--continue-on-error` keeps only that resource's
+ * dependencies. The engine visits every path through them (`markAsDependency`), which for a whole network takes hours.
+ * @param name `data-check` keeps the keys and the data, and is created before any service. `records-check` keeps the
+ * {@link keptRecords}, which an update writes last.
  */
 export function dataCheck(
+  name: "data-check" | "records-check",
   { plan, previous }: { readonly plan: Plan; readonly previous: readonly StoredResource[] },
   opts: pulumi.CustomResourceOptions,
 ): void {
-  const name = "data-check";
   if (plan.data === "keep" && previous.every((one) => one.name !== name)) return;
   const stack = pulumi.getStack();
   const root = pulumi.runtime.getRootDirectory();
   // Without symbolic links, the relative path is the same for every operator.
   const file = relative(".", stackFilePath(existsSync(root) ? realpathSync(root) : ".", stack));
   const spec = { stack, file, data: plan.data, written: readStackFile(file).raw.data };
-  commandOnDelete(name, { action: name, spec }, pulumi.mergeOptions(opts, { dependsOn: [...keyComponents] }));
+  commandOnDelete(name, { action: "data-check", spec }, opts);
 }

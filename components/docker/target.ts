@@ -40,6 +40,7 @@ import {
   dataVolumes,
   describeContainer,
 } from "../service/service.js";
+import { keyComponents } from "../summary.js";
 import { dataCheck, type WithTeardown, withTeardown } from "../teardown.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
@@ -124,7 +125,10 @@ export class DockerTarget implements DeploymentTarget {
         hooks: refuseReplacement(stateParent.name, stack.previous),
       },
     );
-    dataCheck(stack, { ...stackResourceOptions(stateParent, "data-check"), dependsOn: [checked, this.end] });
+    dataCheck("data-check", stack, {
+      ...stackResourceOptions(stateParent, "data-check"),
+      dependsOn: [checked, this.end, ...keyComponents],
+    });
     this.withTeardown = withTeardown(plan, this.end);
     this.#servers = new Map(
       plan.servers.map((server) => [

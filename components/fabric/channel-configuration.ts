@@ -13,6 +13,7 @@ import type { Inputs } from "../action.js";
 import { ActionResource, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { defined } from "../outputs.js";
+import { keptRecords } from "../teardown.js";
 import { channelPreview } from "./channel-preview.js";
 import { genesisOf, withoutPartners } from "./genesis.js";
 import { adminDeadlineSeconds, endpointOf, relaysOf } from "./locations.js";
@@ -144,29 +145,34 @@ function firstBlockOf(
 ) {
   const { plan, channel, ordering, signers, target } = args;
   const frozen = { parent, protect: plan.data === "keep", ...runsOnce };
-  const first = hasSystemChannel(plan.networks.fabric.ordering.consensus)
+  const block = hasSystemChannel(plan.networks.fabric.ordering.consensus)
     ? undefined
     : ordering.migrated.apply((migrated) =>
-        requiredResult(
-          migrated
-            ? new ActionResource(
-                `${channel}-genesis`,
-                {
-                  action: "fabric:FetchedGenesisBlock",
-                  spec: { genesis: desired, orderers, deadlineSeconds: adminDeadlineSeconds },
-                  secrets: { sender: administrators(plan, owner, signers).sender },
-                },
-                // Not protected, or `destroy --exclude-protected` would retain the orderers. The block can be fetched again.
-                { parent, dependsOn: [ordering.healthGate], ...runsOnce },
-              )
-            : new ActionResource(
-                `${channel}-genesis`,
-                { action: "fabric:GenesisBlock", spec: { genesis: desired } },
-                // The block contains the orderers' addresses, so it is generated only after the preflight has checked them.
-                { ...frozen, dependsOn: [target.end] },
-              ),
-        ).apply((known) => known),
+        migrated
+          ? new ActionResource(
+              `${channel}-genesis`,
+              {
+                action: "fabric:FetchedGenesisBlock",
+                spec: { genesis: desired, orderers, deadlineSeconds: adminDeadlineSeconds },
+                secrets: { sender: administrators(plan, owner, signers).sender },
+              },
+              // Not protected, or `destroy --exclude-protected` would retain the orderers. The block can be fetched again.
+              { parent, dependsOn: [ordering.healthGate], ...runsOnce },
+            )
+          : new ActionResource(
+              `${channel}-genesis`,
+              { action: "fabric:GenesisBlock", spec: { genesis: desired } },
+              // The block contains the orderers' addresses, so it is generated only after the preflight has checked them.
+              { ...frozen, dependsOn: [target.end] },
+            ),
       );
+  if (block)
+    keptRecords.push(
+      pulumi
+        .all([ordering.migrated, block])
+        .apply(([migrated, resource]) => (migrated ? target.end : resource)),
+    );
+  const first = block?.apply((resource) => requiredResult(resource).apply((known) => known));
   const created = first?.hash ?? args.created;
   const pinned = new ActionResource(
     `${channel}-genesis-hash`,

@@ -30,6 +30,7 @@ import type { NewKey, QuorumOptions } from "../deployment-target.js";
 import { currentMode } from "../journal.js";
 import { defined } from "../outputs.js";
 import { onlyAfter } from "../revision.js";
+import { keptRecord } from "../teardown.js";
 import { administrators, ordererAdmins, ordererInputs } from "./channel-configuration.js";
 import { adminDeadlineSeconds, allRelays, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -196,11 +197,7 @@ export function consenterKeys(rotation: KeyRotation, parent: pulumi.Resource): Q
   const { plan, organizations, previous } = rotation;
   const stored = { deployed: keyGenerations(previous, "deployed"), known: keyGenerations(previous, "known") };
   const record = (kind: KeyRecord, name: string, input: number, opts: pulumi.CustomResourceOptions = {}) =>
-    new pulumi.Stash(
-      name + keyRecordSuffixes[kind],
-      { input },
-      { ...opts, parent, protect: plan.data === "keep" },
-    );
+    keptRecord(name + keyRecordSuffixes[kind], input, { ...opts, parent, protect: plan.data === "keep" });
   const owners = organizations.filter(({ planned }) => planned.orderers.length > 0);
   const newKeys = new Map<string, NewKey>();
   for (const [name, owner] of owners.flatMap((one) =>

@@ -28,6 +28,7 @@ import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../network
 import { withoutDependency } from "../outputs.js";
 import { onlyAfter, onlyAfterAll } from "../revision.js";
 import { failRun } from "../run-error.js";
+import { keptRecord } from "../teardown.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
@@ -286,16 +287,16 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     records.keepOthers(verified);
     const updated = [before, ...verified];
     const endpoints = nextEndpointRecord(plan, this.#previous);
-    new pulumi.Stash(
+    keptRecord(
       endpointRecordName,
-      { input: endpoints },
+      endpoints,
       // The teardown follows the preflight, so a refused update does not record a switch to names.
       { ...kept, dependsOn: onlyAfter(target.end.urn) },
     );
     if (endpoints.switched)
       updated.push(...reconnectOrderers(plan, target, { parent: this, dependsOn: [...updated] }));
     const former = formerChannels(plan, this.#previous);
-    if (Object.keys(former).length > 0) new pulumi.Stash(formerChannelsName, { input: former }, kept);
+    if (Object.keys(former).length > 0) keptRecord(formerChannelsName, former, kept);
     const allHashes = {
       ...Object.fromEntries(Object.entries(former).map(([name, { genesisHash }]) => [name, genesisHash])),
       ...Object.fromEntries(genesisHashes),

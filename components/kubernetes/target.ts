@@ -41,7 +41,7 @@ import type { DescribeMember, Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { silenceHooks } from "../service/silence.js";
-import { changes } from "../summary.js";
+import { changes, keyComponents } from "../summary.js";
 import { dataCheck, type WithTeardown } from "../teardown.js";
 import { Namespace, notAwaited } from "./namespace.js";
 import { describePod, type PodContext } from "./pod.js";
@@ -95,7 +95,7 @@ export class KubernetesTarget implements DeploymentTarget {
       options,
     );
     this.end = namespace.claim;
-    dataCheck(stack, { ...options, dependsOn: [checked, this.end] });
+    dataCheck("data-check", stack, { ...options, dependsOn: [checked, this.end, ...keyComponents] });
     this.withTeardown = namespace.withTeardown;
     const silence = silenceHooks(
       plan,

@@ -1,6 +1,7 @@
 // @module-tag full
 /** Interrupted destroys of the Raft demo, with `data: delete`. The tests depend on each other and run in order. */
 
+import { rename } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 import { downHosts } from "../../dev/lab/down.js";
 import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
@@ -99,20 +100,27 @@ test("after pulumi stack rename, the override that the refusal names deletes the
   const refused = await destroyRenamed();
   const accepted = await withAccepted(stack.name, ["data-loss"], destroyRenamed);
   await stack.pulumi("stack", "rename", stack.name, "--stack", "renamed");
+  expect(refused.stdout).toContain("rename the stack back to destroyed");
   expect(refused.stdout).toContain("CONSORTIUM_ACCEPT=destroyed:data-loss");
   expect(accepted).toMatchObject({ code: 0 });
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);
 });
 
-test("after pulumi stack rename, a destroy is refused, and the network returns with its data", async () => {
+test("without its stack file, even destroy --continue-on-error keeps every key and record, and the data", async () => {
   await stack.up();
   await balances(stack, "write");
-  await stack.pulumi("stack", "rename", "renamed", "--stack", stack.name);
-  const { stdout } = await stack.pulumi(...destroy.with(-1, "renamed"));
-  await stack.pulumi("stack", "rename", stack.name, "--stack", "renamed");
-  expect(stdout).toContain("rename the stack back to destroyed");
-  await stack.consortium("recover", "update", "--yes");
-  await stack.up();
+  await rename(stack.file, `${stack.file}.moved`);
+  const { stdout } = await stack.pulumi(...destroy, "--continue-on-error");
+  await rename(`${stack.file}.moved`, stack.file);
+  expect(stdout).toContain("Restore the file");
+  await expect(up()).rejects.toThrow("is partly destroyed");
+  await withAccepted(stack.name, ["stale-state"], async () => {
+    const preview = await stack.pulumi("preview", "--stack", stack.name);
+    expect(preview.stdout).toMatch(/Container \S+ create/);
+    expect(preview.stdout).not.toMatch(/((PrivateKey|Cert|GenesisBlock|Stash) \S+|teardown) create/);
+    await stack.consortium("recover", "update", "--yes");
+    await up();
+  });
   expect((await balances(stack)).map(({ A }) => A)).toEqual([9, 9, 9]);
 });
 

@@ -8,6 +8,7 @@ command:local:Command:
   orderer2.example.com-quorum-check: ef964d04cc55fc3e
   orderer3.example.com-quorum-check: 7088199c0a8ba93b
   peer0.org1.example.com-quorum-check: cd5c3faf59572936
+  records-check: 78ee690677a69632
   s1-prepare: 3d6a4591ef1aa384
   s2-prepare: e793c6724ed3c5db
   s3-prepare: 95260d0d3171d778

@@ -7,6 +7,7 @@ command:local:Command:
   orderer1.example.com-quorum-check: 9cb1be783748c8c5
   orderer2.example.com-quorum-check: b9dafbfea725b0b2
   peer0.org1.example.com-quorum-check: 59703b3190bec9b4
+  records-check: 237e6d6b7ab6fa4f
   s1-prepare: 1265019dcd63ebbd
   s2-prepare: e90283bf4237286c
   s3-prepare: 6ee3d906dbdb0baf

@@ -15,6 +15,7 @@ command:local:Command:
   orderer1.example.com-quorum-check: 449ddb2806ae33d7
   orderer2.example.com-quorum-check: 1a784ec22c878fbb
   peer0.org1.example.com-quorum-check: 2edde39932faf2ce
+  records-check: 45dfefb4e0be08e7
   zookeeper1-quorum-check: 3366ded0acf1eae2
   zookeeper2-quorum-check: 7f67de325ea739ff
   zookeeper3-quorum-check: 97531ddff9c09539

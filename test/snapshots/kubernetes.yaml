@@ -7,6 +7,7 @@ command:local:Command:
   orderer1.example.com-quorum-check: 6778b49986eedb48
   orderer2.example.com-quorum-check: fd8fcc149ef1fa0d
   peer0.org1.example.com-quorum-check: 3d1b9a00aff26525
+  records-check: 4a8dd3a399493cae
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 32e3ab53fcdb29b1
   mychannel-anchors-Org5: e1b046cf8d13bfe3

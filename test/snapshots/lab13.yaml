@@ -21,6 +21,7 @@ command:local:Command:
   p2-prepare: 83e60c19038a3084
   p3-prepare: b343d992010e6573
   peer0.org1.example.com-quorum-check: 6522d9947b9f05b9
+  records-check: f7c8d2ad1d0057b8
   zk1-prepare: eefe8a0b19cabe9b
   zk2-prepare: a66ac20189b003ac
   zk3-prepare: 56d3bd5537d0fec2

@@ -7,6 +7,7 @@ command:local:Command:
   orderer0.org1.example.com-quorum-check: 7808c22ab83701bf
   orderer1.example.com-quorum-check: a12a898f8f640995
   peer0.org1.example.com-quorum-check: 755bf8f1e5ab7ff5
+  records-check: be58114a4ad240be
   s1-prepare: 95d97211d5356790
   s2-prepare: 061ffbd980a77a26
   s3-prepare: eb3475c5aa50c339
