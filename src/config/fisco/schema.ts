@@ -190,7 +190,7 @@ export const fisco = z.strictObject({
     .regex(/^\d+\.\d+\.\d+$/, 'a three-part version, e.g. "2.9.1"')
     .meta({
       description:
-        "Node version: 3.16.4 or a later 3.x, 3.7.3, 3.2.0 to 3.2.7, 2.9.0 or 2.9.1. Raising it upgrades the nodes of a 3.x chain.",
+        "Node version: 3.16.0 or a later 3.x, 3.7.3, 3.2.0 to 3.2.7, 2.9.0 or 2.9.1. Raising it upgrades the nodes of a 3.x chain.",
       examples: ["3.16.4"],
     }),
   compatibilityVersion: z

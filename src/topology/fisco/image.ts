@@ -14,6 +14,11 @@ const assets = {
   3: { amd64: "fisco-bcos-linux-x86_64.tar.gz", arm64: "fisco-bcos-linux-aarch64.tar.gz" },
 } as const;
 
+/** Returns the URL of upstream's archive. */
+export function releaseUrl(version: string, arch: "amd64" | "arm64"): string {
+  return `https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v${version}/${assets[isAir({ version }) ? 3 : 2][arch]}`;
+}
+
 /** Changing it replaces every node. */
 const dockerfile = `ARG BASE
 FROM $BASE
@@ -37,8 +42,14 @@ export function nodeImages(
   );
   const releases = [...new Set(used)].sort().map((arch) => {
     const key = `${name} ${version} ${arch}`;
-    const published = `https://github.com/FISCO-BCOS/FISCO-BCOS/releases/download/v${version}/${assets[isAir(fisco) ? 3 : 2][arch]}`;
-    return [arch, { key, location: releaseArchive?.[arch] ?? published, sha256: imageLock?.releases?.[key] }];
+    return [
+      arch,
+      {
+        key,
+        location: releaseArchive?.[arch] ?? releaseUrl(version, arch),
+        sha256: imageLock?.releases?.[key],
+      },
+    ];
   });
   const build = {
     context: { dockerfile: { text: dockerfile }, ignore: [], include: [] },

@@ -135,13 +135,13 @@ function planSdk(agency: string, chain: Pick<FiscoPlan, "version" | "sdkCertific
   const ownCa = !isAir(chain) && chain.sdkCertificate === "rsa";
   const ca = ownCa ? certificateId.channelAuthority(agency) : certificateId.chain;
   const own = chain.nodes.filter((node) => node.agency === agency && node.role !== "free");
-  // An observer of 3.16.4 responds to a transaction with an empty receipt, which reports success even if it failed.
+  // An observer of 3.16 responds to a transaction with an empty receipt, which reports success even if it failed.
   const sealers = [own, chain.nodes]
     .map((nodes) => nodes.filter(({ role }) => role === "sealer"))
     .find(({ length }) => length > 0);
   return {
     agency,
-    peers: (sealers && !isOlder(chain.version, "3.16.4") ? sealers : own).map(({ address, channelPort }) =>
+    peers: (sealers && !isOlder(chain.version, "3.16.0") ? sealers : own).map(({ address, channelPort }) =>
       endpoint(address, channelPort),
     ),
     material: {

@@ -2,6 +2,7 @@ import type { Path } from "../../../config/findings.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
 import {
+  currentSeries,
   highestCompatibility,
   isAir,
   isOlder,
@@ -34,14 +35,15 @@ export const supportedFiscoVersion: Rule<FiscoStack> = {
 export const untestedVersion: Rule<FiscoStack> = {
   id: "fisco-untested-version",
   severity: "warning",
-  holds: `the chain's version should not be later than ${newestTested}`,
-  source: "project rule: a later release may change its configuration files or its RPC",
+  holds: `from ${currentSeries} on, the chain's version should be ${newestTested}`,
+  source: "project rule: another release may change its configuration files or its RPC",
   check({ fisco: { version } }, at) {
-    if (!supportedVersions.includes(version) || !isOlder(newestTested, version)) return [];
+    if (!supportedVersions.includes(version) || isOlder(version, currentSeries) || version === newestTested)
+      return [];
     return at(["fisco", "version"], {
       message: `this tool was not tested with FISCO BCOS ${version}, and writes the files of ${newestTested}`,
       found: version,
-      allowed: `up to ${newestTested}`,
+      allowed: newestTested,
       remedy: "try the version on a test chain, then add fisco-untested-version to consortium:accept",
     });
   },

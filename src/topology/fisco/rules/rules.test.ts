@@ -34,7 +34,8 @@ test.each([
   { version: "3.6.0", refused: ["FISCO BCOS 3.6.0 is not supported"] },
   { version: "3.16.4", refused: [] },
   { version: "3.17.1", refused: [] },
-  { version: "3.16.3", refused: ["FISCO BCOS 3.16.3 is not supported"] },
+  { version: "3.16.0", refused: [] },
+  { version: "3.15.2", refused: ["FISCO BCOS 3.15.2 is not supported"] },
   { version: "4.0.0", refused: ["FISCO BCOS 4.0.0 is not supported"] },
   { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported"] },
 ])("version $version is validated (rejected: $refused)", ({ version, refused }) => {
@@ -174,6 +175,7 @@ test.each([
   { version: "3.2.6", warned: ["#4228", "#4519", "#5392", "#5588"] },
   { version: "3.7.3", warned: ["#4519", "#5392", "#5588"] },
   { version: "3.16.4", warned: ["#5392", "#5588"] },
+  { version: "3.16.3", warned: ["#5392", "#5588", "not tested"] },
   { version: "3.17.0", warned: ["#5588", "not tested"] },
   { version: "3.17.1", warned: ["not tested"] },
 ])("the warnings about $version name $warned", ({ version, warned }) => {
