@@ -37,10 +37,10 @@ export async function load(program) {
     fail(
       `Node.js ${process.versions.node} is not supported. Install 20.19+ or 22.2+ from https://nodejs.org`,
     );
-  // Leases read /proc, and connections need Unix sockets and bash 4.
-  if (process.platform !== "linux")
+  // Connections need Unix sockets and bash.
+  if (process.platform !== "linux" && process.platform !== "darwin")
     fail(
-      `${{ darwin: "macOS", win32: "Windows" }[process.platform] || process.platform} is not supported. Run consortium and Pulumi on Linux: in a container, a virtual machine or WSL 2`,
+      `${process.platform === "win32" ? "Windows" : process.platform} is not supported. Run consortium and Pulumi on macOS or Linux, for example in WSL 2`,
     );
   if (process.versions.pnp)
     fail(

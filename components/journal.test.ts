@@ -1,9 +1,9 @@
-import { hostname } from "node:os";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { pidScope } from "../src/runtime/process-id.js";
 import { storedJournal } from "../src/state/testing.js";
 import { currentMode, obeyJournal } from "./journal.js";
 
-const own = { scope: "recovery", host: hostname(), pid: process.pid } as const;
+const own = { scope: "recovery", host: pidScope(), pid: process.pid } as const;
 
 test.each([
   { entry: storedJournal("migrate", "done"), outcome: "runs" },

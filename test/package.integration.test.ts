@@ -156,7 +156,7 @@ describe("for a network that is a component of the user's program", () => {
 
 test.each([
   ['process.versions, "node", { value: "18.20.4" }', "Node.js 18.20.4 is not supported"],
-  ['process, "platform", { value: "darwin" }', "macOS is not supported. Run consortium and Pulumi on Linux"],
+  ['process, "platform", { value: "win32" }', "Windows is not supported. Run consortium and Pulumi on macOS"],
   ['process.versions, "pnp", { value: "3" }', "yarn config set nodeLinker node-modules"],
 ])("an unsupported environment is named: %s", (property, message) => {
   const simulate = `data:text/javascript,Object.defineProperty(${property})`;

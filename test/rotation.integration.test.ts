@@ -1,9 +1,9 @@
-import { hostname } from "node:os";
 import { describe, expect, test } from "vitest";
 import { planConsenterKeys } from "../components/fabric/consenter-keys.js";
 import { obeyJournal } from "../components/journal.js";
 import { planRotation } from "../src/cli/fabric/certs-rotate.js";
 import type { CaRotation } from "../src/config/ca-rotation.js";
+import { pidScope } from "../src/runtime/process-id.js";
 import type { StoredResource } from "../src/state/stored-resource.js";
 import { storedAction, storedJournal } from "../src/state/testing.js";
 import { caGenerations, nextPhase } from "../src/topology/ca-rotation.js";
@@ -180,7 +180,7 @@ describe("consenters keep the TLS keys that their channels know", async () => {
       pinned: [2, 1, 1],
     },
   ])("when $when: $pinned", ({ up, tls, held, pinned }) => {
-    const update = { scope: "recovery", host: hostname(), pid: process.pid } as const;
+    const update = { scope: "recovery", host: pidScope(), pid: process.pid } as const;
     obeyJournal("prod", held ? [storedJournal("recover node", "rebuild", { update })] : []);
     const state = [...stateWith(at("trust"), at("trust"), tls), ...running(up), record];
     const retired = retiredCertificates(plan.networks.fabric, issuedIn(state));

@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { createServer, type Server, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
@@ -43,11 +44,12 @@ async function dial(words: readonly string[]) {
   const child = spawn("bash", [script, ...words]);
   child.stdin.on("error", () => {});
   const closed = once(child, "close");
+  // Node.js discards unread output when the script exits, which in bash 3.2 precedes the error message.
+  const output = text(child.stderr);
   const read = await text(child.stdout);
   child.stdin.end();
-  const output = await text(child.stderr);
   const [code] = (await closed) as [number];
-  return { read, reported: output, code };
+  return { read, reported: await output, code };
 }
 
 test("arbitrary bytes are relayed in both directions", async () => {
@@ -131,4 +133,16 @@ test("a rejected login at the jump host is reported once and not retried", async
     reported: "ops@jump: Permission denied (publickey).\n",
     code: 255,
   });
+});
+
+// The other tests run the `bash` on the PATH, which is 3.2 only on macOS.
+test.each([
+  {
+    feature: "a builtin of bash 4",
+    pattern: /\b(coproc|mapfile|readarray|wait -n|(declare|local) -[Agn])\b/,
+  },
+  { feature: "a variable of bash 4 or 5", pattern: /BASHPID|EPOCH(SECONDS|REALTIME)|SRANDOM/ },
+  { feature: "an operator of bash 4", pattern: /&>>|\|&|;;?&|\{\w+\}[<>]|\$\{\w+(\^|,|@)/ },
+])("the script does not use $feature", ({ pattern }) => {
+  expect(readFileSync(script, "utf8")).not.toMatch(pattern);
 });

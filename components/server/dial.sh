@@ -5,7 +5,7 @@
 #   dial.sh tcp HOST PORT           connect directly
 #   dial.sh through COMMAND ARG …   use a command such as `ssh -W`, which exits with 0 when the server disconnects
 #
-# Exit status: 0 if the connection was closed, 255 if it failed. `through` requires bash 4.0 or later.
+# Exit status: 0 if the connection was closed, 255 if it failed. It must work with bash 3.2, which macOS has.
 set -u
 export LC_ALL=C
 
@@ -30,11 +30,13 @@ connect() {
     { exec 3<>"/dev/tcp/$1/$2"; } 2> >(explain "$@" >&2) || { wait; exit 255; }
     exec 4>&3
   else
+    pipes=$(mktemp -d) && mkfifo "$pipes/in" "$pipes/out" || exit 255
     # The command inherits standard error, so a rejected login is shown.
-    coproc "$@"
+    "$@" <"$pipes/in" >"$pipes/out" &
     command=$!
-    # Bash unsets the pipes of a coprocess that has already exited.
-    { exec 3<&"${COPROC[0]:-}" 4>&"${COPROC[1]:-}"; } 2>/dev/null || exec 3</dev/null 4>/dev/null
+    # Opening a FIFO waits for its other end, so both sides use the same order.
+    exec 4>"$pipes/in" 3<"$pipes/out"
+    rm -r "$pipes"
   fi
 }
 

@@ -3,8 +3,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { caller } from "../runtime/caller.js";
-import { currentProcessId } from "../runtime/process-id.js";
+import { currentProcessId, pidScope } from "../runtime/process-id.js";
 import type { UpdateMode } from "../state/journal.js";
 
 interface RunningUpdate {
@@ -39,7 +38,7 @@ export function runningUpdate(network: string): RunningUpdate {
 /** Checks whether the runner that has set a mode is running on this machine. */
 export function hasRunner({ host, pid }: UpdateMode): boolean {
   try {
-    return host === caller().host && process.kill(pid, 0);
+    return host === pidScope() && process.kill(pid, 0);
   } catch {
     return false;
   }

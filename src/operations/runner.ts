@@ -9,6 +9,7 @@ import { acceptedIn, withAccepted } from "../actions/risks.js";
 import { caller } from "../runtime/caller.js";
 import { ConnectionPool, failFast } from "../runtime/connection-pool.js";
 import { scaled } from "../runtime/limits.js";
+import { pidScope } from "../runtime/process-id.js";
 import { logProgress } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { StateExport } from "../state/export.js";
@@ -257,7 +258,7 @@ async function runPhases<Facts>(
       by,
       next,
       facts: own?.facts,
-      update: mode && { ...mode, host, pid: process.pid },
+      update: mode && { ...mode, host: pidScope(), pid: process.pid },
     };
     const others = journal.entries.filter((one) => !isAmong([kind, ...ends], one));
     const written = {

@@ -1,12 +1,12 @@
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { finished } from "node:stream";
 import type { ServiceError } from "@grpc/grpc-js";
 import { limits } from "./limits.js";
+import { socketDirectory } from "./socket-directory.js";
 
 /** A gRPC call that ended with a status other than OK. */
 export class GrpcError extends Error {
@@ -46,7 +46,7 @@ export async function grpcCall(
   tunnel.on("error", () => {});
   const { Client, credentials, connectivityState, status } = await import("./grpc-library.js");
   // The library cannot use an open stream. The socket is in a directory with mode 0700, and carries only TLS.
-  const directory = mkdtempSync(join(tmpdir(), "grpc-"));
+  const directory = mkdtempSync(join(socketDirectory(), "grpc-"));
   const relay = createServer((socket) => {
     relay.close();
     rmSync(directory, { recursive: true, force: true });

@@ -20,7 +20,7 @@ const updateMode = z.object({
   held: z.array(z.string()).readonly().optional(),
   /** An unreachable monitoring server, which the update excludes. */
   lostServer: z.string().optional(),
-  /** The runner's machine and process. The mode and the lease apply only to updates there, while it runs. */
+  /** The runner's machine (`pidScope`) and process. The mode and the lease apply only to updates there, while it runs. */
   host: z.string(),
   pid: z.int().min(1),
 });

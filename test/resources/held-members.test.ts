@@ -1,6 +1,6 @@
-import { hostname } from "node:os";
 import { expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
+import { pidScope } from "../../src/runtime/process-id.js";
 import { storedJournal } from "../../src/state/testing.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
@@ -9,7 +9,7 @@ test("changes to the image, environment and labels are ignored only for members 
   const update = {
     scope: "recovery",
     held: ["orderer1.example.com"],
-    host: hostname(),
+    host: pidScope(),
     pid: process.pid,
   } as const;
   vi.spyOn(previousState, "readPreviousState").mockResolvedValue([

@@ -1,7 +1,7 @@
 import { connect } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { socketDirectory } from "../../runtime/socket-directory.js";
 import type { Action } from "../action.js";
 import { type PartnerCheckSpec, partnerCheck } from "../partners.js";
 import type { GateMember } from "../specs.js";
@@ -22,7 +22,7 @@ export const allowed = "allowed";
 
 /** Returns the path of the Unix socket on which a network's Pulumi program listens during an update. */
 export function deletionSocket(network: string): string {
-  return join(tmpdir(), `consortium-${network}.sock`);
+  return join(socketDirectory(), `consortium-${network}.sock`);
 }
 
 /**
