@@ -85,13 +85,19 @@ test("each action is pinned to the same commit everywhere", () => {
   ]);
 });
 
-test("every job of this repository that runs tests first installs their programs", () => {
+test("every Linux job of this repository that runs tests first installs their programs", () => {
   const jobs = files
     .filter((file) => file.startsWith(".github/workflows/"))
     .flatMap((file) => Object.values(parse(textOf(file)).jobs).map((one) => JSON.stringify(one)))
-    .filter((text) => /npm (run )?(test|faults)|vitest/.test(text));
+    .filter((text) => /npm (run )?(test|faults)|vitest/.test(text) && !text.includes('"runs-on":"macos'));
   expect(jobs).not.toEqual([]);
   for (const text of jobs) expect(text.split('"run":')[0]).toContain("./.github/actions/setup");
+});
+
+test("the demo's jobs run the README's command", () => {
+  const command = /^npm ci && npm run demo$/m.exec(textOf("README.md"))?.[0] ?? "missing";
+  const { jobs } = parse(textOf(".github/workflows/machines.yml"));
+  for (const id of ["demo", "dev-container"]) expect(JSON.stringify(jobs[id])).toContain(command);
 });
 
 test("a release waits for the lifecycle test and for test:full", () => {
