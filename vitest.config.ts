@@ -33,9 +33,17 @@ const integration = "**/*.integration.test.ts";
 /** These tests require Docker and root. */
 const e2e = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
 /** Those of them that deploy a network to a lab, the slowest first. */
-const networks = ["lifecycle", "fabric", "kubernetes", "tutorial", "wefe", "fisco3", "destroy"].map(
-  (name) => `test/e2e/${name}.test.ts`,
-);
+const networks = [
+  "lifecycle",
+  "fabric",
+  "kubernetes",
+  "tutorial",
+  "wefe",
+  "fisco3",
+  "destroy",
+  "online",
+  "macos",
+].map((name) => `test/e2e/${name}.test.ts`);
 /** These tests boot a virtual machine, which is too slow for every CI run. */
 const vm = "test/vm/**/*.test.ts";
 
@@ -114,6 +122,7 @@ export default defineConfig({
         test: {
           name: "vm",
           include: [vm],
+          fileParallelism: false,
           exclude: generated,
           // The server is emulated, and therefore much slower than a real one.
           env: { CONSORTIUM_TIMEOUT_FACTOR: "10" },

@@ -14,6 +14,7 @@ concurrency:
   group: published-${{ github.ref }}
 env:
   CONSORTIUM_PUBLISHED: "1"
+  CONSORTIUM_PLUGINS: official
 jobs:
   lifecycle:
     runs-on: ubuntu-24.04
@@ -23,11 +24,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - name: install the official providers, and require the official CLI
-        run: |
-          rm -rf .cache/pulumi/plugins
-          npm run setup -- --only tools,plugins --plugins official
-          grep '^official ' .cache/stamps/pulumi-origin
+      - name: require the official CLI
+        run: grep '^official ' .cache/stamps/pulumi-origin
       - name: lifecycle test
         run: |
           sudo -EH env "PATH=$PATH" npm run test:e2e -- test/e2e/lifecycle.test.ts \

@@ -1,11 +1,13 @@
 /** Installs Python, which Ansible needs, on the lab hosts before timing starts. */
-import { mkdir, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdir, rm } from "node:fs/promises";
 import { cachePath } from "../../src/cli/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
-import { run } from "../../src/runtime/process.js";
 import { docker, execInHost, tryDocker } from "../lab/docker.js";
 import { containerOf, type Lab } from "../lab/lab.js";
+
+const downloadScript = `mkdir -p /tmp/python/partial
+apt-get update
+apt-get install --download-only --yes --no-install-recommends --option Dir::Cache::archives=/tmp/python python3`;
 
 /** Unpacks all packages before configuring any. This needs `--force-depends`, because some have Pre-Depends. */
 const installScript = `export DEBIAN_FRONTEND=noninteractive
@@ -35,42 +37,19 @@ export async function installPython(
   logProgress(`python3 for Ansible on ${without.length} hosts`);
   const folder = cachePath("bench", "python");
   await rm(folder, { recursive: true, force: true });
-  await downloadPackages(
-    folder,
-    await docker(["exec", containerOf(lab, first), "cat", "/var/lib/dpkg/status"]),
+  await mkdir(folder, { recursive: true });
+  await execInHost(containerOf(lab, first), downloadScript, { timeoutSeconds: 300 }).catch(
+    (error: unknown) => {
+      throw new Error(
+        `${String(error)}\nAnsible needs python3 on the hosts. Skip Ansible with --contenders consortium,shell,pyinfra`,
+      );
+    },
   );
+  await docker(["cp", `${containerOf(lab, first)}:/tmp/python/.`, folder]);
   await inParallel(2, without, async (host) => {
     const container = containerOf(lab, host);
     await execInHost(container, "mkdir -p /tmp/python");
-    await docker(["cp", `${folder}/archives/.`, `${container}:/tmp/python`]);
+    await docker(["cp", `${folder}/.`, `${container}:/tmp/python`]);
     await execInHost(container, installScript, { timeoutSeconds: 300 });
   });
-}
-
-/** Downloads python3 into `<folder>/archives`, with all dependencies that `dpkgStatus` does not list as installed. */
-async function downloadPackages(folder: string, dpkgStatus: string): Promise<void> {
-  await mkdir(join(folder, "archives", "partial"), { recursive: true });
-  await writeFile(join(folder, "status"), dpkgStatus);
-  await run(
-    [
-      "apt-get",
-      "install",
-      "--download-only",
-      "--yes",
-      "--no-install-recommends",
-      "--option",
-      `Dir::State::status=${join(folder, "status")}`,
-      "--option",
-      `Dir::Cache::archives=${join(folder, "archives")}/`,
-      "--option",
-      "Debug::NoLocking=1",
-      "python3",
-    ],
-    { timeoutSeconds: 300 },
-  ).catch((error: unknown) => {
-    throw new Error(
-      `${String(error)}\nAnsible needs python3 on the hosts. Run apt-get update, or skip Ansible with --contenders consortium,shell,pyinfra`,
-    );
-  });
-  await rm(join(folder, "archives", "partial"), { recursive: true });
 }

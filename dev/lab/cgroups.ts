@@ -1,6 +1,9 @@
+import { existsSync } from "node:fs";
 import { readdir, rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { containerOf, type Lab } from "./lab.js";
+
+export const cgroupVersion = (): 1 | 2 => (existsSync("/sys/fs/cgroup/cgroup.controllers") ? 2 : 1);
 
 /**
  * Removes the cgroups that hosts left on this machine. With cgroup v1, hosts share this machine's hierarchies, and a

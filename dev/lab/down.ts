@@ -46,9 +46,9 @@ export async function down(lab: Lab, logProgress: (line: string) => void): Promi
   await rm(knownHostsFile, { force: true });
 }
 
-/** Removes the lab host images. */
+/** Removes the lab host images, and the base image that debootstrap created. */
 export async function removeHostImages(logProgress: (line: string) => void): Promise<void> {
-  const listing = await docker(["image", "ls", "--format={{.Repository}}:{{.Tag}}", "consortium-lab/host"]);
+  const listing = await docker(["image", "ls", "--format={{.Repository}}:{{.Tag}}", "consortium-lab/*"]);
   const images = listing.split("\n").filter((line) => line !== "");
   if (images.length > 0) await docker(["image", "rm", ...images]);
   logProgress(`${images.length} host image${images.length === 1 ? "" : "s"} removed`);

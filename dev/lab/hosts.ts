@@ -1,11 +1,14 @@
-import { mkdir, readFile, statfs, writeFile } from "node:fs/promises";
-import { availableParallelism, totalmem } from "node:os";
-import { checkoutPath, root } from "../../src/cli/checkout.js";
+import { mkdir, mkdtemp, readFile, rm, statfs, writeFile } from "node:fs/promises";
+import { availableParallelism, tmpdir, totalmem } from "node:os";
+import { join } from "node:path";
+import { root } from "../../src/cli/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
-import { computeChecksum } from "../tools/checksum.js";
+import { scaled } from "../../src/runtime/limits.js";
+import { sha256 } from "../../src/topology/formats/sha256.js";
 import { stateFolder } from "../tools/environment.js";
 import { withLock } from "../tools/lock.js";
 import { ensureAgent } from "./agent.js";
+import { cgroupVersion } from "./cgroups.js";
 import { ensureCurrentPackage } from "./current-packages.js";
 import { docker, execInHost, requireEngine, tryDocker } from "./docker.js";
 import { ensureHostImage } from "./host-image.js";
@@ -50,14 +53,6 @@ const diskLabel = "consortium.lab.disk";
 const promiseLabel = "consortium.lab.promise";
 const settingsLabel = "consortium.lab.settings";
 
-/** Files in `host/` and their paths on a host. */
-const hostFiles = {
-  "init.sh": "/usr/local/sbin/lab-init",
-  "network.sh": "/usr/local/sbin/lab-network",
-  "promise.sh": "/usr/local/sbin/lab-promise",
-  "sshd.conf": "/etc/ssh/sshd_config.d/lab.conf",
-};
-
 /** Options of `up`. */
 export interface UpOptions {
   readonly names: readonly string[];
@@ -77,10 +72,7 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
   const key = await ensureIdentity();
   const subnet = await withLock("subnet", options.logProgress, () => ensureNetwork(lab));
   await ensureAgent();
-  const spec = await computeChecksum(
-    Object.keys(hostFiles).map((file) => checkoutPath("dev", "lab", "host", file)),
-    [image.reference, key],
-  );
+  const spec = sha256(`${image} ${key}`);
   const present = await presentHosts(lab);
   const promise = options.promise && formatCapacity(options.promise);
   const steps = planHosts(options.names, present, subnet, spec, promise, options.settings ?? {});
@@ -99,7 +91,7 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
     : undefined;
   const rights = [
     ...privilegeArguments(await readFile("/proc/self/status", "utf8")),
-    ...cgroupArguments(await cgroupVersion()),
+    ...cgroupArguments(cgroupVersion()),
   ];
   await inParallel(4, steps, async (step) => {
     if (step.action === "keep") return;
@@ -115,7 +107,7 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
       );
     const settings = settingsOf(step.name);
     await createHost(lab, step, {
-      ...{ image: image.reference, key, spec, rights, disk, promised, settings },
+      ...{ image, key, spec, rights, disk, promised, settings },
       firstAddress: before?.firstAddress ?? step.address,
       engineFolder: settings.engine && engineFolder,
     });
@@ -176,8 +168,6 @@ async function createHost(lab: Lab, step: HostStep, inputs: HostInputs): Promise
     ...inputs.rights,
     inputs.image,
   ]);
-  for (const [file, path] of Object.entries(hostFiles))
-    await docker(["cp", checkoutPath("dev", "lab", "host", file), `${container}:${path}`]);
   await docker(["start", container]);
 }
 
@@ -224,21 +214,36 @@ function addressOrder(address: string): number {
   return address.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-/** Waits until sshd listens, the host key exists and the host's engine responds. Throws after `seconds`. */
+/**
+ * Waits until sshd listens, the host key exists and the host's engine responds.
+ * @throws Error with the host's logs after `seconds`, or as soon as its init script is in a crash loop
+ */
 export async function waitReady(lab: Lab, name: string, seconds = 90): Promise<void> {
   const container = containerOf(lab, name);
   const probe =
     "test -s /etc/ssh/ssh_host_ed25519_key.pub; docker version > /dev/null; exec 3<>/dev/tcp/127.0.0.1/22";
-  const deadline = Date.now() + seconds * 1000;
+  const deadline = Date.now() + scaled(seconds) * 1000;
   for (;;) {
-    const response = await tryDocker(["exec", container, "bash", "-ec", probe], { timeoutSeconds: 20 });
-    if (response.code === 0) return;
-    if (Date.now() > deadline) {
-      const log = await tryDocker(["exec", container, "tail", "-n", "8", "/var/log/dockerd.log"]);
-      throw new Error(`lab host ${name} is not ready after ${seconds} s\n${response.stderr}${log.stdout}`);
-    }
+    const { code, stderr } = await tryDocker(["exec", container, "bash", "-ec", probe], {
+      timeoutSeconds: scaled(20),
+    });
+    if (code === 0) return;
+    if (Date.now() > deadline || stderr.includes("is restarting"))
+      throw new Error(`lab host ${name} did not start: ${stderr.trim()}\n${await hostLogs(container)}`);
     await new Promise((resolve) => setTimeout(resolve, 300));
   }
+}
+
+/** Returns the whole output of a host's init script and services. `docker cp` also reads a stopped container. */
+async function hostLogs(container: string): Promise<string> {
+  const init = await tryDocker(["logs", container]);
+  const logs = [`--- docker logs ${container}\n${init.stdout}${init.stderr}`];
+  const folder = await mkdtemp(join(tmpdir(), "consortium-logs-"));
+  for (const file of ["dockerd.log", "sshd.log", "sshd-auth.log"])
+    if ((await tryDocker(["cp", `${container}:/var/log/${file}`, folder])).code === 0)
+      logs.push(`--- /var/log/${file}\n${await readFile(join(folder, file), "utf8")}`);
+  await rm(folder, { recursive: true });
+  return logs.join("");
 }
 
 /** Reads the running hosts' keys and writes inventory and known_hosts. */
@@ -282,9 +287,4 @@ export async function writeInventory(lab: Lab): Promise<Inventory> {
   await writeFile(inventoryFile, renderInventory(inventory));
   await writeFile(knownHostsFile, renderKnownHosts(inventory));
   return inventory;
-}
-
-async function cgroupVersion(): Promise<1 | 2> {
-  const controllers = await readFile("/sys/fs/cgroup/cgroup.controllers", "utf8").catch(() => undefined);
-  return controllers === undefined ? 1 : 2;
 }

@@ -1,3 +1,4 @@
+import { networkInterfaces } from "node:os";
 import { root } from "../../src/cli/checkout.js";
 import { tryRun } from "../../src/runtime/process.js";
 import { docker, tryDocker } from "./docker.js";
@@ -93,10 +94,10 @@ async function takenNetworks(): Promise<string[]> {
   ];
 }
 
-/** Lists the networks that this machine has a route to or an address on. */
+/** Lists the networks that this machine has an address on or, if `ip` is installed, a route to. */
 export async function routedNetworks(): Promise<string[]> {
   const routes = await tryRun(["ip", "-4", "-o", "route", "show", "table", "all"]);
-  const addresses = await tryRun(["ip", "-4", "-o", "addr"]);
-  const words = `${routes.stdout} ${addresses.stdout}`.split(/\s+/);
+  const addresses = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ cidr }) => cidr));
+  const words = `${routes.stdout} ${addresses.join(" ")}`.split(/\s+/);
   return words.filter((word) => /^\d+\.\d+\.\d+\.\d+(\/\d+)?$/.test(word) && word !== "0.0.0.0/0");
 }

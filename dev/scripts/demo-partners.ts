@@ -4,13 +4,18 @@ import { rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { exportLines } from "../lab/environment.js";
 import { fingerprintIn, firstDefinition, Owner, secondDefinition } from "../lab/partners/owner.js";
+import type { DemoLog } from "./demo-log.js";
 
 type Timed = (title: string, work: () => Promise<void>) => Promise<void>;
 
-const [bank, insurer] = [new Owner("bank", console.log), new Owner("insurer", console.log)];
+/** Shows what the owners do, and logs their commands' output. */
+const reporterOf = (log: DemoLog) => (line: string) =>
+  (/^(bank|insurer)(\$| edits) /.test(line) ? log.print : log.record)(line);
 
 /** Deploys both stacks, admits the insurer to the bank's channel, and upgrades the chaincode together. */
-export async function partnersUp(timed: Timed): Promise<void> {
+export async function partnersUp(timed: Timed, log: DemoLog): Promise<void> {
+  const bank = new Owner("bank", reporterOf(log));
+  const insurer = new Owner("insurer", reporterOf(log));
   if (existsSync(bank.folder))
     throw new Error("this demo exists already. First run: npm run demo -- down partners");
   await timed("each owner deploys its own stack", async () => {
@@ -46,18 +51,19 @@ export async function partnersUp(timed: Timed): Promise<void> {
   });
   await timed("a transaction of the insurer, read by the bank", async () => {
     await insurer.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--yes");
-    await bank.run("consortium", "chaincode", "query", "mycc", "query", "A");
+    log.print((await bank.run("consortium", "chaincode", "query", "mycc", "query", "A")).trim());
   });
   for (const owner of [bank, insurer])
     await writeFile(join(owner.folder, "env.sh"), exportLines(await owner.environment()));
 }
 
 /** The command that acts as the bank. */
-export const inspectPartners = `cd ${relative(".", bank.folder)} && . ./env.sh && ../../../consortium status --stack bank`;
+export const inspectPartners = `cd ${relative(".", new Owner("bank").folder)} && . ./env.sh && ../../../consortium status --stack bank`;
 
 /** Destroys both stacks, and deletes their projects. */
-export async function partnersDown(): Promise<void> {
-  for (const owner of [insurer, bank].filter(({ folder }) => existsSync(folder))) {
+export async function partnersDown(log: DemoLog): Promise<void> {
+  const owners = [new Owner("insurer", reporterOf(log)), new Owner("bank", reporterOf(log))];
+  for (const owner of owners.filter(({ folder }) => existsSync(folder))) {
     await owner.destroy();
     await rm(owner.folder, { recursive: true });
   }

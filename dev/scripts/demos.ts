@@ -14,9 +14,9 @@ export interface Demo {
   readonly hosts: readonly string[];
   /** Simulated host capacity, for a stack that needs more than this machine has. Passed to `lab up --promise`. */
   readonly promise?: string;
-  /** The source of the images. Published images are built instead if they cannot be pulled. */
+  /** The source of the images. Without downloads, published images are built instead. */
   readonly images: "published" | "stubs" | "vendor package";
-  /** Prerequisites beyond those of every demo. */
+  /** Prerequisites beyond those of every demo. Java is needed only to build images. */
   readonly purposes: readonly Purpose[];
   /** The final check: a title, and arguments for `npx consortium`. Absent for the demo with several stacks, which has its own steps. */
   readonly proof?: { readonly title: string; readonly args: readonly string[] };

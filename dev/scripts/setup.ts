@@ -1,16 +1,14 @@
 import { Command, Option } from "commander";
-import { withLock } from "../tools/lock.js";
+import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { demos } from "./demos.js";
-import type { PluginChoice } from "./setup/plugins.js";
-import { ensurePrerequisites } from "./setup/prerequisites.js";
-import { isUnsuccessful, runSteps, textReporter } from "./setup/run-steps.js";
+import { textReporter } from "./setup/run-steps.js";
+import { SetUp, type SourceOptions, sourceOptions } from "./setup/set-up.js";
 import { groups, parseGroups, selectSteps } from "./setup/step.js";
 import { allSteps, demoSteps } from "./setup/steps.js";
 
-interface Options {
+interface Options extends SourceOptions {
   readonly only?: string;
   readonly demo?: string;
-  readonly plugins: PluginChoice;
   readonly json?: true;
 }
 
@@ -24,11 +22,8 @@ const program = new Command("setup")
       .choices(Object.keys(demos))
       .conflicts("only"),
   )
-  .addOption(
-    new Option("--plugins <kind>", "source of the provider plugins")
-      .choices(["any", "official", "fallback"])
-      .default("any"),
-  )
+  .addOption(sourceOptions.offline)
+  .addOption(sourceOptions.plugins)
   .option("--json", "print the result as JSON on standard output, and progress on standard error")
   .addHelpText(
     "after",
@@ -39,34 +34,30 @@ const program = new Command("setup")
 
 async function main(options: Options): Promise<number> {
   const startedAt = Date.now();
-  // Go's installer does not add its directory to the PATH, and Debian gives the sbin directories only to root.
-  process.env.PATH = `/usr/local/go/bin:${process.env.PATH ?? ""}:/usr/sbin:/sbin`;
-  // An older Go then fetches the toolchain that the modules require.
-  process.env.GOTOOLCHAIN = "auto";
   const write = options.json ? console.error : console.log;
+  const selected = parseGroups(options.only);
+  const setUp = await SetUp.decide(options);
+  write(`${await setUp.selfCheck()}\n`);
   const demo = demos[options.demo ?? ""];
-  const steps = demo
-    ? demoSteps(demo, options.plugins)
-    : selectSteps(allSteps(options.plugins), parseGroups(options.only));
-  const installed = await ensurePrerequisites(
-    steps.flatMap(({ purposes = [] }) => purposes),
-    () => undefined,
-  );
-  if (installed.length > 0) write(`installed ${installed.join(" ")}`);
-  const results = await withLock("setup", write, () => runSteps(steps, textReporter(write)));
+  const steps = demo ? demoSteps(demo, setUp.choices) : selectSteps(allSteps(setUp.choices), selected);
+  const failure = await setUp.run(steps, textReporter(write), write).catch(messageOf);
   const seconds = Math.round((Date.now() - startedAt) / 100) / 10;
-  const complete = !results.some(isUnsuccessful);
-  if (options.json) console.log(JSON.stringify({ complete, seconds, steps: results }, undefined, 2));
-  else
-    console.log(
-      complete ? `ready in ${seconds} s` : `the set-up is not complete; see the failed steps above`,
-    );
-  return complete ? 0 : 1;
+  if (failure === undefined) write(`ready in ${seconds} s`);
+  else console.error(`\n${await setUp.selfCheck()}\n\n${failure}`);
+  const result = {
+    complete: failure === undefined,
+    seconds,
+    ...setUp.decision,
+    ...setUp.choices,
+    steps: setUp.results,
+  };
+  if (options.json) console.log(JSON.stringify(result, undefined, 2));
+  return failure === undefined ? 0 : 1;
 }
 
 try {
   process.exitCode = await main(program.opts<Options>());
 } catch (error) {
-  console.error(error instanceof Error ? error.message : error);
+  console.error(messageOf(error));
   process.exitCode = error instanceof RangeError ? 2 : 1;
 }

@@ -36,9 +36,12 @@ runs:
           --override-channels --channel conda-forge micromamba=2.9.0
         sudo ln -sf "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin/micromamba
         micromamba --version
-    # The same providers as in .ci/run, which cannot download the official ones.
+    # Unless the workflow chooses, the same providers as in .ci/run, which does not download the official ones.
+    - name: choose the providers for every later set-up
+      shell: bash
+      run: echo "CONSORTIUM_PLUGINS=${CONSORTIUM_PLUGINS:-fallback}" >> "$GITHUB_ENV"
     - name: install the dependencies, Pulumi and the Fabric binaries
       shell: bash
       run: |
         npm ci --no-audit --no-fund
-        npm run setup -- --only tools,plugins --plugins fallback
+        npm run setup -- --only tools,plugins,engine

@@ -1,4 +1,6 @@
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { debianFolder } from "./debian.js";
 import type { Entry } from "./layer.js";
 
 /**
@@ -15,10 +17,12 @@ const applets =
 /** Non-root users of an image: name → id. */
 export type Users = Readonly<Record<string, number>>;
 
+let busyboxFolder: Promise<string> | undefined;
+
 /** Returns a root file system with a shell and basic utilities, all links to Debian's static busybox. */
 export async function baseEntries(users: Users = {}, more: readonly string[] = []): Promise<Entry[]> {
-  const busybox = await readFile("/bin/busybox").catch(() => undefined);
-  if (!busybox) throw new Error("no /bin/busybox. Run: apt-get install busybox-static");
+  busyboxFolder ??= debianFolder(["busybox-static"], () => {});
+  const busybox = await readFile(join(await busyboxFolder, "bin/busybox"));
   const accounts = Object.entries({ root: 0, ...users });
   return [
     { kind: "file", path: "/bin/busybox", mode: 0o755, content: busybox },

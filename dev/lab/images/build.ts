@@ -5,14 +5,17 @@ import { z } from "zod";
 import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum } from "../../tools/checksum.js";
+import { pullImage } from "../../tools/download.js";
 import { ensureGoTools, fabricTools, type GoTools, registryTool } from "../../tools/go-tools.js";
 import { withLock } from "../../tools/lock.js";
-import { docker, tryDocker } from "../docker.js";
+import type { Source } from "../../tools/source.js";
+import { docker } from "../docker.js";
 import { archOf } from "../inventory.js";
 import { imageArchive } from "./archive.js";
 import { type ImageGroup, imageGroups, images } from "./catalog.js";
 import type { LabImage } from "./image.js";
 import { layerTar } from "./layer.js";
+import { mycc, myccFromDocker } from "./mycc/image.js";
 import { readSavedImage, type SavedImage } from "./saved.js";
 
 const indexed = z.strictObject({
@@ -37,9 +40,7 @@ export async function imageIndex(): Promise<IndexedImage[]> {
   return text === undefined ? [] : z.array(indexed).parse(JSON.parse(text));
 }
 
-/**
- * Builds the images of a group whose inputs changed, and returns their names. Does not require a Docker engine.
- */
+/** Builds the images of a group whose inputs changed, and returns their names. */
 export async function ensureImages(group: ImageGroup, onLine: (line: string) => void): Promise<string[]> {
   return buildImages(imageGroups[group], onLine);
 }
@@ -71,38 +72,46 @@ async function buildImages(
   return built;
 }
 
-/**
- * Provides images for a demo. An image that is not cached is pulled if it is published, and otherwise built. After one
- * failed pull, the rest are built, because each attempt may wait for a timeout.
- * @param desired the names in the catalogue, each with the reference of its published image if it has one
- */
-export async function pullOrBuildImages(
-  desired: readonly { readonly name: string; readonly published?: string | undefined }[],
+/** An image of a demo: its name in the catalogue, and the reference of its published image if it has one. */
+export interface DemoImage {
+  readonly name: string;
+  readonly published?: string | undefined;
+}
+
+/** Provides a demo's images. @returns whether any has changed, and each one's origin */
+export async function ensureDemoImages(
+  desired: readonly DemoImage[],
+  source: Source,
   onLine: (line: string) => void,
-): Promise<{ readonly pulled: readonly string[]; readonly built: readonly string[] }> {
-  const pulled: string[] = [];
-  const toBuild: (LabImage | SavedImage)[] = [];
-  let reachable = true;
+): Promise<{ readonly changed: boolean; readonly origins: readonly string[] }> {
+  const before = JSON.stringify(await imageIndex());
+  const origins: string[] = [];
   for (const { name, published } of desired) {
     const image = images.find((one) => one.name === name);
     if (!image) throw new Error(`the lab has no image ${name}`);
-    if (await isCached(name, await computeInputChecksum(image))) continue;
-    if (published !== undefined && (await isCached(name, published))) continue;
-    if (published !== undefined && reachable) {
-      reachable = (await tryDocker(["pull", published], { onLine, timeoutSeconds: 900 })).code === 0;
-      if (reachable) {
-        const archive = cachePath("images", `${name}.pulled`);
-        await mkdir(cachePath("images"), { recursive: true });
-        await docker(["save", "--output", archive, published]);
-        await store({ name, version: image.version, inputs: [], archive }, published, onLine);
-        await rm(archive);
-        pulled.push(name);
-        continue;
-      }
+    if (published !== undefined && (await isCached(name, published))) origins.push(`${published} (pulled)`);
+    else if (published !== undefined && source === "download") {
+      await storePublished(image, published, onLine);
+      origins.push(`${published} (pulled)`);
+    } else {
+      await buildImages([image === mycc && source === "download" ? myccFromDocker : image], onLine);
+      origins.push(`${name} (built)`);
     }
-    toBuild.push(image);
   }
-  return { pulled, built: await buildImages(toBuild, onLine) };
+  return { changed: JSON.stringify(await imageIndex()) !== before, origins };
+}
+
+async function storePublished(
+  { name, version }: LabImage | SavedImage,
+  reference: string,
+  onLine: (line: string) => void,
+): Promise<void> {
+  await pullImage(reference, onLine);
+  const archive = cachePath("images", `${name}.pulled`);
+  await mkdir(cachePath("images"), { recursive: true });
+  await docker(["save", "--output", archive, reference]);
+  await withLock("images", onLine, () => store({ name, version, inputs: [], archive }, reference, onLine));
+  await rm(archive);
 }
 
 async function isCached(name: string, key: string): Promise<boolean> {

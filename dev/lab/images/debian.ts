@@ -1,8 +1,10 @@
-import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
+import { mkdir, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePath } from "../../../src/cli/checkout.js";
-import { run, tryRun } from "../../../src/runtime/process.js";
 import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { withRetries } from "../../tools/download.js";
+import { withLock } from "../../tools/lock.js";
+import { ensureHostImage, runInDebian } from "../host-image.js";
 import { type Entry, folderEntries } from "./layer.js";
 
 /** A package available from apt. */
@@ -78,7 +80,7 @@ export interface DebianParts {
 }
 
 /**
- * Unpacks packages of this machine's release with their dependencies. Installs nothing and runs no package scripts.
+ * Unpacks packages of the lab host's release with their dependencies. Installs nothing and runs no package scripts.
  * @param alone packages to unpack without their dependencies
  */
 export async function debianParts(
@@ -102,7 +104,7 @@ export async function debianParts(
   });
 }
 
-/** Unpacks packages into a directory, so that their programs can run on this machine without installation. */
+/** Unpacks packages into a directory, without their dependencies. */
 export async function debianFolder(
   names: readonly string[],
   onLine: (line: string) => void,
@@ -111,22 +113,50 @@ export async function debianFolder(
 }
 
 /** Retries once after `apt-get update`, in case the package lists are stale or missing. */
-async function withAptUpdateRetry<T>(onLine: (line: string) => void, work: () => Promise<T>): Promise<T> {
-  try {
-    return await work();
-  } catch (error) {
-    onLine(`${error instanceof Error ? error.message : String(error)}; retrying after apt-get update`);
-    await run(["apt-get", "update"], { onLine, timeoutSeconds: 300 });
-    return await work();
-  }
+function withAptUpdateRetry<T>(onLine: (line: string) => void, work: () => Promise<T>): Promise<T> {
+  return withLock("apt", onLine, async () => {
+    await ensureHostImage(onLine);
+    try {
+      return await work();
+    } catch {
+      await updateApt(aptFolder, [], onLine);
+      return await work();
+    }
+  });
 }
 
-/** Container images disable apt's cache, and each call then parses all package lists. */
-const aptCache = ["--option", `Dir::Cache::pkgcache=${cachePath("apt-packages.bin")}`];
+const aptFolder = cachePath("apt");
+
+/** Returns the options with which apt keeps its package lists in a directory, and needs no privileges. */
+export function aptOptions(folder: string): string[] {
+  return [
+    `Dir::State::Lists=${folder}/lists`,
+    "Dir::State::status=/dev/null",
+    `Dir::Cache=${folder}`,
+    // Container images disable this cache, and each call then parses all package lists.
+    "Dir::Cache::pkgcache=pkgcache.bin",
+    "APT::Sandbox::User=root",
+  ].map((option) => `--option=${option}`);
+}
+
+/** Downloads the package lists into a directory. @throws Error with the remedy */
+export async function updateApt(
+  folder: string,
+  options: readonly string[],
+  onLine: (line: string) => void,
+): Promise<void> {
+  await mkdir(join(folder, "lists", "partial"), { recursive: true });
+  await withRetries(
+    () => runInDebian(["apt-get", ...aptOptions(folder), ...options, "--error-on=any", "update"], { onLine }),
+    () => "Check http_proxy and the access to Debian's mirror, and run the command again",
+    onLine,
+  );
+}
 
 async function show(names: readonly string[]): Promise<Package[]> {
-  const response = await tryRun(["apt-cache", ...aptCache, "show", "--no-all-versions", ...names]);
-  return parsePackages(response.stdout);
+  return parsePackages(
+    await runInDebian(["apt-cache", ...aptOptions(aptFolder), "show", "--no-all-versions", ...names]),
+  );
 }
 
 async function requirePackages(names: readonly string[]): Promise<Package[]> {
@@ -151,14 +181,10 @@ async function unpack(ids: readonly string[], folder: string, onLine: (line: str
     await rm(path, { recursive: true, force: true });
     await mkdir(path, { recursive: true });
   }
-  // apt's sandbox user cannot write here, which would cause a warning.
-  await run(["apt-get", ...aptCache, "--option", "APT::Sandbox::User=root", "download", ...ids], {
+  await runInDebian(["apt-get", ...aptOptions(aptFolder), "download", ...ids], { cwd: archives, onLine });
+  await runInDebian(["sh", "-ec", 'for deb in *.deb; do dpkg-deb --extract "$deb" "$0"; done', partial], {
     cwd: archives,
-    onLine,
-    timeoutSeconds: 600,
   });
-  for (const name of (await readdir(archives)).sort())
-    await run(["dpkg-deb", "--extract", join(archives, name), partial]);
   await rename(partial, folder);
   await rm(archives, { recursive: true, force: true });
 }

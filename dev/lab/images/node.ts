@@ -47,9 +47,8 @@ async function download(specification: string, sha512: string, folder: string): 
   const partial = `${folder}.partial`;
   await rm(partial, { recursive: true, force: true });
   await run(["mkdir", "-p", partial]);
-  const output = await run(["npm", "pack", "--silent", "--pack-destination", partial, specification], {
-    timeoutSeconds: 600,
-  });
+  const pack = ["npm", "pack", "--loglevel=error", "--pack-destination", partial, specification] as const;
+  const output = await run(pack, { timeoutSeconds: 600 });
   const archive = join(partial, output.trim().split("\n").at(-1) ?? "");
   const found = createHash("sha512")
     .update(await readFile(archive))

@@ -8,7 +8,7 @@ import { cachePath } from "../../../src/cli/checkout.js";
 import { lastLines, run, tryRun } from "../../../src/runtime/process.js";
 import { freePort } from "../../../src/runtime/ssh/test-sshd.js";
 import { sha256 } from "../../../src/topology/formats/sha256.js";
-import { machineRelease } from "../host-image.js";
+import { machineMirror } from "../debian-base.js";
 import { ensureIdentity } from "../identity.js";
 import { type InventoryServer, withoutComment } from "../inventory.js";
 import { identityFile, labFolder } from "../lab.js";
@@ -24,6 +24,8 @@ export interface VirtualMachine {
   readonly forwardedPort: number;
   /** Runs a shell script with sudo and returns its output. @throws Error if it fails */
   sudo(script: string): Promise<string>;
+  /** Copies files and directories, given by their absolute paths, to the same paths. */
+  copy(...paths: string[]): Promise<void>;
   /** Reboots through systemd and waits for SSH. */
   reboot(): Promise<void>;
   stop(): Promise<void>;
@@ -99,6 +101,10 @@ export async function bootMachine(
     },
     forwardedPort,
     sudo,
+    async copy(...paths) {
+      const tar = spawn("tar", ["-cP", "--dereference", ...paths], { stdio: ["ignore", "pipe", "inherit"] });
+      await run([...ssh, "sudo -n tar -xP"], { stdin: tar.stdout, timeoutSeconds: 1800 });
+    },
     async reboot() {
       // The delay lets ssh exit first.
       await sudo("systemd-run --on-active=2 --timer-property=AccuracySec=1s systemctl reboot");
@@ -113,17 +119,16 @@ async function ensureImage(onLine: (line: string) => void): Promise<string> {
   const script = await readFile(join(import.meta.dirname, "configure.sh"), "utf8");
   const folder = cachePath("vm", sha256(suite + script).slice(0, 12));
   if (existsSync(folder)) return folder;
-  const { mirror, components } = await machineRelease();
-  if (process.getuid?.() !== 0 || process.arch !== "x64" || components !== "main")
-    throw new Error(
-      "the virtual machine's disk is built by debootstrap. Run the test as root on Debian (amd64)",
-    );
+  if (process.getuid?.() !== 0 || process.arch !== "x64")
+    throw new Error("the virtual machine's disk is built by debootstrap. Run the test as root on amd64");
   onLine(`building the disk image of Debian ${suite} (first run only)`);
   const work = `${folder}.partial`;
   const root = join(work, "root");
   await rm(work, { recursive: true, force: true });
   await mkdir(root, { recursive: true });
-  await run(["debootstrap", "--variant=minbase", suite, root, mirror], { timeoutSeconds: 3600 });
+  await run(["debootstrap", "--variant=minbase", suite, root, ...(await machineMirror())], {
+    timeoutSeconds: 3600,
+  });
   // Package scripts need /proc. In their own namespaces they can leave behind neither mounts nor processes.
   await run(["unshare", "--fork", "--pid", `--mount-proc=${root}/proc`, "chroot", root, "sh", "-c", script], {
     env: { TMPDIR: "/tmp", LC_ALL: "C" },

@@ -43,11 +43,14 @@ async function replaceFile(file: string, content: string | Buffer): Promise<void
   await rename(partial, file);
 }
 
-/**
- * Builds the fixture and its images in `.cache/wefe-package`, unless it is up to date. Needs no Docker engine.
- */
+/** Builds the fixture's images and the fixture, unless they are up to date. */
 export async function ensureWefePackage(onLine: (line: string) => void): Promise<WefePackage> {
   await ensureImages("wefe", onLine);
+  return packWefePackage(onLine);
+}
+
+/** Packs the cached images and the fixture's files into `.cache/wefe-package`, unless that is up to date. */
+export async function packWefePackage(onLine: (line: string) => void): Promise<WefePackage> {
   const arch = archOf(process.arch);
   const images = cachePath("wefe-package", arch === "amd64" ? "x86_64" : "aarch64", "allImages.tar");
   const ids = (await imageIndex())

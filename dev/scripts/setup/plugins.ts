@@ -1,27 +1,52 @@
-import { mkdir, readFile, writeFile } from "node:fs/promises";
-import { z } from "zod";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
-import { buildPlugins, installPlugins, packageNames } from "../../providers/build.js";
+import { run } from "../../../src/runtime/process.js";
+import { buildPlugins, installPlugins, packageNames, packageVersion } from "../../providers/build.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum } from "../../tools/checksum.js";
+import { orBuild, withRetries } from "../../tools/download.js";
 import { pulumiHome, toolEnvironment } from "../../tools/environment.js";
 import { toolFolder } from "../../tools/go-tools.js";
-import { canReachPlugins, installOfficialPlugins } from "./official.js";
-import { hasLanguageHost } from "./pulumi-cli.js";
+import type { Source } from "../../tools/source.js";
+import { hasOfficialCli } from "./pulumi-cli.js";
+import type { StepOutcome } from "./step.js";
 
-const record = z.strictObject({ kind: z.enum(["official", "fallback"]) });
-/** The source of the installed provider plugins. */
-export type PluginKind = z.infer<typeof record>["kind"];
+export const pluginKinds = ["official", "fallback"] as const;
+/** The origin of the provider plugins. */
+export type PluginKind = (typeof pluginKinds)[number];
 
-/** The requested source. `any` prefers the official plugins if they are available. */
-export type PluginChoice = PluginKind | "any";
+/**
+ * Chooses the kind of providers. It is fixed while a stack exists, because the two kinds store different states.
+ * @throws Error if `requested` would change it
+ */
+export function choosePlugins({
+  requested,
+  source,
+  installed,
+  stacks,
+}: {
+  readonly requested: PluginKind | undefined;
+  readonly source: Source;
+  readonly installed: PluginKind | undefined;
+  readonly stacks: readonly string[];
+}): PluginKind {
+  if (installed === undefined || stacks.length === 0)
+    return requested ?? (source === "download" ? "official" : (installed ?? "fallback"));
+  if (requested === undefined || requested === installed) return installed;
+  throw new Error(
+    `--plugins ${requested}: stack ${stacks[0]} was created with the ${installed} providers. Destroy it first, for a demo with: npm run demo -- down`,
+  );
+}
 
-const recordFile = cachePath("plugins", "kind.json");
+/** Returns the kind of the last complete installation. */
+export async function installedPlugins(): Promise<PluginKind | undefined> {
+  const key = await readCacheKey("plugins");
+  return pluginKinds.find((kind) => key?.startsWith(`${kind} `));
+}
 
 /** Installs provider plugins that match the SDK versions into the checkout's PULUMI_HOME. */
-export async function ensurePlugins(
-  requested: PluginChoice,
-): Promise<{ readonly outcome: "present" | "created"; readonly detail: string }> {
+export async function ensurePlugins(kind: PluginKind, onLine: (line: string) => void): Promise<StepOutcome> {
   const sources = [
     "dev/providers",
     "src/runtime",
@@ -29,57 +54,38 @@ export async function ensurePlugins(
     "src/topology/kubernetes/as-applied.ts",
     "package-lock.json",
   ];
-  const inputs = await computeChecksum(sources.map((name) => checkoutPath(name)));
-  const installed = await installedKind();
-  if (
-    installed &&
-    (requested === "any" || requested === installed) &&
-    (await readCacheKey("plugins")) === `${installed} ${inputs}`
-  ) {
-    return { outcome: "present", detail: installed };
+  const hasLanguageHost = await hasOfficialCli();
+  const key = `${kind} ${await computeChecksum(
+    sources.map((name) => checkoutPath(name)),
+    [String(hasLanguageHost)],
+  )}`;
+  const before = await readCacheKey("plugins");
+  if (before === key) return { outcome: "present", detail: kind };
+  // Pulumi takes any existing directory for an installed plugin. After a failure, the plugins so far are kept.
+  if (!before?.startsWith(kind)) {
+    await rm(join(pulumiHome, "plugins"), { recursive: true, force: true });
+    await writeCacheKey("plugins", `${kind}-incomplete`);
   }
-  const kind = await install(requested === "any" && installed ? installed : requested);
-  await mkdir(cachePath("plugins"), { recursive: true });
-  await writeFile(recordFile, `${JSON.stringify({ kind })}\n`);
-  await writeCacheKey("plugins", `${kind} ${inputs}`);
+  if (kind === "official") await installOfficial(onLine);
+  if (kind === "fallback" || !hasLanguageHost) {
+    const built = await buildPlugins(cachePath("plugins"));
+    await installPlugins(
+      { ...built, providers: kind === "fallback" ? built.providers : [] },
+      { pulumiHome, pulumiDirectory: hasLanguageHost ? cachePath("plugins", "unused") : toolFolder },
+    );
+  }
+  await writeCacheKey("plugins", key);
   return { outcome: "created", detail: kind };
 }
 
-async function install(requested: PluginChoice): Promise<PluginKind> {
-  // The CLI retries five times with pauses, so `any` first checks that the host is reachable.
-  const attempt = requested === "official" || (requested === "any" && (await canReachPlugins()));
-  const official = attempt && (await installOfficialPlugins(await pluginVersions(), toolEnvironment()));
-  if (!official && requested === "official") {
-    throw new Error(
-      "the official plugins cannot be downloaded here. Run: npm run setup -- --plugins fallback",
+async function installOfficial(onLine: (line: string) => void): Promise<void> {
+  for (const name of packageNames) {
+    const install = ["pulumi", "plugin", "install", "resource", name, await packageVersion(name)] as const;
+    await withRetries(
+      () => run(install, { env: toolEnvironment(), onLine, timeoutSeconds: 900 }),
+      (message) =>
+        `${/rate limit/i.test(message) ? "Set GITHUB_TOKEN or wait" : "Check HTTPS_PROXY"}, and run the command again.\n${orBuild}`,
+      onLine,
     );
   }
-  // An official CLI includes its language host. Only a CLI built from source needs the fallback language host.
-  const ownHost = !(await hasLanguageHost());
-  if (!official || ownHost) {
-    const built = await buildPlugins(cachePath("plugins"));
-    const pulumiDirectory = ownHost ? toolFolder : cachePath("plugins", "unused");
-    await installPlugins(
-      { ...built, providers: official ? [] : built.providers },
-      { pulumiHome, pulumiDirectory },
-    );
-  }
-  return official ? "official" : "fallback";
-}
-
-/** Returns the plugin versions that the SDKs require, from package.json. */
-async function pluginVersions(): Promise<Record<string, string>> {
-  const text = await readFile(checkoutPath("package.json"), "utf8");
-  const { dependencies } = z
-    .object({ dependencies: z.record(z.string(), z.string()) })
-    .parse(JSON.parse(text));
-  return Object.fromEntries(packageNames.map((name) => [name, dependencies[`@pulumi/${name}`] ?? ""]));
-}
-
-/** Returns the plugin kind that the last set-up recorded, or undefined if the set-up has never run. */
-async function installedKind(): Promise<PluginKind | undefined> {
-  const text = await readFile(recordFile, "utf8").catch(() => undefined);
-  if (text === undefined) return undefined;
-  const parsed = record.safeParse(JSON.parse(text));
-  return parsed.success ? parsed.data.kind : undefined;
 }

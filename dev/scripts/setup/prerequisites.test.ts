@@ -1,22 +1,28 @@
 import { expect, test } from "vitest";
-import { osRelease } from "../../lab/host-image.js";
+import { parseOsRelease } from "../../tools/os-release.js";
 import { type Machine, missingPrerequisites, type Purpose } from "./prerequisites.js";
 
-const all = "curl tar go ssh ip docker dockerd debootstrap fakeroot busybox".split(" ");
+const all =
+  "tar go ssh docker dockerd debootstrap fakeroot /usr/share/keyrings/debian-archive-keyring.gpg".split(" ");
 const without = (...names: string[]) => new Set(all.filter((name) => !names.includes(name)));
-const system = (id: string, version: string) => osRelease(`ID=${id}\nVERSION_ID="${version}"`);
-const demo: Purpose[] = ["download", "go", "engine", "images", "hosts"];
+const system = (id: string, version: string) => parseOsRelease(`ID=${id}\nVERSION_ID="${version}"`);
+const demo: Purpose[] = ["archives", "go", "engine", "debootstrap"];
 const ready: Machine = {
+  platform: "linux",
   release: system("debian", "12"),
   user: "other",
   commands: without(),
   engine: "usable",
-  packageLists: true,
   cacheWritable: true,
 };
 
 test("a user with Docker access needs neither root nor Java for a demo without Kafka", () => {
   expect(missingPrerequisites(demo, ready)).toEqual({ packages: [], problems: [] });
+});
+
+test("with downloads, Docker and OpenSSH are enough on any distribution", () => {
+  const machine = { ...ready, release: system("fedora", "42"), commands: new Set(["tar", "ssh", "docker"]) };
+  expect(missingPrerequisites(["archives", "engine"], machine)).toEqual({ packages: [], problems: [] });
 });
 
 test.each([
@@ -51,11 +57,11 @@ test.each<{ change: Partial<Machine>; purposes?: Purpose[]; remedy: string }>([
   { change: { engine: "denied" }, remedy: "usermod -aG docker" },
   { change: { engine: "absent" }, remedy: "service docker start" },
   { change: { engine: "isolated" }, remedy: "dev container" },
-  { change: { release: system("fedora", "42"), commands: new Set() }, remedy: "dev container" },
-  { change: { packageLists: false }, remedy: "sudo apt-get update" },
+  { change: { platform: "darwin", commands: new Set() }, remedy: "dev container" },
+  { change: { release: system("fedora", "42"), commands: without("ssh") }, remedy: "openssh-client" },
   { change: { cacheWritable: false }, remedy: "chown" },
   { change: {}, purposes: ["conda"], remedy: "micromamba" },
-  { change: { commands: new Set(["iptables", "openssl"]) }, purposes: ["cluster"], remedy: "as root" },
+  { change: { commands: new Set(["ip", "iptables", "openssl"]) }, purposes: ["cluster"], remedy: "as root" },
 ])("$change is one problem, whose remedy mentions $remedy", ({ change, purposes = demo, remedy }) => {
   expect(missingPrerequisites(purposes, { ...ready, ...change }).problems).toEqual([
     expect.stringContaining(remedy),
@@ -63,6 +69,6 @@ test.each<{ change: Partial<Machine>; purposes?: Purpose[]; remedy: string }>([
 });
 
 test("all problems are reported together", () => {
-  const machine: Machine = { ...ready, engine: "denied", commands: without("go", "curl") };
+  const machine: Machine = { ...ready, engine: "denied", commands: without("go", "tar") };
   expect(missingPrerequisites(demo, machine).problems).toHaveLength(3);
 });

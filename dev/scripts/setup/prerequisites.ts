@@ -1,49 +1,41 @@
 import { constants, existsSync } from "node:fs";
-import { access, readFile } from "node:fs/promises";
+import { access } from "node:fs/promises";
 import { cache, root } from "../../../src/cli/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
-import { hasSeparateDockerCli, machineRelease, osRelease } from "../../lab/host-image.js";
+import { type OsRelease, readOsRelease } from "../../tools/os-release.js";
 
 /** Something that a step does, and that has prerequisites. */
-export type Purpose =
-  | "download"
-  | "go"
-  | "engine"
-  | "images"
-  | "java"
-  | "hosts"
-  | "conda"
-  | "cluster"
-  | "tests";
+export type Purpose = "archives" | "go" | "engine" | "debootstrap" | "java" | "conda" | "cluster" | "tests";
 
-/** All commands that can be installed with apt, with the purposes that need them. */
+/** All commands and files that can be installed with apt, with the purposes that need them. */
 const commands: readonly (readonly [command: string, name: string, ...purposes: Purpose[]])[] = [
-  ["curl", "curl", "download"],
-  ["tar", "tar", "download", "images", "hosts"],
+  ["tar", "tar", "archives"],
   ["go", "golang-go", "go"],
   ["ssh", "openssh-client", "engine"],
-  ["ip", "iproute2", "engine"],
   ["docker", "docker.io", "engine"],
   ["dockerd", "docker.io", "engine"],
+  ["ip", "iproute2", "cluster", "tests"],
   ["iptables", "iptables", "cluster"],
   ["openssl", "openssl", "cluster", "tests"],
-  ["debootstrap", "debootstrap", "hosts"],
-  ["fakeroot", "fakeroot", "hosts"],
-  ["busybox", "busybox-static", "images"],
+  ["curl", "curl", "tests"],
+  ["busybox", "busybox-static", "tests"],
+  ["debootstrap", "debootstrap", "debootstrap"],
+  ["fakeroot", "fakeroot", "debootstrap"],
+  ["/usr/share/keyrings/debian-archive-keyring.gpg", "debian-archive-keyring", "debootstrap"],
   ["mvn", "maven", "java"],
   ["jlink", "default-jdk-headless", "java"],
 ];
 
 /** The facts about this machine that prerequisites depend on. */
 export interface Machine {
-  /** The fields of /etc/os-release. */
-  readonly release: ReadonlyMap<string, string>;
+  readonly platform: NodeJS.Platform;
+  /** Used only to name and install missing packages. */
+  readonly release: OsRelease;
   readonly user: "root" | "other";
   /** The installed commands. Go counts from 1.21, which can fetch the toolchain that a module requires. */
   readonly commands: ReadonlySet<string>;
   /** `isolated` if this machine cannot reach the engine's containers, as with Docker Desktop and rootless Docker. */
   readonly engine: "usable" | "denied" | "isolated" | "absent";
-  readonly packageLists: boolean;
   readonly cacheWritable: boolean;
 }
 
@@ -58,8 +50,8 @@ export function missingPrerequisites(
   const needs = (...some: Purpose[]) => some.some((purpose) => purposes.includes(purpose));
   const [id, version] = [release.get("ID"), Number(release.get("VERSION_ID") ?? 99)];
   const hasApt = id === "debian" || id === "ubuntu";
-  if (!hasApt && needs("hosts", "images", "cluster"))
-    return { packages: [], problems: [`the lab needs Debian or Ubuntu. ${devContainer}`] };
+  if (machine.platform !== "linux" && needs("engine"))
+    return { packages: [], problems: [`the lab needs Linux. ${devContainer}`] };
   const missing = commands.filter(
     ([command, , ...by]) =>
       needs(...by) && !machine.commands.has(command) && (command !== "dockerd" || engine === "absent"),
@@ -71,7 +63,8 @@ export function missingPrerequisites(
       missing
         .filter(([command]) => command !== "go" || aptHasGo)
         .map(([command, name]) =>
-          command === "docker" && hasSeparateDockerCli(release) ? "docker-cli" : name,
+          // Since Debian 13, docker.io lacks the client.
+          command === "docker" && id === "debian" && version >= 13 ? "docker-cli" : name,
         ),
     ),
   ];
@@ -88,10 +81,6 @@ export function missingPrerequisites(
       `install the equivalents of these Debian packages: ${packages.join(", ")}`,
     ],
     [packages.length > 0 && hasApt && unprivileged, `packages are missing. Run: ${install}`],
-    [
-      packages.length === 0 && unprivileged && needs("hosts", "cluster") && !machine.packageLists,
-      "apt has no package lists. Run: sudo apt-get update",
-    ],
     [needs("engine") && engine === "denied", `you have no access to Docker. Run: ${joinGroup}`],
     [
       needs("engine") && engine === "absent" && unprivileged,
@@ -119,29 +108,21 @@ export function missingPrerequisites(
  * @returns the installed packages
  * @throws Error with every problem and its remedy, before anything is installed
  */
-export async function ensurePrerequisites(
-  purposes: readonly Purpose[],
-  onLine: (line: string) => void,
-): Promise<readonly string[]> {
+export async function ensurePrerequisites(purposes: readonly Purpose[]): Promise<readonly string[]> {
   const machine = await inspectMachine();
   const { packages, problems } = missingPrerequisites(purposes, machine);
   if (problems.length > 0) throw new Error(["prerequisites are missing:", ...problems].join("\n- "));
-  const options = { env: { DEBIAN_FRONTEND: "noninteractive" }, onLine, timeoutSeconds: 900 };
-  if (packages.length > 0 || (purposes.includes("hosts") && !machine.packageLists))
+  const options = { env: { DEBIAN_FRONTEND: "noninteractive" }, timeoutSeconds: 900 };
+  if (packages.length > 0) {
     await run(["apt-get", "update"], options);
-  if (packages.length > 0)
     await run(["apt-get", "install", "-y", "--no-install-recommends", ...packages], options);
+  }
   return packages;
 }
 
 async function inspectMachine(): Promise<Machine> {
-  const succeeds = (work: Promise<unknown>) =>
-    work.then(
-      () => true,
-      () => false,
-    );
   const names = [...commands.map(([name]) => name), "micromamba"];
-  const [installed, info, packageLists, cacheWritable, release] = await Promise.all([
+  const [installed, info, cacheWritable, release] = await Promise.all([
     Promise.all(names.map(isInstalled)),
     tryRun(
       [
@@ -154,16 +135,18 @@ async function inspectMachine(): Promise<Machine> {
         timeoutSeconds: 20,
       },
     ),
-    succeeds(machineRelease()),
-    succeeds(access(existsSync(cache) ? cache : root, constants.W_OK)),
-    readFile("/etc/os-release", "utf8").catch(() => ""),
+    access(existsSync(cache) ? cache : root, constants.W_OK).then(
+      () => true,
+      () => false,
+    ),
+    readOsRelease(),
   ]);
   return {
-    release: osRelease(release),
+    platform: process.platform,
+    release,
     user: process.getuid?.() === 0 ? "root" : "other",
     commands: new Set(names.filter((_, index) => installed[index])),
     engine: engineState(`${info.stdout}${info.stderr}`),
-    packageLists,
     cacheWritable,
   };
 }
@@ -175,6 +158,7 @@ function engineState(info: string): Machine["engine"] {
 }
 
 async function isInstalled(command: string): Promise<boolean> {
+  if (command.startsWith("/")) return existsSync(command);
   if (command === "go") return Number(/go1\.(\d+)/.exec((await tryRun(["go", "version"])).stdout)?.[1]) >= 21;
   const found = await tryRun(["sh", "-c", 'command -v "$0"', command]);
   if (found.code !== 0) return false;

@@ -42,7 +42,7 @@ test("a result is printed on one line, and any further lines of an error are ind
     seconds: 2.5,
     detail: "no answer\nlast line",
   });
-  expect(written).toEqual([
+  expect(written.join("\n").split("\n")).toEqual([
     "failed   Docker engine                         2.5 s  no answer",
     "         last line",
   ]);

@@ -44,24 +44,26 @@ export function isUnsuccessful(result: StepResult): boolean {
   return result.outcome === "failed" || result.outcome === "skipped";
 }
 
-/** Prints one line per result, and progress every 15 s for long steps. */
+/** Prints one line per result, and progress every 30 s for long steps. */
 export function textReporter(write: (line: string) => void): Reporter {
   const startedAt = Date.now();
   let lastPrintedAt = startedAt;
   return {
     line(step, line) {
-      if (Date.now() - lastPrintedAt < 15_000) return;
+      if (Date.now() - lastPrintedAt < 30_000) return;
       lastPrintedAt = Date.now();
       write(
         `  …      ${step.title}: ${Math.round((lastPrintedAt - startedAt) / 1000)} s, ${line.slice(0, 80)}`,
       );
     },
     end(result) {
-      const [first = "", ...rest] = result.detail.split("\n");
-      write(
-        `${result.outcome.padEnd(8)} ${result.title.padEnd(34)} ${result.seconds.toFixed(1).padStart(6)} s  ${first}`,
-      );
-      for (const line of rest) write(`         ${line}`);
+      write(resultText(result));
     },
   };
+}
+
+/** Renders a result as one line, with an error's further lines below it. */
+export function resultText({ outcome, title, seconds, detail }: StepResult): string {
+  const text = detail.replaceAll("\n", "\n         ");
+  return `${outcome.padEnd(8)} ${title.padEnd(34)} ${seconds.toFixed(1).padStart(6)} s  ${text}`;
 }

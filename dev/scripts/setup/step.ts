@@ -7,6 +7,13 @@ export type Group = (typeof groups)[number];
 /** A step's outcome. `skipped` means that a dependency failed. */
 export type Outcome = "present" | "created" | "failed" | "skipped";
 
+/** What a successful step reports. */
+export interface StepOutcome {
+  readonly outcome: "present" | "created";
+  /** The item's version or origin. */
+  readonly detail?: string;
+}
+
 /** One item that the set-up checks and, if necessary, installs or builds. */
 export interface Step {
   readonly id: string;
@@ -17,9 +24,7 @@ export interface Step {
   /** Ids of the steps that this step depends on. */
   readonly needs?: readonly string[];
   /** Reports whether the item already existed. On failure, throws an error with the command that fixes it. */
-  run(
-    onLine: (line: string) => void,
-  ): Promise<{ readonly outcome: "present" | "created"; readonly detail?: string }>;
+  run(onLine: (line: string) => void): Promise<StepOutcome>;
 }
 
 /** The result of a step. */

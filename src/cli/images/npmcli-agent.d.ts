@@ -9,7 +9,7 @@ declare module "@npmcli/agent" {
       readonly proxy?: string | undefined;
       readonly noProxy?: string | undefined;
       readonly ca?: readonly string[];
-      readonly checkServerIdentity: typeof checkServerIdentity;
+      readonly checkServerIdentity?: typeof checkServerIdentity;
       readonly keepAlive: boolean;
       /** Milliseconds. */
       readonly timeouts: { readonly connection: number; readonly idle: number };

@@ -26,7 +26,7 @@ export interface MachineServer {
  * @param folder directory for its keys, mounted at the same path
  */
 export async function startMachineServer(folder: string, authorized: string): Promise<MachineServer> {
-  const { reference } = await ensureHostImage();
+  const reference = await ensureHostImage(console.log);
   const own = join(folder, "sshd");
   mkdirSync(own, { mode: 0o700 });
   await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", join(own, "host")]);

@@ -1,8 +1,8 @@
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { cachePath, checkoutPath } from "../../../../src/cli/checkout.js";
-import { run } from "../../../../src/runtime/process.js";
 import { ensureCondaPackages } from "../../../tools/conda.js";
+import { runInDebian } from "../../host-image.js";
 import { baseEntries } from "../base.js";
 import { debianFolder, debianParts } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
@@ -48,7 +48,7 @@ export const mongo: LabImage = {
 async function packageEntries(onLine: (line: string) => void): Promise<Entry[]> {
   const prefix = await ensureCondaPackages("mongodb", [`mongodb=${version}=h99ea432_2`], onLine);
   const programs = ["bin/mongod", "bin/mongo"];
-  const loaded = await run(["ldd", ...programs], { cwd: prefix });
+  const loaded = await runInDebian(["ldd", ...programs], { cwd: prefix });
   const libraries = [...loaded.matchAll(/(\S+) => .*\/bin\/\.\.\/lib\//g)].map(([, name]) => `lib/${name}`);
   const binutils = await debianFolder(["binutils-x86-64-linux-gnu", "libbinutils"], onLine);
   const strip = [
@@ -60,7 +60,7 @@ async function packageEntries(onLine: (line: string) => void): Promise<Entry[]> 
   for (const file of new Set([...programs, ...libraries])) {
     const stripped = cachePath("images", "parts", "mongodb", file);
     await mkdir(dirname(stripped), { recursive: true });
-    await run([...strip, "-o", stripped, file], { cwd: prefix });
+    await runInDebian([...strip, "-o", stripped, file], { cwd: prefix });
     entries.push(await fileEntry(`/usr/local/${file}`, stripped));
   }
   return entries;

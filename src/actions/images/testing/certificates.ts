@@ -1,5 +1,6 @@
 import "reflect-metadata";
 import { webcrypto } from "node:crypto";
+import { isIP } from "node:net";
 import * as x509 from "@peculiar/x509";
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
@@ -13,8 +14,8 @@ export interface ServerIdentity {
   readonly key: string;
 }
 
-/** Creates a test CA and a server certificate for one address. */
-export async function serverIdentity(address: string): Promise<ServerIdentity> {
+/** Creates a test CA and a server certificate for addresses or host names. */
+export async function serverIdentity(...names: string[]): Promise<ServerIdentity> {
   x509.cryptoProvider.set(webcrypto);
   const newKeys = () =>
     webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]) as Promise<webcrypto.CryptoKeyPair>;
@@ -39,7 +40,11 @@ export async function serverIdentity(address: string): Promise<ServerIdentity> {
     signingAlgorithm: algorithm,
     notBefore,
     notAfter,
-    extensions: [new x509.SubjectAlternativeNameExtension([{ type: "ip", value: address }])],
+    extensions: [
+      new x509.SubjectAlternativeNameExtension(
+        names.map((value) => ({ type: isIP(value) ? "ip" : "dns", value })),
+      ),
+    ],
   });
   const key = Buffer.from(await webcrypto.subtle.exportKey("pkcs8", keys.privateKey));
   return {

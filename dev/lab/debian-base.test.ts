@@ -2,18 +2,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { mirrorOf, osRelease } from "./host-image.js";
-
-test("quoted and bare values of os-release are read", () => {
-  const fields = osRelease(
-    'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nID=debian\nVERSION_CODENAME=bookworm\n',
-  );
-  expect([fields.get("PRETTY_NAME"), fields.get("ID"), fields.get("VERSION_CODENAME")]).toEqual([
-    "Debian GNU/Linux 12 (bookworm)",
-    "debian",
-    "bookworm",
-  ]);
-});
+import { mirrorOf } from "./debian-base.js";
 
 const targets = `http://mirror.example/extra stable main
 http://mirror.example/debian/ bookworm-updates main
