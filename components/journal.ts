@@ -4,16 +4,10 @@ import * as pulumi from "@pulumi/pulumi";
 import { acceptedIn, acceptVariable } from "../src/actions/risks.js";
 import { hasRunner, publishUpdate } from "../src/actions/running-update.js";
 import { networkIdIn } from "../src/state/applied.js";
+import { blockingUpdate } from "../src/state/in-progress.js";
 import type { Journal, UpdateMode } from "../src/state/journal.js";
-import {
-  blockingUpdate,
-  isAmong,
-  journalIn,
-  journalType,
-  unfinishedIn,
-  unfinishedText,
-  whileServing,
-} from "../src/state/journal.js";
+import { journalIn, journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
+import { conflictsOf } from "../src/state/phases.js";
 import type { State } from "../src/state/records.js";
 import { runError } from "./run-error.js";
 
@@ -45,8 +39,7 @@ export function obeyJournal(stack: string, previous: State): pulumi.RunError | u
   if (mode || !blocking[0]) return undefined;
   const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}`;
   if (pulumi.runtime.isDryRun()) return void pulumi.log.warn(text);
-  // A network that serves must get its revocations.
-  if (blocking.every((one) => isAmong([...whileServing, "restore-service"], one))) return runError(text);
+  if (conflictsOf("revocation", blocking).length === 0) return runError(text);
   throw runError(text);
 }
 

@@ -8,7 +8,7 @@ import { existsSync, rmSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import { appliedResources } from "../../src/state/applied.js";
-import { channelBeingDeleted } from "../../src/state/journal.js";
+import { channelBeingDeleted } from "../../src/state/in-progress.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import { material } from "../../src/topology/fabric/material.js";

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { sanitizeLines } from "../../src/runtime/sanitize.js";
-import { channelBeingDeleted } from "../../src/state/journal.js";
+import { channelBeingDeleted } from "../../src/state/in-progress.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
 import type { KnownChannel } from "../../src/topology/fabric/history/known-channels.js";
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";

@@ -14,9 +14,9 @@ import { logProgress } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { StateExport } from "../state/export.js";
 import { resourcesOf, storedResources } from "../state/export.js";
-import { entryOf, isAmong, journalIn, withJournal } from "../state/journal.js";
+import { entryOf, journalIn, withJournal } from "../state/journal.js";
+import { conflictsOf, type OperationKind, phaseOf } from "../state/phases.js";
 import { StatusError } from "../state/records.js";
-import type { UnfinishedWork } from "../topology/status/report.js";
 import type { CommandContext } from "./command-context.js";
 import { withQuorumLock } from "./command-context.js";
 import { StateLockedError, UsageError } from "./errors.js";
@@ -142,7 +142,8 @@ export async function planOperation<Args, Facts>(
   return { report: report({}), change };
 }
 
-const isProcedure = <Facts>(planned: Assessment): planned is Procedure<Facts> => "phases" in planned;
+const isProcedure = <Facts>(planned: Assessment): planned is Assessment & Procedure<Facts> =>
+  "phases" in planned;
 
 /** Reads the journal, plans the operation unless another one excludes it, and applies the accepted IDs. */
 async function assess<Args, Facts>(
@@ -161,8 +162,8 @@ async function assess<Args, Facts>(
   );
   const journal = found ?? journalIn([]);
   const request = { ...given, observed, journal, earlier: entryOf<Facts>(journal, operation.kind) };
-  const refusals: Exclude<Refusal, string>[] = conflicts(
-    operation,
+  const refusals: Exclude<Refusal, string>[] = conflictsOf(
+    operation.kind,
     unfinishedWork(stackRef, context.plan, state, journal),
   );
   if (!found)
@@ -203,29 +204,6 @@ async function assess<Args, Facts>(
   };
 }
 
-/** A phase of a migration may need a service to be restarted first. */
-const overridable = ["start", "stop", "restart"];
-
-const rebuilds = ["recover node", "restore-service", "recover quorum"];
-
-function conflicts(
-  { kind, allowedDuring }: Omit<Operation<never>, "plan">,
-  unfinished: readonly UnfinishedWork[],
-) {
-  // A rotation that began during this operation waits for it.
-  const own = unfinished.some((one) => one.kind === kind) ? [kind, "rotation"] : [];
-  // The others would read or write the new, empty volume. A rebuild may be meant to fill it.
-  if ([...overridable, "wake"].includes(kind)) own.push("move");
-  return unfinished
-    .filter((one) => allowedDuring !== "any" && !isAmong([...own, ...allowedDuring], one))
-    .map((one) => ({
-      ...one,
-      ...(one.kind === "move" && rebuilds.includes(kind) && { accept: "pending-changes" as const }),
-      ...(one.kind === "migrate" &&
-        overridable.includes(kind) && { accept: "unfinished-operation" as const }),
-    }));
-}
-
 interface Execution {
   /** For the journal's replicas. */
   readonly connections: ConnectionPool;
@@ -235,14 +213,14 @@ interface Execution {
 }
 
 async function runPhases<Facts>(
-  kind: string,
+  kind: OperationKind,
   { phases, resumeAt, journal: own, ends = [] }: Procedure<Facts>,
   { stackRef, observed, context, accepted, earlier, journal: initial }: OperationRequest<Facts>,
   { connections, progress, signal }: Execution,
 ): Promise<void> {
   const { user, host } = caller();
   const { since, by } =
-    earlier && earlier.phase !== "done"
+    earlier && !phaseOf(earlier).isFinished
       ? earlier
       : { since: new Date().toISOString(), by: `${user}@${host}` };
   let journal = initial;
@@ -260,7 +238,7 @@ async function runPhases<Facts>(
       facts: own?.facts,
       update: mode && { ...mode, host: pidScope(), pid: process.pid },
     };
-    const others = journal.entries.filter((one) => !isAmong([kind, ...ends], one));
+    const others = journal.entries.filter((one) => [kind, ...ends].every((ended) => ended !== one.kind));
     const written = {
       serial: journal.serial + 1,
       entries: [...others, ...(entry ? [entry] : (own?.resumes ?? []))],
@@ -273,7 +251,7 @@ async function runPhases<Facts>(
     };
     await editState(stackRef, edit, own && journal === initial ? await observed.state : undefined);
     journal = written;
-    progress.next = entry?.phase === "done" ? undefined : entry?.next;
+    progress.next = entry && !phaseOf(entry).isFinished ? entry.next : undefined;
     await writeReplicas(replicaLocation(context.plan), connections, written);
   };
   const first = resumeAt === undefined ? 0 : phases.findIndex(({ name }) => name === resumeAt);
@@ -286,7 +264,7 @@ async function runPhases<Facts>(
       logProgress(`phase ${phase.name}`);
     }
     await phase.run?.(signal);
-    if (phase.deletesJournal) return;
+    if (phaseOf({ kind, phase: phase.name }).deletesJournal) return;
   }
   if (own || ends.length > 0) await record(own?.remains);
 }

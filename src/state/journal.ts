@@ -3,6 +3,7 @@
 import { z } from "zod";
 import type { StateExport } from "./export.js";
 import { nameIn, resourcesOf } from "./export.js";
+import { type OperationKind, type PhaseName, phaseOf } from "./phases.js";
 import type { State } from "./records.js";
 import { damaged, formatRecord } from "./records.js";
 
@@ -27,7 +28,7 @@ const updateMode = z.object({
 
 const entry = z.object({
   kind: z.string(),
-  /** The last phase that has started. An entry with the phase `done` blocks nothing. */
+  /** The last phase that has started. */
   phase: z.string(),
   /** ISO 8601. */
   since: z.string(),
@@ -46,7 +47,12 @@ export const journalSchema = z.object({ serial: z.int().min(0), entries: z.array
 
 export type Journal = z.output<typeof journalSchema>;
 export type UpdateMode = z.output<typeof updateMode>;
-export type JournalEntry<Facts = unknown> = z.output<typeof entry> & { readonly facts: Facts };
+export type StoredEntry = z.output<typeof entry>;
+/** The entry of a known operation. */
+export type JournalEntry<Facts = unknown> = StoredEntry & {
+  readonly phase: PhaseName;
+  readonly facts: Facts;
+};
 
 /** @throws StatusError if the journal is invalid */
 export function journalIn(state: State): Journal {
@@ -78,63 +84,17 @@ export function withJournal(state: StateExport, journal: Journal, now: Date): St
 }
 
 /** Returns the entry of one kind of operation. */
-export function entryOf<Facts>({ entries }: Journal, kind: string): JournalEntry<Facts> | undefined {
+export function entryOf<Facts>({ entries }: Journal, kind: OperationKind): JournalEntry<Facts> | undefined {
   return entries.find((one) => one.kind === kind) as JournalEntry<Facts> | undefined;
 }
 
 /** Returns the unfinished entries, latest first. An earlier one may be waiting for a later one. */
-export function unfinishedIn({ entries }: Journal): JournalEntry[] {
-  return entries.filter(({ phase }) => phase !== "done").toReversed();
-}
-
-/** Checks whether an entry is in a list of `KIND` and `KIND:PHASE`. */
-export function isAmong(
-  list: readonly string[],
-  { kind, phase }: Pick<JournalEntry, "kind" | "phase">,
-): boolean {
-  return list.includes(kind) || list.includes(`${kind}:${phase}`);
+export function unfinishedIn({ entries }: Pick<Journal, "entries">): StoredEntry[] {
+  return entries.filter((one) => !phaseOf(one).isFinished).toReversed();
 }
 
 /** Describes an unfinished entry, with the command that continues it. */
-export function unfinishedText({ kind, phase, since, by, next }: JournalEntry): string {
-  const what =
-    phase === "hibernated" ? "the network is hibernated" : `${kind} is not finished: it is in phase ${phase}`;
+export function unfinishedText({ kind, phase, since, by, next }: StoredEntry): string {
+  const what = phaseOf({ kind, phase }).summary ?? `${kind} is not finished: it is in phase ${phase}`;
   return `${what} (since ${since.replace(/\.\d+Z$/, "Z")}, by ${by}). Next: ${next}`;
-}
-
-/** Returns the unfinished restore in a state. After its nodes have started, an update follows the usual rules. */
-export function restoreIn(state: State) {
-  const found = journalIn(state).entries.find((one) => isAmong(["restore", "restore-service"], one));
-  return (
-    found && {
-      isOfNetwork: found.kind === "restore",
-      isBeforeStart: !["verify", "rotate-keys", "delete-previous"].includes(found.phase),
-    }
-  );
-}
-
-/** Returns the channel whose deletion is unfinished. */
-export const channelBeingDeleted = (state: State) =>
-  entryOf<{ channel: string }>(journalIn(state), "channel delete")?.facts?.channel;
-
-/** The unfinished operations during which the network may serve. Other nodes may then be started, stopped and rebuilt. */
-export const whileServing = [
-  "rotation",
-  "recover node",
-  "channel delete",
-  "restore-service:start",
-  "recover quorum:start",
-  "restore:start",
-  "restore:verify",
-  "restore:delete-previous",
-  "restore:rotate-keys",
-];
-
-/** Returns the unfinished operations during which a plain `pulumi up` is refused. @param accepted IDs of risks */
-export function blockingUpdate(journal: Journal, accepted: readonly string[]) {
-  // A deletion may need an update to recreate a node. That update ignores the channel, and refuses to add it back.
-  return unfinishedIn(journal).filter(
-    ({ kind }) =>
-      kind !== "channel delete" && (kind !== "migrate" || !accepted.includes("unfinished-operation")),
-  );
 }

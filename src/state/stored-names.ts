@@ -8,3 +8,6 @@
  * parent's name.
  */
 export const networkIdUrn = /::(fabric|network)-id$/;
+
+/** The phases of `channel delete`, as journals store them. */
+export const channelDeletionPhases = { peers: {}, orderers: {}, verify: {}, forget: {} };

@@ -4,7 +4,7 @@ import { locate } from "../config/servers.js";
 import { appliedResources } from "../state/applied.js";
 import { hasOwnParent } from "../state/component.js";
 import { nameIn } from "../state/export.js";
-import { channelBeingDeleted, restoreIn } from "../state/journal.js";
+import { channelBeingDeleted, restoreIn } from "../state/in-progress.js";
 import type { State } from "../state/records.js";
 import type { StoredResource } from "../state/stored-resource.js";
 import type { Packages } from "./context.js";

@@ -1,24 +1,14 @@
 /** What holds for every operation. */
 
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
+import { commandKinds } from "../../src/state/phases.js";
 import { journalWith, storedJournal } from "../../src/state/testing.js";
 import { examples } from "./support/examples.js";
 import { arranged, completed, intercept, killedAfter, worldOf } from "./support/runs.js";
 import { FakeStack } from "./support/stack.js";
 
 test("every operation has an example", () => {
-  const root = join(import.meta.dirname, "../../src/operations");
-  const kinds = readdirSync(root, { recursive: true, encoding: "utf8" })
-    .filter((path) => path.endsWith(".ts"))
-    .flatMap(
-      (path) =>
-        readFileSync(join(root, path), "utf8").match(
-          /(?<=kind: ")[^"]+(?=",\s+(\/\/.*\s+)?allowedDuring)/g,
-        ) ?? [],
-    );
-  expect(new Set(examples.map(({ operation }) => operation.kind))).toEqual(new Set(kinds));
+  expect(new Set(examples.map(({ operation }) => operation.kind))).toEqual(new Set(commandKinds));
 });
 
 describe.each(examples)("$line", { timeout: 120_000 }, (example) => {

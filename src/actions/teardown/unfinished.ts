@@ -1,5 +1,5 @@
 import { commandSpecs } from "../../state/applied.js";
-import { restoreIn } from "../../state/journal.js";
+import { restoreIn } from "../../state/in-progress.js";
 import { isPreflight, type State, StatusError } from "../../state/records.js";
 import { appliedSettings, settingsType } from "../../state/settings.js";
 import { acceptance, acceptedIn } from "../risks.js";

@@ -1,5 +1,5 @@
-import type { RestoreArgs } from "../../operations/backup/restore.js";
 import { restoreOperation } from "../../operations/backup/restore.js";
+import type { RestoreArgs } from "../../operations/backup/restore-network.js";
 import { restoreServiceOperation } from "../../operations/backup/restore-service.js";
 import { restoreStateOperation } from "../../operations/backup/restore-state.js";
 import { UsageError } from "../../operations/errors.js";

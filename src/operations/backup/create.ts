@@ -13,8 +13,7 @@ import { signalName } from "../../topology/monitoring/signals.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { CommandContext } from "../command-context.js";
 import { StateLockedError } from "../errors.js";
-import type { Operation } from "../operation.js";
-import { cliCommand } from "../operation.js";
+import { cliCommand, type OperationRequest, operation, Refused } from "../operation.js";
 import { startWaves } from "../power/power.js";
 import { readDeployedState } from "../stack/current-state.js";
 import { undeployedSources } from "../stack/pending-builds.js";
@@ -40,16 +39,15 @@ export interface CreatedBackup extends Manifest {
 }
 
 /** Saves the volumes that can be saved now, the state and the project files. It writes nothing to the state. */
-export const backupOperation: Operation<object> = {
-  kind: "backup create",
-  allowedDuring: ["rotation", "recover node", "restore-service", "channel delete"],
-  async plan({ stackRef, observed, context, once }) {
+export const backupOperation = operation("backup create", {
+  async observe({ stackRef, observed, context, once }: OperationRequest) {
     await once("servers", () => context.connections.excludeUnreachable(context.plan.servers));
     const { state, network } = await readDeployedState(observed, context.plan);
     if (state.deployment?.pending_operations?.length)
-      return {
-        refusals: [{ message: new StateLockedError().message, next: cliCommand(stackRef, "recover update") }],
-      };
+      throw new Refused({
+        message: new StateLockedError().message,
+        next: cliCommand(stackRef, "recover update"),
+      });
     const open = () =>
       once("store", async () => {
         const store = await openStore(stackRef);
@@ -59,6 +57,9 @@ export const backupOperation: Operation<object> = {
     // These are started first, so that a broken repository does not keep them stopped.
     const left = await readStopped(context);
     const planned = left.length > 0 ? undefined : await open().then(() => planBackup(context, state));
+    return { state, network, open, left, planned };
+  },
+  procedure({ state, network, open, left, planned }, { stackRef, context }) {
     const { stages = [], warnings = [], gaps = [] } = planned ?? {};
     const report = {
       stages: stages.map(({ stopping }) => stopping.map(({ name }) => name)),
@@ -113,7 +114,7 @@ export const backupOperation: Operation<object> = {
       },
     };
   },
-};
+});
 
 type Omission = Manifest["missingFiles"][number];
 

@@ -1,4 +1,4 @@
-import type { Operation } from "../operation.js";
+import { type OperationRequest, operation } from "../operation.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
 import type { ListedBackup } from "./catalog.js";
@@ -19,10 +19,8 @@ export function backupTable(backups: readonly ListedBackup[]): readonly string[]
 }
 
 /** Deletes the backups that the retention policy does not keep. A restore may be reading one of them. */
-export const pruneOperation: Operation<object> = {
-  kind: "backup prune",
-  allowedDuring: ["rotation", "hibernate", "migrate", "recover node", "recover quorum"],
-  async plan({ stackRef, once }) {
+export const pruneOperation = operation("backup prune", {
+  async observe({ stackRef, once }: OperationRequest) {
     const store = await once("store", async () => {
       const { prune: own, ...settings } = (await openStore(stackRef)).settings;
       return storeOf({
@@ -32,7 +30,9 @@ export const pruneOperation: Operation<object> = {
         env: { ...settings.env, ...own?.env },
       });
     });
-    const report = await once("backups", () => planPrune(store, stackRef.label));
+    return { store, report: await once("backups", () => planPrune(store, stackRef.label)) };
+  },
+  procedure({ store, report }, { stackRef }) {
     const { kept, removed } = report;
     const intent = [
       `stack ${stackRef.stack}: keep ${kept.length} of ${kept.length + removed.length} backups`,
@@ -48,4 +48,4 @@ export const pruneOperation: Operation<object> = {
       phases: [{ name: "prune", run: () => prune(store, stackRef.label, report) }],
     };
   },
-};
+});

@@ -10,7 +10,8 @@ import type { OpenVolume } from "../../runtime/volume.js";
 import { withVolumes } from "../../runtime/volume.js";
 import type { StateExport } from "../../state/export.js";
 import { networkOf, resourcesOf } from "../../state/export.js";
-import { restoreIn } from "../../state/journal.js";
+import { restoreIn } from "../../state/in-progress.js";
+import { type PhaseName, phaseOf } from "../../state/phases.js";
 import { backupMethodOf, savedServices } from "../../topology/backup.js";
 import { genesisConflicts } from "../../topology/deployed.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -38,14 +39,21 @@ export interface RestoreRequest {
   readonly servers: readonly ProbedLocation[];
   /** The unfinished restore in the current state. */
   readonly marker:
-    | { readonly backup: string; readonly machines: readonly string[]; readonly phase: string }
+    | { readonly backup: string; readonly machines: readonly string[]; readonly phase: PhaseName }
     | undefined;
   /** Whether the data on the planned servers is deleted first, which also ends an unfinished restore. */
   readonly discardData: boolean;
 }
 
-/** The phases in which restored nodes may be running. */
-export const afterStart = ["start", "verify", "delete-previous", "rotate-keys"];
+/** Returns what the volumes hold in a phase of a restore. */
+export const stageOf = (entry: { readonly phase: string } | undefined) =>
+  entry && phaseOf({ kind: "restore", phase: entry.phase }).restoreStage;
+
+/** Checks whether restored nodes may be running. */
+export function hasStarted(entry: { readonly phase: string } | undefined): boolean {
+  const stage = stageOf(entry);
+  return stage === "starting" || stage === "started" || stage === "final";
+}
 
 /** Never a teardown, which would delete the revocations that only the state records. */
 const startOver = "start again with --discard-data, which deletes what the restore created";
@@ -71,13 +79,7 @@ export function restoreRefusals(request: RestoreRequest): Refusal[] {
       const at = `${server.name} (${server.host})`;
       const isRestoring = server.planned && marker?.machines.includes(server.machine);
       // The other nodes may have committed new transactions, which starting again would delete.
-      if (
-        marker &&
-        afterStart.includes(marker.phase) &&
-        server.planned &&
-        !isRestoring &&
-        server.found !== "unreachable"
-      )
+      if (hasStarted(marker) && server.planned && !isRestoring && server.found !== "unreachable")
         return {
           message: `${at} is not the server whose volumes were restored, so its nodes start empty. Use that server, or run npx consortium recover server ${server.name}`,
           accept: "data-loss",

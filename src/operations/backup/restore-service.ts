@@ -9,15 +9,25 @@ import { stagingDirectory } from "../../runtime/volume-directory.js";
 import { networkOf } from "../../state/export.js";
 import type { JournalEntry } from "../../state/journal.js";
 import { unfinishedText } from "../../state/journal.js";
+import type { PhaseName } from "../../state/phases.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { traitsOf } from "../../topology/networks.js";
 import { withSidecars } from "../../topology/sidecars.js";
+import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
-import type { Operation, OperationRequest, Refusal } from "../operation.js";
-import { abandonment, reachableQuorums } from "../operation.js";
+import {
+  abandonment,
+  type Operation,
+  type OperationRequest,
+  operation,
+  type Refusal,
+  Refused,
+  reachableQuorums,
+  requireUnfinished,
+} from "../operation.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "../recovery/update.js";
 import { selectService } from "../selection.js";
 import { readCurrentState } from "../stack/current-state.js";
@@ -25,7 +35,7 @@ import { operationsOf } from "../target.js";
 import { listText, onOneLine } from "../text/lines.js";
 import { savedFiles } from "./catalog.js";
 import { namesOf } from "./plan.js";
-import type { RestoreArgs } from "./restore.js";
+import type { RestoreArgs } from "./restore-network.js";
 import type { Restore } from "./restore-volumes.js";
 import {
   backupRefusals,
@@ -45,95 +55,34 @@ interface ServiceFacts {
   readonly services: readonly string[];
 }
 
+type ServiceArgs = Pick<RestoreArgs, "id" | "abandon"> & { readonly pattern: string; readonly from?: string };
+type ServiceRequest = OperationRequest<ServiceFacts>;
+
 /** Fills the empty volumes of a service, and of those whose data must be of the same moment, and starts them. */
-export const restoreServiceOperation: Operation<
-  Pick<RestoreArgs, "id" | "abandon"> & { readonly pattern: string; readonly from?: string },
-  ServiceFacts
-> = {
-  kind: "restore-service",
-  // Their updates stop at a service that has lost its data.
-  allowedDuring: ["rotation", "recover node", "recover quorum:start", "channel delete"],
-  async plan(request, { id, pattern, abandon, from }) {
-    const {
-      stackRef,
-      observed,
-      context: { plan, connections, runtime },
-      earlier,
-    } = request;
-    const service = selectService(plan, pattern);
-    const services = restoredWith(plan, service);
-    if (typeof services === "string") return { refusals: [services] };
+const restoreServices = operation("restore-service", {
+  observe: observeServices,
+  refusals: ({ dataRefusals, pending }) => [...dataRefusals, ...pending],
+  procedure({ run, service, services, from, updated, resumeAt }, { stackRef, context }) {
+    const { id } = run.manifest;
     const names = services.map(({ name }) => name);
-    const resumed = String(earlier?.facts.services) === String(names) ? earlier : undefined;
-    if (abandon)
-      return abandonServices({ ...request, earlier: resumed }, withSidecars(services, plan.services));
-    const opened = await openRestore(request, id === "latest" ? (resumed?.facts.backup ?? id) : id);
-    const run =
-      from === undefined ? opened : await request.once("seed", () => seededFrom(opened, from, service));
-    if (typeof run === "string") return { refusals: [run] };
-    const { manifest, current } = run;
-    const result = restoreResult(run);
-    const refuse = (...refusals: Refusal[]) => ({ report: result.report, refusals });
-    if (networkOf(current) === undefined)
-      return refuse("the stack has no state. Restore it first with --state, or restore the whole network");
-    await readCurrentState(observed, plan);
-    const isDownloaded = resumed?.phase === "move" || resumed?.phase === "start";
-    // Once its volumes are filled, an earlier restore may be waiting for this one.
-    if (
-      earlier &&
-      (resumed ? isDownloaded && earlier.facts.backup !== manifest.id : earlier.phase !== "start")
-    )
-      return refuse({
-        message: `${unfinishedText(earlier)}, or add --abandon to give it up`,
-        next: earlier.next,
-      });
-    const sources = from === undefined ? services : [selectService(plan, from)];
-    const unusable = [
-      ...commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run, service) ?? []),
-      ...services.filter((one) => !snapshotOf(manifest, one)).map(({ name }) => `the backup lacks ${name}`),
-      ...(id === "latest" && !resumed
-        ? await newerBackupRefusals(request, run, (later) => sources.every((one) => snapshotOf(later, one)))
-        : []),
-      ...(isDownloaded ? [] : await backupRefusals(request, run, services)),
-    ];
-    if (unusable.length > 0) return refuse(...unusable);
-    const updated = await stackToRepair(request);
-    const reset = async () => {
-      for (const one of services) {
-        const [quorum, volumes] = [quorumOfService(plan, one)?.name, one.volumes.map(({ name }) => name)];
-        // As after a rebuild, the update then joins the ledgers that are newer than the backup.
-        if (quorum)
-          await operationsOf(plan).resetMember(
-            { service: one, quorum, volumes, strategy: "delete and begin" },
-            connections,
-          );
-        // A new server has neither the container nor Docker.
-        else if (await volumesExist(plan, [one], connections))
-          await (await runtime.to({ ...one, server: serverOf(plan, one) })).remove(one.name);
-      }
-    };
     const intent = [
       `${from === undefined ? "" : `from ${from} `}into the empty volumes of ${names.join(", ")}`,
-      quorumOfService(plan, service)
+      quorumOfService(context.plan, service)
         ? "later blocks are fetched from the other nodes; later data that only this node had is lost"
         : "everything that was written to them after the backup is lost",
       "run pulumi up --refresh",
     ];
     return {
-      ...result,
-      intent: [listText(`stack ${stackRef.stack}: restore backup ${manifest.id}`, intent)],
-      refusals: [
-        ...(isDownloaded ? [] : await dataRefusals(run, services, resumed)),
-        ...pendingChanges(stackRef, plan, current),
-      ],
-      audit: { backup: manifest.id, services: names, ...(from && { from }) },
+      ...restoreResult(run),
+      intent: [listText(`stack ${stackRef.stack}: restore backup ${id}`, intent)],
+      audit: { backup: id, services: names, ...(from && { from }) },
       lease: reachableQuorums,
       journal: {
-        command: `backup restore ${manifest.id} ${service.name}${from === undefined ? "" : ` --from ${quote(from)}`}`,
-        facts: { backup: manifest.id, services: names },
+        command: `backup restore ${id} ${service.name}${from === undefined ? "" : ` --from ${quote(from)}`}`,
+        facts: { backup: id, services: names },
       },
       phases: [
-        { name: "reset", run: reset },
+        { name: "reset", run: () => resetServices(services, context) },
         ...fillingPhases(
           { ...run, stackRef: updated },
           services,
@@ -145,27 +94,141 @@ export const restoreServiceOperation: Operation<
           run: (signal) => runUpdate(updated, signal, "--refresh").then(() => requireBlocks(run)),
         },
       ],
-      resumeAt:
-        resumed?.phase === "download" &&
-        !(await volumesExist(plan, withSidecars(services, plan.services), connections))
-          ? "reset"
-          : resumed?.phase,
+      resumeAt,
     };
   },
+});
+
+/** Deletes what the restore has downloaded. A node with empty volumes then starts without its data. */
+const abandonServices = operation("restore-service", {
+  async observe(request: ServiceRequest, { pattern }: ServiceArgs) {
+    const { plan } = request.context;
+    const selected = selectServices(request, pattern);
+    const entry = requireUnfinished(selected.resumed);
+    const services = withSidecars(selected.services, plan.services);
+    const isStaged = `[ ! -e ${stagingDirectory} ] || echo staged`;
+    return {
+      entry,
+      services,
+      moving: entry.phase === "move" ? await inVolumes(plan, services, "read", isStaged) : [],
+    };
+  },
+  // A service must not start on partly moved data.
+  refusals: ({ moving }) =>
+    moving.map(
+      ({ service, location, removal }) =>
+        `${service} has partly restored data in ${location}. Run the restore again to finish it. To give it up, with anything that you copied there: ${removal}`,
+    ),
+  procedure({ entry, services, moving }, { stackRef, context: { plan } }) {
+    if (moving.length > 0) return {};
+    const run = () =>
+      removeJobs(plan, services).then(() => inVolumes(plan, services, "write", `rm -rf ${stagingDirectory}`));
+    return { ...abandonment("restore-service", entry, stackRef), phases: [{ name: "delete-download", run }] };
+  },
+});
+
+export const restoreServiceOperation: Operation<ServiceArgs, ServiceFacts> = {
+  kind: "restore-service",
+  plan: (request, args) => (args.abandon ? abandonServices : restoreServices).plan(request, args),
 };
 
-/** Returns the restore in which a service gets another node's snapshot, or why it must not get it. */
-async function seededFrom(run: Restore, from: string, service: PlannedService): Promise<Restore | string> {
+/** Returns the named service, those that are restored with it, and their unfinished restore. */
+function selectServices({ context: { plan }, earlier }: ServiceRequest, pattern: string) {
+  const service = selectService(plan, pattern);
+  const services = restoredWith(plan, service);
+  const isResumed = String(earlier?.facts.services) === String(services.map(({ name }) => name));
+  return { service, services, resumed: isResumed ? earlier : undefined };
+}
+
+async function observeServices(request: ServiceRequest, { id, pattern, from }: ServiceArgs) {
+  const { stackRef, observed, context, earlier } = request;
+  const { plan } = context;
+  const { service, services, resumed } = selectServices(request, pattern);
+  const opened = await openRestore(request, id === "latest" ? (resumed?.facts.backup ?? id) : id);
+  const run =
+    from === undefined ? opened : await request.once("seed", () => seededFrom(opened, from, service));
+  const { manifest, current } = run;
+  const { report } = restoreResult(run);
+  if (networkOf(current) === undefined)
+    throw new Refused(
+      "the stack has no state. Restore it first with --state, or restore the whole network",
+      report,
+    );
+  await readCurrentState(observed, plan);
+  const isDownloaded = resumed?.phase === "move" || resumed?.phase === "start";
+  // Once its volumes are filled, an earlier restore may be waiting for this one.
+  if (earlier && (resumed ? isDownloaded && earlier.facts.backup !== manifest.id : earlier.phase !== "start"))
+    throw new Refused(
+      { message: `${unfinishedText(earlier)}, or add --abandon to give it up`, next: earlier.next },
+      report,
+    );
+  const sources = from === undefined ? services : [selectService(plan, from)];
+  const unusable = [
+    ...commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run, service) ?? []),
+    ...services.filter((one) => !snapshotOf(manifest, one)).map(({ name }) => `the backup lacks ${name}`),
+    ...(id === "latest" && !resumed
+      ? await newerBackupRefusals(request, run, (later) => sources.every((one) => snapshotOf(later, one)))
+      : []),
+    ...(isDownloaded ? [] : await backupRefusals(request, run, services)),
+  ];
+  if (unusable.length > 0) throw new Refused(unusable, report);
+  return {
+    run,
+    service,
+    services,
+    from,
+    updated: await stackToRepair(request),
+    dataRefusals: isDownloaded ? [] : await dataRefusals(run, services, resumed),
+    pending: pendingChanges(stackRef, plan, current),
+    resumeAt: await phaseToResume(resumed, services, context),
+  };
+}
+
+/** A download starts over if its volumes are gone, as after the loss of their server. */
+async function phaseToResume(
+  resumed: JournalEntry | undefined,
+  services: readonly PlannedService[],
+  { plan, connections }: CommandContext,
+): Promise<PhaseName | undefined> {
+  if (resumed?.phase !== "download") return resumed?.phase;
+  return (await volumesExist(plan, withSidecars(services, plan.services), connections))
+    ? "download"
+    : "reset";
+}
+
+async function resetServices(
+  services: readonly PlannedService[],
+  { plan, connections, runtime }: CommandContext,
+): Promise<void> {
+  for (const service of services) {
+    const quorum = quorumOfService(plan, service)?.name;
+    const volumes = service.volumes.map(({ name }) => name);
+    // As after a rebuild, the update then joins the ledgers that are newer than the backup.
+    if (quorum)
+      await operationsOf(plan).resetMember(
+        { service, quorum, volumes, strategy: "delete and begin" },
+        connections,
+      );
+    // A new server has neither the container nor Docker.
+    else if (await volumesExist(plan, [service], connections))
+      await (await runtime.to({ ...service, server: serverOf(plan, service) })).remove(service.name);
+  }
+}
+
+/** Returns the restore in which a service gets another node's snapshot. @throws Refused if it must not get it */
+async function seededFrom(run: Restore, from: string, service: PlannedService): Promise<Restore> {
   const { plan, manifest, store } = run;
   const { seed } = traitsOf(service.role);
-  if (!seed) return `${service.name} cannot start from another node's data. Omit --from`;
+  if (!seed) throw new Refused(`${service.name} cannot start from another node's data. Omit --from`);
   const siblings = plan.services.filter(
     (one) => one.role === service.role && one.owner === service.owner && snapshotOf(manifest, one),
   );
   const source = siblings.find(({ name }) => name === from);
   const snapshot = source && snapshotOf(manifest, source);
   if (!snapshot)
-    return `--from ${from}: private data must stay with ${service.owner}, so name one of its nodes in the backup: ${namesOf(siblings) || "there is none"}`;
+    throw new Refused(
+      `--from ${from}: private data must stay with ${service.owner}, so name one of its nodes in the backup: ${namesOf(siblings) || "there is none"}`,
+    );
   // The planned channels, because the deployed ones do not list a new node.
   const allowed = channelsOf({ networks: plan.networks, services: plan.services })
     .filter(({ nodes }) => nodes.some(({ name }) => name === service.name))
@@ -178,7 +241,9 @@ async function seededFrom(run: Restore, from: string, service: PlannedService): 
   );
   const extra = [...saved].filter((one) => !allowed.includes(one));
   if (extra.length > 0)
-    return `--from ${from}: its backup has ${extra.join(", ")}, which ${service.name} must not get. Name another node, or let ${service.name} fetch its blocks`;
+    throw new Refused(
+      `--from ${from}: its backup has ${extra.join(", ")}, which ${service.name} must not get. Name another node, or let ${service.name} fetch its blocks`,
+    );
   const images = manifest.snapshots.filter(({ imageOf }) => imageOf);
   return {
     ...run,
@@ -221,34 +286,19 @@ async function dataRefusals(
   ];
 }
 
-/** Deletes what the restore has downloaded. A node with empty volumes then starts without its data. */
-async function abandonServices(request: OperationRequest<ServiceFacts>, services: readonly PlannedService[]) {
-  const { plan } = request.context;
-  // A service must not start on partly moved data.
-  const moving =
-    request.earlier?.phase === "move"
-      ? await inVolumes(plan, services, "read", `[ ! -e ${stagingDirectory} ] || echo staged`)
-      : [];
-  const refusals = moving.map(
-    ({ service, location, removal }) =>
-      `${service} has partly restored data in ${location}. Run the restore again to finish it. To give it up, with anything that you copied there: ${removal}`,
-  );
-  const run = () =>
-    removeJobs(plan, services).then(() => inVolumes(plan, services, "write", `rm -rf ${stagingDirectory}`));
-  return refusals.length > 0 ? { refusals } : abandonment(request, [{ name: "delete-download", run }]);
-}
-
-/** Returns the services that must be restored together with this one, or the reason why it cannot be restored alone. */
-function restoredWith(plan: Plan, service: PlannedService): PlannedService[] | string {
+/** Returns the services that must be restored together with this one. @throws Refused if it cannot be restored alone */
+function restoredWith(plan: Plan, service: PlannedService): PlannedService[] {
   const method = backupMethodOf(plan, service);
   if (method === "with owner")
     return savedServices(plan).filter(
       (one) => one.owner === service.owner && backupMethodOf(plan, one) === method,
     );
   if (!savedServices(plan).includes(service))
-    return `a backup has no data of ${service.name}. Run pulumi up --refresh, which recreates it`;
+    throw new Refused(`a backup has no data of ${service.name}. Run pulumi up --refresh, which recreates it`);
   if (method === "each member") return [service];
-  return `${service.name} must not return with an older log, because its quorum could then lose committed blocks. Run npx consortium recover node ${service.name}`;
+  throw new Refused(
+    `${service.name} must not return with an older log, because its quorum could then lose committed blocks. Run npx consortium recover node ${service.name}`,
+  );
 }
 
 /** Returns a refusal for each volume with data that a restore did not write. */

@@ -4,8 +4,7 @@ import { networkOf, resourcesOf } from "../../state/export.js";
 import { journalIn, withJournal } from "../../state/journal.js";
 import { withCurrentContainerIds } from "../inspect/labelled.js";
 import { commandHooks } from "../networks.js";
-import type { Operation } from "../operation.js";
-import { reachableQuorums } from "../operation.js";
+import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { editState } from "../stack/stack-ref.js";
 import { laterBackups } from "./catalog.js";
@@ -13,18 +12,22 @@ import type { Restore } from "./restore-volumes.js";
 import { openRestore, savedState } from "./restore-volumes.js";
 
 /** Imports a backup's state into an empty stack. The journal is that of the servers, which may be later. */
-export const restoreStateOperation: Operation<string> = {
-  kind: "restore-state",
-  allowedDuring: "any",
-  async plan(request, id) {
+export const restoreStateOperation = operation("restore-state", {
+  async observe(request: OperationRequest, id: string) {
     const opened = await openRestore(request, id);
-    const { stackRef, plan, manifest, current } = opened;
+    const { plan, manifest, current } = opened;
     const saved = withRevocationsOf(await request.once("later", () => laterStates(opened)), opened.saved);
     const report = { backup: manifest.id, blocks: manifest.blocks };
     if (networkOf(current) !== undefined)
-      return { report, refusals: ["the stack has a state. To restore the state, use an empty backend"] };
-    const stale = await refuseStaleComparison(plan, saved).then(() => undefined, messageOf);
-    const { journal } = request;
+      throw new Refused("the stack has a state. To restore the state, use an empty backend", report);
+    return {
+      ...opened,
+      saved,
+      report,
+      stale: await refuseStaleComparison(plan, saved).then(() => undefined, messageOf),
+    };
+  },
+  procedure({ plan, manifest, current, saved, report, stale }, { stackRef, journal }) {
     const run = async () => {
       const restored = stale === undefined ? await withCurrentContainerIds(saved, plan.servers) : saved;
       await editState(
@@ -49,7 +52,7 @@ export const restoreStateOperation: Operation<string> = {
       }),
     };
   },
-};
+});
 
 /** Returns the state of the network's latest backup, partial or not, if that is a later one. */
 export async function laterStates({ store, manifest }: Restore): Promise<StateExport[]> {

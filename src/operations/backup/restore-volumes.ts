@@ -13,7 +13,7 @@ import { groupedBy } from "../../topology/services-on.js";
 import { UsageError } from "../errors.js";
 import { collectStatus } from "../inspect/collect-status.js";
 import type { OperationPhase, OperationRequest, Refusal } from "../operation.js";
-import { createVolumes, inMode } from "../recovery/update.js";
+import { volumesPhase } from "../recovery/update.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState, loadPlan } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
@@ -152,7 +152,7 @@ export function fillingPhases(
   { stackRef, store, manifest }: Restore,
   all: readonly PlannedService[],
   startOver: string,
-): OperationPhase[] {
+): OperationPhase<"volumes" | "download" | "move">[] {
   const services = all.filter((one) => snapshotOf(manifest, one));
   const savedFor = ({ service }: VolumeJob) => snapshotOf(manifest, service) ?? { id: "", bytes: 0 };
   const withSite = (work: (site: JobSite) => Promise<unknown>) => () =>
@@ -177,11 +177,7 @@ export function fillingPhases(
       throw new Error(`the restored data of ${job.service.name} was deleted. ${startOver}`);
   };
   return [
-    {
-      name: "volumes",
-      update: inMode(stackRef, "volumes"),
-      run: (signal) => createVolumes(stackRef, signal),
-    },
+    volumesPhase(stackRef),
     {
       name: "download",
       run: withSite(async (site) => {

@@ -21,7 +21,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { wavesOf } from "../../topology/waves.js";
 import { type CommandContext, queryContainerStates } from "../command-context.js";
 import { UsageError } from "../errors.js";
-import { type Operation, reachableQuorums } from "../operation.js";
+import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
 import { readCurrentState } from "../stack/current-state.js";
 import { forgetResources } from "../stack/forget-state.js";
@@ -30,61 +30,30 @@ import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
 import { offlineCommand } from "./command-hooks.js";
 
-/** Deletes a channel that the stack file no longer has from the stack's peers and orderers, in a rolling restart. */
-export const deleteChannelOperation: Operation<
-  string,
-  { readonly channel: string; readonly nodes: readonly string[] }
-> = {
-  kind: "channel delete",
-  allowedDuring: [],
-  async plan({ stackRef, observed, context: given, earlier }, channel) {
-    if (!channelPattern.test(channel))
-      throw new UsageError(
-        `${JSON.stringify(channel)} is not a channel name. npx consortium status lists the channels`,
-      );
-    const refuse = (message: string, next?: string) => ({ refusals: [{ message, next }] });
-    if (!hasFabric(given.plan)) return refuse("the stack has no Fabric network");
-    const plan = ignoringLedger(given.plan, channel);
-    const context = { ...given, plan };
-    const { ordering, organizations, channels } = plan.networks.fabric;
-    if (hasSystemChannel(ordering.consensus))
-      return refuse(
-        "Fabric cannot delete a channel on Kafka, where the system channel lists it. Migrate to Raft first: docs/guides/migrate-raft.md",
-      );
-    if (earlier && earlier.facts.channel !== channel)
-      return refuse(`finish the other deletion first: ${earlier.next}`, earlier.next);
-    const state = await readCurrentState(observed, plan);
-    const resources = storedResources(state);
-    if (
-      channels.some(({ name }) => name === channel) ||
-      participantsIn(resources).some(([name]) => name === channel)
-    )
-      return refuse(
-        `${channel} is in use. Remove it from fabric.channels${earlier ? "" : ", and run pulumi up"}`,
-      );
+type DeleteRequest = OperationRequest<{ readonly channel: string; readonly nodes: readonly string[] }>;
 
-    const { holders, unread, members } = await findLedgers(plan, context, channel);
-    const record = readRecords(resources, channelRecord).get(channel);
-    if (!earlier && !record && holders.size + unread.size === 0)
-      return refuse(`no node has a channel ${channel}. npx consortium status lists their channels`);
+/** Deletes a channel that the stack file no longer has from the stack's peers and orderers, in a rolling restart. */
+export const deleteChannelOperation = operation("channel delete", {
+  observe: observeChannel,
+  refusals: ({ channel, restart, unread, edits, otherOwners }) => [
+    ...restart.refused,
+    ...unread.values(),
     // The stack file could omit a node that has the channel.
-    const edits = pendingSettings(stackRef, resources).map(
+    ...edits.map(
       (one) => `the stack file has a change that is not deployed (${one}). Run pulumi up, or revert it`,
-    );
-    const own = [...organizations, ...ordering.organizations].map(({ mspId }) => mspId);
-    const others = new Set([
-      ...members.filter((mspId) => !own.includes(mspId)),
-      ...(record?.applied?.participants?.partners ?? []),
-      ...(record?.applied?.invited ? ["its creator"] : []),
-    ]);
-    // An interrupted run may have left a node stopped after its ledger was deleted.
-    const { stopped } = await queryContainerStates(
-      plan.services.filter(({ name }) => earlier?.facts.nodes.includes(name) && !unread.has(name)),
-      context,
-    );
-    const services = plan.services.filter((one) => holders.has(one.name) || stopped.includes(one));
+    ),
+    ...(otherOwners.length === 0
+      ? []
+      : [
+          {
+            message: `${channel} has or had members of other owners (${otherOwners.join(", ")}). They keep the channel, lose your orderers, and get none of your later revocations. First remove them, or have your organisations removed: docs/guides/partners.md`,
+            accept: "partner-outage" as const,
+          },
+        ]),
+  ],
+  procedure({ channel, context, holders, services, restart: { warnings } }, { stackRef }) {
+    const { plan } = context;
     const nodes = services.map(({ name }) => name);
-    const { refused, warnings } = await planRestart(wavesOf(plan, services), context);
     const deleteFrom = (role: keyof typeof deleteLedger) => () => {
       const chosen = services.filter((one) => one.role === role);
       const tasks = chosen
@@ -109,19 +78,6 @@ export const deleteChannelOperation: Operation<
         `warning: the stack can never create another channel named ${channel}`,
         ...warnings.map((one) => `warning: ${one}`),
       ],
-      refusals: [
-        ...refused,
-        ...unread.values(),
-        ...edits,
-        ...(others.size === 0
-          ? []
-          : [
-              {
-                message: `${channel} has or had members of other owners (${[...others].join(", ")}). They keep the channel, lose your orderers, and get none of your later revocations. First remove them, or have your organisations removed: docs/guides/partners.md`,
-                accept: "partner-outage" as const,
-              },
-            ]),
-      ],
       confirm: { question: "Type the channel's name to delete it:", answer: channel },
       audit: { channel, nodes },
       lease: { ...reachableQuorums, services },
@@ -138,7 +94,58 @@ export const deleteChannelOperation: Operation<
       }),
     };
   },
-};
+});
+
+/** Returns the plan without a channel. @throws Refused if this network cannot delete it now */
+function planWithout(channel: string, { context, earlier }: DeleteRequest): PlanWithFabric {
+  if (!channelPattern.test(channel))
+    throw new UsageError(
+      `${JSON.stringify(channel)} is not a channel name. npx consortium status lists the channels`,
+    );
+  if (!hasFabric(context.plan)) throw new Refused("the stack has no Fabric network");
+  if (hasSystemChannel(context.plan.networks.fabric.ordering.consensus))
+    throw new Refused(
+      "Fabric cannot delete a channel on Kafka, where the system channel lists it. Migrate to Raft first: docs/guides/migrate-raft.md",
+    );
+  if (earlier && earlier.facts.channel !== channel)
+    throw new Refused({ message: `finish the other deletion first: ${earlier.next}`, next: earlier.next });
+  return ignoringLedger(context.plan, channel);
+}
+
+/** Finds the nodes that have a channel, and its other owners. */
+async function observeChannel(request: DeleteRequest, channel: string) {
+  const { stackRef, observed, earlier } = request;
+  const plan = planWithout(channel, request);
+  const context = { ...request.context, plan };
+  const { ordering, organizations, channels } = plan.networks.fabric;
+  const resources = storedResources(await readCurrentState(observed, plan));
+  if (
+    channels.some(({ name }) => name === channel) ||
+    participantsIn(resources).some(([name]) => name === channel)
+  )
+    throw new Refused(
+      `${channel} is in use. Remove it from fabric.channels${earlier ? "" : ", and run pulumi up"}`,
+    );
+  const { holders, unread, members } = await findLedgers(plan, context, channel);
+  const record = readRecords(resources, channelRecord).get(channel);
+  if (!earlier && !record && holders.size + unread.size === 0)
+    throw new Refused(`no node has a channel ${channel}. npx consortium status lists their channels`);
+  const edits = pendingSettings(stackRef, resources);
+  const own = [...organizations, ...ordering.organizations].map(({ mspId }) => mspId);
+  const otherOwners = new Set([
+    ...members.filter((mspId) => !own.includes(mspId)),
+    ...(record?.applied?.participants?.partners ?? []),
+    ...(record?.applied?.invited ? ["its creator"] : []),
+  ]);
+  // An interrupted run may have left a node stopped after its ledger was deleted.
+  const { stopped } = await queryContainerStates(
+    plan.services.filter(({ name }) => earlier?.facts.nodes.includes(name) && !unread.has(name)),
+    context,
+  );
+  const services = plan.services.filter((one) => holders.has(one.name) || stopped.includes(one));
+  const restart = await planRestart(wavesOf(plan, services), context);
+  return { channel, context, holders, unread, edits, otherOwners: [...otherOwners], services, restart };
+}
 
 /** Returns the heights of the nodes that have data of a channel, the problems of unreadable nodes, and the members' MSP IDs. */
 function findLedgers(plan: PlanWithFabric, { connections }: CommandContext, channel: string) {

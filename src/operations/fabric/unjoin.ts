@@ -4,28 +4,27 @@ import { withVolumes } from "../../runtime/volume.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import { wavesOf } from "../../topology/waves.js";
 import { queryHeights } from "../inspect/heights.js";
-import type { Operation } from "../operation.js";
+import { type OperationRequest, operation, Refused } from "../operation.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
 import { selectService } from "../selection.js";
 import { operationsOf } from "../target.js";
 import { offlineCommand } from "./command-hooks.js";
 
 /** Deletes the ledger of a channel from a peer that `pulumi up` has taken off it. */
-export const unjoinOperation: Operation<{ readonly channel: string; readonly peer: string }> = {
-  kind: "channel unjoin",
-  allowedDuring: [],
-  async plan({ stackRef: { stack }, context }, { channel, peer }) {
+export const unjoinOperation = operation("channel unjoin", {
+  async observe(
+    { context }: OperationRequest,
+    { channel, peer }: { readonly channel: string; readonly peer: string },
+  ) {
     const { plan, connections } = context;
     const service = selectService(plan, peer);
     const { name, owner } = service;
     const planned = plan.networks.fabric?.channels.find((one) => one.name === channel);
     const heights = await queryHeights(context);
     if (!hasFabric(plan) || !planned?.paused?.includes(name) || Object.hasOwn(heights[name] ?? {}, channel))
-      return {
-        refusals: [
-          `${channel} is not paused on ${name}. List only the other peers in fabric.channels.${channel}.peers.${owner}, and run pulumi up`,
-        ],
-      };
+      throw new Refused(
+        `${channel} is not paused on ${name}. List only the other peers in fabric.channels.${channel}.peers.${owner}, and run pulumi up`,
+      );
     const [stored] = await withVolumes(connections, "read", (open) =>
       readNodes(
         "peer",
@@ -34,16 +33,27 @@ export const unjoinOperation: Operation<{ readonly channel: string; readonly pee
       ),
     );
     if (stored?.problem)
-      return {
-        refusals: [`the ledgers of ${name} cannot be read: ${stored.problem}. Run npx consortium check`],
-      };
+      throw new Refused(`the ledgers of ${name} cannot be read: ${stored.problem}. Run npx consortium check`);
     const height = stored?.ledgers.get(channel)?.height;
-    if (height === undefined) return { intent: [`stack ${stack}: ${name} has no ledger of ${channel}`] };
     const hasCopy = plan.services.some(
-      (one) => one.role === "peer" && one.owner === owner && (heights[one.name]?.[channel] ?? 0) >= height,
+      (one) =>
+        one.role === "peer" && one.owner === owner && (heights[one.name]?.[channel] ?? 0) >= (height ?? 0),
     );
     const waves = wavesOf(plan, [service]);
-    const { refused, warnings } = await planRestart(waves, context);
+    const ledger =
+      height === undefined ? undefined : { height, hasCopy, ...(await planRestart(waves, context)) };
+    return { channel, service, waves, ledger };
+  },
+  refusals({ service: { name, owner }, ledger }) {
+    if (!ledger) return [];
+    const message = `no running peer of ${owner} has these blocks, so ${name} may hold the only copy of their private data`;
+    return ledger.hasCopy ? ledger.refused : [...ledger.refused, { message, accept: "data-loss" }];
+  },
+  procedure({ channel, service, waves, ledger }, { stackRef: { stack }, context }) {
+    const { plan, connections } = context;
+    const { name } = service;
+    if (!ledger) return { intent: [`stack ${stack}: ${name} has no ledger of ${channel}`] };
+    const { height, warnings } = ledger;
     const unjoin = () =>
       operationsOf(plan).dropState(
         service,
@@ -55,17 +65,6 @@ export const unjoinOperation: Operation<{ readonly channel: string; readonly pee
         `stack ${stack}: restart ${name}, and delete its ${height} blocks, state and private data of ${channel}`,
         ...warnings.map((one) => `warning: ${one}`),
       ],
-      refusals: [
-        ...refused,
-        ...(hasCopy
-          ? []
-          : [
-              {
-                message: `no running peer of ${owner} has these blocks, so ${name} may hold the only copy of their private data`,
-                accept: "data-loss" as const,
-              },
-            ]),
-      ],
       confirm: { question: "Type the channel's name to delete this ledger:", answer: channel },
       audit: { channel, peer: name },
       lease: { services: [service], others: "all" },
@@ -75,4 +74,4 @@ export const unjoinOperation: Operation<{ readonly channel: string; readonly pee
       finish: async () => ({ text: `${name} has left ${channel}\n` }),
     };
   },
-};
+});

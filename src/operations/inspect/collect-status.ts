@@ -11,6 +11,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { waitingIn } from "../../state/applied.js";
 import { nameIn, outputsOf, resourcesOf, type StateExport } from "../../state/export.js";
+import { isDeclarative } from "../../state/phases.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -26,7 +27,7 @@ import { commandHooks, readQuorumClients } from "../networks.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { notificationFindings } from "./notifications.js";
-import { isDeclarative, recommendedCommands, unfinishedWork } from "./unfinished.js";
+import { recommendedCommands, unfinishedWork } from "./unfinished.js";
 
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;

@@ -7,6 +7,7 @@ import type { StateExport } from "../../state/export.js";
 import { networkOf, resourcesOf } from "../../state/export.js";
 import type { Journal } from "../../state/journal.js";
 import { journalIn, unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import type { StatusReport, UnfinishedWork } from "../../topology/status/report.js";
@@ -34,15 +35,15 @@ export function unfinishedWork(
     ...(state ? uncopiedLedgers(plan, state) : []).map((name) => {
       const next = `pulumi up --stack ${stackRef.stack}`;
       return {
-        kind: "move",
-        phase: "copy",
+        kind: "move" satisfies OperationKind,
+        phase: "copy" satisfies PhaseName<"move">,
         message: `the ledger of ${name} is not in its new dataDirectory yet. Keep or revert that change, and run ${next}`,
         next,
       };
     }),
     ...rotations.map(({ phase, message, command }) => {
       const next = `${command} --stack ${stackRef.stack}`;
-      return { kind: "rotation", phase, message: `${message}. Next: ${next}`, next };
+      return { kind: "rotation" satisfies OperationKind, phase, message: `${message}. Next: ${next}`, next };
     }),
   ];
 }
@@ -58,10 +59,6 @@ export function uncopiedLedgers({ services }: Plan, state: StateExport): string[
     })
     .map(({ name }) => name);
 }
-
-/** Checks whether `pulumi up` continues this work. */
-export const isDeclarative = ({ kind }: Pick<UnfinishedWork, "kind">) =>
-  kind === "rotation" || kind === "move";
 
 interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
   readonly stackRef: StackRef;

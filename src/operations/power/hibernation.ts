@@ -12,8 +12,14 @@ import { lostMembers, lostMonitoring, queryContainerStates } from "../command-co
 import { UsageError } from "../errors.js";
 import { ledgersOf, queryHeights } from "../inspect/heights.js";
 import { commandHooks } from "../networks.js";
-import type { Operation, Refusal } from "../operation.js";
-import { cliCommand, reachableQuorums } from "../operation.js";
+import {
+  cliCommand,
+  type OperationRequest,
+  operation,
+  type Refusal,
+  Refused,
+  reachableQuorums,
+} from "../operation.js";
 import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
@@ -22,11 +28,9 @@ import type { ServiceResult } from "./power.js";
 import { startWaves, stopWaves } from "./power.js";
 
 /** Records the heights of all ledgers in the journal, and stops all services. */
-export const hibernateOperation: Operation<object, HeightsByService> = {
-  kind: "hibernate",
-  allowedDuring: ["rotation"],
-  async plan({ stackRef, context, earlier }) {
-    const [{ stack }, { plan }] = [stackRef, context];
+export const hibernateOperation = operation("hibernate", {
+  async observe({ stackRef: { stack }, context, earlier }: OperationRequest<HeightsByService>) {
+    const { plan } = context;
     const { running, absent } = await queryContainerStates(plan.services, context);
     if (absent.length === plan.services.length)
       throw new UsageError(`stack ${stack} is not deployed on any server; run pulumi up`);
@@ -37,6 +41,26 @@ export const hibernateOperation: Operation<object, HeightsByService> = {
     const unread = ledgersOf(plan)
       .flatMap(({ members }) => members.map(({ name }) => name))
       .filter((name) => heights[name] === undefined);
+    return {
+      running,
+      isHibernated,
+      heights,
+      unread,
+      partnerOutages: isHibernated ? [] : await partnerOutages(context),
+    };
+  },
+  refusals: ({ isHibernated, unread, partnerOutages }) => [
+    ...(isHibernated ? [] : unread).map(
+      (name): Refusal => ({
+        message: `cannot read the heights of ${name}, so wake could not verify them. Restore the service first`,
+        accept: `unread-ledger:${name}`,
+      }),
+    ),
+    ...partnerOutages,
+  ],
+  procedure({ running, isHibernated, heights, unread }, { stackRef, context, earlier }) {
+    const { stack } = stackRef;
+    const { plan } = context;
     const stopped: ServiceResult[] = [];
     const report = {
       since: earlier?.since,
@@ -45,7 +69,7 @@ export const hibernateOperation: Operation<object, HeightsByService> = {
       services: running.map(({ name }) => name),
       stopped,
     };
-    if (isHibernated)
+    if (earlier && isHibernated)
       return {
         report,
         intent: [`stack ${stack} was already hibernated at ${earlier.since} by ${earlier.by}`],
@@ -68,15 +92,6 @@ export const hibernateOperation: Operation<object, HeightsByService> = {
               `stack ${stack}: record these heights and stop ${running.length} containers`,
               ...table([["LEDGER", "CHANNEL", "HEIGHT"], ...rows], { indent: "  " }),
             ],
-      refusals: [
-        ...unread.map(
-          (name): Refusal => ({
-            message: `cannot read the heights of ${name}, so wake could not verify them. Restore the service first`,
-            accept: `unread-ledger:${name}`,
-          }),
-        ),
-        ...(await partnerOutages(context)),
-      ],
       audit: { services: plan.services.length },
       lease: { services: plan.services, others: "none" },
       journal: {
@@ -90,7 +105,7 @@ export const hibernateOperation: Operation<object, HeightsByService> = {
       }),
     };
   },
-};
+});
 
 async function partnerOutages({ plan, runtime }: CommandContext): Promise<Refusal[]> {
   const shared = commandHooks.flatMap((hooks) => hooks.sharedLedgers?.(plan, []) ?? []);
@@ -113,48 +128,17 @@ export interface WakeReport {
 }
 
 /** Starts all services, compares their heights with the recorded ones, and ends the hibernation. */
-export const wakeOperation: Operation<object> = {
-  kind: "wake",
-  allowedDuring: ["hibernate", "rotation"],
-  async plan({ stackRef, observed, context, journal, accepted }) {
-    const { stack } = stackRef;
-    const entry = entryOf<HeightsByService>(journal, "hibernate");
+export const wakeOperation = operation("wake", {
+  observe: observeHibernation,
+  refusals: ({ absent, reasons, next }) =>
+    absent.length === 0 ? [] : [{ message: reasons.join(". "), accept: "lower-heights", next }],
+  procedure(
+    { entry: { since, facts: recorded }, lost, services, reasons, next },
+    { stackRef: { stack }, context, accepted },
+  ) {
     const report: WakeReport = { started: [], heights: [], awake: false };
-    if (!entry)
-      return {
-        report,
-        refusals: [
-          `stack ${stack} is not hibernated. To start stopped services, run npx consortium service start`,
-        ],
-      };
-    const lost = await lostMonitoring(context);
-    const reachable = context.plan.services.filter((service) => !lost.includes(service));
-    const reasons = new Set<string>();
-    const states = reachable.map((service) =>
-      queryContainerStates([service], context).catch((error: unknown) => {
-        if (!(error instanceof UsageError)) throw error;
-        reasons.add(`${service.server} cannot be queried; run npx consortium check`);
-        return { absent: [service] };
-      }),
-    );
-    const missing = (await Promise.all(states)).flatMap((one) => one.absent);
-    const network = await exportState(observed).then(networkOf, () => undefined);
-    const emptied = (
-      await Promise.all(context.plan.quorums.map((one) => lostMembers(one, network, context)))
-    ).flat();
-    if (emptied.length > 0)
-      reasons.add(
-        `the data of ${emptied.join(", ")} is lost. After the hibernation, npx consortium status names the recovery command`,
-      );
-    if (missing.length > 0)
-      reasons.add(
-        `cannot start missing containers: ${missing.map(({ name }) => name).join(", ")}. After the hibernation, pulumi up --refresh recreates them with their existing data`,
-      );
-    const absent = reachable.filter((one) => missing.includes(one) || emptied.includes(one.name));
-    const services = reachable.filter((service) => !absent.includes(service));
-    const [names, { since, facts: recorded }] = [services.map(({ name }) => name), entry];
+    const names = services.map(({ name }) => name);
     const isLenient = accepted.includes("lower-heights");
-    const next = cliCommand(stackRef, "network wake --accept lower-heights");
     const run = async () => {
       try {
         const options = {
@@ -185,26 +169,53 @@ export const wakeOperation: Operation<object> = {
           .slice(0, 1)
           .map(({ server }) => `warning: the monitoring server ${server} is unreachable, and is skipped`),
       ],
-      refusals:
-        absent.length === 0
-          ? []
-          : [
-              {
-                message: [...reasons].join(". "),
-                accept: "lower-heights",
-                next,
-              },
-            ],
       confirm: false,
       audit: { since },
-      lease: reasons.size > 0 ? reachableQuorums : { services, others: "none" },
+      lease: reasons.length > 0 ? reachableQuorums : { services, others: "none" },
       phases: [{ name: "start", run }],
       ends: ["hibernate"],
       alternative: isLenient ? undefined : next,
       finish: async () => ({ text: wakeText(stack, report), status: report.awake ? 0 : 1 }),
     };
   },
-};
+});
+
+/** Finds the services that can start, and the reasons why the others cannot. */
+async function observeHibernation({ stackRef, observed, context, journal }: OperationRequest) {
+  const entry = entryOf<HeightsByService>(journal, "hibernate");
+  if (!entry)
+    throw new Refused(
+      `stack ${stackRef.stack} is not hibernated. To start stopped services, run npx consortium service start`,
+      { started: [], heights: [], awake: false } satisfies WakeReport,
+    );
+  const lost = await lostMonitoring(context);
+  const reachable = context.plan.services.filter((service) => !lost.includes(service));
+  const reasons = new Set<string>();
+  const states = reachable.map((service) =>
+    queryContainerStates([service], context).catch((error: unknown) => {
+      if (!(error instanceof UsageError)) throw error;
+      reasons.add(`${service.server} cannot be queried; run npx consortium check`);
+      return { absent: [service] };
+    }),
+  );
+  const missing = (await Promise.all(states)).flatMap((one) => one.absent);
+  const network = await exportState(observed).then(networkOf, () => undefined);
+  const emptied = (
+    await Promise.all(context.plan.quorums.map((one) => lostMembers(one, network, context)))
+  ).flat();
+  if (emptied.length > 0)
+    reasons.add(
+      `the data of ${emptied.join(", ")} is lost. After the hibernation, npx consortium status names the recovery command`,
+    );
+  if (missing.length > 0)
+    reasons.add(
+      `cannot start missing containers: ${missing.map(({ name }) => name).join(", ")}. After the hibernation, pulumi up --refresh recreates them with their existing data`,
+    );
+  const absent = reachable.filter((one) => missing.includes(one) || emptied.includes(one.name));
+  const services = reachable.filter((service) => !absent.includes(service));
+  const next = cliCommand(stackRef, "network wake --accept lower-heights");
+  return { entry, lost, absent, services, reasons: [...reasons], next };
+}
 
 /** Seconds without a height increase after which a ledger is considered stuck. */
 const catchUpSeconds = 30;

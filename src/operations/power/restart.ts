@@ -1,6 +1,5 @@
 import { observe } from "../../actions/gates/observe.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { whileServing } from "../../state/journal.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { withMembers } from "../../topology/sidecars.js";
 import type { Wave } from "../../topology/waves.js";
@@ -9,7 +8,7 @@ import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { commandHooks, restartObstacles } from "../networks.js";
-import type { Operation } from "../operation.js";
+import { type OperationRequest, operation, type Refusal } from "../operation.js";
 import { selectServices } from "../selection.js";
 import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
@@ -17,14 +16,14 @@ import { table } from "../text/table.js";
 import type { ServiceResult } from "./power.js";
 import { planRestart, rollingRestart } from "./rolling-restart.js";
 
-/** Restarts services one at a time. */
-export const restartOperation: Operation<{
+interface RestartArgs {
   readonly patterns: readonly string[];
   readonly rebuildState?: true;
-}> = {
-  kind: "restart",
-  allowedDuring: whileServing,
-  async plan({ stackRef: { stack }, observed, context }, { patterns, rebuildState }) {
+}
+
+/** Restarts services one at a time. */
+export const restartOperation = operation("restart", {
+  async observe({ observed, context }: OperationRequest, { patterns, rebuildState }: RestartArgs) {
     const { plan } = context;
     const services = withMembers(selectServices(plan, patterns), plan.services);
     const waves = wavesOf(plan, services);
@@ -33,7 +32,21 @@ export const restartOperation: Operation<{
     const replaying = rebuildState ? await replayingMembers(waves, context) : [];
     for (const name of replaying) work?.delete(name);
     const { absent } = await queryContainerStates(services, context);
-    const { order, warnings, refused } = await planRestart(waves, context);
+    const restart = await planRestart(waves, context);
+    const outages = restartObstacles(plan, await exportState(observed).catch(() => ({})), services);
+    return { ...restart, services, waves, work, replaying, absent, outages, rebuildState };
+  },
+  refusals: ({ absent, refused, outages }) => [
+    ...absent.map(
+      ({ name }) => `the container of ${name} is missing; run pulumi up --refresh to recreate it`,
+    ),
+    ...refused,
+    ...outages.map((message): Refusal => ({ message, accept: "outage" })),
+  ],
+  procedure(
+    { order, warnings, services, waves, work, replaying, rebuildState },
+    { stackRef: { stack }, context },
+  ) {
     const restarted: ServiceResult[] = [];
     const names = services.map(({ name }) => name);
     const rows = order.map(({ service, server, quorum, reason, backWhen }, index) => [
@@ -59,23 +72,13 @@ export const restartOperation: Operation<{
         ...replaying.map((name) => `${name} continues the replay that it has begun`),
         ...warnings.map((warning) => `warning: ${warning}`),
       ],
-      refusals: [
-        ...absent.map(
-          ({ name }) => `the container of ${name} is missing; run pulumi up --refresh to recreate it`,
-        ),
-        ...refused,
-        ...restartObstacles(plan, await exportState(observed).catch(() => ({})), services).map((message) => ({
-          message,
-          accept: "outage" as const,
-        })),
-      ],
       audit: { services: names, ...(rebuildState && { rebuildState }) },
       lease: { services, others: "same channels" },
       phases: [{ name: "restart", run }],
       finish: async () => ({ text: `all ${restarted.length} restarted and ready\n` }),
     };
   },
-};
+});
 
 /**
  * Returns, for each service, the function that drops its state database while it is stopped.

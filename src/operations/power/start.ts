@@ -1,43 +1,34 @@
-import { whileServing } from "../../state/journal.js";
 import { withSidecars } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
 import { cancelRestarts, readStopped } from "../backup/backup-records.js";
 import { queryContainerStates } from "../command-context.js";
-import type { Operation } from "../operation.js";
+import { type OperationRequest, operation } from "../operation.js";
 import { selectServices } from "../selection.js";
 import { joinLines } from "../text/lines.js";
 import type { ServiceResult } from "./power.js";
 import { startWaves } from "./power.js";
 
 /** Starts the stopped services that match these patterns. */
-export const startOperation: Operation<readonly string[]> = {
-  kind: "start",
-  // A service that is being restored has no container.
-  allowedDuring: [
-    ...whileServing,
-    "restore-service:volumes",
-    "restore-service:download",
-    "restore-service:move",
-  ],
-  async plan({ stackRef: { stack }, context }, patterns) {
+export const startOperation = operation("start", {
+  async observe({ stackRef: { stack }, context }: OperationRequest, patterns: readonly string[]) {
     const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
-    const { stopped: exited, absent: missing } = await queryContainerStates(services, context);
+    const { stopped: exited, absent } = await queryContainerStates(services, context);
     // A pod that a backup has paused counts as running.
     const paused = context.plan.backup ? await readStopped(context, services) : [];
     const stopped = services.filter(
-      (one) => exited.includes(one) || (paused.includes(one) && !missing.includes(one)),
+      (one) => exited.includes(one) || (paused.includes(one) && !absent.includes(one)),
     );
-    const [names, absent] = [stopped.map(({ name }) => name), missing.map(({ name }) => name)];
+    return { stack, stopped, paused, absent: absent.map(({ name }) => name) };
+  },
+  refusals: ({ stack, stopped, absent }) =>
+    stopped.length === 0 && absent.length > 0
+      ? [{ message: missingText(absent), next: `pulumi up --refresh --stack ${stack}` }]
+      : [],
+  procedure({ stack, stopped, paused, absent }, { context }) {
+    const names = stopped.map(({ name }) => name);
     const started: ServiceResult[] = [];
     const report = { stopped: names, absent, started };
-    const next = `pulumi up --refresh --stack ${stack}`;
-    const message = `cannot start missing containers: ${absent.join(", ")}. Run pulumi up --refresh to recreate them with their existing data`;
-    if (stopped.length === 0)
-      return {
-        report,
-        intent: [`stack ${stack}: nothing to start`],
-        refusals: absent.length > 0 ? [{ message, next }] : [],
-      };
+    if (stopped.length === 0) return { report, intent: [`stack ${stack}: nothing to start`] };
     const again = "run npx consortium service start again to resume";
     return {
       report,
@@ -55,9 +46,15 @@ export const startOperation: Operation<readonly string[]> = {
         },
       ],
       finish: async () => ({
-        text: joinLines(`stack ${stack}: ${started.length} started and ready`, absent.length > 0 && message),
+        text: joinLines(
+          `stack ${stack}: ${started.length} started and ready`,
+          absent.length > 0 && missingText(absent),
+        ),
         status: absent.length > 0 ? 1 : 0,
       }),
     };
   },
-};
+});
+
+const missingText = (names: readonly string[]) =>
+  `cannot start missing containers: ${names.join(", ")}. Run pulumi up --refresh to recreate them with their existing data`;

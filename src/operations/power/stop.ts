@@ -1,6 +1,5 @@
 import { observeOutages } from "../../actions/gates/availability.js";
 import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
-import { whileServing } from "../../state/journal.js";
 import { outageText } from "../../topology/availability/evaluate.js";
 import { monitoringPhase } from "../../topology/monitoring/roles.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
@@ -10,17 +9,15 @@ import { wavesOf } from "../../topology/waves.js";
 import { cancelRestarts } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient, watchedChannels } from "../command-context.js";
-import type { Operation } from "../operation.js";
+import { type OperationRequest, operation } from "../operation.js";
 import { selectServices } from "../selection.js";
 import { operationsOf } from "../target.js";
 import type { ServiceResult } from "./power.js";
 import { stopWaves } from "./power.js";
 
 /** Stops the running services that match these patterns. */
-export const stopOperation: Operation<readonly string[]> = {
-  kind: "stop",
-  allowedDuring: [...whileServing, "hibernate"],
-  async plan({ stackRef: { stack }, context }, patterns) {
+export const stopOperation = operation("stop", {
+  async observe({ context }: OperationRequest, patterns: readonly string[]) {
     const { plan } = context;
     // A server's exporter reports that its services were stopped on purpose, so `server:` leaves it running.
     const named = selectServices(plan, patterns).filter(
@@ -30,18 +27,20 @@ export const stopOperation: Operation<readonly string[]> = {
     const { running } = await queryContainerStates(services, context);
     await operationsOf(plan).requireDurableVolumes(running);
     const waves = wavesOf(plan, running);
-    const losses = await evaluateStopImpact(waves, context);
+    return { services, running, waves, losses: await evaluateStopImpact(waves, context) };
+  },
+  refusals: ({ losses }) => losses.map((message) => ({ message, accept: "outage" })),
+  procedure({ services, running, waves, losses }, { stackRef: { stack }, context }) {
     const names = running.map(({ name }) => name);
     const stopped: ServiceResult[] = [];
     const report = { services: names, losses, stopped };
-    if (running.length === 0 && !plan.backup)
+    if (running.length === 0 && !context.plan.backup)
       return { report, intent: [`stack ${stack}: none of the selected services is running`] };
     return {
       report,
       intent: [
         `stack ${stack}: ${running.length > 0 ? `stop ${names.join(", ")}` : "keep the selected services stopped"}`,
       ],
-      refusals: losses.map((message) => ({ message, accept: "outage" })),
       audit: { services: names },
       lease: { services: running, others: "same channels" },
       phases: [
@@ -50,7 +49,7 @@ export const stopOperation: Operation<readonly string[]> = {
       ],
     };
   },
-};
+});
 
 /** Evaluates the impact of stopping these services on each quorum. */
 async function evaluateStopImpact(waves: readonly Wave[], context: CommandContext): Promise<string[]> {

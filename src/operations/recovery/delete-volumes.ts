@@ -2,8 +2,7 @@ import { networkOf } from "../../state/export.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { collectStatus } from "../inspect/collect-status.js";
 import { qualifiedName, reasonsToKeepVolumes, selectUnused } from "../inspect/volume-use.js";
-import type { Operation } from "../operation.js";
-import { reachableQuorums } from "../operation.js";
+import { type OperationRequest, operation, reachableQuorums } from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
@@ -16,10 +15,8 @@ export async function readVolumes(stackRef: StackRef, plan: Plan) {
 }
 
 /** Deletes unused volumes. An unfinished operation may need them for its rollback. */
-export const deleteVolumesOperation: Operation<readonly string[]> = {
-  kind: "volumes delete",
-  allowedDuring: ["rotation"],
-  async plan({ stackRef, context: { plan, connections } }, names) {
+export const deleteVolumesOperation = operation("volumes delete", {
+  async observe({ stackRef, context: { plan, connections } }: OperationRequest, names: readonly string[]) {
     const found = await readVolumes(stackRef, plan);
     const { selected, refused } = selectUnused(names, found.volumes, found.network);
     const stateful = plan.services.filter((service) => service.volumes.length > 0);
@@ -27,8 +24,15 @@ export const deleteVolumesOperation: Operation<readonly string[]> = {
       operationsOf(plan).inspect(connections, stateful, []),
       collectStatus(stackRef, plan, stateful),
     ]);
-    const refusals = [...refused, ...reasonsToKeepVolumes(stateful, observed, status)];
-    if (refusals.length > 0) return { report: { removed: [] }, refusals };
+    return {
+      selected,
+      remove: found.remove,
+      reasons: [...refused, ...reasonsToKeepVolumes(stateful, observed, status)],
+    };
+  },
+  refusals: ({ reasons }) => reasons,
+  procedure({ selected, remove, reasons }, { stackRef }) {
+    if (reasons.length > 0) return { report: { removed: [] } };
     const removed = selected.map(qualifiedName);
     return {
       report: { removed },
@@ -36,8 +40,8 @@ export const deleteVolumesOperation: Operation<readonly string[]> = {
       confirm: { question: "Type the stack's name to confirm the deletion:", answer: stackRef.label },
       audit: { removed },
       lease: reachableQuorums,
-      phases: [{ name: "delete", run: () => found.remove(selected) }],
+      phases: [{ name: "delete", run: () => remove(selected) }],
       finish: async () => ({ text: `Deleted ${removed.join(", ")}\n` }),
     };
   },
-};
+});

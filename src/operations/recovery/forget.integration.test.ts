@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { useLimits } from "../../runtime/testing.js";
 import { storedAction, storedCommand } from "../../state/testing.js";
-import { planForget } from "./forget.js";
+import { forgetRefusals, observeLostServer } from "./forget.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });
 
@@ -29,8 +29,7 @@ test("forget fails if the server is unreachable through the jump host but reacha
     { name: "k2", ssh: other.target },
   ];
   const state = { deployment: { resources: [storedCommand("teardown", { servers })] } };
-  const stackRef = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  const { refusals } = await planForget(state, { stackRef, server: "k1", planned: [] });
+  const refusals = forgetRefusals(await observeLostServer(state, "k1", []));
   expect(JSON.stringify(refusals)).toContain("k2 still receives an SSH banner");
 });
 
@@ -67,9 +66,8 @@ test.each([
         ],
       }),
     ];
-    const stackRef = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
     const planned = servers.filter(({ name }) => retained.includes(name));
-    const { refusals } = await planForget({ deployment: { resources } }, { stackRef, server: "k1", planned });
+    const refusals = forgetRefusals(await observeLostServer({ deployment: { resources } }, "k1", planned));
     expect(refusals).toEqual(refused ? [expect.stringContaining(refused)] : []);
   },
 );

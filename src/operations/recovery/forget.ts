@@ -8,11 +8,16 @@ import { messageOf, SshError } from "../../runtime/ssh/errors.js";
 import type { SshTarget } from "../../runtime/ssh/index.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { appliedResources, appliedSpecs } from "../../state/applied.js";
-import type { StateExport } from "../../state/export.js";
+import type { StateExport, StateResource } from "../../state/export.js";
 import { nameIn, resourcesOf } from "../../state/export.js";
 import { journalIn, unfinishedIn } from "../../state/journal.js";
-import type { Operation, Procedure, Refusal } from "../operation.js";
-import { reachableQuorums } from "../operation.js";
+import {
+  type OperationRequest,
+  operation,
+  type Procedure,
+  type Refusal,
+  reachableQuorums,
+} from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
 import {
   forgetServer,
@@ -29,50 +34,58 @@ const lostNode =
   "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium recover node SERVICE --with-data";
 
 /** Removes a lost server from the state. Any operation may be waiting for that. */
-export const forgetOperation: Operation<string> = {
-  kind: "recover server",
-  allowedDuring: "any",
-  async plan({ stackRef, observed, context }, server) {
+export const forgetOperation = operation("recover server", {
+  async observe({ observed, context }: OperationRequest, server: string) {
     const plan = requireServerTarget(context.plan, lostNode);
     const state = await readCurrentState(observed, {
       ...plan,
       servers: plan.servers.filter(({ name }) => name !== server),
     });
-    return planForget(state, { stackRef, server, planned: plan.servers });
+    return observeLostServer(state, server, plan.servers);
   },
-};
+  refusals: (lost) => forgetRefusals(lost),
+  procedure: (observed, { stackRef }) => forgetProcedure(observed, stackRef),
+});
 
-/** The stack and the server to forget. */
-interface ForgetTarget {
-  readonly stackRef: StackRef;
-  readonly server: string;
-  /** The servers to which the stack file assigns services. */
-  readonly planned: readonly Host[];
-}
-
-/** Plans the removal of a server from the state, or reports the reasons for refusing. */
-export async function planForget(
+/**
+ * Probes a server, and finds what the state would lose with it.
+ * @param planned the servers to which the stack file assigns services
+ */
+export async function observeLostServer(
   state: StateExport,
-  { stackRef, server, planned }: ForgetTarget,
-): Promise<Procedure> {
+  server: string,
+  planned: readonly Host[],
+): Promise<LostServer> {
   const { servers = [], formerServers = [] } = teardownSpecIn(state);
   const known = [...servers, ...formerServers].find(({ name }) => name === server)?.ssh;
-  const forgotten = forgetServer(state, server);
-  const reasons = forgetRefusals({
+  const { removed } = forgetServer(state, server);
+  return {
+    state,
+    removed,
     server,
     known,
     named: planned.find(({ name }) => name === server)?.ssh,
     answering: known
       ? await probeLostServer(known, probeSourcesOf(state, server, planned))
       : { kind: "nothing" },
-    protectedNames: forgotten.removed.filter(({ protect }) => protect).map(({ urn }) => nameIn(urn)),
+    protectedNames: removed.filter(({ protect }) => protect).map(({ urn }) => nameIn(urn)),
     unreplicated: unreplicatedOn(state, server),
-  });
+  };
+}
+
+interface LostServer extends ForgetRequest {
+  readonly state: StateExport;
+  /** The resources that leave the state. */
+  readonly removed: readonly StateResource[];
+}
+
+function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never, "recover server"> {
+  const { state, server, removed } = lost;
   const report: { server: string; removed: string[]; backup?: string } = {
     server,
-    removed: forgotten.removed.map(({ urn }) => urn),
+    removed: removed.map(({ urn }) => urn),
   };
-  const resources = forgotten.removed.map(
+  const resources = removed.map(
     ({ urn, type, protect }) => `${type.split(":").at(-1)} ${nameIn(urn)}${protect ? ", protected" : ""}`,
   );
   const title = `stack ${stackRef.stack}: remove these resources from the state (the disks of ${server} are not modified):`;
@@ -82,8 +95,7 @@ export async function planForget(
   };
   return {
     report,
-    intent: reasons.some((one) => typeof one === "string") ? [] : [listText(title, resources)],
-    refusals: reasons,
+    intent: forgetRefusals(lost).some((one) => typeof one === "string") ? [] : [listText(title, resources)],
     confirm: { question: "Type the server's name to forget it:", answer: server },
     audit: { server, resources: resources.length },
     lease: reachableQuorums,

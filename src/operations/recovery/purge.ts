@@ -7,8 +7,7 @@ import { unfinishedIn, unfinishedText, withJournal } from "../../state/journal.j
 import { formatRecord } from "../../state/records.js";
 import { networkIdUrn } from "../../state/stored-names.js";
 import { UsageError } from "../errors.js";
-import type { Operation, Refusal } from "../operation.js";
-import { reachableQuorums } from "../operation.js";
+import { type OperationRequest, operation, type Refusal, Refused, reachableQuorums } from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
 import { runPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -16,21 +15,19 @@ import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
 
 /** Deletes the data and the keys of a destroyed stack, and with them its journal. */
-export const purgeOperation: Operation<object, object> = {
-  kind: "purge",
-  allowedDuring: "any",
-  async plan({ stackRef: given, observed, context: { plan }, journal }) {
+export const purgeOperation = operation("purge", {
+  async observe({ stackRef: given, observed, context: { plan } }: OperationRequest<object>) {
     const state = await readCurrentState(observed, plan);
     const stackRef = limitedTo(state, given);
     if (!stackRef.component) refuseForeignResources(state);
     const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(stackRef, state);
     if (decision.kind === "refuse")
-      return {
-        report: { removed: [] },
-        refusals: [...decision.reasons, destroyFirst(stackRef, workloadTypes)],
-      };
+      throw new Refused([...decision.reasons, destroyFirst(stackRef, workloadTypes)], { removed: [] });
     refuseDependents(stackRef, state);
     await refusePartners(state);
+    return { state, stackRef, decision, remove };
+  },
+  procedure({ state, stackRef, decision, remove }, { journal }) {
     const { volumes, bridges, others } = decision;
     const removed = [...volumes, ...bridges].map(({ server, name }) => `${server}/${name}`);
     return {
@@ -55,7 +52,6 @@ export const purgeOperation: Operation<object, object> = {
         { name: "delete-volumes", run: () => remove(decision) },
         {
           name: "destroy",
-          deletesJournal: true,
           // By then, the state has a journal, which is protected too.
           run: () => destroyProtectedResources(stackRef, withJournal(state, journal, new Date())),
         },
@@ -63,7 +59,7 @@ export const purgeOperation: Operation<object, object> = {
       finish: async () => ({ text: `${stackRef.stack} is purged\n` }),
     };
   },
-};
+});
 
 /** @param workloads their resource types, unqualified */
 function destroyFirst({ stack, component }: StackRef, workloads: readonly string[]): Refusal {

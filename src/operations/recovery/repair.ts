@@ -6,14 +6,14 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
 import { limitedTo, networkOf, preparationsIn, resourcesOf, withChanges } from "../../state/export.js";
 import { journalIn, unfinishedIn, withJournal } from "../../state/journal.js";
+import type { PhaseName } from "../../state/phases.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
 import { UsageError } from "../errors.js";
 import type { Labelled } from "../inspect/labelled.js";
 import { listLabelled, removeLabelled } from "../inspect/labelled.js";
 import type { Orphans } from "../inspect/orphans.js";
 import { orphans, stuckImageDeletes } from "../inspect/orphans.js";
-import type { Operation, OperationPhase } from "../operation.js";
-import { reachableQuorums } from "../operation.js";
+import { type OperationPhase, type OperationRequest, operation, reachableQuorums } from "../operation.js";
 import { acceptStaleState, readCurrentState } from "../stack/current-state.js";
 import { callBackend, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -21,10 +21,8 @@ import { editState, exportState } from "../stack/stack-ref.js";
 import { joinLines, listText } from "../text/lines.js";
 
 /** Cleans up after a killed update. Any operation may have run that update. */
-export const repairOperation: Operation<object> = {
-  kind: "recover update",
-  allowedDuring: "any",
-  async plan({ stackRef, observed, context: { plan }, accepted, journal }) {
+export const repairOperation = operation("recover update", {
+  async observe({ stackRef, observed, context: { plan }, accepted }: OperationRequest) {
     const isStale = accepted.includes("stale-state");
     const state = await (isStale ? exportState(observed) : readCurrentState(observed, plan));
     const listed = await Promise.allSettled(
@@ -42,13 +40,16 @@ export const repairOperation: Operation<object> = {
         listed.flatMap((one) => (one.status === "fulfilled" && one.value[kinds.indexOf(kind)]) || []),
       );
     const found = { container: orphansOf("container"), network: orphansOf("network") };
+    return { isStale, state, servers, skipped, found };
+  },
+  procedure({ isStale, state, servers, skipped, found }, { stackRef, context: { plan }, journal }) {
     const warning =
       skipped &&
       `${skipped} cannot be queried, so the state is not refreshed. Run npx consortium check, and repeat the repair when that passes`;
-    const phases: OperationPhase[] = [
+    const phases: OperationPhase<PhaseName<"recover update">>[] = [
       { name: "unlock", run: () => releaseLock(stackRef) },
       ...kinds.map((kind) => ({
-        name: `remove-${kind}s`,
+        name: `remove-${kind}s` as const,
         run: () => removeLabelled(kind, found[kind].remove, servers),
       })),
       { name: "prepare", run: () => rerunPreparation(state, servers) },
@@ -97,7 +98,7 @@ export const repairOperation: Operation<object> = {
             },
     };
   },
-};
+});
 
 /** The orphans of a killed update, by kind. */
 type FoundOrphans = Readonly<Record<"container" | "network", Orphans>>;

@@ -6,7 +6,6 @@ import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { waitingIn } from "../../state/applied.js";
 import { resourcesOf } from "../../state/export.js";
-import { whileServing } from "../../state/journal.js";
 import { backupMethodOf } from "../../topology/backup.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -18,11 +17,19 @@ import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { uncopiedLedgers } from "../inspect/unfinished.js";
 import { commandHooks } from "../networks.js";
-import type { Operation, OperationPhase, OperationRequest, Refusal } from "../operation.js";
-import { abandonment, cliCommand } from "../operation.js";
+import {
+  abandonable,
+  cliCommand,
+  type ObservedBy,
+  type OperationPhase,
+  type OperationRequest,
+  operation,
+  type Refusal,
+  Refused,
+} from "../operation.js";
 import { selectService } from "../selection.js";
 import { readDeployedState } from "../stack/current-state.js";
-import { exportState } from "../stack/stack-ref.js";
+import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { prepareRebuild, unplannedLedgers, waitUntilRebuilt } from "./rebuild-member.js";
 import type { Replacement } from "./replacement.js";
@@ -45,136 +52,165 @@ export interface ReplaceReport extends Replacement {
 export interface ReplaceArgs {
   readonly pattern: string;
   readonly withData?: true;
-  readonly abandon?: true;
 }
 
-/** Rebuilds a member from the others. The facts are the members that the next update rebuilds together. */
-export const replaceOperation: Operation<ReplaceArgs, readonly string[]> = {
-  kind: "recover node",
-  // Their updates stop at a member that has lost its data.
-  allowedDuring: whileServing,
-  async plan(request, { pattern, withData, abandon }) {
-    if (abandon) return abandonment(request);
-    const { stackRef, observed, context, earlier } = request;
-    const { plan } = context;
-    const service = selectService(plan, pattern);
-    const quorum = quorumOf(service, context);
-    await operationsOf(plan).requireDurableVolumes([service]);
-    const updated = await stackToRepair(request);
-    const { state, network } = await readDeployedState(observed, plan);
-    const isResumed = !withData && earlier?.facts.includes(service.name) === true;
-    const found = await assessMember(service, quorum, context, {
-      network,
-      withData: withData === true,
-      isResumed,
-    });
-    const {
-      strategy,
-      volumes,
-      refill,
-      refused,
-      warnings,
-      alsoLost: [next],
-    } = found;
-    const health = await observe(quorumWithClient(quorum, context), context.runtime);
-    const unplanned = unplannedLedgers(plan, health, service.name).map(
+/** The facts are the members that the next update rebuilds together. */
+type ReplaceRequest = OperationRequest<readonly string[]>;
+
+/** Rebuilds a member from the others. */
+export const replaceOperation = abandonable(
+  operation("recover node", {
+    observe: observeMember,
+    refusals: ({ service, quorum, found, health, isVoter, unplanned, missing, pending }) => [
+      ...found.refused,
+      ...(isVoter ? unplanned : []).map((message): Refusal => ({ message, accept: "outage" })),
+      ...missing,
+      ...failedAdditions(
+        found.joining.filter((name) => name !== service.name),
+        quorum,
+        health,
+      ),
+      ...pending,
+    ],
+    procedure(member, { stackRef, context }) {
+      const { service, quorum, found, rebuilt, updated, withData } = member;
+      const command = `recover node ${service.name}`;
+      const isPrepared = found.strategy === "continue";
+      const [next] = found.alsoLost;
+      const holdsVoters = rebuilt.some(
+        (one) => quorumRulesOf(quorumOf(one, context).kind).afterLoss === "rejoin",
+      );
+      const prepare: OperationPhase<"prepare"> = {
+        name: "prepare",
+        command: withData ? `${command} --with-data` : command,
+        run: () => prepareRebuild(service, quorum, found, { context, stackRef }),
+      };
+      const updates = [
+        rebuildPhase(member, stackRef, context),
+        ...(holdsVoters ? [releasePhase(updated)] : []),
+      ];
+      return {
+        report: found,
+        intent: found.refused.length > 0 ? [] : describeRebuild(member, stackRef, context),
+        audit: { service: service.name, strategy: found.strategy },
+        lease: { services: [service], others: "all" },
+        // A member that has left its quorum returns only with new keys.
+        alternative: holdsVoters && isPrepared ? cliCommand(stackRef, `${command} --with-data`) : undefined,
+        journal: {
+          command,
+          facts: rebuilt.map(({ name }) => name),
+          remains: next ? { name: "waiting", command: `recover node ${next}` } : undefined,
+        },
+        phases: [...(isPrepared ? [] : [prepare]), ...(next ? [] : updates)],
+        finish: async () => ({
+          notice: next
+            ? `${service.name} will be rebuilt together with ${next}, which has also lost its data.\nNext: ${cliCommand(stackRef, `recover node ${next}`)}\n`
+            : `${service.name} is rebuilt\n`,
+        }),
+      };
+    },
+  }),
+);
+
+async function observeMember(request: ReplaceRequest, { pattern, withData }: ReplaceArgs) {
+  const { stackRef, observed, context, earlier } = request;
+  const { plan } = context;
+  const service = selectService(plan, pattern);
+  const quorum = quorumOf(service, context);
+  await operationsOf(plan).requireDurableVolumes([service]);
+  const updated = await stackToRepair(request);
+  const { state, network } = await readDeployedState(observed, plan);
+  const isResumed = !withData && earlier?.facts.includes(service.name) === true;
+  const found = await assessMember(service, quorum, context, {
+    network,
+    withData: withData === true,
+    isResumed,
+  });
+  const health = await observe(quorumWithClient(quorum, context), context.runtime);
+  // The accepted loss would otherwise stay on record for a member that keeps running on its old volume.
+  if (
+    uncopiedLedgers(plan, state).includes(service.name) &&
+    health.members[service.name]?.container.status !== "absent"
+  )
+    throw new Refused(
+      `${service.name} still uses its old volume. To move it, run pulumi up. If that disk is lost, first run on ${service.server}: docker rm -f ${service.container}`,
+    );
+  return {
+    service,
+    quorum,
+    found,
+    health,
+    updated,
+    withData,
+    isVoter: health.rules.afterLoss === "rejoin",
+    rebuilt: plan.services.filter((one) => one === service || earlier?.facts.includes(one.name)),
+    unplanned: unplannedLedgers(plan, health, service.name).map(
       (ledger) =>
         `${service.name} would not rejoin ${ledger}, which is not in the stack file. Delete that channel first, or add it back and pass --accept pending-changes`,
-    );
-    // The accepted loss would otherwise stay on record for a member that keeps running on its old volume.
-    if (
-      uncopiedLedgers(plan, state).includes(service.name) &&
-      health.members[service.name]?.container.status !== "absent"
-    )
-      return {
-        refusals: [
-          `${service.name} still uses its old volume. To move it, run pulumi up. If that disk is lost, first run on ${service.server}: docker rm -f ${service.container}`,
-        ],
-      };
-    const isVoter = health.rules.afterLoss === "rejoin";
-    const rebuilt = plan.services.filter((one) => one === service || earlier?.facts.includes(one.name));
-    const forEach = <T>(
-      work: (one: PlannedService, own: PlannedQuorum, context: CommandContext) => Promise<T>,
-    ) => Promise.all(rebuilt.map((one) => work(one, quorumOf(one, context), context)));
-    const command = `recover node ${service.name}`;
-    const prepare: OperationPhase = {
-      name: "prepare",
-      command: withData ? `${command} --with-data` : command,
-      run: () => prepareRebuild(service, quorum, found, { context, stackRef }),
-    };
-    const rebuild: OperationPhase = {
-      name: "rebuild",
-      update: async () => ({
-        scope: "recovery",
-        lostServer: updated.lostServer,
-        held: (await forEach(otherVoters)).flat().filter((name) => rebuilt.every((one) => one.name !== name)),
-      }),
-      async run(signal) {
-        await runUpdate(updated, signal, "--refresh");
-        const waiting = resourcesOf(await exportState(stackRef)).flatMap((one) => waitingIn(one) ?? []);
-        await forEach((one, own) => waitUntilRebuilt(one, own, context, waiting));
-      },
-    };
-    // The channels now expect the held members to have what an interrupted update was giving them, such as a new key.
-    const release: OperationPhase = {
-      name: "release-voters",
-      update: inMode(updated, "all"),
-      run: (signal) => runUpdate(updated, signal),
-    };
-    const holdsVoters = rebuilt.some(
-      (one) => quorumRulesOf(quorumOf(one, context).kind).afterLoss === "rejoin",
-    );
-    const data =
-      strategy === "begin" ? "the data in these volumes is missing" : "delete the data in these volumes";
-    const intent = [
-      `stack ${stackRef.stack}: ${strategy === "continue" ? "finish replacing" : "replace"} ${service.name} on ${service.server}`,
-      ...(strategy === "continue"
-        ? []
-        : [`  ${data}: ${volumes.join(", ")}`, `  start ${service.name} with empty volumes; ${refill}`]),
-      "  run pulumi up --refresh",
-      ...(plan.backup && strategy === "begin" && backupMethodOf(plan, service) === "each member"
-        ? [
-            `warning: a backup may be faster, and have data that no other node has: npx consortium backup restore latest ${service.name}`,
-          ]
-        : []),
-      ...[...warnings, ...(isVoter ? [] : unplanned)].map((warning) => `warning: ${warning}`),
-    ];
-    return {
-      report: found,
-      intent: refused.length > 0 ? [] : intent,
-      refusals: [
-        ...refused,
-        ...(isVoter ? unplanned : []).map((message) => ({ message, accept: "outage" as const })),
-        ...(earlier && refused.length > 0 ? await missingContainers(request, service) : []),
-        ...failedAdditions(
-          found.joining.filter((name) => name !== service.name),
-          quorum,
-          health,
-        ),
-        ...pendingChanges(stackRef, plan, state),
-      ],
-      audit: { service: service.name, strategy },
-      lease: { services: [service], others: "all" },
-      // A member that has left its quorum returns only with new keys.
-      alternative:
-        holdsVoters && strategy === "continue" ? cliCommand(stackRef, `${command} --with-data`) : undefined,
-      journal: {
-        command,
-        facts: rebuilt.map(({ name }) => name),
-        remains: next ? { name: "waiting", command: `recover node ${next}` } : undefined,
-      },
-      phases: [
-        ...(strategy === "continue" ? [] : [prepare]),
-        ...(next ? [] : holdsVoters ? [rebuild, release] : [rebuild]),
-      ],
-      finish: async () => ({
-        notice: next
-          ? `${service.name} will be rebuilt together with ${next}, which has also lost its data.\nNext: ${cliCommand(stackRef, `recover node ${next}`)}\n`
-          : `${service.name} is rebuilt\n`,
-      }),
-    };
-  },
-};
+    ),
+    missing: earlier && found.refused.length > 0 ? await missingContainers(request, service) : [],
+    pending: pendingChanges(stackRef, plan, state),
+  };
+}
+
+type Member = ObservedBy<typeof observeMember>;
+
+function describeRebuild(
+  { service, found, isVoter, unplanned }: Member,
+  { stack }: StackRef,
+  { plan }: CommandContext,
+): string[] {
+  const { strategy, volumes, refill, warnings } = found;
+  const data =
+    strategy === "begin" ? "the data in these volumes is missing" : "delete the data in these volumes";
+  return [
+    `stack ${stack}: ${strategy === "continue" ? "finish replacing" : "replace"} ${service.name} on ${service.server}`,
+    ...(strategy === "continue"
+      ? []
+      : [`  ${data}: ${volumes.join(", ")}`, `  start ${service.name} with empty volumes; ${refill}`]),
+    "  run pulumi up --refresh",
+    ...(plan.backup && strategy === "begin" && backupMethodOf(plan, service) === "each member"
+      ? [
+          `warning: a backup may be faster, and have data that no other node has: npx consortium backup restore latest ${service.name}`,
+        ]
+      : []),
+    ...[...warnings, ...(isVoter ? [] : unplanned)].map((warning) => `warning: ${warning}`),
+  ];
+}
+
+/** Starts the members with empty volumes, while the other voters stay as they are. */
+function rebuildPhase(
+  { rebuilt, updated }: Member,
+  stackRef: StackRef,
+  context: CommandContext,
+): OperationPhase<"rebuild"> {
+  return {
+    name: "rebuild",
+    async update() {
+      const voters = await Promise.all(
+        rebuilt.map((one) => otherVoters(one, quorumOf(one, context), context)),
+      );
+      const held = voters.flat().filter((name) => rebuilt.every((one) => one.name !== name));
+      return { scope: "recovery", lostServer: updated.lostServer, held };
+    },
+    async run(signal) {
+      await runUpdate(updated, signal, "--refresh");
+      const waiting = resourcesOf(await exportState(stackRef)).flatMap((one) => waitingIn(one) ?? []);
+      await Promise.all(
+        rebuilt.map((one) => waitUntilRebuilt(one, quorumOf(one, context), context, waiting)),
+      );
+    },
+  };
+}
+
+/** The channels now expect the held members to have what an interrupted update was giving them, such as a new key. */
+function releasePhase(updated: StackRef): OperationPhase<"release-voters"> {
+  return {
+    name: "release-voters",
+    update: inMode(updated, "all"),
+    run: (signal) => runUpdate(updated, signal),
+  };
+}
 
 /** Only an update recreates another member's container, and the unfinished rebuild refuses that update. */
 async function missingContainers(

@@ -11,7 +11,7 @@ import type { Plan } from "../../topology/model/plan.js";
 import { lostMonitoring } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
-import type { OperationRequest, Refusal } from "../operation.js";
+import type { OperationPhase, OperationRequest, Refusal } from "../operation.js";
 import { undeployedSources } from "../stack/pending-builds.js";
 import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
@@ -86,8 +86,16 @@ export const inMode =
   ({ lostServer }: StackRef, scope: UpdateMode["scope"]) =>
   async () => ({ scope, lostServer });
 
-/** Prepares the servers, and creates the missing volumes. Call it in the mode `volumes`. */
-export async function createVolumes(stackRef: StackRef, signal: AbortSignal): Promise<void> {
+/** Returns the phase that prepares the servers, and creates the missing volumes. */
+export function volumesPhase(stackRef: StackRef): OperationPhase<"volumes"> {
+  return {
+    name: "volumes",
+    update: inMode(stackRef, "volumes"),
+    run: (signal) => createVolumes(stackRef, signal),
+  };
+}
+
+async function createVolumes(stackRef: StackRef, signal: AbortSignal): Promise<void> {
   logProgress("creating the volumes");
   await streamPulumi({ ...stackRef, signal }, ["refresh", "--yes", "--skip-preview"]);
   const targets = await previewTargets(stackRef, signal);

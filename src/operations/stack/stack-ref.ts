@@ -28,7 +28,7 @@ import {
   storedResources,
   versionOf,
 } from "../../state/export.js";
-import { channelBeingDeleted } from "../../state/journal.js";
+import { channelBeingDeleted } from "../../state/in-progress.js";
 import type { State } from "../../state/records.js";
 import { requireFormat, StatusError } from "../../state/records.js";
 import { appliedSettings } from "../../state/settings.js";

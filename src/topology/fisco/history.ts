@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import { appliedResources, commandSpecs } from "../../state/applied.js";
-import { restoreIn } from "../../state/journal.js";
+import { restoreIn } from "../../state/in-progress.js";
 import type { StoredResource } from "../../state/stored-resource.js";
 import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
 import { type CertificateSummary, fingerprintOf } from "../formats/certificate-summary.js";

@@ -3,7 +3,12 @@ import { unreadLedgers } from "../../../actions/risks.js";
 import type { StateExport } from "../../../state/export.js";
 import { resourcesOf, withChanges } from "../../../state/export.js";
 import { unappliedNames } from "../../../topology/fabric/history/endpoint-history.js";
-import type { ForwardDirection, Phase, Progress } from "../../../topology/fabric/migration/phases.js";
+import type {
+  ForwardDirection,
+  MigrationDirection,
+  Phase,
+  Progress,
+} from "../../../topology/fabric/migration/phases.js";
 import { recordOf, remainingPhases } from "../../../topology/fabric/migration/phases.js";
 import { linesToChange, orderingAfter } from "../../../topology/fabric/migration/stack-file.js";
 import { targets } from "../../../topology/fabric/migration/targets.js";
@@ -11,7 +16,14 @@ import { systemChannelOf } from "../../../topology/fabric/ordering/traits.js";
 import { hasFabric } from "../../../topology/fabric/types.js";
 import type { CommandContext } from "../../command-context.js";
 import { UsageError } from "../../errors.js";
-import type { Operation } from "../../operation.js";
+import {
+  type ObservedBy,
+  type Operation,
+  type OperationRequest,
+  operation,
+  type Procedure,
+  Refused,
+} from "../../operation.js";
 import { selectService } from "../../selection.js";
 import { readDeployedState } from "../../stack/current-state.js";
 import type { RawStackConfig, StackRef } from "../../stack/stack-ref.js";
@@ -22,69 +34,27 @@ import { restoreObstacles } from "./channels.js";
 import type { Migration } from "./migration.js";
 import { findMigrationObstacles, phaseHandlers, removeBackups } from "./run.js";
 
-/** Changes the consensus type, or rolls that back. The entry remains, as the proof that the next update needs. */
-export const migrateOperation: Operation<
-  { readonly forward: ForwardDirection; readonly back?: true },
-  Pick<Progress, "direction">
-> = {
-  kind: "migrate",
-  allowedDuring: [],
-  async plan({ stackRef, observed, context, earlier, accepted }, { forward, back }) {
+interface MigrateArgs {
+  readonly forward: ForwardDirection;
+  readonly back?: true;
+}
+
+type MigrateFacts = Pick<Progress, "direction">;
+
+/** Changes the consensus type. The entry remains, as the proof that the next update needs. */
+const migrateForward = operation("migrate", {
+  observe: observeMigration,
+  refusals: ({ obstacles }) => obstacles,
+  procedure(observed, { stackRef }) {
     const { stack } = stackRef;
-    const plan = requireServerTarget(
-      context.plan,
-      "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
-    );
-    const { state, network } = await readDeployedState(observed, plan);
-    const { from, to, command } = targets[forward];
-    const direction = back ? "back" : forward;
-    const { next: edits, ...known } = await loadMigration(forward, stackRef, context);
-    const migration: Migration = {
-      ...known,
-      network,
-      skipped: unreadLedgers(accepted).map((one) => selectService(plan, one).name),
-    };
-    const progress = recordOf(
-      forward,
-      earlier && { ...earlier.facts, phase: earlier.phase as Progress["phase"] },
-    );
-    const left = remainingPhases(direction, progress);
-    if ("refused" in left) return { report: { direction }, refusals: [left.refused] };
-    const { phases } = left;
-    const completed: Phase[] = [];
+    const { migration, phases, edits } = observed;
+    const { from, to, command } = targets[migration.direction];
     return {
-      report: { direction, phases, completed, edits: back ? [] : edits },
-      intent: [
-        phases.length === 0
-          ? `stack ${stack} already uses ${to}`
-          : `stack ${stack}: migrate ${back ? `back to ${from}` : `from ${from} to ${to}`}: ${phases.join(", ")}`,
-      ],
-      refusals: [
-        ...(progress
-          ? []
-          : [
-              ...(await findMigrationObstacles(migration)),
-              ...unappliedNames(known.target, resourcesOf(state)),
-            ]),
-        ...(phases.includes("restore") ? await restoreObstacles(migration) : []),
-      ],
-      ...(phases.length === 0 && { confirm: false }),
-      signsWith: state,
-      auditName: command,
-      audit: { direction, phases },
-      lease: { services: plan.services, others: "none" },
-      journal: {
-        command: back ? `${command} --back` : command,
-        facts: { direction },
-        remains: back ? undefined : { name: "done" },
-      },
-      phases: phases.map((name) => ({
-        name,
-        run: () => phaseHandlers[name](migration).then(() => completed.push(name)),
-      })),
+      ...commonProcedure(observed, edits, `from ${from} to ${to}`),
+      journal: { command, facts: { direction: migration.direction }, remains: { name: "done" as const } },
+      ...(phases.length === 0 && { intent: [`stack ${stack} already uses ${to}`], confirm: false as const }),
       async finish() {
-        if (plan.data === "delete") await removeBackups(migration);
-        if (back) return { text: `stack ${stack} was rolled back to ${from}\n` };
+        if (migration.context.plan.data === "delete") await removeBackups(migration);
         await editState(stackRef, unprotectKafka);
         return {
           text: joinLines(
@@ -97,7 +67,80 @@ export const migrateOperation: Operation<
       },
     };
   },
+});
+
+/** Returns an unfinished migration to the previous consensus type. */
+const migrateBack = operation("migrate", {
+  observe: observeMigration,
+  refusals: ({ obstacles }) => obstacles,
+  procedure(observed, { stackRef: { stack } }) {
+    const { migration } = observed;
+    const { from, command } = targets[migration.direction];
+    return {
+      ...commonProcedure(observed, [], `back to ${from}`),
+      journal: { command: `${command} --back`, facts: { direction: "back" as const } },
+      async finish() {
+        if (migration.context.plan.data === "delete") await removeBackups(migration);
+        return { text: `stack ${stack} was rolled back to ${from}\n` };
+      },
+    };
+  },
+});
+
+export const migrateOperation: Operation<MigrateArgs, MigrateFacts> = {
+  kind: "migrate",
+  plan: (request, args) => (args.back ? migrateBack : migrateForward).plan(request, args),
 };
+
+/** Finds the remaining phases, and what would stop them. */
+async function observeMigration(
+  { stackRef, observed, context, earlier, accepted }: OperationRequest<MigrateFacts>,
+  { forward, back }: MigrateArgs,
+) {
+  const plan = requireServerTarget(
+    context.plan,
+    "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
+  );
+  const { state, network } = await readDeployedState(observed, plan);
+  const direction: MigrationDirection = back ? "back" : forward;
+  const { next: edits, ...known } = await loadMigration(forward, stackRef, context);
+  const skipped = unreadLedgers(accepted).map((one) => selectService(plan, one).name);
+  const migration: Migration = { ...known, network, skipped };
+  const progress = recordOf(
+    forward,
+    earlier && { ...earlier.facts, phase: earlier.phase as Progress["phase"] },
+  );
+  const left = remainingPhases(direction, progress);
+  if ("refused" in left) throw new Refused(left.refused, { direction });
+  const obstacles = [
+    ...(progress
+      ? []
+      : [...(await findMigrationObstacles(migration)), ...unappliedNames(known.target, resourcesOf(state))]),
+    ...(left.phases.includes("restore") ? await restoreObstacles(migration) : []),
+  ];
+  return { stack: stackRef.stack, state, direction, migration, phases: left.phases, edits, obstacles };
+}
+
+/** @param edits the changes of the stack file that must follow */
+function commonProcedure(
+  { stack, state, direction, migration, phases }: ObservedBy<typeof observeMigration>,
+  edits: readonly string[],
+  route: string,
+): Omit<Procedure<never, "migrate">, "journal"> {
+  const completed: Phase[] = [];
+  return {
+    report: { direction, phases, completed, edits },
+    intent: [`stack ${stack}: migrate ${route}: ${phases.join(", ")}`],
+    signsWith: state,
+    auditName: targets[migration.direction].command,
+    audit: { direction, phases },
+    lease: { services: migration.context.plan.services, others: "none" },
+    phases: phases.map((name) => ({
+      name,
+      run: () => phaseHandlers[name](migration).then(() => completed.push(name)),
+    })),
+  };
+}
 
 /**
  * Loads the network's current plan and its plan after the migration.

@@ -10,7 +10,6 @@ import type { Runtime } from "../../../runtime/runtime.js";
 import { volumeExists, withVolumes } from "../../../runtime/volume.js";
 import { stagingDirectory } from "../../../runtime/volume-directory.js";
 import { resourcesOf } from "../../../state/export.js";
-import { whileServing } from "../../../state/journal.js";
 import { sharedOrdering } from "../../../topology/fabric/history/known-channels.js";
 import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
 import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
@@ -22,11 +21,18 @@ import { cancelRestarts } from "../../backup/backup-records.js";
 import { stageCopies } from "../../backup/stage-copies.js";
 import { quorumWithClient } from "../../command-context.js";
 import { UsageError } from "../../errors.js";
-import type { Operation, OperationPhase } from "../../operation.js";
-import { abandonment, reachableQuorums } from "../../operation.js";
+import {
+  abandonable,
+  type ObservedBy,
+  type OperationPhase,
+  type OperationRequest,
+  operation,
+  Refused,
+  reachableQuorums,
+} from "../../operation.js";
 import { partnerHeightArgs, partnerHeightRefusals } from "../../partner-heights.js";
 import { stopWaves } from "../../power/power.js";
-import { createVolumes, inMode, pendingChanges, runUpdate, stackToRepair } from "../../recovery/update.js";
+import { inMode, pendingChanges, runUpdate, stackToRepair, volumesPhase } from "../../recovery/update.js";
 import { readDeployedState } from "../../stack/current-state.js";
 import { assess, type Recovery } from "./assess.js";
 
@@ -34,105 +40,123 @@ export interface RecoveryArgs {
   /** The surviving orderer. */
   readonly from: string;
   readonly partnerHeight?: Heights;
-  readonly abandon?: true;
 }
 
 /** Copies a surviving orderer's volume to the others, and starts them with the keys that the channels know. */
-export const recoverQuorumOperation: Operation<RecoveryArgs, object> = {
-  kind: "recover quorum",
-  allowedDuring: whileServing,
-  async plan(request, { from, partnerHeight, abandon }) {
-    if (abandon) return abandonment(request);
-    const { stackRef, observed, context, accepted, earlier } = request;
-    const { plan, connections, runtime } = context;
-    const quorum = plan.quorums.find(({ kind }) => kind === raftRules.kind);
-    if (!quorum || !hasFabric(plan))
+export const recoverQuorumOperation = abandonable(
+  operation("recover quorum", {
+    observe: observeOrderers,
+    refusals: ({ sharedChannels, heights, partnerHeight, pending }) => [
+      ...partnerHeightRefusals(sharedChannels, heights, partnerHeight),
+      ...pending,
+    ],
+    procedure(observed, request) {
+      const { recovery, heights, rebuilt, hasVolumes, updated, partnerHeight } = observed;
+      const { from } = recovery;
+      const copying = [...(hasVolumes ? [] : [volumesPhase(updated)]), copyPhase(observed, request)];
       return {
-        refusals: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recovery.md'],
-      };
-    const volumes = ledgerVolumes(plan);
-    requireOneOf("--from", from, volumes.orderers);
-    const ignored = unreadLedgers(accepted);
-    for (const peer of ignored) requireOneOf("--accept unread-ledger:", peer, volumes.peers);
-    const updated = await stackToRepair(request);
-    const { state } = await readDeployedState(observed, plan);
-    const channels = plan.networks.fabric.channels.map(({ name }) => name);
-    const recovery = {
-      ...volumes,
-      peers: volumes.peers.filter(({ name }) => !ignored.includes(name)),
-      from,
-      channels,
-    };
-    const { heights, stale, ...found } = await withVolumes(connections, "read", (open) =>
-      assess(recovery, open),
-    );
-    const watched = quorumWithClient(quorum, context);
-    const ordered = channels.filter((channel) => channel in heights);
-    const works = !stale && Object.keys(heights).length > 0 && (await hasQuorum(watched, ordered, runtime));
-    const rebuilt = works ? [] : found.rebuilt;
-    const report = { from, heights, rebuilt };
-    if (works && !earlier)
-      return {
-        report,
-        refusals: [
-          "the orderers have a quorum. To rebuild a single orderer, run npx consortium recover node ORDERER",
+        report: { from, heights, rebuilt },
+        intent: [
+          `stack ${request.stackRef.stack}: recover the quorum from ${from}`,
+          ...Object.entries(heights).map(([channel, height]) => `  channel ${channel}: height ${height}`),
+          ...(rebuilt.length > 0
+            ? ["  stop all orderers", `  copy the volume of ${from} to ${rebuilt.join(", ")}`]
+            : []),
+          "  start the orderers with their deployed keys",
         ],
+        confirm: {
+          question: "If you replaced a server, never start the old one again. Type yes to continue:",
+          answer: "yes",
+        },
+        audit: { from, rebuilt },
+        lease: reachableQuorums,
+        journal: { command: `recover quorum --from ${from}${partnerHeightArgs(partnerHeight)}`, facts: {} },
+        phases: [...(rebuilt.length > 0 ? copying : []), startPhase(observed, request)],
+        finish: async () => ({ notice: "the orderer quorum is restored\n" }),
       };
-    if (!works && found.refused.length > 0) return { report, refusals: found.refused };
+    },
+  }),
+);
 
-    const exist = await Promise.all(volumes.orderers.map((one) => volumeExists(one, connections)));
-    const create: OperationPhase = {
-      name: "volumes",
-      update: inMode(updated, "volumes"),
-      run: (signal) => createVolumes(updated, signal),
-    };
-    const copy: OperationPhase = {
-      name: "copy",
-      async run() {
-        await cancelRestarts(context, quorum.members);
-        await stopWaves(wavesOf(plan, quorum.members), context);
-        await stageCopies(stackRef, context, from, rebuilt);
-        await copySurvivor(recovery, connections);
-        // `pulumi up` does not wait for a leader between the members that it creates.
-        await Promise.all(volumes.orderers.map(async (one) => (await runtime.to(one)).remove(one.name)));
-      },
-    };
-    const start: OperationPhase = {
-      name: "start",
-      update: inMode(updated, "recovery"),
-      async run(signal) {
-        await withAccepted(plan.stack, ["partner-fork"], () => runUpdate(updated, signal, "--refresh"));
-        await waitUntilQuorumHealthy(watched, runtime);
-      },
-    };
-    return {
+/** Compares the ledgers of all nodes. If an earlier run has restored the quorum, no orderer is rebuilt again. */
+async function observeOrderers(request: OperationRequest<object>, { from, partnerHeight }: RecoveryArgs) {
+  const { stackRef, observed, context, accepted, earlier } = request;
+  const { plan, connections, runtime } = context;
+  const quorum = plan.quorums.find(({ kind }) => kind === raftRules.kind);
+  if (!quorum || !hasFabric(plan))
+    throw new Refused('only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recovery.md');
+  const volumes = ledgerVolumes(plan);
+  requireOneOf("--from", from, volumes.orderers);
+  const ignored = unreadLedgers(accepted);
+  for (const peer of ignored) requireOneOf("--accept unread-ledger:", peer, volumes.peers);
+  const updated = await stackToRepair(request);
+  const { state } = await readDeployedState(observed, plan);
+  const channels = plan.networks.fabric.channels.map(({ name }) => name);
+  const peers = volumes.peers.filter(({ name }) => !ignored.includes(name));
+  const recovery = { ...volumes, peers, from, channels };
+  const { heights, stale, ...found } = await withVolumes(connections, "read", (open) =>
+    assess(recovery, open),
+  );
+  const watched = quorumWithClient(quorum, context);
+  const ordered = channels.filter((channel) => channel in heights);
+  const works = !stale && Object.keys(heights).length > 0 && (await hasQuorum(watched, ordered, runtime));
+  const rebuilt = works ? [] : found.rebuilt;
+  const report = { from, heights, rebuilt };
+  if (works && !earlier)
+    throw new Refused(
+      "the orderers have a quorum. To rebuild a single orderer, run npx consortium recover node ORDERER",
       report,
-      intent: [
-        `stack ${stackRef.stack}: recover the quorum from ${from}`,
-        ...Object.entries(heights).map(([channel, height]) => `  channel ${channel}: height ${height}`),
-        ...(rebuilt.length > 0
-          ? ["  stop all orderers", `  copy the volume of ${from} to ${rebuilt.join(", ")}`]
-          : []),
-        "  start the orderers with their deployed keys",
-      ],
-      refusals: [
-        ...(works
-          ? []
-          : partnerHeightRefusals(sharedOrdering(plan, resourcesOf(state)), heights, partnerHeight)),
-        ...pendingChanges(stackRef, plan, state),
-      ],
-      confirm: {
-        question: "If you replaced a server, never start the old one again. Type yes to continue:",
-        answer: "yes",
-      },
-      audit: { from, rebuilt },
-      lease: reachableQuorums,
-      journal: { command: `recover quorum --from ${from}${partnerHeightArgs(partnerHeight)}`, facts: {} },
-      phases: rebuilt.length === 0 ? [start] : exist.every(Boolean) ? [copy, start] : [create, copy, start],
-      finish: async () => ({ notice: "the orderer quorum is restored\n" }),
-    };
-  },
-};
+    );
+  if (!works && found.refused.length > 0) throw new Refused(found.refused, report);
+  const exist = await Promise.all(volumes.orderers.map((one) => volumeExists(one, connections)));
+  return {
+    quorum,
+    watched,
+    recovery,
+    heights,
+    rebuilt,
+    updated,
+    partnerHeight,
+    hasVolumes: exist.every(Boolean),
+    sharedChannels: works ? [] : sharedOrdering(plan, resourcesOf(state)),
+    pending: pendingChanges(stackRef, plan, state),
+  };
+}
+
+type Orderers = ObservedBy<typeof observeOrderers>;
+
+function copyPhase(
+  { quorum, recovery, rebuilt }: Orderers,
+  { stackRef, context }: OperationRequest<object>,
+): OperationPhase<"copy"> {
+  return {
+    name: "copy",
+    async run() {
+      await cancelRestarts(context, quorum.members);
+      await stopWaves(wavesOf(context.plan, quorum.members), context);
+      await stageCopies(stackRef, context, recovery.from, rebuilt);
+      await copySurvivor(recovery, context.connections);
+      // `pulumi up` does not wait for a leader between the members that it creates.
+      await Promise.all(
+        recovery.orderers.map(async (one) => (await context.runtime.to(one)).remove(one.name)),
+      );
+    },
+  };
+}
+
+function startPhase(
+  { updated, watched }: Orderers,
+  { context }: OperationRequest<object>,
+): OperationPhase<"start"> {
+  return {
+    name: "start",
+    update: inMode(updated, "recovery"),
+    async run(signal) {
+      await withAccepted(context.plan.stack, ["partner-fork"], () => runUpdate(updated, signal, "--refresh"));
+      await waitUntilQuorumHealthy(watched, context.runtime);
+    },
+  };
+}
 
 function requireOneOf(option: string, value: string, nodes: readonly { readonly name: string }[]): void {
   const names = nodes.map(({ name }) => name);

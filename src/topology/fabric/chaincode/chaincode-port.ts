@@ -1,7 +1,7 @@
 import type { ChaincodeSettings } from "../../../config/fabric/schema.js";
 import type { Finding } from "../../../config/findings.js";
 import { appliedResources, appliedSpecs } from "../../../state/applied.js";
-import { restoreIn } from "../../../state/journal.js";
+import { restoreIn } from "../../../state/in-progress.js";
 import { readRecords } from "../../../state/records.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import { sha256 } from "../../formats/sha256.js";

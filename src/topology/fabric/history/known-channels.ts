@@ -1,6 +1,6 @@
 import type { Finding } from "../../../config/findings.js";
 import { appliedResource, appliedResources, appliedSpecs } from "../../../state/applied.js";
-import { channelBeingDeleted } from "../../../state/journal.js";
+import { channelBeingDeleted } from "../../../state/in-progress.js";
 import { readRecords } from "../../../state/records.js";
 import type { StoredResource } from "../../../state/stored-resource.js";
 import { summarize } from "../../formats/certificate-summary.js";

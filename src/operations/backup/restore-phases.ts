@@ -1,0 +1,87 @@
+/** The phases of the restore of a whole network. */
+
+import { withAccepted } from "../../actions/risks.js";
+import { logProgress } from "../../runtime/scope.js";
+import { networkOf, type StateExport } from "../../state/export.js";
+import type { PhaseName } from "../../state/phases.js";
+import { savedServices } from "../../topology/backup.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { OperationPhase } from "../operation.js";
+import { inMode, runUpdate } from "../recovery/update.js";
+import { acceptStaleState } from "../stack/current-state.js";
+import { saveStateBackup } from "../stack/forget-state.js";
+import { attemptPulumi } from "../stack/pulumi.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { operationsOf } from "../target.js";
+import type { NetworkRestore, RestoreFacts } from "./restore-network.js";
+import { fillingPhases, removeJobs, requireBlocks } from "./restore-volumes.js";
+
+type RestorePhase = OperationPhase<PhaseName<"restore">>;
+
+/** A restore in place becomes irreversible at `delete-previous`, or at `discard` if the previous data is not kept. */
+export function restorePhases({ run, update, facts }: NetworkRestore): RestorePhase[] {
+  const { stackRef, plan, manifest, saved } = run;
+  const importState = (current: StateExport) => {
+    if (networkOf(current) || facts.previous) {
+      const file = saveStateBackup(update.previousStateFile, networkOf(current) ? current : saved);
+      logProgress(`saved the previous state as ${file}`);
+    }
+    return update.state;
+  };
+  const up = (signal: AbortSignal) =>
+    withAccepted(plan.stack, ["partner-fork"], () => runUpdate(stackRef, signal));
+  const deletePrevious: RestorePhase = {
+    name: "delete-previous",
+    run: async () => (await operationsOf(plan).backup()).previousData?.remove(manifest.network),
+  };
+  return [
+    ...clearingPhases(plan, facts, update.state, importState),
+    ...fillingPhases(run, savedServices(plan), "Repeat the command with --discard-data"),
+    { name: "start", update: inMode(stackRef, "recovery"), run: up },
+    { name: "verify", run: () => requireBlocks(run) },
+    ...(facts.previous ? [deletePrevious] : []),
+    {
+      name: "rotate-keys",
+      update: inMode(stackRef, "all"),
+      run: (signal) => rotateKeys(stackRef, () => up(signal)),
+    },
+  ];
+}
+
+/** Returns the phases that replace the state, and clear the servers if the restore is in place. */
+export function clearingPhases(
+  plan: Plan,
+  { discards, setsAside }: RestoreFacts,
+  state: StateExport,
+  edit: (current: StateExport) => StateExport,
+): RestorePhase[] {
+  const network = networkOf(state) ?? "";
+  const importState: RestorePhase = {
+    name: "import-state",
+    edit,
+    // A reused server may have the revision of an update that followed the backup.
+    run: () =>
+      acceptStaleState(plan, state).then(() => removeJobs(plan, discards ? savedServices(plan) : [])),
+  };
+  const setAside: RestorePhase = {
+    name: "set-aside",
+    run: async () => (await operationsOf(plan).backup()).previousData?.setAside(network),
+  };
+  const discard: RestorePhase = {
+    name: "discard",
+    run: async () => (await operationsOf(plan).backup()).discard(network),
+  };
+  return [importState, ...(setsAside ? [setAside] : []), ...(discards ? [discard] : [])];
+}
+
+/** Replaces the keys that were rotated after the backup. If all nodes of a quorum get new keys, that takes two updates. */
+async function rotateKeys(stackRef: StackRef, update: () => Promise<void>): Promise<void> {
+  for (const _round of [1, 2]) {
+    if ((await attemptPulumi(["preview", "--expect-no-changes", "--non-interactive"], stackRef)).code === 0)
+      return;
+    logProgress(
+      "applying the key rotations that need a running network; until then, the old keys are in use",
+    );
+    await update();
+  }
+}
