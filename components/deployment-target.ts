@@ -1,14 +1,16 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { PartnerCheckSpec } from "../src/actions/partners.js";
 import type { TlsClient } from "../src/actions/tls-over.js";
 import type { PodTemplate } from "../src/runtime/kubernetes/volume.js";
 import type { HostOrPod } from "../src/runtime/pod.js";
+import type { StoredResource } from "../src/state/stored-resource.js";
 import type { PlannedQuorum } from "../src/topology/model/quorum.js";
 import type { PlannedService } from "../src/topology/model/service.js";
 import type { TlsFiles } from "../src/topology/monitoring/types.js";
 import type { ActionCall, ActionResource } from "./action.js";
 import type { NetworkIdentity } from "./network-identity.js";
 import type { ChannelRollout } from "./quorum/channel-rollout.js";
-import type { Workload } from "./quorum/member.js";
+import type { DescribeMember, Workload } from "./quorum/member.js";
 import type { Material } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import type { WithTeardown } from "./teardown.js";
@@ -133,18 +135,18 @@ export interface DeploymentTarget {
   monitor?(client: pulumi.Output<TlsFiles>, opts: pulumi.CustomResourceOptions): void;
   /** External `host:port` by service name. Undefined if clients use the services' own addresses. */
   readonly outside?: pulumi.Output<Readonly<Record<string, string>>> | undefined;
-  /**
-   * Creates the members of a quorum. They depend on each other and are replaced one at a time.
-   * @param type the component's Pulumi type, e.g. `consortium:fabric:Kafka`
-   * @returns the quorum's health gate, the members that were rebuilt, and whether the quorum is created in this run
-   */
-  quorum(
-    type: string,
-    quorum: PlannedQuorum,
-    options: QuorumOptions,
-  ): {
-    readonly healthGate: ActionResource;
-    readonly rebuiltAt: RebuildDates;
-    readonly isNew: Promise<boolean>;
-  };
+  /** Returns what a `Quorum` needs to run its members here. */
+  quorumHost(options: QuorumOptions): QuorumHost;
+}
+
+/** The part of a quorum that depends on the deployment target. */
+export interface QuorumHost {
+  readonly network: NetworkIdentity;
+  /** The resources in the Pulumi state before this run. */
+  readonly previous: readonly StoredResource[];
+  readonly partnerCheck: PartnerCheckSpec | undefined;
+  readonly withTeardown: WithTeardown;
+  readonly describe: DescribeMember;
+  /** Adds the target's own resources to a quorum whose members are registered. */
+  complete?(quorum: PlannedQuorum, component: pulumi.Resource, healthGate: ActionResource): void;
 }

@@ -6,7 +6,6 @@ import { preflightSpec } from "../../src/actions/preflight/specs.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
 import { resticImage, savedServices } from "../../src/topology/backup.js";
 import { registryAddress } from "../../src/topology/images/registry.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
@@ -16,6 +15,7 @@ import { ActionResource } from "../action.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,
+  QuorumHost,
   QuorumOptions,
   ServiceOptions,
   StateParent,
@@ -26,7 +26,6 @@ import type { NetworkIdentity } from "../network-identity.js";
 import { withoutDependency } from "../outputs.js";
 import { refuseReplacement } from "../previous-state.js";
 import type { DescribeMember, Workload } from "../quorum/member.js";
-import { Quorum } from "../quorum/quorum.js";
 import { stopMemberHooks, withSidecarLabels } from "../quorum/sidecar.js";
 import { onlyAfterAll } from "../revision.js";
 import { bridge } from "../server/bridge.js";
@@ -201,15 +200,15 @@ export class DockerTarget implements DeploymentTarget {
     this.#gates.set(service, gate);
   }
 
-  quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
-    const describe = this.#members(options);
-    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
-    return new Quorum(
-      type,
-      quorum.name,
-      { ...args, partnerCheck: this.#partnerCheck, withTeardown: this.withTeardown },
-      { parent: options.parent },
-    );
+  quorumHost(options: QuorumOptions): QuorumHost {
+    const { network, withTeardown } = this;
+    return {
+      network,
+      withTeardown,
+      previous: this.#previous,
+      partnerCheck: this.#partnerCheck,
+      describe: this.#members(options),
+    };
   }
 
   /** Describes quorum members as containers. */

@@ -4,7 +4,7 @@ import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { ActionArgs, Inputs } from "../action.js";
 import { ActionResource } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
+import type { Quorum } from "../quorum/quorum.js";
 import type { AdminLocationInput } from "./locations.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
@@ -22,7 +22,7 @@ export interface ChannelOrganization extends ChannelMember {
   readonly pki: OrganizationPki;
   readonly adminContext: AdminLocationInput;
   /** The readiness gate of the organisation's peers, and the peers that were rebuilt after data loss. */
-  readonly running: ReturnType<DeploymentTarget["quorum"]>;
+  readonly running: Pick<Quorum, "healthGate" | "rebuiltAt">;
   /** Present if the organisation's admission may be waiting for other owners. Its steps then do nothing. */
   readonly isAbsent?: pulumi.Output<true | undefined>;
 }

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { isShared, sharesOrdering } from "../../src/topology/fabric/partners.js";
 import {
@@ -6,204 +7,265 @@ import {
   anchorsOf,
   memberTransactions,
 } from "../../src/topology/fabric/summary/transactions.js";
-import type { PlannedChaincode, PlannedChannel, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/types.js";
 import { byName } from "../../src/topology/names.js";
 import { ActionResource, lastRun } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
+import { defined } from "../outputs.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";
 import { serviceReady } from "../service/ready.js";
 import { changes } from "../summary.js";
 import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.js";
 import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
 import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
+import type { FabricDeployment } from "./deployment.js";
 import { fabricNode } from "./locations.js";
 import type { Organization } from "./organization.js";
-import type { FabricRecords } from "./records.js";
 
-export interface ChannelArgs {
-  readonly plan: PlanWithFabric;
+export interface ChannelArgs extends FabricDeployment {
   readonly channel: PlannedChannel;
-  /**
-   * The channel's organisations, sorted by name, each with its peers in the channel. The first organisation creates the
-   * channel and commits chaincodes.
-   */
-  readonly organizations: readonly ChannelOrganization[];
+  /** The network's organisations that have peers. */
+  readonly members: readonly ChannelOrganization[];
   readonly ordering: OrderingService;
   /** The organisations whose keys the stack holds. Their admins sign configuration updates. */
   readonly signers: readonly Organization[];
-  readonly target: DeploymentTarget;
   readonly rollout: ChannelRollout;
-  readonly records: FabricRecords;
 }
 
-/** A channel that is ready for use: created, joined by every peer, with anchor peers and chaincodes. */
+/** An organisation with the step that joins its peers to the channel. */
+type JoinedOrganization = ChannelOrganization & {
+  readonly joined: ActionResource<"fabric:ChannelMembership">;
+};
+
+/**
+ * A channel that is ready for use:
+ *
+ * (creation, on Kafka →) configuration → joins → anchor peers → chaincodes → smoke test
+ *
+ * The stack reaches another owner's channel through its own peers, so there the joins come first.
+ */
 export class Channel extends pulumi.ComponentResource {
+  readonly name: string;
   /** The smoke test, which verifies that the peers of all organisations return the same results. */
   readonly smoke: ActionResource;
   /** The hash of the channel's block 0, in hex. Channel configurations are verified against it. */
   readonly genesisHash: pulumi.Output<string>;
+  readonly #args: ChannelArgs;
+  /** The channel's organisations, sorted by name, each with its peers in the channel. */
+  readonly #organizations: readonly ChannelOrganization[];
+  /** The organisation that creates the channel and commits chaincodes. */
+  readonly #first: ChannelOrganization;
+  readonly #asAdmin: ReturnType<typeof channelOperations>;
 
   constructor(name: string, args: ChannelArgs, opts: { readonly parent: pulumi.Resource }) {
     super("consortium:fabric:Channel", name, {}, opts);
-    const {
-      plan,
-      channel,
-      organizations,
-      ordering: { previous },
-    } = args;
-    const { invitation } = channel;
-    // With other owners, an organisation that is added later may have to wait for its admission.
-    const admitted =
-      isShared(channel) &&
-      lastRun(previous, "gate:SmokeTest", `${name}-smoke`)?.spec.adminContext.organization.name;
-    const firstOrganization =
-      organizations.find(({ organization }) => organization.name === admitted) ?? organizations[0];
-    if (!firstOrganization) throw new Error(`channel ${channel.name} has no organisation`);
-    const asAdmin = channelOperations(channel.name, this);
+    const { plan, previous, channel, records } = args;
+    this.name = name;
+    this.#args = args;
+    this.#organizations = channel.organizations.map((one) => inChannel(one, args));
+    this.#first = firstOrganization(this.#organizations, args);
+    this.#asAdmin = channelOperations(name, this);
+    changes.transactions.push(...memberTransactions(plan, channel, previous));
 
-    const { version, ordering } = plan.networks.fabric;
+    const anchors = anchorRevisions(plan, channel, previous);
+    const invited = channel.invitation && this.#joinByInvitation(channel.invitation);
+    const { configured, genesisHash } = this.#configure(anchors, invited ?? []);
+    this.genesisHash = genesisHash;
+    const record = records.channel(name, "application", configured);
+    const members =
+      invited ??
+      this.#organizations.map((one) =>
+        this.#join({ ...one, ...admissionOf(one, args, configured) }, { genesisHash }, [configured]),
+      );
+    const anchored = this.#anchorPeers(members, anchors, configured);
+    const chaincodes = this.#chaincodes(members, anchored);
+    this.smoke = this.#smokeTest(members, chaincodes, [anchored, record]);
+    this.registerOutputs({});
+  }
+
+  /** Creates the channel through the system channel if there is one, and reconciles its configuration. */
+  #configure(anchors: AnchorRevisions, invited: readonly JoinedOrganization[]) {
+    const { plan, channel, ordering, records } = this.#args;
+    const { version, ordering: planned } = plan.networks.fabric;
+    const mspIds = this.#organizations.map(({ pki }) => pki.mspId);
     const created =
-      hasSystemChannel(ordering.consensus) && !invitation
+      hasSystemChannel(planned.consensus) && !channel.invitation
         ? [
-            asAdmin(
-              `${name}-channel`,
+            this.#asAdmin(
+              `${this.name}-channel`,
               "fabric:ChannelCreation",
-              firstOrganization,
-              { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
-              [args.ordering.healthGate],
+              this.#first,
+              { version, mspIds },
+              [ordering.healthGate],
             ),
           ]
         : [];
-    const join = (member: ChannelOrganization, spec: object, after: readonly pulumi.Resource[]) => ({
-      ...member,
-      joined: asAdmin(
-        `${name}-join-${member.organization.name}`,
-        "fabric:ChannelMembership",
-        member,
-        { ...spec, peers: member.peers.map(fabricNode), rebuiltAt: member.running.rebuiltAt },
-        [...after, member.running.healthGate],
-      ),
-    });
-    // The stack reaches another owner's channel through its own peers, so they join first.
-    const { genesisHash: hash, genesisBlock, height, block } = invitation ?? {};
-    const invited =
-      invitation &&
-      organizations.map((one) =>
-        join(one, { genesisHash: hash, invitation: { genesisBlock, height, block } }, []),
-      );
-    const sharing = sharesOrdering(channel) ? [args.records.sharing(name)] : [];
-    const revisions = anchorRevisions(plan, channel, previous);
-    changes.transactions.push(...memberTransactions(plan, channel, previous));
-    const { configured, genesisHash } = channelConfiguration(
+    const sharing = sharesOrdering(channel) ? [records.sharing(this.name)] : [];
+    return channelConfiguration(
       {
-        ...args,
-        channel: name,
+        ...this.#args,
+        channel: this.name,
         kind: "application",
-        anchors: revisions,
+        anchors,
         created: created[0]?.result.apply((result) => result?.hash),
-        members: organizations.map(({ pki }) => pki),
+        members: this.#organizations.map(({ pki }) => pki),
         // Upgrade the peers before raising capabilities. If all orderers are new, there are no capabilities to raise.
-        after: args.ordering.isNew.then((isNew) => [
+        after: ordering.isNew.then((isNew) => [
           ...created,
           ...sharing,
-          ...(invited ?? []).map(({ joined }) => joined),
-          ...(isNew ? [] : organizations.map(({ running }) => running.healthGate)),
+          ...invited.map(({ joined }) => joined),
+          ...(isNew ? [] : this.#organizations.map(({ running }) => running.healthGate)),
         ]),
       },
       this,
     );
-    this.genesisHash = genesisHash;
-    const records = [args.records.channel(name, "application", configured)];
-    const members =
-      invited ??
-      organizations.map((one) =>
-        join({ ...one, ...admissionOf(one, args, configured) }, { genesisHash }, [configured]),
-      );
+  }
 
-    // Every anchor step updates the same channel configuration, so they run one after the other.
-    let last: pulumi.Resource = configured;
-    for (const member of members) {
-      const anchors = anchorsOf(plan, channel, member.organization);
+  #joinByInvitation({
+    genesisHash,
+    genesisBlock,
+    height,
+    block,
+  }: NonNullable<PlannedChannel["invitation"]>): JoinedOrganization[] {
+    return this.#organizations.map((one) =>
+      this.#join(one, { genesisHash, invitation: { genesisBlock, height, block } }, []),
+    );
+  }
+
+  #join(member: ChannelOrganization, spec: object, after: readonly pulumi.Resource[]): JoinedOrganization {
+    const joined = this.#asAdmin(
+      `${this.name}-join-${member.organization.name}`,
+      "fabric:ChannelMembership",
+      member,
+      { ...spec, peers: member.peers.map(fabricNode), rebuiltAt: member.running.rebuiltAt },
+      [...after, member.running.healthGate],
+    );
+    return { ...member, joined };
+  }
+
+  /** These steps update the same configuration, so they run one after the other. @returns the last one */
+  #anchorPeers(
+    members: readonly JoinedOrganization[],
+    revisions: AnchorRevisions,
+    configured: pulumi.Resource,
+  ): pulumi.Resource {
+    const { plan, channel } = this.#args;
+    let last = configured;
+    for (const { organization, pki, adminContext, isAbsent } of members) {
+      const anchors = anchorsOf(plan, channel, organization);
       if (anchors.length === 0) continue;
-      const named = `${name}-anchors-${member.organization.name}`;
-      const revision = revisions[member.organization.name]?.revision;
+      const revision = revisions[organization.name]?.revision;
+      const spec = {
+        adminContext,
+        channel: this.name,
+        genesisHash: this.genesisHash,
+        anchors,
+        revision,
+        isAbsent,
+      };
       last = new ActionResource(
-        named,
-        {
-          action: "fabric:AnchorPeers",
-          spec: {
-            adminContext: member.adminContext,
-            channel: channel.name,
-            genesisHash,
-            anchors,
-            revision,
-            isAbsent: member.isAbsent,
-          },
-          secrets: adminOf(member.pki),
-        },
+        `${this.name}-anchors-${organization.name}`,
+        { action: "fabric:AnchorPeers", spec, secrets: adminOf(pki) },
         { parent: this, dependsOn: [...members.map(({ joined }) => joined), last] },
       );
     }
+    return last;
+  }
 
+  /** Starts each chaincode's containers, and installs, approves and commits its definition. */
+  #chaincodes(members: readonly JoinedOrganization[], anchored: pulumi.Resource): DeployedChaincode[] {
+    const { previous, channel, records } = this.#args;
     const commits = new Map<string, pulumi.Resource>();
-    const chaincodes = channel.chaincodes.map((chaincode) => {
-      const served = chaincodeContainers(chaincode, args, this);
+    return channel.chaincodes.map((chaincode) => {
+      const served = chaincodeContainers(chaincode, this.#args, this);
       const hasNext = channel.chaincodes.some((one) => one.name === chaincode.name && one.isNext);
       const role = chaincode.isNext ? "next" : hasNext ? "current" : "only";
       const shared = isShared(channel)
-        ? ({ role, genesisHash, committer: firstOrganization } as const)
+        ? ({ role, genesisHash: this.genesisHash, committer: this.#first } as const)
         : undefined;
       // Another owner's endorsers are found through the anchor peers, and `next` follows the current definition.
-      const after = shared ? [last, commits.get(chaincode.name) ?? last] : [];
+      const after = shared ? [anchored, commits.get(chaincode.name) ?? anchored] : [];
       const deployed = commitChaincode(
         chaincode,
         members,
-        { served, shared, after, records: args.records },
-        asAdmin,
+        { served, shared, after, records },
+        this.#asAdmin,
         previous,
       );
       commits.set(chaincode.name, deployed.committed);
-      if (!chaincode.isNext)
-        records.push(args.records.chaincode(chaincode, deployed.committed, deployed.approvals));
-      return { ...chaincode, ...deployed };
+      const record = chaincode.isNext
+        ? undefined
+        : records.chaincode(chaincode, deployed.committed, deployed.approvals);
+      return { ...chaincode, ...deployed, record };
     });
+  }
+
+  #smokeTest(
+    members: readonly JoinedOrganization[],
+    chaincodes: readonly DeployedChaincode[],
+    after: readonly pulumi.Resource[],
+  ): ActionResource {
+    const organizations = this.#organizations;
+    const hasPartners = isShared(this.#args.channel);
     const present = members.every(({ isAbsent }) => !isAbsent)
       ? organizations.map(peersOf)
       : pulumi
           .all(members.map(({ isAbsent }) => isAbsent))
           .apply((absent) => pulumi.output(organizations.filter((_, index) => !absent[index]).map(peersOf)));
-
-    this.smoke = asAdmin(
-      `${name}-smoke`,
-      "gate:SmokeTest",
-      firstOrganization,
-      {
-        organizations: present,
-        ...(isShared(channel) && { shared: true }),
-        chaincodes: chaincodes.map(({ name: chaincode, sequence, packageId, check, committed }) => ({
-          name: chaincode,
-          sequence,
-          packageId,
-          ...(isShared(channel) && {
-            isWaiting: committed.result.apply((result) => result?.waiting && (true as const)),
-          }),
-          ...(check ? { check } : {}),
-        })),
-        rebuiltAt: pulumi.all(organizations.map(({ running }) => running.rebuiltAt)).apply((rebuiltAt) => {
-          const known = rebuiltAt.filter((one) => one !== undefined);
-          return known.length === 0 ? undefined : Object.assign({}, ...known);
+    const spec = {
+      organizations: present,
+      ...(hasPartners && { shared: true as const }),
+      chaincodes: chaincodes.map(({ name, sequence, packageId, check, committed }) => ({
+        name,
+        sequence,
+        packageId,
+        ...(hasPartners && {
+          isWaiting: committed.result.apply((result) => result?.waiting && (true as const)),
         }),
-      },
-      [...chaincodes.map(({ committed }) => committed), last, ...records],
-    );
-    this.registerOutputs({});
+        ...(check ? { check } : {}),
+      })),
+      rebuiltAt: pulumi.all(organizations.map(({ running }) => running.rebuiltAt)).apply((rebuiltAt) => {
+        const known = rebuiltAt.filter((one) => one !== undefined);
+        return known.length === 0 ? undefined : Object.assign({}, ...known);
+      }),
+    };
+    return this.#asAdmin(`${this.name}-smoke`, "gate:SmokeTest", this.#first, spec, [
+      ...chaincodes.map(({ committed }) => committed),
+      ...after,
+      ...chaincodes.flatMap(({ record }) => record ?? []),
+    ]);
   }
+}
+
+type DeployedChaincode = Pick<PlannedChaincode, "name" | "packageId" | "check"> &
+  ReturnType<typeof commitChaincode> & { readonly record: pulumi.Resource | undefined };
+
+/** Returns an organisation with only its peers in the channel. They relay its requests to another owner's orderers. */
+function inChannel(name: string, { channel, members }: ChannelArgs): ChannelOrganization {
+  const member = defined(
+    members.find(({ organization }) => organization.name === name),
+    `the peers of ${name}`,
+  );
+  const peers = member.peers.filter((peer) => channel.peers.includes(peer.name));
+  const relays = channel.invitation && { relays: { [channel.name]: peers.map(fabricNode) } };
+  return { ...member, peers, adminContext: { ...member.adminContext, ...relays } };
+}
+
+/** With other owners, an organisation that is added later may have to wait for its admission, so the first one stays. */
+function firstOrganization(
+  organizations: readonly ChannelOrganization[],
+  { channel, previous }: ChannelArgs,
+): ChannelOrganization {
+  const admitted =
+    isShared(channel) &&
+    lastRun(previous, "gate:SmokeTest", `${channel.name}-smoke`)?.spec.adminContext.organization.name;
+  const first = organizations.find(({ organization }) => organization.name === admitted) ?? organizations[0];
+  return defined(first, `an organisation in channel ${channel.name}`);
 }
 
 /** Returns whether an organisation that has not joined an existing channel with partners is still absent from it. */
 function admissionOf(
   { organization: { name, mspId } }: ChannelOrganization,
-  { channel, ordering: { previous } }: ChannelArgs,
+  { channel, previous }: ChannelArgs,
   configured: ActionResource<"fabric:ChannelConfig">,
 ): Pick<ChannelOrganization, "isAbsent"> {
   const joined = lastRun(previous, "fabric:ChannelMembership", `${channel.name}-join-${name}`);
@@ -222,7 +284,7 @@ function admissionOf(
  */
 function chaincodeContainers(
   chaincode: PlannedChaincode,
-  { plan, target, rollout, ordering: { previous } }: ChannelArgs,
+  { plan, target, rollout, previous }: ChannelArgs,
   parent: pulumi.Resource,
 ): ChaincodeServerGate[] {
   const deployed: ActionResource[] = [];

@@ -128,7 +128,7 @@ export function planConsenterKeys(
 }
 
 /** The network whose consenters get new keys. */
-interface KeyRotation extends Pick<ReturnType<typeof planConsenterKeys>, "proposing" | "signed"> {
+export interface KeyRotation extends Pick<ReturnType<typeof planConsenterKeys>, "proposing" | "signed"> {
   readonly plan: PlanWithFabric;
   readonly organizations: readonly Organization[];
   readonly previous: readonly StoredResource[];

@@ -1,12 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { GenesisBlock } from "../../src/actions/fabric/channel/first-block.js";
-import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
-import { watchedQuorum } from "../../src/actions/gates/member.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
-import {
-  endpointRecordName,
-  nextEndpointRecord,
-} from "../../src/topology/fabric/history/endpoint-history.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
 import { fabricGenesisSettings } from "../../src/topology/fabric/history/genesis-settings.js";
 import { formerChannels, formerChannelsName } from "../../src/topology/fabric/history/known-channels.js";
@@ -19,28 +13,28 @@ import { type CaDatabase, issuedIn, type RetiredCertificate } from "../../src/to
 import { retiredCertificates } from "../../src/topology/fabric/pki/rotation.js";
 import { signerKeys } from "../../src/topology/fabric/pki/signer-keys.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
-import { ActionResource, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import { heldMembers } from "../journal.js";
 import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../network-type.js";
 import { withoutDependency } from "../outputs.js";
-import { onlyAfter, onlyAfterAll } from "../revision.js";
+import { onlyAfterAll } from "../revision.js";
 import { failRun } from "../run-error.js";
 import { keptRecord } from "../teardown.js";
 import { Channel } from "./channel.js";
-import { channelConfiguration } from "./channel-configuration.js";
+import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
-import { consenterKeys, planConsenterKeys, proposeKey } from "./consenter-keys.js";
-import { dataDirectories } from "./data-directories.js";
+import { consenterKeys, type KeyRotation, planConsenterKeys, proposeKey } from "./consenter-keys.js";
+import type { FabricDeployment } from "./deployment.js";
 import { genesisOf } from "./genesis.js";
-import { kafkaAclStep, kafkaPartitions } from "./kafka.js";
-import { adminLocation, fabricNode, peerServices } from "./locations.js";
+import { Kafka, kafkaPartitions, ZooKeeper } from "./kafka.js";
+import { adminLocation, peerServices } from "./locations.js";
 import { couchdbMaterial, messagingPki } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
-import { Organization, peerRollout } from "./organization.js";
+import { Orderers, ordererEndpoints } from "./orderers.js";
+import { Organization } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
+import { Peers, peerRollout } from "./peers.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
 import type { SignerContext } from "./pki/signer-issuer.js";
 import { FabricRecords } from "./records.js";
@@ -103,7 +97,6 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
             organization,
             keep,
             secrets,
-            previous,
             ...keys,
             signerKeys: signerKeys(plan.networks.fabric, organization, issued),
           },
@@ -154,174 +147,164 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   /** Creates the network's services and returns its outputs. Call it once. */
   deployTo(target: DeploymentTarget): DeployedNetwork {
     const plan = this.#plan;
-    const messaging = this.#messaging;
-    const { ordering, organizations, channels } = plan.networks.fabric;
-    const systemChannel = systemChannelOf(ordering.consensus);
-    const files = new Map<string, pulumi.Output<string>>([
-      ...(systemChannel
-        ? ([
-            [material.genesisBlock, this.#genesis.result.apply((one) => (one as GenesisBlock).block)],
-          ] as const)
-        : []),
-      ...[...this.#organizations.values()].flatMap(({ pki }) => [...pki.material]),
-      ...(messaging?.material ?? []),
-      ...couchdbMaterial(plan, this),
-    ]);
-    const gates = new Gates();
-    const kept = { parent: this, protect: plan.data === "keep" };
-    const records = new FabricRecords(plan.networks.fabric, this.#previous, kept);
+    const { organizations, channels: plannedChannels } = plan.networks.fabric;
+    const deployment = this.#deploymentOn(target);
     const signers = [...this.#organizations.values()];
     const rotation = { ...this.#consenterKeys, plan, organizations: signers, previous: this.#previous };
-    const clusters = [
-      { type: "consortium:fabric:ZooKeeper", name: zookeeperQuorum, client: messaging?.clients.zookeeper },
-      { type: "consortium:fabric:Kafka", name: kafkaQuorum, client: messaging?.clients.kafka },
-      {
-        type: "consortium:fabric:Orderers",
-        name: ordererQuorum,
-        startCheck: {
-          action: "start-check" as const,
-          spec: {
-            ...ledgerVolumes(plan, (one) => target.templateOf?.(one)),
-            hasPartners: plan.partners !== undefined,
-          },
-        },
-        newKeys: consenterKeys(rotation, this),
-      },
-    ];
-    let newOrderers = Promise.resolve(false);
-    for (const { type, name, client, startCheck, newKeys } of clusters) {
-      const quorum = plan.quorums.find((one) => one.name === name);
-      if (!quorum) continue;
-      const { healthGate, isNew } = target.quorum(type, quorum, {
-        material: files,
-        parent: this,
-        after: gates.before(...quorum.members),
-        ...dataDirectories(plan, quorum, target, { previous: this.#previous }),
-        startCheck,
-        newKeys,
-        record: name === ordererQuorum ? records.version(quorum, target) : undefined,
-        client,
-      });
-      const limited =
-        name === kafkaQuorum && client
-          ? kafkaAclStep(quorum, target, client, { parent: this, dependsOn: [healthGate] })
-          : healthGate;
-      gates.set(name, limited);
-      if (name === ordererQuorum) newOrderers = isNew;
-    }
-    // A stack without orderers only joins the channels of other owners.
-    const healthGate = gates.has(ordererQuorum) ? gates.of(ordererQuorum) : target.end;
-    kafkaPartitions(plan, this.#genesis.initialValues, messaging?.clients.kafka, {
-      parent: this,
-      dependsOn: [healthGate],
-    });
 
-    const orderedBy = this.#of(ordering.organizations);
-    const ordererTlsCa = caBundle(orderedBy.map(({ pki }) => pki.tlsCaBundle));
-    const rollout = peerRollout(plan, this.#of(organizations), target, this.#previous);
-    const members = this.#of(organizations)
+    const orderers = this.#orderers(deployment, rotation);
+    const ordering = this.#orderingService(orderers, target);
+    const rollout = peerRollout(this.#of(organizations), deployment);
+    const peers = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
-      .map((organization): ChannelOrganization => {
-        const { planned, pki } = organization;
-        return {
-          organization: planned,
-          pki,
-          adminContext: adminLocation(plan, planned, pki, ordererTlsCa),
-          peers: peerServices(plan, planned),
-          running: organization.run(target, gates, files, rollout, records),
-        };
-      });
-    const ordered = {
-      organizations: orderedBy,
-      healthGate,
-      isNew: newOrderers,
-      previous: this.#previous,
-      migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
-    };
-    if (!systemChannel && orderedBy.length > 0) removeSystemChannel(plan, ordered, signers, this);
+      .map((one) => new Peers(one, deployment, { after: orderers ? [orderers.healthGate] : [], rollout }));
+    const members = peers.map((one) => channelOrganization(plan, one, ordering.tlsCa));
+
     // A new channel inherits its ordering service and organisation definitions from the system channel.
-    const genesisHashes = new Map<string, pulumi.Output<string>>();
-    const system = systemChannel
-      ? channelConfiguration(
-          {
-            plan,
-            channel: systemChannel,
-            kind: "system",
-            created: this.#genesis.result.apply((one) => (one as GenesisBlock).hash),
-            members: this.#of(organizations).map(({ pki }) => pki),
-            ordering: ordered,
-            signers,
-            target,
-            after: Promise.resolve([]),
-          },
-          this,
-        )
-      : undefined;
-    if (system && systemChannel) records.channel(systemChannel, "system", system.configured);
-    const before = system?.configured ?? ordered.healthGate;
-    const verified = members.map(({ running }) => running.healthGate);
-    for (const channel of channels) {
-      const { genesisHash, smoke } = new Channel(
-        channel.name,
-        {
-          plan,
-          channel,
-          organizations: channel.organizations.map((name) => {
-            const member = members.find(({ organization }) => organization.name === name);
-            if (!member) throw new Error(`organisation ${name} has no peers`);
-            const peers = member.peers.filter((peer) => channel.peers.includes(peer.name));
-            const relays = channel.invitation && { relays: { [channel.name]: peers.map(fabricNode) } };
-            return { ...member, peers, adminContext: { ...member.adminContext, ...relays } };
-          }),
-          ordering: { ...ordered, healthGate: before },
-          rollout,
-          records,
-          signers,
-          target,
-        },
-        { parent: this },
-      );
-      genesisHashes.set(channel.name, genesisHash);
-      verified.push(smoke);
-    }
-    records.keepOthers(verified);
-    const updated = [before, ...verified];
-    const endpoints = nextEndpointRecord(plan, this.#previous);
-    keptRecord(
-      endpointRecordName,
-      endpoints,
-      // The teardown follows the preflight, so a refused update does not record a switch to names.
-      { ...kept, dependsOn: onlyAfter(target.end.urn) },
+    const system = this.#systemChannel(deployment, ordering);
+    const ordered = { ...ordering, healthGate: system?.configured ?? ordering.healthGate };
+    const channels = plannedChannels.map(
+      (channel) =>
+        new Channel(
+          channel.name,
+          { ...deployment, channel, members, ordering: ordered, rollout, signers },
+          { parent: this },
+        ),
     );
-    if (endpoints.switched)
-      updated.push(...reconnectOrderers(plan, target, { parent: this, dependsOn: [...updated] }));
-    const former = formerChannels(plan, this.#previous);
-    if (Object.keys(former).length > 0) keptRecord(formerChannelsName, former, kept);
-    const allHashes = {
-      ...Object.fromEntries(Object.entries(former).map(([name, { genesisHash }]) => [name, genesisHash])),
-      ...Object.fromEntries(genesisHashes),
-      ...(systemChannel ? { [systemChannel]: system?.genesisHash } : {}),
-    };
+
+    const verified = [...peers.map(({ healthGate }) => healthGate), ...channels.map(({ smoke }) => smoke)];
+    deployment.records.keepOthers(verified);
+    const configured = [ordered.healthGate, ...verified];
+    const updated = [...configured, ...ordererEndpoints(deployment, { parent: this, after: configured })];
+    const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
     proposeKey(rotation, { parent: this, dependsOn: updated });
-    publishCrls(
-      plan,
-      signers,
-      { genesisHashes: allHashes, retired: this.#retired, former, previous: this.#previous },
-      { parent: this, dependsOn: updated },
+    this.#revocations(
+      [...genesisHashes, ...(system ? [[system.name, system.genesisHash] as const] : [])],
+      updated,
     );
+
     this.registerOutputs({});
     const outputs = fabricOutputs(
       plan,
       {
-        ordererTlsCa,
+        ordererTlsCa: ordering.tlsCa,
         genesisHashes,
-        organizations: [...this.#organizations.values()],
-        messaging,
+        organizations: signers,
+        messaging: this.#messaging,
         outside: target.outside,
       },
       members,
     );
-    return { ...outputs, offers: { ready: [], material: files } };
+    return { ...outputs, offers: { ready: [], material: deployment.material } };
+  }
+
+  #deploymentOn(target: DeploymentTarget): FabricDeployment {
+    const plan = this.#plan;
+    const previous = this.#previous;
+    const files = new Map<string, pulumi.Output<string>>([
+      ...[...this.#organizations.values()].flatMap(({ pki }) => [...pki.material]),
+      ...(this.#messaging?.material ?? []),
+      ...couchdbMaterial(plan, this),
+    ]);
+    if (hasSystemChannel(plan.networks.fabric.ordering.consensus))
+      files.set(
+        material.genesisBlock,
+        this.#genesis.result.apply((one) => (one as GenesisBlock).block),
+      );
+    const records = new FabricRecords(plan.networks.fabric, previous, {
+      parent: this,
+      protect: plan.data === "keep",
+    });
+    return { plan, previous, target, material: files, records };
+  }
+
+  /** (ZooKeeper → Kafka →) orderers. A stack without orderers only joins the channels of other owners. */
+  #orderers(deployment: FabricDeployment, rotation: KeyRotation): Orderers | undefined {
+    const { plan } = deployment;
+    const clients = this.#messaging?.clients;
+    const [ensemble, brokers, consenters] = [zookeeperQuorum, kafkaQuorum, ordererQuorum].map((name) =>
+      plan.quorums.find((quorum) => quorum.name === name),
+    );
+    const newKeys = consenterKeys(rotation, this);
+    const zookeeper =
+      ensemble &&
+      new ZooKeeper(ensemble, deployment, { parent: this, after: [], client: clients?.zookeeper });
+    const kafka =
+      zookeeper &&
+      brokers &&
+      new Kafka(brokers, deployment, { parent: this, after: [zookeeper.healthGate], client: clients?.kafka });
+    if (!consenters) return undefined;
+    const orderers = new Orderers(consenters, deployment, {
+      parent: this,
+      after: kafka ? [kafka.usable] : [],
+      newKeys,
+    });
+    kafkaPartitions(plan, this.#genesis.initialValues, clients?.kafka, {
+      parent: this,
+      dependsOn: [orderers.healthGate],
+    });
+    return orderers;
+  }
+
+  #orderingService(orderers: Orderers | undefined, target: DeploymentTarget) {
+    const organizations = this.#of(this.#plan.networks.fabric.ordering.organizations);
+    return {
+      organizations,
+      tlsCa: caBundle(organizations.map(({ pki }) => pki.tlsCaBundle)),
+      healthGate: orderers?.healthGate ?? target.end,
+      isNew: orderers?.isNew ?? Promise.resolve(false),
+      previous: this.#previous,
+      migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
+    };
+  }
+
+  /** Configures the system channel on Kafka, and removes it after a migration to Raft. */
+  #systemChannel({ plan, target, records }: FabricDeployment, ordering: OrderingService) {
+    const { fabric } = plan.networks;
+    const signers = [...this.#organizations.values()];
+    const name = systemChannelOf(fabric.ordering.consensus);
+    if (!name) {
+      if (ordering.organizations.length > 0) removeSystemChannel(plan, ordering, signers, this);
+      return undefined;
+    }
+    const system = channelConfiguration(
+      {
+        plan,
+        channel: name,
+        kind: "system",
+        created: this.#genesis.result.apply((one) => (one as GenesisBlock).hash),
+        members: this.#of(fabric.organizations).map(({ pki }) => pki),
+        ordering,
+        signers,
+        target,
+        after: Promise.resolve([]),
+      },
+      this,
+    );
+    records.channel(name, "system", system.configured);
+    return { name, ...system };
+  }
+
+  /** Publishes the CRLs in these channels, and in those that the stack file no longer has. */
+  #revocations(
+    current: readonly (readonly [channel: string, genesisHash: pulumi.Output<string>])[],
+    after: pulumi.Resource[],
+  ): void {
+    const plan = this.#plan;
+    const previous = this.#previous;
+    const former = formerChannels(plan, previous);
+    if (Object.keys(former).length > 0)
+      keptRecord(formerChannelsName, former, { parent: this, protect: plan.data === "keep" });
+    const genesisHashes = {
+      ...Object.fromEntries(Object.entries(former).map(([name, { genesisHash }]) => [name, genesisHash])),
+      ...Object.fromEntries(current),
+    };
+    publishCrls(
+      plan,
+      [...this.#organizations.values()],
+      { genesisHashes, retired: this.#retired, former, previous },
+      { parent: this, dependsOn: after },
+    );
   }
 
   /** Returns the input for the genesis block of the system channel, if the network has one. */
@@ -347,22 +330,20 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   }
 }
 
-/**
- * Restarts the orderers once after the channels have switched to names. A Raft orderer keeps connecting to the old
- * endpoints until it restarts (orderer/consensus/etcdraft/chain.go, writeConfigBlock).
- */
-function reconnectOrderers(
+/** Returns an organisation as its channels need it. */
+function channelOrganization(
   plan: PlanWithFabric,
-  { network }: DeploymentTarget,
-  opts: pulumi.CustomResourceOptions,
-) {
-  const orderers = plan.quorums.find(({ name }) => name === ordererQuorum);
-  if (!orderers) return [];
-  const quorum = { ...watchedQuorum(plan, orderers), stack: network.stack, network: network.id };
-  const once = { ...opts, ...runsOnce };
-  return [
-    new ActionResource(`${ordererQuorum}-reconnect`, { action: "quorum:Restart", spec: { quorum } }, once),
-  ];
+  peers: Peers,
+  ordererTlsCa: pulumi.Output<string>,
+): ChannelOrganization {
+  const { planned, pki } = peers.organization;
+  return {
+    organization: planned,
+    pki,
+    adminContext: adminLocation(plan, planned, pki, ordererTlsCa),
+    peers: peerServices(plan, planned),
+    running: peers,
+  };
 }
 
 /** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */

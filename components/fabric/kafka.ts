@@ -6,8 +6,59 @@ import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import { ActionResource } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
 import { defined } from "../outputs.js";
+import { Quorum } from "../quorum/quorum.js";
+import { dataDirectories } from "./data-directories.js";
+import type { FabricDeployment, PartOptions } from "./deployment.js";
+
+interface MessagingOptions extends PartOptions {
+  /** The operator's certificate, if the members require one. Secret. */
+  readonly client: pulumi.Input<TlsClient> | undefined;
+}
+
+/** The ZooKeeper ensemble, in which the brokers keep their metadata. */
+export class ZooKeeper extends Quorum {
+  constructor(
+    quorum: PlannedQuorum,
+    { plan, previous, target, material }: FabricDeployment,
+    options: MessagingOptions,
+  ) {
+    super("consortium:fabric:ZooKeeper", quorum, target, {
+      ...options,
+      material,
+      ...dataDirectories(plan, quorum, target, { previous }),
+    });
+  }
+}
+
+/** The Kafka brokers, which have one topic for each channel. */
+export class Kafka extends Quorum {
+  /** What the orderers wait for: the brokers' health and, if clients authenticate, their ACLs. */
+  readonly usable: pulumi.Resource;
+
+  constructor(
+    quorum: PlannedQuorum,
+    { plan, previous, target, material }: FabricDeployment,
+    options: MessagingOptions,
+  ) {
+    super("consortium:fabric:Kafka", quorum, target, {
+      ...options,
+      material,
+      ...dataDirectories(plan, quorum, target, { previous }),
+    });
+    const { client, parent } = options;
+    const members = quorum.members.map((service) =>
+      gateMember(service, target.server(service.server).forSteps),
+    );
+    this.usable = client
+      ? new ActionResource(
+          "kafka-acls",
+          { action: "fabric:KafkaAcls", spec: { members }, secrets: { client } },
+          { parent, dependsOn: [this.healthGate] },
+        )
+      : this.healthGate;
+  }
+}
 
 /**
  * Reassigns partitions to brokers that were added after bootstrap. Registers nothing if no broker was added.
@@ -35,21 +86,4 @@ export function kafkaPartitions(
       opts,
     );
   });
-}
-
-/**
- * Sets the Kafka ACLs for clients that authenticate with a certificate. The orderers depend on this step.
- * @param client the operator's certificate. Secret
- */
-export function kafkaAclStep(
-  quorum: PlannedQuorum,
-  target: DeploymentTarget,
-  client: pulumi.Input<TlsClient>,
-  opts: pulumi.CustomResourceOptions,
-): pulumi.Resource {
-  const members = quorum.members.map((service) =>
-    gateMember(service, target.server(service.server).forSteps),
-  );
-  const spec = { members };
-  return new ActionResource("kafka-acls", { action: "fabric:KafkaAcls", spec, secrets: { client } }, opts);
 }

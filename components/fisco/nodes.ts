@@ -3,24 +3,19 @@ import type { SimulationSpec } from "../../src/actions/fisco/membership.js";
 import { deadlineSeconds, gateMember } from "../../src/actions/gates/member.js";
 import type { GateMember } from "../../src/actions/specs.js";
 import type { StoredResource } from "../../src/state/stored-resource.js";
-import {
-  appliedNodes,
-  appliedRotation,
-  completedUpdate,
-  movingNodes,
-  nextRecord,
-  rekeyedNodes,
-} from "../../src/topology/fisco/history.js";
+import { appliedNodes, appliedRotation } from "../../src/topology/fisco/history.js";
 import { free } from "../../src/topology/fisco/membership.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
-import { isShared, partnerNodes } from "../../src/topology/fisco/partners/plan.js";
+import { type NodeUpdate, planNodeUpdate } from "../../src/topology/fisco/node-update.js";
+import { partnerNodes } from "../../src/topology/fisco/partners/plan.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
-import type { Inputs } from "../action.js";
+import type { ActionCall, Inputs } from "../action.js";
 import { ActionResource, runAction, runCheck } from "../action.js";
-import type { DeploymentTarget } from "../deployment-target.js";
+import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
 import { heldMembers } from "../journal.js";
 import { defined } from "../outputs.js";
+import { Quorum } from "../quorum/quorum.js";
 import { onlyAfter } from "../revision.js";
 import type { Material } from "../service/material.js";
 import { contentOf } from "../service/service.js";
@@ -47,41 +42,63 @@ export interface ChainNodesArgs {
  * @returns the gate that verifies that all nodes are healthy, and the step that completes the membership
  */
 export function chainNodes(
-  { plan, fisco, keys, material, target, previous }: ChainNodesArgs,
+  args: ChainNodesArgs,
   parent: pulumi.Resource,
 ): { readonly healthGate: pulumi.Resource; readonly membership: pulumi.Resource } {
-  const quorum = plan.quorums.find(({ name }) => name === sealerQuorum);
-  if (!quorum) throw new Error("the plan has a chain without nodes");
-  const { version, chainId, groupId, genesis, sdkCertificate, nodes } = fisco;
-  const members = quorum.members.map((one) => gateMember(one, target.server(one.server).forSteps));
-  const applied = appliedNodes<GateMember>(previous);
-  const leaving = [...applied.values()].filter(({ name }) => nodes.every((node) => node.name !== name));
-  const [moving] = movingNodes(plan, previous);
-  const rekeyed = rekeyedNodes(fisco, previous);
-  const record = nextRecord(fisco, previous);
-  const secrets = { admin: keys.admin?.source };
-  const completed = completedUpdate(previous);
-  // A name can have had several IDs. The latest change is sorted last.
-  const partners = Object.entries(record.partnerNodes ?? {}).sort(
-    ([a, one], [b, other]) => one.changed - other.changed || a.localeCompare(b),
+  const { plan, fisco, target, previous } = args;
+  const chain = describeChain(args, planNodeUpdate(plan, fisco, previous));
+  const simulation = simulationHooks(chain);
+  const recorded = new ActionResource(
+    "fisco-record",
+    { action: "fisco:ChainRecord", spec: chain.update.record },
+    {
+      parent,
+      dependsOn: [target.end],
+      protect: plan.data === "keep",
+      hooks: { beforeCreate: simulation, beforeUpdate: simulation },
+    },
   );
-  const changed: Readonly<Record<string, number>> = Object.fromEntries([
-    ...Object.entries(record.nodes).map(([name, node]) => [name, node.changed]),
-    ...partners.map(([, node]) => [node.name, node.changed]),
-  ]);
-  const membershipWith = (idOf: (name: string) => pulumi.Input<string>) => ({
+  const { healthGate } = new Sealers(chain, { parent, after: [recorded] });
+  const membership = consensusMembership(chain, simulation, {
+    parent,
+    dependsOn: onlyAfter(healthGate.result),
+  });
+  systemConfig(chain, { parent, dependsOn: [membership] });
+  return { healthGate, membership };
+}
+
+type Chain = ReturnType<typeof describeChain>;
+
+/** Returns the chain with the inputs that its steps share. */
+function describeChain(args: ChainNodesArgs, update: NodeUpdate) {
+  const { plan, fisco, keys, target, previous } = args;
+  const { version, chainId, groupId, genesis, nodes } = fisco;
+  const quorum = defined(
+    plan.quorums.find(({ name }) => name === sealerQuorum),
+    "the chain's nodes",
+  );
+  const planned = quorum.members.map((one) => gateMember(one, target.server(one.server).forSteps));
+  const applied = appliedNodes<GateMember>(previous);
+  // A planned server may have a new host key, so only the nodes that move or leave are probed as last applied.
+  const deployed = [...applied.values()].map(
+    (was) => planned.find(({ name }) => name === was.name && name !== update.moving?.name) ?? was,
+  );
+  const membershipOf = (members: readonly GateMember[], idOf: (name: string) => pulumi.Input<string>) => ({
     chain: { version, chainId, groupId, permissionControl: genesis.permissionControl },
     quorum: {
-      ...{ name: quorum.name, kind: quorum.kind, members, deadlineSeconds },
-      ...{ stack: target.network.stack, network: target.network.id },
+      name: quorum.name,
+      kind: quorum.kind,
+      members,
+      deadlineSeconds,
+      stack: target.network.stack,
+      network: target.network.id,
     },
-    // Only the founder changes the membership.
     nodes: fisco.invitation
       ? []
       : [
           ...nodes.map(({ name, role, weight }) => ({ name, id: idOf(name), role, weight })),
           ...keys.formerIds.map(([name, id]) => ({ name, id, ...free })),
-          ...partners.map(([id, { name, role, weight, agency }]) => ({
+          ...update.partners.map(([id, { name, role, weight, agency }]) => ({
             name,
             id,
             role,
@@ -90,137 +107,155 @@ export function chainNodes(
           })),
         ],
   });
-  const spec = membershipWith((name) => keys.nodeIds.apply((ids) => ids[name] ?? ""));
-  const forHook = (all: typeof spec) => ({
-    ...all,
-    leaving,
-    nodes: all.nodes.map((node) => ({
-      ...node,
-      settled: (changed[node.name] ?? 0) <= (completed?.revision ?? 0),
-    })),
-  });
-  const bootstrapped =
-    completed !== undefined || previous.some(({ name }) => name === `${quorum.name}-healthy`);
-  const hasOtherOwners =
-    isShared(fisco) || partners.some(([, node]) => node.changed > (completed?.revision ?? 0));
-  // The key of a new node is unknown during preview, so its name serves as its ID.
-  const known = membershipWith((name) => keys.storedIds[name] ?? name);
-  // A planned server may have a new host key, so only the nodes that move or leave are probed as last applied.
-  const deployed = [...applied.values()].map(
-    (was) => members.find(({ name }) => name === was.name && name !== moving?.name) ?? was,
-  );
-  const simulated = { ...known, quorum: { ...known.quorum, members: deployed } };
-  const pending =
-    bootstrapped &&
-    !fisco.invitation &&
-    Object.values(changed).some((revision) => revision > (completed?.revision ?? 0));
+  return {
+    ...args,
+    update,
+    quorum,
+    planned,
+    applied,
+    secrets: { admin: keys.admin?.source },
+    /** The membership that the stack file asks for. */
+    desired: membershipOf(planned, (name) => keys.nodeIds.apply((ids) => ids[name] ?? "")),
+    /** The same for a preview, in which the key of a new node is unknown. Its name serves as its ID. */
+    simulated: membershipOf(deployed, (name) => keys.storedIds[name] ?? name),
+  };
+}
+
+/** Returns a membership for a step that runs before the update is complete. */
+function inProgress(membership: Chain["desired"], { fisco, update, applied }: Chain) {
+  return {
+    ...membership,
+    leaving: [...applied.values()].filter(({ name }) => fisco.nodes.every((node) => node.name !== name)),
+    nodes: membership.nodes.map((node) => ({ ...node, settled: !update.unsettled.includes(node.name) })),
+  };
+}
+
+/** Returns the hook that refuses a change of membership which would break the quorum. It simulates only once. */
+function simulationHooks(chain: Chain): pulumi.ResourceHook[] {
+  const { changesMembership, moving, rekeyed } = chain.update;
+  if (!changesMembership) return [];
   let simulation: Promise<void> | undefined;
   const simulateOnce = () =>
-    (simulation ??= simulate({ ...forHook(simulated), leaving: [], moving: moving?.name, rekeyed }));
-  const check = pending
-    ? [new pulumi.ResourceHook("fisco-simulation", simulateOnce, { onDryRun: true })]
-    : [];
-  const protect = plan.data === "keep";
-  const recorded = new ActionResource(
-    "fisco-record",
-    { action: "fisco:ChainRecord", spec: record },
-    { parent, dependsOn: [target.end], protect, hooks: { beforeCreate: check, beforeUpdate: check } },
-  );
-  // The start check receives each node's image and files, because a node may have data but no container.
+    (simulation ??= simulate({
+      ...inProgress(chain.simulated, chain),
+      leaving: [],
+      moving: moving?.name,
+      rekeyed,
+    }));
+  return [new pulumi.ResourceHook("fisco-simulation", simulateOnce, { onDryRun: true })];
+}
+
+/** The sealers and observers. */
+class Sealers extends Quorum {
+  constructor(chain: Chain, options: Pick<QuorumOptions, "parent" | "after">) {
+    const { quorum, target, material, update, applied, secrets } = chain;
+    const { moving } = update;
+    const membership = inProgress(chain.desired, chain);
+    super("consortium:fisco:Sealers", quorum, target, {
+      ...options,
+      material,
+      movedFrom: moving ? { [moving.name]: applied.get(moving.name)?.server.name } : {},
+      startCheck: preparation(chain),
+      beforeStop: update.changesMembership
+        ? (before) => ({ action: "fisco:ConsensusMembership", spec: { ...membership, before }, secrets })
+        : undefined,
+    });
+  }
+}
+
+/** Returns the step that moves a node, rotates keys and checks the data, before any node starts. */
+function preparation(chain: Chain): ActionCall {
+  const { fisco, quorum, target, material, update, planned, applied, secrets } = chain;
+  const { version, chainId, groupId, sdkCertificate, nodes } = fisco;
+  // It receives each node's image and files, because a node may have data but no container.
   const sources = quorum.members.map((service) => {
     const files = service.files.map((file) => [file.path, contentOf(file, material)]);
     return [service.name, { image: target.imageOf(service), files: Object.fromEntries(files) }];
   });
-  const { healthGate } = target.quorum("consortium:fisco:Sealers", quorum, {
-    material,
-    parent,
-    after: [recorded],
-    movedFrom: moving ? { [moving.name]: applied.get(moving.name)?.server.name } : {},
-    startCheck: {
-      action: "fisco-prepare",
-      spec: {
-        chain: { version, chainId, groupId, sdkCertificate, nodes },
-        membership: forHook(spec),
-        rekeyed,
-        ...(bootstrapped && hasOtherOwners
-          ? { owners: "several", partners: fisco.invitation ? undefined : partnerNodes(fisco) }
-          : {}),
-        previousVersion: completed?.version,
-        directories: Object.fromEntries(
-          quorum.members.flatMap(({ name, volumes: [data] }) =>
-            data?.directory ? [[name, data.directory]] : [],
-          ),
-        ),
-        move: moving && {
-          from: defined(applied.get(moving.name), moving.name),
-          to: defined(
-            members.find(({ name }) => name === moving.name),
-            moving.name,
-          ),
-          method: defined(
-            nodes.find(({ name }) => name === moving.name),
-            moving.name,
-          ).onMove,
-        },
-      },
-      secrets: { ...secrets, sources: Object.fromEntries(sources) },
-    },
-    beforeStop: pending
-      ? (before) => ({ action: "fisco:ConsensusMembership", spec: { ...forHook(spec), before }, secrets })
-      : undefined,
+  const moveOf = (node: string) => ({
+    from: defined(applied.get(node), node),
+    to: defined(
+      planned.find(({ name }) => name === node),
+      node,
+    ),
+    method: defined(
+      nodes.find(({ name }) => name === node),
+      node,
+    ).onMove,
   });
-  // `pulumi up --replace` on the step below also reconciles the nodes that were changed only on the chain.
+  return {
+    action: "fisco-prepare",
+    spec: {
+      chain: { version, chainId, groupId, sdkCertificate, nodes },
+      membership: inProgress(chain.desired, chain),
+      rekeyed: update.rekeyed,
+      ...(update.hasOtherOwners
+        ? { owners: "several", partners: fisco.invitation ? undefined : partnerNodes(fisco) }
+        : {}),
+      previousVersion: update.completed?.version,
+      directories: Object.fromEntries(
+        quorum.members.flatMap(({ name, volumes: [data] }) =>
+          data?.directory ? [[name, data.directory]] : [],
+        ),
+      ),
+      move: update.moving && moveOf(update.moving.name),
+    },
+    secrets: { ...secrets, sources: Object.fromEntries(sources) },
+  };
+}
+
+/**
+ * Completes the membership.
+ * @param opts must record no dependency, so that the step's result stays in the state when a server or all workloads are removed
+ */
+function consensusMembership(
+  { plan, fisco, keys, previous, update, desired, simulated, secrets }: Chain,
+  simulation: pulumi.ResourceHook[],
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+  // `pulumi up --replace` on this step also reconciles the nodes that were changed only on the chain.
   const reset = async () => {
     await simulate(simulated);
-    if (!pulumi.runtime.isDryRun()) await runCheck({ action: "fisco:ConsensusMembership", spec, secrets });
+    if (!pulumi.runtime.isDryRun())
+      await runCheck({ action: "fisco:ConsensusMembership", spec: desired, secrets });
   };
   // Held nodes keep their files, so the phase has not reached them.
   const caRotation = heldMembers().length > 0 ? appliedRotation(previous) : fisco.caRotation;
-  const membership = new ActionResource(
+  const spec = {
+    ...desired,
+    revision: update.record.revision,
+    changed: update.changed,
+    ...(caRotation ? { caRotation } : {}),
+    rotatedKeys: fisco.rotatedKeys,
+  };
+  const beforeCreate = update.completed
+    ? [new pulumi.ResourceHook("fisco-reset", reset, { onDryRun: true })]
+    : simulation;
+  return new ActionResource(
     "fisco-membership",
-    {
-      action: "fisco:ConsensusMembership",
-      spec: {
-        ...spec,
-        revision: record.revision,
-        changed,
-        ...(caRotation ? { caRotation } : {}),
-        rotatedKeys: fisco.rotatedKeys,
-      },
-      ...(keys.admin ? { secrets } : {}),
-    },
-    {
-      parent,
-      protect,
-      // Without a recorded dependency, the step and its result stay in the state when a server or all workloads are removed.
-      dependsOn: onlyAfter(healthGate.result),
-      hooks: {
-        beforeCreate: completed ? [new pulumi.ResourceHook("fisco-reset", reset, { onDryRun: true })] : check,
-        beforeUpdate: check,
-      },
-    },
+    { action: "fisco:ConsensusMembership", spec, ...(keys.admin ? { secrets } : {}) },
+    { ...opts, protect: plan.data === "keep", hooks: { beforeCreate, beforeUpdate: simulation } },
   );
-  const { systemConfig: values } = fisco;
-  if (values) {
-    const list = async () =>
-      reportTransactions(
-        "fisco",
-        await runAction({
-          action: "fisco-system-preview",
-          spec: { ...(pulumi.runtime.isDryRun() ? simulated : spec), values },
-        }),
-        signers,
-      );
-    const listing = bootstrapped
-      ? [new pulumi.ResourceHook("fisco-system-preview", list, { onDryRun: true })]
-      : [];
-    new ActionResource(
-      "fisco-system-config",
-      { action: "fisco:SystemConfig", spec: { ...spec, values }, ...(keys.admin ? { secrets } : {}) },
-      { parent, dependsOn: [membership], hooks: { beforeCreate: listing, beforeUpdate: listing } },
-    );
-  }
-  return { healthGate, membership };
+}
+
+/** Applies the chain's system settings, and lists their changes in the summary. */
+function systemConfig(
+  { fisco: { systemConfig: values }, keys, update, desired, simulated, secrets }: Chain,
+  opts: pulumi.CustomResourceOptions,
+): void {
+  if (!values) return;
+  const list = async () => {
+    const spec = { ...(pulumi.runtime.isDryRun() ? simulated : desired), values };
+    reportTransactions("fisco", await runAction({ action: "fisco-system-preview", spec }), signers);
+  };
+  const listing = update.isBootstrapped
+    ? [new pulumi.ResourceHook("fisco-system-preview", list, { onDryRun: true })]
+    : [];
+  new ActionResource(
+    "fisco-system-config",
+    { action: "fisco:SystemConfig", spec: { ...desired, values }, ...(keys.admin ? { secrets } : {}) },
+    { ...opts, hooks: { beforeCreate: listing, beforeUpdate: listing } },
+  );
 }
 
 const signers = ["the chain's admin account"];

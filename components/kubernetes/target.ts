@@ -21,7 +21,6 @@ import {
   statefulSetSpec,
 } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { TlsFiles } from "../../src/topology/monitoring/types.js";
 import { storedWorkloads } from "../../src/topology/summary/workloads.js";
@@ -30,6 +29,7 @@ import type {
   DeploymentTarget,
   DeploymentTargetArgs,
   PreparedServer,
+  QuorumHost,
   QuorumOptions,
   ServiceOptions,
   StateParent,
@@ -38,7 +38,6 @@ import { Gates } from "../gates.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { refuseReplacement } from "../previous-state.js";
 import type { DescribeMember, Workload } from "../quorum/member.js";
-import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { silenceHooks } from "../service/silence.js";
 import { changes, keyComponents } from "../summary.js";
@@ -175,25 +174,29 @@ export class KubernetesTarget implements DeploymentTarget {
       );
   }
 
-  quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
+  quorumHost(options: QuorumOptions): QuorumHost {
+    const { network, withTeardown } = this;
     const { namespace } = this.#context;
-    const describe = podMembers(this.#context, options);
-    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
-    const created = new Quorum(
-      type,
-      quorum.name,
-      { ...args, partnerCheck: this.#partnerCheck, withTeardown: this.withTeardown },
-      { parent: options.parent },
-    );
-    for (const { name } of quorum.members) this.#healthGate.set(name, created.healthGate);
-    // A PodDisruptionBudget for a single pod would block every node drain.
-    if (quorum.members.length > 1)
-      new k8s.policy.v1.PodDisruptionBudget(
-        quorum.name,
-        { metadata: namespace.metadata(`consortium-${objectName(quorum.name)}`), spec: budgetSpec(quorum) },
-        namespace.options({ parent: created }),
-      );
-    return created;
+    return {
+      network,
+      withTeardown,
+      previous: this.#previous,
+      partnerCheck: this.#partnerCheck,
+      describe: podMembers(this.#context, options),
+      complete: (quorum, parent, healthGate) => {
+        for (const { name } of quorum.members) this.#healthGate.set(name, healthGate);
+        // A PodDisruptionBudget for a single pod would block every node drain.
+        if (quorum.members.length > 1)
+          new k8s.policy.v1.PodDisruptionBudget(
+            quorum.name,
+            {
+              metadata: namespace.metadata(`consortium-${objectName(quorum.name)}`),
+              spec: budgetSpec(quorum),
+            },
+            namespace.options({ parent }),
+          );
+      },
+    };
   }
 }
 

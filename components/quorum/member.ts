@@ -37,6 +37,10 @@ export interface DescribedMember {
   create(update: MemberUpdate): Workload;
 }
 
+export interface Member extends DescribedMember {
+  readonly service: PlannedService;
+}
+
 /** Describes a member on a deployment target. @param hooks hooks for its volumes */
 export type DescribeMember = (
   service: PlannedService,

@@ -3,6 +3,7 @@ import type { Plan } from "../../src/topology/model/plan.js";
 import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { DeployedNetwork, NetworkComponent, NetworkComponents } from "../network-type.js";
+import { Quorum } from "../quorum/quorum.js";
 
 class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: Plan;
@@ -14,7 +15,7 @@ class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
 
   deployTo(target: DeploymentTarget): DeployedNetwork {
     for (const quorum of this.#plan.quorums.filter(({ kind }) => kind === "toy")) {
-      const { healthGate } = target.quorum("consortium:toy:Members", quorum, {
+      const { healthGate } = new Quorum("consortium:toy:Members", quorum, target, {
         material: new Map(),
         parent: this,
         after: [],

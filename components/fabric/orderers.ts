@@ -1,0 +1,63 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
+import { watchedQuorum } from "../../src/actions/gates/member.js";
+import {
+  endpointRecordName,
+  nextEndpointRecord,
+} from "../../src/topology/fabric/history/endpoint-history.js";
+import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import { ActionResource, runsOnce } from "../action.js";
+import type { QuorumOptions } from "../deployment-target.js";
+import { Quorum } from "../quorum/quorum.js";
+import { onlyAfter } from "../revision.js";
+import { keptRecord } from "../teardown.js";
+import { dataDirectories } from "./data-directories.js";
+import type { FabricDeployment, PartOptions } from "./deployment.js";
+
+/** The orderers of all organisations. None starts unless its ledgers agree with those of the other nodes. */
+export class Orderers extends Quorum {
+  constructor(
+    quorum: PlannedQuorum,
+    { plan, previous, target, material, records }: FabricDeployment,
+    options: PartOptions & Pick<QuorumOptions, "newKeys">,
+  ) {
+    const ledgers = ledgerVolumes(plan, (service) => target.templateOf?.(service));
+    super("consortium:fabric:Orderers", quorum, target, {
+      ...options,
+      material,
+      ...dataDirectories(plan, quorum, target, { previous }),
+      startCheck: { action: "start-check", spec: { ...ledgers, hasPartners: plan.partners !== undefined } },
+      record: records.version(quorum, target),
+    });
+  }
+}
+
+/**
+ * Records the orderers' endpoints. After the channels have switched to names, restarts the orderers once: a Raft orderer
+ * keeps connecting to the old endpoints until then (orderer/consensus/etcdraft/chain.go, writeConfigBlock).
+ * @returns the restart, if there is one
+ */
+export function ordererEndpoints(
+  { plan, previous, target }: FabricDeployment,
+  { parent, after }: PartOptions,
+): pulumi.Resource[] {
+  const endpoints = nextEndpointRecord(plan, previous);
+  // The teardown follows the preflight, so a refused update does not record a switch to names.
+  keptRecord(endpointRecordName, endpoints, {
+    parent,
+    protect: plan.data === "keep",
+    dependsOn: onlyAfter(target.end.urn),
+  });
+  const orderers = plan.quorums.find(({ name }) => name === ordererQuorum);
+  if (!endpoints.switched || !orderers) return [];
+  const quorum = {
+    ...watchedQuorum(plan, orderers),
+    stack: target.network.stack,
+    network: target.network.id,
+  };
+  const opts = { parent, dependsOn: [...after], ...runsOnce };
+  return [
+    new ActionResource(`${ordererQuorum}-reconnect`, { action: "quorum:Restart", spec: { quorum } }, opts),
+  ];
+}

@@ -1,0 +1,121 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { type DiscoverySpec, discoverySpec } from "../../src/actions/fabric/probes/discovery.js";
+import { fabricAvailability, hasPendingRevocation } from "../../src/topology/fabric/availability.js";
+import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
+import { material as materialNames } from "../../src/topology/fabric/material.js";
+import type { PlannedService } from "../../src/topology/model/service.js";
+import { sidecarsOf } from "../../src/topology/sidecars.js";
+import { ActionResource, runAction } from "../action.js";
+import type { PreparedServer } from "../deployment-target.js";
+import { defined } from "../outputs.js";
+import { ChannelRollout } from "../quorum/channel-rollout.js";
+import type { Workload } from "../quorum/member.js";
+import { Quorum } from "../quorum/quorum.js";
+import { dataDirectories } from "./data-directories.js";
+import type { FabricDeployment, PartOptions } from "./deployment.js";
+import type { Organization } from "./organization.js";
+import { adminOf } from "./pki/organization-pki.js";
+
+/** The peers of one organisation, each with its CouchDB if it has one. */
+export class Peers extends Quorum {
+  readonly organization: Organization;
+
+  constructor(
+    organization: Organization,
+    { plan, previous, target, material, records }: FabricDeployment,
+    { after, rollout }: Pick<PartOptions, "after"> & { readonly rollout: ChannelRollout },
+  ) {
+    const { name, peers } = organization.planned;
+    const quorum = defined(
+      plan.quorums.find(({ members }) => members.some((member) => peers.includes(member.name))),
+      `the peers of ${name}`,
+    );
+    const databases = quorum.members.flatMap((peer) => sidecarsOf(peer, plan.services));
+    super("consortium:fabric:Peers", quorum, target, {
+      parent: organization,
+      after,
+      material,
+      channels: rollout,
+      ...dataDirectories(plan, quorum, target, { previous, channels: rollout }),
+      record: records.version(quorum, target),
+      sidecars: databases.map((service) => ({
+        service,
+        prove(container) {
+          const password = material.get(materialNames.couchdbPassword(service.belongsTo ?? ""));
+          const server = target.server(service.server);
+          return couchdbReady(
+            service,
+            server,
+            container,
+            defined(password, `the password of ${service.name}`),
+            { parent: organization },
+          );
+        },
+      })),
+    });
+    this.organization = organization;
+  }
+}
+
+/** Returns the rollout that the peers and chaincodes of all organisations share. */
+export function peerRollout(
+  organizations: readonly Organization[],
+  { plan, previous, target: { network } }: FabricDeployment,
+): ChannelRollout {
+  const admins = organizations.map(({ pki }) => ({ ...adminOf(pki), tlsCa: pki.tlsCaBundle }));
+  const secrets = { admins };
+  return new ChannelRollout({
+    plan,
+    network,
+    previous,
+    channels: fabricAvailability.channels(plan, previous),
+    // A CRL reaches the channels after the peers, and must not wait for the repair of another organisation's peer.
+    isUrgent: hasPendingRevocation(plan.networks.fabric, previous),
+    readDiscovery: (peer) =>
+      runAction({ action: "read-discovery", spec: discoverySpec(plan, peer), secrets }),
+    awaitDiscovery: (peer, before) =>
+      runAction({
+        action: "await-discovery",
+        spec: { ...discoverySpec(plan, peer), before: before as DiscoverySpec["before"] },
+        secrets,
+      }),
+  });
+}
+
+/** Timeout for CouchDB to respond. */
+const deadlineSeconds = 180;
+
+/**
+ * Creates the gate that checks that a CouchDB instance is ready for its peer. The gate reruns when the container is
+ * replaced.
+ * @param password the peer's CouchDB password. Secret
+ */
+function couchdbReady(
+  service: PlannedService,
+  server: PreparedServer,
+  container: Workload,
+  password: pulumi.Input<string>,
+  opts: pulumi.CustomResourceOptions,
+): ActionResource {
+  const [http] = service.ports;
+  const [volume] = service.volumes;
+  if (!http || !volume) throw new Error(`${service.name} has no port or no volume`);
+  return new ActionResource(
+    `${service.name}-ready`,
+    {
+      action: "gate:CouchDB",
+      spec: {
+        name: service.name,
+        server: server.forSteps,
+        container: service.container,
+        port: http.port,
+        user: couchdbUser,
+        volume: volume.name,
+        deadlineSeconds,
+        id: container.id,
+      },
+      secrets: { password },
+    },
+    { ...opts, dependsOn: [container.resource] },
+  );
+}
