@@ -7,10 +7,13 @@ import { limits } from "../../runtime/limits.js";
 import { messageOf, SshError } from "../../runtime/ssh/errors.js";
 import type { SshTarget } from "../../runtime/ssh/index.js";
 import { dial } from "../../runtime/ssh/index.js";
-import { appliedResources, appliedSpecs } from "../../state/applied.js";
+import { appliedSpecs } from "../../state/applied.js";
 import type { StateExport, StateResource } from "../../state/export.js";
 import { nameIn, resourcesOf } from "../../state/export.js";
 import { journalIn, unfinishedIn } from "../../state/journal.js";
+import { appliedSettings } from "../../state/settings.js";
+import { quorumOfService, savedServices } from "../../topology/backup.js";
+import type { Plan } from "../../topology/model/plan.js";
 import {
   type OperationRequest,
   operation,
@@ -110,14 +113,27 @@ function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never,
 }
 
 /** Returns the quorums and services whose data only this server has. Their markers are lost too, so no update notices. */
-function unreplicatedOn(state: StateExport, server: string): string[] {
-  const quorums = appliedResources<ReadySpec>(resourcesOf(state), "gate:Ready")
-    .map(({ spec }) => spec.quorum)
-    .filter(({ members }) => members.every((member) => member.server.name === server));
-  const services = appliedResources<ServiceReadySpec>(resourcesOf(state), "gate:Service")
-    .map(({ spec }) => spec)
-    .filter((service) => service.data && service.server.name === server);
-  return [...quorums, ...services].map(({ name }) => name);
+export function unreplicatedOn(state: StateExport, server: string): string[] {
+  const resources = resourcesOf(state);
+  const replicas = new Map<string, readonly string[]>();
+  // The recovery of another server deletes the gates that depend on it. The last applied plan outlives them.
+  const plan = appliedSettings<Plan>(resources)?.plan ?? { quorums: [], services: [] };
+  for (const { name, members } of plan.quorums)
+    replicas.set(
+      name,
+      members.map((member) => member.server),
+    );
+  for (const service of savedServices(plan))
+    if (!quorumOfService(plan, service)) replicas.set(service.name, [service.server]);
+  // After a failed update, the gates are more accurate than that plan.
+  for (const { quorum } of appliedSpecs<ReadySpec>(resources, "gate:Ready"))
+    replicas.set(
+      quorum.name,
+      quorum.members.map((member) => member.server.name),
+    );
+  for (const service of appliedSpecs<ServiceReadySpec>(resources, "gate:Service"))
+    if (service.data) replicas.set(service.name, [service.server.name]);
+  return [...replicas].filter(([, servers]) => servers.every((one) => one === server)).map(([name]) => name);
 }
 
 /** Probes the server's last known address. A missing response is conclusive only if another server responds. */
