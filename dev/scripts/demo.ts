@@ -21,6 +21,7 @@ import { inspectPartners, partnersDown, partnersUp } from "./demo-partners.js";
 import { type DemoContext, findStack, removeSalt } from "./demo-stack.js";
 import { type Demo, demos, projectOf } from "./demos.js";
 import { type Reporter, textReporter } from "./setup/run-steps.js";
+import { describeMachine } from "./setup/self-check.js";
 import { SetUp, type SourceOptions, sourceOptions } from "./setup/set-up.js";
 import { demoSteps } from "./setup/steps.js";
 
@@ -33,6 +34,7 @@ const lab = currentLab();
 const done: Timed[] = [];
 
 let log: DemoLog;
+let selfCheck = describeMachine;
 
 async function timed(title: string, work: () => Promise<void>): Promise<void> {
   const startedAt = Date.now();
@@ -64,24 +66,20 @@ async function up(name: string, options: SourceOptions): Promise<void> {
   if (existsSync(destroyMarker(demo.stack)))
     throw new Error(`the teardown of this demo is unfinished. Run it again: npm run demo -- down ${name}`);
   const setUp = await SetUp.decide(options);
-  log.print(await setUp.selfCheck());
-  try {
-    const { line, end } = textReporter(log.print);
-    const reporter: Reporter = {
-      end,
-      line(step, text) {
-        log.record(`${step.title}: ${text}`);
-        line(step, text);
-      },
-    };
-    await timed("set-up: tools, plugins, engine, images", () =>
-      setUp.run(demoSteps(demo, setUp.choices), reporter, log.print),
-    );
-    await deploy(name, demo);
-  } catch (error) {
-    log.print(`\n== self-check, for a bug report\n${await setUp.selfCheck()}\n`);
-    throw error;
-  }
+  selfCheck = () => setUp.selfCheck();
+  log.print(await selfCheck());
+  const { line, end } = textReporter(log.print);
+  const reporter: Reporter = {
+    end,
+    line(step, text) {
+      log.record(`${step.title}: ${text}`);
+      line(step, text);
+    },
+  };
+  await timed("set-up: tools, plugins, engine, images", () =>
+    setUp.run(demoSteps(demo, setUp.choices), reporter, log.print),
+  );
+  await deploy(name, demo);
 }
 
 async function deploy(name: string, { stack, hosts, promise, proof }: Demo): Promise<void> {
@@ -177,7 +175,11 @@ program
   .addArgument(which())
   .action(down);
 
-program.parseAsync().catch((error: unknown) => {
-  console.error(`demo: ${messageOf(error)}${log ? `\nThe log is in ${log.file}` : ""}`);
+await program.parseAsync().catch(async (error: unknown) => {
+  const text = `\n== self-check, for a bug report\n${await selfCheck()}\n\ndemo: ${messageOf(error)}`;
+  log?.record(text);
+  console.error(log ? `${text}\nThe log is in ${log.file}` : text);
   process.exitCode = 1;
 });
+// The connection to a proxy that never answered would keep the process alive.
+process.exit();

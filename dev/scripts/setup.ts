@@ -61,3 +61,5 @@ try {
   console.error(messageOf(error));
   process.exitCode = error instanceof RangeError ? 2 : 1;
 }
+// The connection to a proxy that never answered would keep the process alive.
+process.exit();

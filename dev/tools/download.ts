@@ -1,4 +1,3 @@
-import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { buffer } from "node:stream/consumers";
@@ -15,17 +14,38 @@ const maxRedirects = 5;
 export const orBuild =
   "To build from source instead, add --offline to the command (npm run demo -- --offline)";
 
+/** Returns the proxy for downloads. Like curl, it assumes HTTP. @throws Error without the value, which may hold a password */
+export function proxyUrl(): string | undefined {
+  const value = process.env.HTTPS_PROXY || process.env.https_proxy;
+  if (!value) return undefined;
+  try {
+    const url = new URL(value.includes("://") ? value : `http://${value}`);
+    decodeURIComponent(url.username + url.password);
+    return url.href;
+  } catch {
+    throw new Error(
+      "HTTPS_PROXY is not a URL. Use http://USER:PASSWORD@HOST:PORT, with special characters percent-encoded",
+    );
+  }
+}
+
 /** Sends one request. Unlike `fetch`, it uses the proxy variables. @param seconds for the connection, and for each pause */
 export async function send(method: "GET" | "HEAD", url: string, seconds: number): Promise<IncomingMessage> {
   const { env } = process;
   const agent = new Agent({
-    proxy: env.HTTPS_PROXY || env.https_proxy,
+    proxy: proxyUrl(),
     noProxy: env.NO_PROXY || env.no_proxy,
     keepAlive: false,
     timeouts: { connection: seconds * 1000, idle: seconds * 1000 },
   });
-  const [response] = await once(request(url, { method, agent }).end(), "response");
-  return response;
+  return new Promise((resolve, reject) => {
+    const sent = request(url, { method, agent }, (response) => {
+      // The request also reports the errors that follow the headers.
+      sent.on("error", (error) => response.destroy(error));
+      resolve(response.on("error", () => {}));
+    });
+    sent.on("error", reject).end();
+  });
 }
 
 /** Returns the body at a URL, after any redirects. @throws Error unless the status is 200 */
@@ -38,6 +58,8 @@ export async function fetchUrl(method: "GET" | "HEAD", url: string): Promise<Buf
     if (response.headers.location === undefined || redirects === maxRedirects)
       throw new Error(`status ${response.statusCode} ${response.statusMessage}`);
     location = new URL(response.headers.location, location);
+    if (location.protocol !== "https:")
+      throw new Error(`redirected to ${location.origin} without TLS, as by a captive portal`);
   }
 }
 
@@ -81,12 +103,16 @@ export function download(url: string, onLine: (line: string) => void): Promise<B
 export async function pullImage(reference: string, onLine: (line: string) => void): Promise<void> {
   await withRetries(
     () => run(["docker", "pull", reference], { onLine, timeoutSeconds: 1800 }),
-    (message) =>
-      /toomanyrequests|too many requests/i.test(message)
-        ? `Docker Hub limits the pull rate. Run docker login or wait, and run the command again.\n${orBuild}`
-        : `Check the Docker daemon's proxy and registry-mirrors, and run the command again.\n${orBuild}`,
+    (message) => `${pullRemedy(message)}, and run the command again.\n${orBuild}`,
     onLine,
   );
+}
+
+function pullRemedy(message: string): string {
+  if (/toomanyrequests|too many requests/i.test(message))
+    return "Docker Hub limits the pull rate. Run docker login or wait";
+  if (message.includes("x509")) return "Add your proxy's CA to the system's trust store, restart Docker";
+  return "Check the Docker daemon's proxy and registry-mirrors";
 }
 
 /** The proxy variables that are set. A container that downloads something needs them. */

@@ -14,6 +14,8 @@ export function toolEnvironment(): Record<string, string> {
     PULUMI_HOME: pulumiHome,
     PULUMI_BACKEND_URL: `file://${stateFolder}`,
     PULUMI_CONFIG_PASSPHRASE_FILE: passphraseFile,
+    // The Pulumi SDK would connect to the engine through `http_proxy`.
+    no_grpc_proxy: ["127.0.0.1", process.env.no_proxy].filter(Boolean).join(","),
     PULUMI_SKIP_UPDATE_CHECK: "true",
     // Load plugins only from PULUMI_HOME and the CLI's directory, never from the PATH.
     PULUMI_IGNORE_AMBIENT_PLUGINS: "true",

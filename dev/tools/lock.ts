@@ -1,4 +1,6 @@
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { randomUUID } from "node:crypto";
+import { link, mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { uptime } from "node:os";
 import { cache, cachePath } from "../../src/cli/checkout.js";
 
 /** Runs `work` under one of this checkout's locks, waiting for it if necessary. The locks are not reentrant. */
@@ -23,16 +25,25 @@ export async function withLock<T>(
 }
 
 async function tryLock(lockFile: string): Promise<boolean> {
+  // A link appears with its content, so a kill or a full disk leaves no empty lock.
+  const own = `${lockFile}.${randomUUID()}`;
   try {
-    await writeFile(lockFile, String(process.pid), { flag: "wx" });
+    await writeFile(own, String(process.pid));
+    await link(own, lockFile);
     return true;
   } catch (error) {
     if (!hasCode(error, "EEXIST")) throw error;
-    const pid = Number(await readFile(lockFile, "utf8").catch(() => ""));
-    // Remove a stale lock that a killed process left behind.
-    if (Number.isInteger(pid) && pid > 0 && !isAlive(pid)) await rm(lockFile, { force: true });
+    if (await isStale(lockFile).catch(() => false)) await rm(lockFile, { force: true });
     return false;
+  } finally {
+    await rm(own, { force: true });
   }
+}
+
+/** Checks whether a killed process has left the lock behind. After a reboot, its PID may belong to another process. */
+async function isStale(lockFile: string): Promise<boolean> {
+  const pid = Number(await readFile(lockFile, "utf8"));
+  return !(pid > 0 && isAlive(pid)) || (await stat(lockFile)).mtimeMs < Date.now() - uptime() * 1000;
 }
 
 function isAlive(pid: number): boolean {

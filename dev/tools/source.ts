@@ -6,7 +6,7 @@ import { cachePath } from "../../src/cli/checkout.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { readCacheKey, writeCacheKey } from "./cache-key.js";
 import { filesUnder } from "./checksum.js";
-import { send } from "./download.js";
+import { proxyUrl, send } from "./download.js";
 import { stateFolder } from "./environment.js";
 
 /**
@@ -34,7 +34,7 @@ export interface SourceDecision {
 export interface SourceFacts {
   readonly offline: boolean;
   readonly probes: readonly HostProbe[];
-  /** The decision of this checkout's last set-up. */
+  /** The decision of this checkout's last set-up, or of the one that preceded the stacks. */
   readonly previous: string | undefined;
   /** The names of the demo stacks that have resources. */
   readonly stacks: readonly string[];
@@ -56,16 +56,19 @@ export function decideSource({ offline, probes, previous, stacks }: SourceFacts)
   return decided("build", "no download host responds");
 }
 
-/** Probes the download hosts, decides and records the decision. */
+/** Probes the download hosts, decides and records the decision. @throws Error if the proxy variable is invalid */
 export async function chooseSource({ offline }: Pick<SourceFacts, "offline">): Promise<SourceDecision> {
-  const decision = decideSource({
+  if (!offline) proxyUrl();
+  const facts = {
     offline,
     probes: offline ? [] : await Promise.all(downloadHosts.map(probeHost)),
     previous: await readCacheKey("source"),
     stacks: await deployedStacks(),
-  });
-  // If the checkout is not writable, the check of the prerequisites names the remedy.
-  await writeCacheKey("source", decision.source).catch(() => {});
+  };
+  const decision = decideSource(facts);
+  // While a stack exists, the record says what it was created with. The check of the prerequisites reports a failed write.
+  if (facts.stacks.length === 0 || facts.previous === undefined)
+    await writeCacheKey("source", decision.source).catch(() => {});
   return decision;
 }
 
@@ -76,12 +79,12 @@ export async function chosenSource(): Promise<Source> {
   throw new Error("this checkout is not set up. Run: npm run setup");
 }
 
-/** Any status counts as a response, except those with which a proxy or a firewall refuses a host. */
+/** Any status counts as a response, except a proxy's or a firewall's refusal. A 407 needs only the right password. */
 export async function probeHost(url: string): Promise<HostProbe> {
   const { host } = new URL(url);
   try {
     const { statusCode } = (await send("HEAD", url, probeSeconds)).resume();
-    return { host, responds: statusCode !== 403 && statusCode !== 407, result: `status ${statusCode}` };
+    return { host, responds: statusCode !== 403, result: `status ${statusCode}` };
   } catch (error) {
     // With an untrusted certificate, downloads need only the CA, which their error says.
     const result = messageOf(error) || String((error as NodeJS.ErrnoException).code);

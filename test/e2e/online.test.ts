@@ -148,6 +148,16 @@ test.each(["kafka", "fisco3"])("the set-up of the %s demo needs no further progr
   expect(await shell(`npm run setup -- --demo ${demo}`)).toMatchObject({ code: 0 });
 });
 
+test("a refused --offline does not bind the downloaded stack to a build", async () => {
+  expect(await shell("npm run demo -- --offline")).toMatchObject({ code: 1 });
+  expect((await shell("npm run setup -- --demo fabric")).output).toMatch(/^source +download.*^ready in/ms);
+});
+
+test("Pulumi works with an http_proxy that cannot reach this machine", async () => {
+  const preview = 'eval "$(./consortium env)"; pulumi preview --expect-no-changes --suppress-outputs';
+  expect(await shell(`export http_proxy=http://127.0.0.1:9; ${preview}`)).toMatchObject({ code: 0 });
+});
+
 test("without a connection, the downloads are kept, and the demo can be removed", async () => {
   await execInHost(machine, `iptables -I OUTPUT -d ${gateway} -p tcp --dport 443 -j REJECT`);
   const { code, output } = await shell("npm run setup -- --demo fabric");

@@ -1,4 +1,4 @@
-import { rm } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { run } from "../../../src/runtime/process.js";
@@ -60,7 +60,7 @@ export async function ensurePlugins(kind: PluginKind, onLine: (line: string) => 
     [String(hasLanguageHost)],
   )}`;
   const before = await readCacheKey("plugins");
-  if (before === key) return { outcome: "present", detail: kind };
+  if (before === key && (await hasAllPlugins())) return { outcome: "present", detail: kind };
   // Pulumi takes any existing directory for an installed plugin. After a failure, the plugins so far are kept.
   if (!before?.startsWith(kind)) {
     await rm(join(pulumiHome, "plugins"), { recursive: true, force: true });
@@ -76,6 +76,12 @@ export async function ensurePlugins(kind: PluginKind, onLine: (line: string) => 
   }
   await writeCacheKey("plugins", key);
   return { outcome: "created", detail: kind };
+}
+
+async function hasAllPlugins(): Promise<boolean> {
+  const names = await readdir(join(pulumiHome, "plugins")).catch((): string[] => []);
+  const expected = packageNames.map(async (name) => `resource-${name}-v${await packageVersion(name)}`);
+  return (await Promise.all(expected)).every((name) => names.includes(name));
 }
 
 async function installOfficial(onLine: (line: string) => void): Promise<void> {

@@ -18,22 +18,30 @@ export async function selfCheck(
   plugins: PluginKind,
   results: readonly StepResult[],
 ): Promise<string> {
-  const rows = [
+  const choices = formatRows([
+    ...probes.map(({ host, result }) => [host, result] as const),
+    ["source", `${source}, because ${reason}`],
+    [`to ${source}`, origins[source]],
+    ["providers", plugins],
+  ]);
+  return [await describeMachine(), choices, ...results.map((one) => resultText(one).split("\n")[0])].join(
+    "\n",
+  );
+}
+
+/** The part of the self-check that needs no set-up. */
+export async function describeMachine(): Promise<string> {
+  return formatRows([
     ["system", `${(await readOsRelease()).get("PRETTY_NAME") ?? "unknown"}, ${type()} ${release()}`],
     ["architecture", process.arch],
     ["Node.js", process.versions.node],
     ["Docker", await describeEngine()],
     ["cgroup", process.platform === "linux" ? `v${cgroupVersion()}` : "none"],
-    ...probes.map(({ host, result }) => [host, result]),
-    ["source", `${source}, because ${reason}`],
-    [`to ${source}`, origins[source]],
-    ["providers", plugins],
-  ];
-  return [
-    ...rows.map(([name = "", value]) => `${name.padEnd(21)} ${value}`),
-    ...results.map((result) => resultText(result).split("\n")[0]),
-  ].join("\n");
+  ]);
 }
+
+const formatRows = (rows: readonly (readonly [name: string, value: string])[]) =>
+  rows.map(([name, value]) => `${name.padEnd(21)} ${value}`).join("\n");
 
 async function describeEngine(): Promise<string> {
   const format = "--format={{.ServerVersion}}, storage driver {{.Driver}}";
