@@ -51,7 +51,8 @@ export async function partnersUp(timed: Timed, log: DemoLog): Promise<void> {
   });
   await timed("a transaction of the insurer, read by the bank", async () => {
     await insurer.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--yes");
-    log.print((await bank.run("consortium", "chaincode", "query", "mycc", "query", "A")).trim());
+    const balance = await bank.run("consortium", "chaincode", "query", "mycc", "query", "A");
+    log.print(`the bank reads A = ${balance.trim()}`);
   });
   for (const owner of [bank, insurer])
     await writeFile(join(owner.folder, "env.sh"), exportLines(await owner.environment()));

@@ -107,6 +107,7 @@ async function deploy(name: string, { stack, hosts, promise, proof }: Demo): Pro
   log.print(
     `\nInspect the network: ${proof ? `eval "$(./consortium env)" && ${stack === "dev" ? "" : "cd examples && "}npx consortium status` : inspectPartners}`,
   );
+  if (!process.stdout.isTTY) log.print(`Read the log:        ${log.file}`);
   log.print(`Remove the network:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
 }
 
@@ -157,7 +158,10 @@ const listed = Object.entries(demos).map(([name, { shows }]) => `  ${name.padEnd
 
 const program = new Command("demo")
   .description("Run a demo network on local lab hosts.")
-  .addHelpText("after", `\nNetworks:\n${listed.join("\n")}`)
+  .addHelpText(
+    "after",
+    `\nNetworks:\n${listed.join("\n")}\n\nFor options such as --offline, run: npm run demo -- up --help`,
+  )
   .hook("preAction", (_, command) => {
     log = new DemoLog(`demo-${command.name()}-${command.processedArgs[0]}`);
   })
