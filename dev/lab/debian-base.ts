@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { run, tryRun } from "../../src/runtime/process.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
+import { sha256 } from "../../src/topology/formats/sha256.js";
 import { pullImage } from "../tools/download.js";
 import { readOsRelease } from "../tools/os-release.js";
 import type { Source } from "../tools/source.js";
@@ -15,9 +16,27 @@ import { privilegeArguments } from "./privilege.js";
 /** The release of both base images. */
 export const debianSuite = "bookworm";
 
+/** A private mirror may have its own CA, or be a snapshot. So apt in the image gets this machine's settings for both. */
+const firstStage = `set -eu; PATH=$PATH:/usr/sbin:/sbin
+debootstrap --foreign --force-check-gpg --variant=minbase "$@"
+mkdir -p root/etc/apt/apt.conf.d
+if command -v apt-config >/dev/null; then
+  apt-config dump Acquire::Check-Valid-Until Acquire::Check-Date > root/etc/apt/apt.conf.d/90lab-mirror
+fi
+if [ -f /etc/ssl/certs/ca-certificates.crt ]; then
+  cp /etc/ssl/certs/ca-certificates.crt root/etc/apt/lab-ca.crt
+  echo 'Acquire::https::CaInfo "/etc/apt/lab-ca.crt";' > root/etc/apt/apt.conf.d/90lab-ca
+fi
+tar -C root --numeric-owner -cf root.tar .`;
+
+const secondStage = `set -eu; mkdir /target; tar -C /target -xf /root.tar
+chroot /target /debootstrap/debootstrap --second-stage
+rm -rf /target/var/cache/apt/archives/*.deb /target/var/lib/apt/lists/* /target/etc/hostname /target/etc/resolv.conf
+tar -C /target --numeric-owner --one-file-system -cf /root.tar .`;
+
 export const debianBases = {
   download: "library/debian:12.11-slim",
-  build: `consortium-lab/debian:${debianSuite}`,
+  build: `consortium-lab/debian:${debianSuite}-${sha256(firstStage + secondStage).slice(0, 8)}`,
 } as const satisfies Record<Source, string>;
 
 /** Prints apt's sources for {@link mirrorOf}. Needs no package lists. */
@@ -37,21 +56,6 @@ export async function ensureDebianBase(source: Source, onLine: (line: string) =>
     await (source === "download" ? pullImage(base, onLine) : bootstrap(base, onLine));
   return base;
 }
-
-/** A mirror with TLS may have a private CA, so apt in the image trusts what this machine trusts. */
-const firstStage = `set -eu; PATH=$PATH:/usr/sbin:/sbin
-debootstrap --foreign --force-check-gpg --variant=minbase "$@"
-if [ -f /etc/ssl/certs/ca-certificates.crt ]; then
-  mkdir -p root/etc/apt/apt.conf.d
-  cp /etc/ssl/certs/ca-certificates.crt root/etc/apt/lab-ca.crt
-  echo 'Acquire::https::CaInfo "/etc/apt/lab-ca.crt";' > root/etc/apt/apt.conf.d/90lab-ca
-fi
-tar -C root --numeric-owner -cf root.tar .`;
-
-const secondStage = `set -eu; mkdir /target; tar -C /target -xf /root.tar
-chroot /target /debootstrap/debootstrap --second-stage
-rm -rf /target/var/cache/apt/archives/*.deb /target/var/lib/apt/lists/* /target/etc/hostname /target/etc/resolv.conf
-tar -C /target --numeric-owner --one-file-system -cf /root.tar .`;
 
 /** The first stage only downloads and unpacks. The second one runs the packages' scripts as root, in a container. */
 async function bootstrap(reference: string, onLine: (line: string) => void): Promise<void> {
