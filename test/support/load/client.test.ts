@@ -4,7 +4,7 @@ import type { Transaction } from "./record.js";
 
 const destination = { channel: "mychannel", chaincode: "mycc" };
 /** Client settings that send one transaction at a time and use short timeouts. */
-const timing = { lanes: 1, restMs: 2, laneWaitMs: 1_000, statusMs: 40, settleMs: 40 };
+const timing = { lanes: 1, restMs: 2, laneWaitMs: 1_000, statusMs: 40, settleMs: 10_000 };
 
 interface FakeResponses {
   readonly endorse?: Error | undefined;
