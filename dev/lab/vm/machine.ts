@@ -49,6 +49,7 @@ export async function bootMachine(
   // systemd writes the key at boot, so that the image does not depend on the lab.
   const files = `d /home/deploy/.ssh 0700 deploy deploy\nf+ /home/deploy/.ssh/authorized_keys 0600 deploy deploy - ${await ensureIdentity()}\n`;
   const [knownHosts, consoleLog] = [join(labFolder, "vm-known_hosts"), join(labFolder, "vm-console.log")];
+  await rm(consoleLog, { force: true });
   await writeFile(knownHosts, `[127.0.0.1]:${port} ${hostKey}\n`);
   const kernelOptions = [
     "root=/dev/nvme0n1 rootwait rw console=ttyS0 loglevel=4 mitigations=off cryptomgr.notests",
@@ -59,7 +60,8 @@ export async function bootMachine(
     "qemu-system-x86_64",
     [
       ...["-nodefaults", "-display", "none", "-serial", `file:${consoleLog}`],
-      ...["-accel", "tcg", "-smp", "2", "-m", "3072"],
+      // With a thread for each CPU, the kernel can panic on a stale breakpoint while it patches its own code.
+      ...["-accel", "tcg,thread=single", "-smp", "2", "-m", "3072"],
       ...["-kernel", join(image, "vmlinuz"), "-append", kernelOptions.join(" ")],
       ...["-drive", `file=${join(image, "disk.img")},format=raw,if=none,id=disk,snapshot=on`],
       ...["-device", "nvme,drive=disk,serial=lab", "-device", "virtio-rng-pci"],
@@ -81,7 +83,12 @@ export async function bootMachine(
   let bootId = "";
   const waitForNextBoot = async () => {
     const deadline = Date.now() + bootSeconds * 1000;
-    while (qemu.exitCode === null && Date.now() < deadline) {
+    const readConsole = () => readFile(consoleLog, "utf8").catch(() => "");
+    while (
+      qemu.exitCode === null &&
+      Date.now() < deadline &&
+      !(await readConsole()).includes("Kernel panic")
+    ) {
       const id = await sudo("cat /proc/sys/kernel/random/boot_id").catch(() => bootId);
       if (id !== bootId) {
         bootId = id;
@@ -90,8 +97,10 @@ export async function bootMachine(
       await sleep(5000);
     }
     await stop();
-    const output = lastLines(await readFile(consoleLog, "utf8").catch(() => ""), 20);
-    throw new Error(`the virtual machine exited, or refused SSH logins for ${bootSeconds} s\n${output}`);
+    const output = lastLines(await readConsole(), 20);
+    throw new Error(
+      `the virtual machine exited, panicked, or refused SSH logins for ${bootSeconds} s\n${output}`,
+    );
   };
   await waitForNextBoot();
   return {
