@@ -9,8 +9,8 @@ import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { inScope, type Scope } from "../src/runtime/scope.js";
 import { messageOf } from "../src/runtime/ssh/errors.js";
 import { SshPool } from "../src/runtime/ssh/pool.js";
-import { actionCommand, appliedResource, type Waiting } from "../src/state/applied.js";
-import type { State } from "../src/state/records.js";
+import type { Waiting } from "../src/state/steps.js";
+import { actionCommand } from "../src/state/steps.js";
 import { currentMode } from "./journal.js";
 import { resolvedValue } from "./outputs.js";
 import { earlierStepError } from "./run-error.js";
@@ -103,11 +103,6 @@ export function requiredResult<T>({
     if (currentMode()?.scope === "volumes") return {} as T;
     throw earlierStepError();
   });
-}
-
-/** Returns the spec and result of a resource's last successful run before this update. */
-export function lastRun<Type extends ResourceType>(previous: State, type: Type, name: string) {
-  return appliedResource<SpecOf<Type>, ResultOf<Type>>(previous, type, name);
 }
 
 /** Logs a warning for each thing that a resource waits for. */

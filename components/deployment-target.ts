@@ -1,9 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { PartnerCheckSpec } from "../src/actions/partners.js";
 import type { TlsClient } from "../src/actions/tls-over.js";
 import type { PodTemplate } from "../src/runtime/kubernetes/volume.js";
 import type { HostOrPod } from "../src/runtime/pod.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
+import type { PartnerCheckSpec } from "../src/state/deployment.js";
+import type { Status } from "../src/state/status.js";
 import type { PlannedQuorum } from "../src/topology/model/quorum.js";
 import type { PlannedService } from "../src/topology/model/service.js";
 import type { TlsFiles } from "../src/topology/monitoring/types.js";
@@ -142,8 +142,8 @@ export interface DeploymentTarget {
 /** The part of a quorum that depends on the deployment target. */
 export interface QuorumHost {
   readonly network: NetworkIdentity;
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
   readonly partnerCheck: PartnerCheckSpec | undefined;
   readonly withTeardown: WithTeardown;
   readonly describe: DescribeMember;

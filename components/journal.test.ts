@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { pidScope } from "../src/runtime/process-id.js";
-import { storedJournal } from "../src/state/testing.js";
+import { storedJournal, storedStatus } from "../src/state/testing.js";
 import { currentMode, obeyJournal } from "./journal.js";
 
 const own = { scope: "recovery", host: pidScope(), pid: process.pid } as const;
@@ -23,7 +23,7 @@ test.each([
   vi.stubEnv("CONSORTIUM_ACCEPT", accept);
   onTestFinished(() => void vi.unstubAllEnvs());
   const obey = () =>
-    obeyJournal("dev", [entry])
+    obeyJournal("dev", storedStatus([entry]))
       ? "only revokes"
       : ["runs", ...(currentMode() ? ["in", currentMode()?.scope] : [])].join(" ");
   if (outcome === "is refused") expect(obey).toThrow("Next: npx consortium ");

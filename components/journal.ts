@@ -3,12 +3,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import { acceptedIn, acceptVariable } from "../src/actions/risks.js";
 import { hasRunner, publishUpdate } from "../src/actions/running-update.js";
-import { networkIdIn } from "../src/state/applied.js";
 import { blockingUpdate } from "../src/state/in-progress.js";
 import type { Journal, UpdateMode } from "../src/state/journal.js";
-import { journalIn, journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
+import { journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
 import { conflictsOf } from "../src/state/phases.js";
-import type { State } from "../src/state/records.js";
+import type { Status } from "../src/state/status.js";
 import { runError } from "./run-error.js";
 
 /** One value is enough, because a program deploys only one consortium. */
@@ -28,14 +27,16 @@ export const skipsNodes = () => pulumi.runtime.isDryRun() || mode?.scope === "vo
  * @returns the refusal, if it must wait for the revocations
  * @throws pulumi.RunError
  */
-export function obeyJournal(stack: string, previous: State): pulumi.RunError | undefined {
-  const unfinished = unfinishedIn(journalIn(previous));
+export function obeyJournal(
+  stack: string,
+  { journal, networkId: network }: Status,
+): pulumi.RunError | undefined {
+  const unfinished = unfinishedIn(journal);
   mode = unfinished.flatMap(({ update }) => update ?? []).find(hasRunner);
-  const network = networkIdIn(previous);
   if (network && pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun()) publishUpdate(network, mode);
   const accepted = acceptedIn(stack);
   if (!mode && accepted.length > 0) void pulumi.log.warn(`${acceptVariable} accepts ${accepted.join(", ")}`);
-  const blocking = blockingUpdate(journalIn(previous), accepted);
+  const blocking = blockingUpdate(journal, accepted);
   if (mode || !blocking[0]) return undefined;
   const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}`;
   if (pulumi.runtime.isDryRun()) return void pulumi.log.warn(text);

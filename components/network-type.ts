@@ -1,8 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { NetworkKey } from "../src/config/networks.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
+import type { Status } from "../src/state/status.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
+import type { UpdateConditions } from "../src/topology/update-conditions.js";
 import type { DeploymentTarget } from "./deployment-target.js";
 import type { Material, SecretEnv } from "./service/material.js";
 
@@ -48,11 +49,10 @@ export interface NetworkComponent extends pulumi.Resource {
 
 /** What a network's constructor knows about the update. */
 export interface UpdateInputs {
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
   readonly secrets: SecretEnv;
-  /** The common names of the CAs whose signers cannot sign now. */
-  readonly unavailable: readonly string[];
+  readonly conditions: UpdateConditions;
 }
 
 /** The components of a network type. */

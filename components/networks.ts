@@ -1,6 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
 import { readBundled } from "../src/cli/checkout.js";
-import { journalIn } from "../src/state/journal.js";
 import { formatRecord } from "../src/state/records.js";
 import { referencesByName } from "../src/topology/images/catalogue.js";
 import { hasCluster, type Plan } from "../src/topology/model/plan.js";
@@ -57,11 +56,11 @@ export function createNetworks(
   createTarget: CreateTarget,
   parent?: pulumi.Resource,
 ): StackOutputs {
-  const { plan, secrets, previous, refusal, unavailable = [] } = stack;
+  const { plan, secrets, previous, refusal, conditions } = stack;
   const networks = kinds.flatMap((kind) => {
     const network = kind.create(plan, parent, {
       previous,
-      unavailable,
+      conditions,
       secrets: stack.secretEnv ?? new Map(),
     });
     return network ? [{ ...kind, network }] : [];
@@ -70,7 +69,7 @@ export function createNetworks(
   const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
   const kept = { ...(parent && { parent }), protect: plan.data === "keep" };
   const format = new pulumi.Stash(formatRecord.name, { input: formatRecord.input }, kept);
-  const journal = journalIn(previous);
+  const { journal } = previous;
   if (journal.serial > 0) new JournalRecord(journal, kept);
   const args: DeploymentTargetArgs = {
     stack,

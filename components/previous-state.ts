@@ -1,18 +1,25 @@
 import * as pulumi from "@pulumi/pulumi";
 import resourceProto from "@pulumi/pulumi/proto/resource_pb.js";
 import structProto from "google-protobuf/google/protobuf/struct_pb.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
+import { requireFormat } from "../src/state/format.js";
+import { type Status, statusIn } from "../src/state/status.js";
 import { runError } from "./run-error.js";
 
-type Response = { readonly outputs?: Readonly<Record<string, Pick<StoredResource, "type" | "outputs">>> };
+type Response = {
+  readonly outputs?: Readonly<
+    Record<string, { readonly type: string; readonly outputs: Record<string, unknown> }>
+  >;
+};
 
 /**
- * Returns the resources that were in the stack's state before this update or preview. Secret outputs are returned in
- * plain text, so never pass them to a resource or a log.
- * @throws pulumi.RunError when the engine cannot read the state
+ * Returns the status before this update or preview. Its secrets are in plain text, so never pass them to a resource or a
+ * log.
+ * @param label the stack's name in errors
+ * @throws pulumi.RunError when the engine cannot read the state; StatusError if it has another format
  */
-export async function readPreviousState(): Promise<StoredResource[]> {
-  const [organization, stack] = [organizationName(), pulumi.getStack()];
+export async function readPreviousStatus(label: string): Promise<Status> {
+  const organization = organizationName();
+  const stack = pulumi.getStack();
   // Self-managed (DIY) backends always report the name "organization", and legacy ones reject qualified stack names.
   const stackName =
     organization === "organization" ? stack : `${organization}/${pulumi.getProject()}/${stack}`;
@@ -28,11 +35,9 @@ export async function readPreviousState(): Promise<StoredResource[]> {
       error ? fail(error.message) : resolve(unwrapSecrets(response.getReturn()?.toJavaScript()) as Response),
     );
   });
-  return Object.entries(outputs).map(([urn, one]) => ({
-    ...one,
-    urn,
-    name: urn.split("::").slice(3).join("::"),
-  }));
+  const state = { deployment: { resources: Object.entries(outputs).map(([urn, one]) => ({ ...one, urn })) } };
+  requireFormat(state, `the state of stack ${label}`);
+  return statusIn(state);
 }
 
 function organizationName(): string {
@@ -55,12 +60,9 @@ function unwrapSecrets(value: unknown): unknown {
  * Returns hooks that fail the preview if the resource would be replaced. Use them on resources whose deletion loses data.
  * @param name unique in the program, because all hooks share one registry
  */
-export function refuseReplacement(
-  name: string,
-  previous: readonly StoredResource[],
-): pulumi.ResourceHookBinding {
+export function refuseReplacement(name: string, previous: Status): pulumi.ResourceHookBinding {
   const refuse = (created: pulumi.ResourceHookArgs) => {
-    if (previous.some(({ urn }) => urn === created.urn))
+    if (previous.resources.get(created.name)?.urn === created.urn)
       throw new Error(
         `replacing ${created.name} would tear the network down. Run pulumi up without --replace for this resource`,
       );

@@ -1,15 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../src/actions/gates/member.js";
 import { replicaLocation } from "../src/actions/records/journal.js";
-import { appliedResources, networkIdIn } from "../src/state/applied.js";
-import { journalIn } from "../src/state/journal.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
+import type { DeploymentRecord } from "../src/state/deployment.js";
+import type { Status } from "../src/state/status.js";
 import { containerSpecV1 } from "../src/topology/container-spec.js";
-import type { DeploymentRecord } from "../src/topology/deployed.js";
 import { sha256 } from "../src/topology/formats/sha256.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import { ActionResource, lastRun, runCheck, setStateCheck } from "./action.js";
+import { ActionResource, runCheck, setStateCheck } from "./action.js";
 import { skipsNodes } from "./journal.js";
 import { withoutDependency } from "./outputs.js";
 import { earlierStepError, failRun } from "./run-error.js";
@@ -32,19 +30,15 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
  * Checks whether the check for a stale state can be deferred until the first resource changes. An update that changes
  * nothing then opens no connection.
  */
-function defersCheck(plan: Plan, digest: string, state: readonly StoredResource[]): boolean {
-  return (
-    !plan.cluster && appliedResources<DeploymentRecord>(state, "index:Revision")[0]?.spec.digest === digest
-  );
+function defersCheck(plan: Plan, digest: string, { revision }: Status): boolean {
+  return !plan.cluster && revision?.spec.digest === digest;
 }
 
-async function checkRevision(plan: Plan, state: readonly StoredResource[]): Promise<void> {
-  const network = networkIdIn(state);
+async function checkRevision(plan: Plan, { networkId: network, revision, journal }: Status): Promise<void> {
   if (network === undefined) return;
-  const revision = lastRun(state, "index:Revision", "revision")?.result;
   await runCheck({
     action: "check-revision",
-    spec: { ...replicaLocation(plan), network, revision, journalSerial: journalIn(state).serial },
+    spec: { ...replicaLocation(plan), network, revision: revision?.result, journalSerial: journal.serial },
   });
 }
 
@@ -52,19 +46,15 @@ async function checkRevision(plan: Plan, state: readonly StoredResource[]): Prom
  * Rejects a stale state before the first resource is registered. Previews skip this check, so they open no connection.
  * @throws pulumi.RunError
  */
-export async function refuseStaleState(
-  plan: Plan,
-  digest: string,
-  state: readonly StoredResource[],
-): Promise<void> {
-  if (pulumi.runtime.isDryRun() || defersCheck(plan, digest, state)) return;
-  await checkRevision(plan, state).catch(failRun);
+export async function refuseStaleState(plan: Plan, digest: string, previous: Status): Promise<void> {
+  if (pulumi.runtime.isDryRun() || defersCheck(plan, digest, previous)) return;
+  await checkRevision(plan, previous).catch(failRun);
 }
 
 export interface RevisionArgs {
   readonly plan: Plan;
   readonly record: DeploymentRecord;
-  readonly previous: readonly StoredResource[];
+  readonly previous: Status;
   readonly network: pulumi.Output<string>;
   /** Output of the preflight. */
   readonly checked: pulumi.OutputInstance<unknown>;

@@ -6,7 +6,7 @@ import { checkSigners } from "../src/actions/networks.js";
 import { recordLocationOf } from "../src/actions/records/record-store.js";
 import { acceptedIn } from "../src/actions/risks.js";
 import { refuseUnfinishedDestroy } from "../src/actions/teardown/unfinished.js";
-import { planRevocations, planUpdate, revocationObstacles } from "../src/artifacts/plan-update.js";
+import { planUpdate, planWithoutArtifacts, revocationObstacles } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import {
@@ -17,19 +17,21 @@ import {
   throwOnErrors,
 } from "../src/config/load.js";
 import { readYaml } from "../src/config/yaml/yaml-file.js";
-import { requireFormat, StatusError } from "../src/state/records.js";
+import type { DeploymentRecord } from "../src/state/deployment.js";
+import { StatusError } from "../src/state/records.js";
 import type { Digests } from "../src/state/settings.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
+import type { Status } from "../src/state/status.js";
 import type { MirrorCa } from "../src/topology/context.js";
-import { checkChanges, type DeploymentRecord, plannedIdentities } from "../src/topology/deployed.js";
+import { checkChanges, plannedIdentities } from "../src/topology/deployed.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { comparableSettings } from "../src/topology/summary/settings.js";
+import type { UpdateConditions } from "../src/topology/update-conditions.js";
 import { runCheck } from "./action.js";
 import { untrackedRefusal } from "./docker/untracked.js";
-import { currentMode, obeyJournal } from "./journal.js";
-import { readPreviousState } from "./previous-state.js";
+import { currentMode, heldMembers, obeyJournal } from "./journal.js";
+import { readPreviousStatus } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import { runError } from "./run-error.js";
 import { refuseOldOpenSsh } from "./server/connection.js";
@@ -49,8 +51,8 @@ export interface CheckedStack {
   /** The checksums of the sources that the stack builds, by image name. */
   readonly sources: Digests;
   readonly sourceFiles?: Readonly<Record<string, Digests>>;
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
   /** The deployment record that this run writes to the state. */
   readonly record: DeploymentRecord;
   /** Login for the user's registry. */
@@ -58,8 +60,7 @@ export interface CheckedStack {
   readonly secretEnv?: SecretEnv;
   /** Ends the update before the preflight. */
   readonly refusal?: Error | undefined;
-  /** The common names of the CAs whose signers cannot sign now. */
-  readonly unavailable?: readonly string[];
+  readonly conditions: UpdateConditions;
   /** The user's Alertmanager configuration. Secret. */
   readonly alertmanagerConfig?: string | undefined;
   /** The mirror's CA, if Docker on the servers must be configured to trust it. */
@@ -146,8 +147,7 @@ function requirePackage(): void {
 export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise<CheckedStack> {
   const { stack } = loaded;
   try {
-    const previous = await readPreviousState();
-    requireFormat(previous, `the state of stack ${stack}`);
+    const previous = await readPreviousStatus(stack);
     refuseUnfinishedDestroy(previous, pulumi.getStack(), stack);
     if (pulumi.runtime.hasEngine()) requirePackage();
     const unfinished = obeyJournal(stack, previous);
@@ -160,16 +160,24 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const digest = planDigest(plan, images);
     // Check for a stale state first, because findings based on a stale state would be misleading.
     await refuseStaleState(plan, digest, previous);
-    const reconciled = checkChanges(settings, plan, previous, new Date());
+    const now = new Date();
+    const reconciled = checkChanges(settings, plan, previous, now);
     throwOnErrors(stack, reconciled.findings);
     warn(reconciled.findings);
-    const signers = await requireSigners(reconciled.plan, previous);
+    const { unavailable = [], ...signers } = await requireSigners(reconciled.plan, previous);
     await recordAccepted(plan);
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
       refusal: refusal ?? (await untrackedRefusal(reconciled.plan, previous)),
       ...signers,
+      conditions: {
+        now,
+        scope: currentMode()?.scope ?? "all",
+        held: heldMembers(),
+        unavailable,
+        fileExists: existsSync,
+      },
       settings: comparableSettings(written, shown),
       secrets,
       images,
@@ -196,14 +204,14 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
  * @returns also a refusal, if an error in a source or an image must wait for the revocations
  * @throws ConfigurationError
  */
-async function planOrRevoke(loaded: LoadedStack, previous: readonly StoredResource[]) {
+async function planOrRevoke(loaded: LoadedStack, previous: Status) {
   try {
     const planned = await planUpdate(loaded, process.cwd(), previous);
     if (!currentMode()) throwOnErrors(loaded.stack, revocationObstacles(planned, previous));
     return { planned };
   } catch (error) {
     if (!(error instanceof ConfigurationError) || currentMode()) throw error;
-    const planned = await planRevocations(loaded, process.cwd(), previous);
+    const planned = await planWithoutArtifacts(loaded, process.cwd(), previous);
     if (!planned) throw error;
     // The caller reports the errors that also refuse the revocations.
     if (!pulumi.runtime.isDryRun() || hasErrors(revocationObstacles(planned, previous)))
@@ -220,8 +228,8 @@ async function planOrRevoke(loaded: LoadedStack, previous: readonly StoredResour
  */
 async function requireSigners(
   plan: Plan,
-  previous: readonly StoredResource[],
-): Promise<Partial<CheckedStack>> {
+  previous: Status,
+): Promise<Partial<Pick<CheckedStack, "plan" | "refusal"> & Pick<UpdateConditions, "unavailable">>> {
   if (pulumi.runtime.isDryRun()) return {};
   const { findings, unavailable, revoking } = await checkSigners(plan, previous);
   if (revoking)

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ResourceType, SpecOf } from "../src/actions/registry.js";
-import { type RecordKind, readRecords, recordName, type State } from "../src/state/records.js";
+import { type RecordKind, recordName } from "../src/state/records.js";
 import type { ActionResource } from "./action.js";
 import { withoutDependency } from "./outputs.js";
 import { keptRecord } from "./teardown.js";
@@ -12,10 +12,14 @@ export class StatusRecords<Value extends object> {
   /** The records in the state that this run has not registered yet. */
   readonly #unregistered: Map<string, Value>;
 
-  constructor(kind: RecordKind<Value>, previous: State, opts: pulumi.CustomResourceOptions) {
+  constructor(
+    kind: RecordKind<Value>,
+    previous: ReadonlyMap<string, Value>,
+    opts: pulumi.CustomResourceOptions,
+  ) {
     this.#kind = kind;
     this.#opts = opts;
-    this.#unregistered = new Map(readRecords(previous, kind));
+    this.#unregistered = new Map(previous);
   }
 
   /** Stores a record after these steps. If one of them fails or is skipped, the record keeps its value. */

@@ -2,17 +2,16 @@
 
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
-import { appliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
+import { settingsOutput, settingsType } from "../src/state/settings.js";
 import type { Transaction } from "../src/topology/network-type.js";
 import { compareUpdate, fingerprintsOf, type Update } from "../src/topology/summary/compare.js";
-import { storedKeys } from "../src/topology/summary/material.js";
 import { summaryText } from "../src/topology/summary/text.js";
 import { currentMode } from "./journal.js";
 
 /** The changes of this run. One record is enough, because a program deploys only one consortium. */
 export const changes = {
   created: new Set<string>(),
-  restarted: new Map<string, readonly string[]>(),
+  restarted: new Set<string>(),
   transactions: [] as Transaction[],
 };
 
@@ -63,7 +62,7 @@ export function summarize(
   opts: pulumi.ComponentResourceOptions,
 ): void {
   const { plan, settings, previous } = update;
-  const stored = appliedSettings(previous);
+  const stored = previous.settings;
   let isPartial = false;
   const gzip = isRecorded.apply((recorded) => {
     isPartial = !recorded;
@@ -72,14 +71,14 @@ export function summarize(
   });
   new SettingsRecord(gzip, opts);
   if (!pulumi.runtime.hasEngine() || currentMode()?.scope === "volumes") return;
-  const compared = compareUpdate(update, new Date());
+  const compared = compareUpdate(update);
   // The event loop is empty only after every resource was registered and its hooks have run.
   process.once("beforeExit", () => {
     // Only the engine knows about changed secrets, a refresh and `--replace`.
     const restarted = new Map(
-      [...changes.restarted].map(([name, reasons]) => [name, compared.restarted.get(name) ?? reasons]),
+      [...changes.restarted].map((name) => [name, compared.restarted.get(name) ?? []]),
     );
-    const deletedKeys = storedKeys(previous).filter((name) => keys.get(name) !== false);
+    const deletedKeys = previous.privateKeys.names.filter((name) => keys.get(name) !== false);
     const text = summaryText(plan, { ...compared, ...changes, isPartial, restarted, deletedKeys });
     if (text !== undefined) void pulumi.log.info(sanitizeLines(text));
   });

@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { relative } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { readStackFile } from "../src/config/stack-file.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
+import type { Status } from "../src/state/status.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { commandOnDelete } from "./action.js";
 import { stackFilePath } from "./stack-file.js";
@@ -38,10 +38,10 @@ export function keptRecord(name: string, input: unknown, opts: pulumi.CustomReso
  */
 export function dataCheck(
   name: "data-check" | "records-check",
-  { plan, previous }: { readonly plan: Plan; readonly previous: readonly StoredResource[] },
+  { plan, previous }: { readonly plan: Plan; readonly previous: Status },
   opts: pulumi.CustomResourceOptions,
 ): void {
-  if (plan.data === "keep" && previous.every((one) => one.name !== name)) return;
+  if (plan.data === "keep" && !previous.resources.has(name)) return;
   const stack = pulumi.getStack();
   const root = pulumi.runtime.getRootDirectory();
   // Without symbolic links, the relative path is the same for every operator.

@@ -7,6 +7,7 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import { assert, expect, test } from "vitest";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { loadStack } from "../src/config/load.js";
+import { storedRecord, storedStatus } from "../src/state/testing.js";
 import { headerBytes } from "../src/topology/fabric/blocks/block.js";
 import { isSignedByOrderer } from "../src/topology/fabric/blocks/block-signature.js";
 import { channelRoot, genesisBlock } from "../src/topology/fabric/blocks/index.js";
@@ -15,15 +16,15 @@ import { mergeMsp, mspConfig, mspsOf, withCrls } from "../src/topology/fabric/bl
 import { validateIdentity } from "../src/topology/fabric/blocks/policy/identity.js";
 import { genesis, organization } from "../src/topology/fabric/blocks/testing/network.js";
 import { recordClientCas } from "../src/topology/fabric/pki/client-cas.js";
-import { type CaDatabase, issuedIn } from "../src/topology/fabric/pki/issued.js";
+import type { CaDatabase } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import { connectionProfile } from "../src/topology/fabric/profile.js";
 import { sdkBundle } from "../src/topology/fabric/sdk-bundle.js";
+import { issuedIn } from "../src/topology/fabric/state/pki.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
 import { openSslCa } from "./support/client-ca.js";
-import { stored } from "./support/test-ca.js";
 
 const directory = mkdtempSync(join(tmpdir(), "client-ca-"));
 const openssl = (line: string) =>
@@ -114,7 +115,7 @@ test.each([
 async function update(entries: readonly object[], before: Partial<CaDatabase>) {
   const written = (await check(entries)).valid?.plan;
   assert(written && hasFabric(written));
-  const issued = issuedIn([stored("fabric-ca-database", { input: before })]);
+  const issued = issuedIn(storedStatus([storedRecord("fabric-ca-database", before)]));
   const { plan, findings } = reconcileRevocations(written, issued);
   return {
     crls: plan.networks.fabric.organizations.flatMap(({ clientCas }) => clientCas?.crls ?? []),

@@ -6,14 +6,17 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { loadStack } from "../src/config/load.js";
+import { emptyStatus } from "../src/state/status.js";
+import { storedRecord, storedStatus } from "../src/state/testing.js";
 import { enroll, signWithKey } from "../src/topology/fabric/pki/certificate.js";
-import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
+import { issuedIn } from "../src/topology/fabric/state/pki.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { fingerprintsOf } from "../src/topology/summary/compare.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
-import { stored, testCa } from "./support/test-ca.js";
+import { plainUpdate } from "../src/topology/update-conditions.js";
+import { testCa } from "./support/test-ca.js";
 
 const directory = mkdtempSync(join(tmpdir(), "csr-"));
 const openssl = (line: string, input = "") =>
@@ -89,7 +92,8 @@ test("the summary compares the key of a CSR, and not only its path", async () =>
     sources: {},
     hasLogin: false,
     exporter: undefined,
-    previous: [],
+    previous: emptyStatus,
+    conditions: plainUpdate(new Date(), () => false),
   };
   expect(fingerprintsOf(update).sources).toEqual({ [`key in the CSR of ${identity}`]: revocation.key });
 });
@@ -136,7 +140,9 @@ test.each([
   if (!plan || !hasFabric(plan)) throw new Error("the stack is invalid");
   const state = [
     ...original.state,
-    stored("fabric-ca-database", { input: { certificates: [enrolled], revoked } }),
+    storedRecord("fabric-ca-database", { certificates: [enrolled], revoked }),
   ];
-  expect(reconcileRevocations(plan, issuedIn(state)).findings.map(({ rule }) => rule)).toEqual(rules);
+  expect(reconcileRevocations(plan, issuedIn(storedStatus(state))).findings.map(({ rule }) => rule)).toEqual(
+    rules,
+  );
 });

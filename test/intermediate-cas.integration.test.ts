@@ -5,9 +5,10 @@ import { afterAll, assert, expect, test } from "vitest";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { secretPlaceholder } from "../src/config/errors/redact.js";
 import { loadStack } from "../src/config/load.js";
-import { issuedIn } from "../src/topology/fabric/pki/issued.js";
+import { emptyStatus } from "../src/state/status.js";
 import { checkIntermediateCas } from "../src/topology/fabric/pki/revocation.js";
 import { retiredCertificates } from "../src/topology/fabric/pki/rotation.js";
+import { issuedIn } from "../src/topology/fabric/state/pki.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
 import { certificatesIn } from "../src/topology/formats/certificate-summary.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
@@ -77,23 +78,29 @@ test("the next generation must not reuse a deployed key", async () => {
   const options = `-key ${name}.key`;
   const reusing = file("ca-2.org1.example.com", { options });
   const caRotations = { Org1: { generation: 2, phase: "complete", date: "2026-01-01T00:00:00Z" } };
-  const issued = { ...issuedIn([]), intermediateCas: { [name]: chainIn(earlier.certificateFile) } };
+  const issued = { ...issuedIn(emptyStatus), intermediateCas: { [name]: chainIn(earlier.certificateFile) } };
   expect(checkIntermediateCas(await planOf([reusing], { caRotations }), issued, new Date())).toMatchObject([
     { message: expect.stringContaining("has the key of an earlier CA") },
   ]);
 });
 
-const deployed = { ...issuedIn([]), intermediateCas: { [name]: chainIn(first) } };
-const selfSigned = { ...issuedIn([]), otherCertificates: chainIn(renewed).slice(0, 1) };
+const deployed = { ...issuedIn(emptyStatus), intermediateCas: { [name]: chainIn(first) } };
+const selfSigned = { ...issuedIn(emptyStatus), otherCertificates: chainIn(renewed).slice(0, 1) };
 const later = new Date(Date.now() + 400 * 86_400_000);
 
 test.each([
-  { given: "a new organisation", issued: issuedIn([]), files: [first], error: undefined },
+  { given: "a new organisation", issued: issuedIn(emptyStatus), files: [first], error: undefined },
   { given: "an entry for the next generation", issued: deployed, files: [first, next], error: undefined },
   { given: "a renewed certificate", issued: deployed, files: [renewed], error: "would lock Org1 out" },
   { given: "a deleted entry", issued: deployed, files: [], error: "would lock Org1 out" },
   { given: "a deployed CA of the stack", issued: selfSigned, files: [first], error: "would lock Org1 out" },
-  { given: "an expired chain", issued: issuedIn([]), files: [first], now: later, error: "is not valid now" },
+  {
+    given: "an expired chain",
+    issued: issuedIn(emptyStatus),
+    files: [first],
+    now: later,
+    error: "is not valid now",
+  },
 ])("with $given, the error is: $error", async ({ issued, files: given, now = new Date(), error }) => {
   expect(checkIntermediateCas(await planOf(given), issued, now).map(({ message }) => message)).toEqual(
     error ? [expect.stringContaining(error)] : [],

@@ -14,7 +14,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { dockerSshOptions } from "../components/server/connection.js";
 import { toolEnvironment } from "../dev/tools/environment.js";
 import { root } from "../src/cli/checkout.js";
-import { actionCommand } from "../src/state/applied.js";
+import { actionCommand } from "../src/state/steps.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
 
 /** A project that has installed the package's tarball. */

@@ -8,14 +8,14 @@ import { planRevocation } from "../src/cli/fabric/certs-revoke.js";
 import { listCertificates } from "../src/cli/fabric/certs-rotate.js";
 import { withSetting } from "../src/cli/stack-file/edit-stack-file.js";
 import type { Revocation } from "../src/config/fabric/certificates.js";
-import { storedAction } from "../src/state/testing.js";
+import { storedAction, storedRecord, storedStatus } from "../src/state/testing.js";
 import { issueCrl } from "../src/topology/fabric/blocks/testing/signed.js";
 import { unrecordedRevocations } from "../src/topology/fabric/drift/revocations.js";
-import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
+import { issuedIn } from "../src/topology/fabric/state/pki.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { fabricPlanOf, referenceStack } from "../src/topology/testing/stack.js";
-import { stored, testCa } from "./support/test-ca.js";
+import { testCa } from "./support/test-ca.js";
 
 const identity = "Eve@org1.example.com";
 const date = "2026-01-02T03:04:05Z";
@@ -26,7 +26,7 @@ const rekeyed = await ca.issue(identity);
 const admin = await ca.issue("Admin@org1.example.com");
 const entry = { identity, key: summarize(eve.certificate).key, date, serials: [eve.serial] };
 const database = (certificates: string[], revoked: Revocation[]) =>
-  stored("fabric-ca-database", { input: { certificates, revoked } });
+  storedRecord("fabric-ca-database", { certificates, revoked });
 
 function planWith(users: string[], revoked: Revocation[]) {
   const stack = referenceStack();
@@ -53,7 +53,7 @@ describe("the revocations that only a channel records", () => {
     { at: "as the documented entry", serial: "5f3a9c", file: bySerial, state: [] },
   ])("a revocation that is recorded $at", ({ serial, file, state, remedy }) => {
     const plan = planWith(["Eve"], file);
-    const issued = issuedIn([...eve.state, database([renewed.certificate], state)]);
+    const issued = issuedIn(storedStatus([...eve.state, database([renewed.certificate], state)]));
     const settings = [`MSP/Org1MSP/CRL/${serial}`, "MSP/ForeignMSP/CRL/1", "MSP/Org1MSP/NodeOUs"];
     expect(reconcileRevocations(plan, issued).findings).toEqual([]);
     expect(unrecordedRevocations(plan.networks.fabric, issued, settings)).toEqual(
@@ -89,25 +89,25 @@ describe("validating the stack file against the state", () => {
   ])("reports the rules $rules for the change $change", ({ users, revoked, rules }) => {
     const { findings } = reconcileRevocations(
       planWith(users, revoked),
-      issuedIn([...eve.state, ...admin.state]),
+      issuedIn(storedStatus([...eve.state, ...admin.state])),
     );
     expect(findings.map(({ rule }) => rule)).toEqual(rules);
   });
 
   test("revoking only a user's previous key does not allow the user to be removed", () => {
-    const issued = issuedIn([...rekeyed.state, database([eve.certificate], [entry])]);
+    const issued = issuedIn(storedStatus([...rekeyed.state, database([eve.certificate], [entry])]));
     expect(reconcileRevocations(planWith([], [entry]), issued).findings).toMatchObject([
       { rule: "user-not-revoked" },
     ]);
   });
 
   test("a certificate that is renewed after `certs revoke` has run is also revoked", () => {
-    const { plan } = reconcileRevocations(planWith([], [entry]), issuedIn(renewed.state));
+    const { plan } = reconcileRevocations(planWith([], [entry]), issuedIn(storedStatus(renewed.state)));
     expect(plan.networks.fabric.revoked[0]?.serials).toEqual([eve.serial, renewed.serial].sort());
   });
 
   test("deleting an applied revocation from the stack file changes nothing, and only the affected organisation's nodes have the CRL", () => {
-    const issued = issuedIn([database([eve.certificate], [entry])]);
+    const issued = issuedIn(storedStatus([database([eve.certificate], [entry])]));
     const { plan } = reconcileRevocations(planWith([], []), issued);
     expect(plan).toEqual(reconcileRevocations(planWith([], [entry]), issued).plan);
     const holders = plan.quorums
@@ -138,18 +138,18 @@ describe("validating the stack file against the state", () => {
         "prod",
       );
       expect(
-        reconcileRevocations(plan, issuedIn([...orderer.state, applied])).findings.map(({ rule }) => rule),
+        reconcileRevocations(plan, issuedIn(storedStatus([...orderer.state, applied]))).findings.map(
+          ({ rule }) => rule,
+        ),
       ).toEqual(rules);
     },
   );
 });
 
 describe("certs revoke", () => {
-  const issued = issuedIn([
-    ...renewed.state,
-    ...admin.state,
-    database([eve.certificate, rekeyed.certificate], []),
-  ]);
+  const issued = issuedIn(
+    storedStatus([...renewed.state, ...admin.state, database([eve.certificate, rekeyed.certificate], [])]),
+  );
   const inventory = {
     fabric: planWith([], []).networks.fabric,
     issued,
@@ -186,7 +186,7 @@ describe("certs revoke", () => {
     "certs list shows the status $status, because a revocation is pending until its last step succeeds",
     ({ steps, status }) => {
       const rows = listCertificates(
-        { ...inventory, issued: issuedIn([database([eve.certificate], [entry]), ...steps]) },
+        { ...inventory, issued: issuedIn(storedStatus([database([eve.certificate], [entry]), ...steps])) },
         new Date(),
       );
       expect(rows.find(({ serial }) => serial === eve.serial)?.status).toBe(status);

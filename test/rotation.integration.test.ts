@@ -1,17 +1,16 @@
 import { describe, expect, test } from "vitest";
-import { planConsenterKeys } from "../components/fabric/consenter-keys.js";
-import { obeyJournal } from "../components/journal.js";
 import { planRotation } from "../src/cli/fabric/certs-rotate.js";
 import type { CaRotation } from "../src/config/ca-rotation.js";
-import { pidScope } from "../src/runtime/process-id.js";
-import type { StoredResource } from "../src/state/stored-resource.js";
-import { storedAction, storedJournal } from "../src/state/testing.js";
+import type { StoredResource } from "../src/state/testing.js";
+import { storedAction, storedRecord, storedStatus } from "../src/state/testing.js";
 import { caGenerations, nextPhase } from "../src/topology/ca-rotation.js";
-import { issuedIn } from "../src/topology/fabric/pki/issued.js";
+import { planConsenterKeys } from "../src/topology/fabric/pki/consenter-keys.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import { retiredCertificates } from "../src/topology/fabric/pki/rotation.js";
+import { issuedIn } from "../src/topology/fabric/state/pki.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { fabricPlanOf, referenceStack } from "../src/topology/testing/stack.js";
+import { plainUpdate } from "../src/topology/update-conditions.js";
 import { stored, testCa } from "./support/test-ca.js";
 
 const date = "2026-01-02T03:04:05Z";
@@ -40,7 +39,7 @@ function stateWith(started?: CaRotation, applied?: CaRotation, tls = oldTls, dep
   return [
     ...signers.flatMap(({ state }) => state),
     ...tls,
-    stored("fabric-ca-database", { input: { certificates: [], revoked: [], caRotations: entries(started) } }),
+    storedRecord("fabric-ca-database", { certificates: [], revoked: [], caRotations: entries(started) }),
     storedAction("fabric:Revocations", { serials: [], caRotations: entries(applied) }),
     storedAction("fabric:ChannelConfig", {
       orderers: deployed.map((name) => ({ name })),
@@ -60,7 +59,7 @@ function planWith(rotation?: CaRotation, type: "etcdraft" | "BFT" = "etcdraft") 
 }
 
 const messages = (plan: ReturnType<typeof planWith>, state: StoredResource[]) =>
-  reconcileRevocations(plan, issuedIn(state)).findings.map(({ message }) => message);
+  reconcileRevocations(plan, issuedIn(storedStatus(state))).findings.map(({ message }) => message);
 
 test.each([
   { from: undefined, to: at("trust"), cas: { issuing: 1, other: 2 } },
@@ -125,14 +124,17 @@ describe("a CA rotation", () => {
     { file: trust, retired: 0 },
     { file: reissue, retired: 7 },
   ])("retires $retired certificates in the phase $file.phase", ({ file, retired }) => {
-    const found = retiredCertificates(planWith(file).networks.fabric, issuedIn(stateWith(trust, trust)));
+    const found = retiredCertificates(
+      planWith(file).networks.fabric,
+      issuedIn(storedStatus(stateWith(trust, trust))),
+    );
     expect(found.map((one) => one.date)).toEqual(Array(retired).fill(date));
   });
 });
 
 describe("certs rotate", () => {
   const rotate = (identity: string, state = stateWith()) => {
-    const issued = issuedIn(state);
+    const issued = issuedIn(storedStatus(state));
     const identities = issued.certificates.map(summarize);
     const inventory = {
       fabric: planWith().networks.fabric,
@@ -146,7 +148,10 @@ describe("certs rotate", () => {
 
   test("retires the TLS key of a node, and warns that Fabric still accepts it", () => {
     const { revoked, warnings } = rotate(first);
-    const retired = retiredCertificates({ ...planWith().networks.fabric, revoked }, issuedIn(stateWith()));
+    const retired = retiredCertificates(
+      { ...planWith().networks.fabric, revoked },
+      issuedIn(storedStatus(stateWith())),
+    );
     expect(retired).toMatchObject([{ name: first, issuer: "tlsca.example.com" }]);
     expect(warnings).toEqual([expect.stringContaining("does not check CRLs for TLS")]);
   });
@@ -180,10 +185,11 @@ describe("consenters keep the TLS keys that their channels know", async () => {
       pinned: [2, 1, 1],
     },
   ])("when $when: $pinned", ({ up, tls, held, pinned }) => {
-    const update = { scope: "recovery", host: pidScope(), pid: process.pid } as const;
-    obeyJournal("prod", held ? [storedJournal("recover node", "rebuild", { update })] : []);
+    const conditions = { ...plainUpdate(new Date(), () => false), scope: held ? "recovery" : "all" } as const;
     const state = [...stateWith(at("trust"), at("trust"), tls), ...running(up), record];
-    const retired = retiredCertificates(plan.networks.fabric, issuedIn(state));
-    expect([...planConsenterKeys(plan, state, retired).pinned.values()]).toEqual(pinned);
+    const retired = retiredCertificates(plan.networks.fabric, issuedIn(storedStatus(state)));
+    expect([...planConsenterKeys(plan, storedStatus(state), retired, conditions).pinned.values()]).toEqual(
+      pinned,
+    );
   });
 });

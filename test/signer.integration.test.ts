@@ -9,18 +9,20 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { checkSigners, recordKey, signExternally } from "../src/actions/fabric/signer.js";
 import type { Revocation } from "../src/config/fabric/certificates.js";
 import { readOperations } from "../src/operations/fabric/operations.js";
-import { storedResources } from "../src/state/export.js";
-import { appliedSettings } from "../src/state/settings.js";
+import { emptyStatus, type Status } from "../src/state/status.js";
+import { storedResources, storedStatus } from "../src/state/testing.js";
 import {
   attributesIn,
   certificateFor,
   contentOf,
   signWithKey,
 } from "../src/topology/fabric/pki/certificate.js";
-import { type Issued, issuedIn, latestKey, pendingRevocations } from "../src/topology/fabric/pki/issued.js";
+import { type Issued, latestKey, pendingRevocations } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
+import { issuedIn } from "../src/topology/fabric/state/pki.js";
 import type { PlanWithFabric } from "../src/topology/fabric/types.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
+import { appliedPlan } from "../src/topology/model/plan.js";
 import { summaryIn } from "../src/topology/summary/text.js";
 import { createSoftHsm, type KeyStore, keysInState, startVault, type Vault } from "./support/signers.js";
 import { generatedNetwork } from "./support/simulated/network.js";
@@ -32,6 +34,7 @@ let vault: Vault;
 let hsm: KeyStore;
 let stack: SimulatedStack;
 let plan: PlanWithFabric;
+let status: Status;
 let issued: Issued;
 let exported: string;
 let state: ReturnType<typeof storedResources>;
@@ -45,8 +48,9 @@ const date = "2026-01-01T00:00:00Z";
 async function readState(): Promise<void> {
   exported = await stack.pulumi("stack", "export", "--show-secrets");
   state = storedResources(JSON.parse(exported));
-  issued = issuedIn(state);
-  plan = appliedSettings<PlanWithFabric>(state)?.plan ?? expect.unreachable();
+  status = storedStatus(state);
+  issued = issuedIn(status);
+  plan = appliedPlan(status) as PlanWithFabric;
 }
 
 async function up(): Promise<string[]> {
@@ -212,7 +216,7 @@ describe("one error for a signer that", () => {
     { fault: "prints base64", command: onSign('REAL "$@" | base64'), error: "that are not a DER signature" },
     { fault: "prints nothing", command: () => ["true"], error: "printed no P-256 public key" },
   ])("$fault", async ({ command, timeout, error }) => {
-    expect((await checkSigners(withSigner("Org0", command(), timeout), state)).findings).toMatchObject([
+    expect((await checkSigners(withSigner("Org0", command(), timeout), status)).findings).toMatchObject([
       { path: "fabric.organizations.Org0.signer", message: expect.stringContaining(error) },
     ]);
   });
@@ -229,14 +233,14 @@ describe("one error for a signer that", () => {
       error: "has the key of Admin@org1.example.com as ca",
     },
   ])("$fault, before the first update", async ({ command, error }) => {
-    const { findings } = await checkSigners(withSigner("Org1", command()), []);
+    const { findings } = await checkSigners(withSigner("Org1", command()), emptyStatus);
     expect(findings).toMatchObject([{ message: expect.stringMatching(error) }]);
   });
 
   test("prints a private key, which is not shown", async () => {
     const file = join(stack.folder, "key.pem");
     await writeFile(file, newKey());
-    const { findings } = await checkSigners(withSigner("Org0", script(`cat ${file}`)()), state);
+    const { findings } = await checkSigners(withSigner("Org0", script(`cat ${file}`)()), status);
     expect(findings).toMatchObject([{ message: "the signer printed no P-256 public key in PEM for admin" }]);
   });
 
@@ -244,7 +248,7 @@ describe("one error for a signer that", () => {
     const caRotations = { Org0: { generation: 2, phase: "trust", date } };
     const command = script('[ $2 != ca ] && REAL "$@"')();
     const check = (revoked: Revocation[]) =>
-      checkSigners(withSigner("Org0", command, undefined, { caRotations, revoked }), state);
+      checkSigners(withSigner("Org0", command, undefined, { caRotations, revoked }), status);
     expect(await check([])).toEqual({ findings: [], unavailable: ["ca.org0.example.com"] });
     expect((await check([revocationOf("Ann@org0.example.com")])).findings).toMatchObject([
       { remedy: expect.stringMatching(/revocation of Ann@org0.*#replace-a-lost-key/) },
@@ -255,7 +259,7 @@ describe("one error for a signer that", () => {
     const revoked = [revocationOf("Admin@org0.example.com")];
     const { findings } = await checkSigners(
       withSigner("Org0", script("REAL $1 admin")(), undefined, { revoked }),
-      state,
+      status,
     );
     expect(findings).toMatchObject([{ message: "the signer has a revoked or retired key as admin-2" }]);
   });

@@ -8,10 +8,12 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { planReport } from "../src/operations/inspect/plan.js";
 import { exportState } from "../src/operations/stack/stack-ref.js";
-import { appliedSpecs } from "../src/state/applied.js";
-import { resourcesOf, type StateExport, storedResources, withChanges } from "../src/state/export.js";
+import type { StateExport } from "../src/state/export.js";
 import { withJournal } from "../src/state/journal.js";
-import { issuedIn } from "../src/topology/fabric/pki/issued.js";
+import { resourcesOf, withChanges } from "../src/state/resources.js";
+import { statusIn } from "../src/state/status.js";
+import { issuedIn } from "../src/topology/fabric/state/pki.js";
+import { deployedFabric } from "../src/topology/fabric/state/status.js";
 import { summarize } from "../src/topology/formats/certificate-summary.js";
 import { sha256 } from "../src/topology/formats/sha256.js";
 import { summaryIn } from "../src/topology/summary/text.js";
@@ -146,7 +148,7 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; shows: RegExp
   {
     change: "a revocation",
     edit({ fabric }) {
-      const revoked = issuedIn(storedResources(deployed))
+      const revoked = issuedIn(statusIn(deployed))
         .certificates.map(summarize)
         .filter(({ name }) => name === "User1@org0.example.com")
         .map(({ name, key, serial }) => ({ identity: name, key, date, serials: [serial] }));
@@ -331,7 +333,7 @@ describe("a large spec", () => {
     for (const [name, value] of Object.entries(stack.env)) vi.stubEnv(name, value);
     const stackRef = { stack: "sim", label: "sim", file: "", folder: stack.folder };
     const state = await exportState(stackRef).finally(vi.unstubAllEnvs);
-    expect(appliedSpecs(resourcesOf(state), "fabric:ChannelConfig")).toHaveLength(2);
+    expect(deployedFabric(statusIn(state)).configs).toHaveLength(2);
     expect(JSON.stringify(state)).not.toContain("PRIVATE KEY");
   });
 

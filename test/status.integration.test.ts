@@ -1,12 +1,14 @@
 // @module-tag full
 /** The status records, with the real engine and program on simulated hosts. The tests share one stack, in order. */
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
 import { checkoutPath } from "../src/cli/checkout.js";
-import { forgetServer, withoutReferences } from "../src/operations/stack/forget-state.js";
 import { loadPlan } from "../src/operations/stack/stack-ref.js";
-import { holdsSecret, nameIn, resourcesOf, storedResources } from "../src/state/export.js";
+import { forgetServer, withoutReferences } from "../src/state/edits.js";
+import { holdsSecret, nameIn, resourcesOf } from "../src/state/resources.js";
+import { storedResources, storedStatus } from "../src/state/testing.js";
 import { bundleText } from "../src/topology/fabric/blocks/testing/bundles.js";
 import { organization } from "../src/topology/fabric/blocks/testing/network.js";
 import { endpointChanges } from "../src/topology/fabric/history/endpoint-history.js";
@@ -144,7 +146,7 @@ test.each<{ what: string; edit: Edit; reason: string }>([
 test("after forget, the status alone rules out listing the orderers by address", async () => {
   const records = (await storedState()).filter(({ urn }) => urn.endsWith("-status"));
   const plan = await planOf(({ fabric }) => Object.assign(fabric.ordering, { endpoints: "addresses" }));
-  expect(endpointChanges(plan, records)).toMatchObject([
+  expect(endpointChanges(plan, storedStatus(records))).toMatchObject([
     { message: "channels cannot switch back to addresses" },
   ]);
 });
@@ -181,5 +183,5 @@ test("a channel counts as shared once a partner's admission has started", async 
   });
   await failAt("fabric:ChannelConfig");
   const { state } = forgetServer(await stack.exportState(), "s0");
-  expect(sharedOrdering(await planOf(upgrade), resourcesOf(state))).toEqual(["ch0"]);
+  expect(sharedOrdering(await planOf(upgrade), storedStatus(resourcesOf(state)))).toEqual(["ch0"]);
 });

@@ -1,9 +1,9 @@
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/actions/partners.js";
+import { partnerCheckSpec } from "../../src/actions/partners.js";
 import { preflightSpec } from "../../src/actions/preflight/specs.js";
-import { labelKey } from "../../src/runtime/stored-names.js";
+import type { PartnerCheckSpec } from "../../src/state/deployment.js";
 import { resticImage, savedServices } from "../../src/topology/backup.js";
 import { registryAddress } from "../../src/topology/images/registry.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
@@ -186,11 +186,7 @@ export class DockerTarget implements DeploymentTarget {
   }
 
   async isReplaced(service: PlannedService, material: Material): Promise<boolean> {
-    const stored = this.#previous.find(
-      ({ name, type }) => name === service.container && type.endsWith(":Container"),
-    );
-    const labels = (stored?.outputs.labels ?? []) as readonly Readonly<Record<"label" | "value", string>>[];
-    const applied = labels.find(({ label }) => label === labelKey.spec)?.value;
+    const applied = this.#previous.workloads.get(service.container)?.spec;
     return (
       applied !== undefined && applied !== (await withoutDependency(this.#describe(service, material).spec))
     );

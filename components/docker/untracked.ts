@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../../src/actions/gates/member.js";
-import { networkIdIn } from "../../src/state/applied.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { runAction } from "../action.js";
 import { currentMode } from "../journal.js";
@@ -11,15 +10,11 @@ import { runError } from "../run-error.js";
  * Returns the refusal of an update that would create containers which exist already. A destroy removes containers from
  * the state before the teardown removes them from the servers. Contacts only the servers that get a new container.
  */
-export async function untrackedRefusal(
-  plan: Plan,
-  previous: readonly StoredResource[],
-): Promise<Error | undefined> {
-  const network = networkIdIn(previous);
+export async function untrackedRefusal(plan: Plan, previous: Status): Promise<Error | undefined> {
+  const network = previous.networkId;
   if (!network || currentMode() || !pulumi.runtime.hasEngine() || pulumi.runtime.isDryRun()) return undefined;
-  const stored = new Set(previous.filter(({ type }) => type.endsWith(":Container")).map(({ name }) => name));
   const containers = plan.services
-    .filter(({ container }) => !stored.has(container))
+    .filter(({ container }) => !previous.workloads.has(container))
     .map(({ server, container }) => ({ server, name: container }));
   const servers = plan.servers
     .filter(({ name }) => containers.some(({ server }) => server === name))

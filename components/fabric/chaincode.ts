@@ -1,10 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { SharedDefinition } from "../../src/actions/fabric/specs.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import { initCommand } from "../../src/topology/fabric/chaincode/definition.js";
+import type { SharedDefinition } from "../../src/topology/fabric/state/specs.js";
+import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { Inputs } from "../action.js";
-import { type ActionResource, lastRun, reportWaiting } from "../action.js";
+import { type ActionResource, reportWaiting } from "../action.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
 import type { FabricRecords } from "./records.js";
@@ -52,7 +53,7 @@ export function commitChaincode(
   organizations: readonly JoinedOrganization[],
   { served, after, shared, records }: ChaincodeDeployment,
   asAdmin: ChannelOperation,
-  previous: readonly StoredResource[],
+  previous: Status,
 ): {
   readonly approvals: readonly ActionResource<"fabric:ChaincodeApproval">[];
   readonly committed: ActionResource<"fabric:ChaincodeDefinition">;
@@ -118,7 +119,7 @@ export function commitChaincode(
     pulumi
       .all(approvals.map(({ result }) => result.apply((one) => one?.sequence ?? 1)))
       .apply((sequences) => Math.max(...sequences));
-  const before = lastRun(previous, "fabric:ChaincodeDefinition", `${id}-commit`)?.spec.chaincode;
+  const before = stepNamed(deployedFabric(previous).commits, `${id}-commit`)?.spec.chaincode;
   if (before && !shared && init && !before.init)
     void pulumi.log.warn(
       `fabric.channels.${channel}.chaincodes.${name}.init is not called, because the chaincode is already committed. To call it, run: ${initCommand(channel, name, init)}`,

@@ -1,12 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ChannelOrderer } from "../../src/actions/fabric/specs.js";
 import { gateMember, serverOf } from "../../src/actions/gates/member.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import type { Genesis } from "../../src/topology/fabric/blocks/channel-groups.js";
-import { genesisHashIn, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
+import { recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
+import type { ChannelOrderer } from "../../src/topology/fabric/state/specs.js";
+import { deployedFabric } from "../../src/topology/fabric/state/status.js";
 import { channelHistory } from "../../src/topology/fabric/summary/transactions.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Inputs } from "../action.js";
@@ -31,8 +32,8 @@ export interface OrderingService {
   readonly isNew: Promise<boolean>;
   /** Whether the network was migrated from Kafka. */
   readonly migrated: pulumi.Output<boolean>;
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
 }
 
 export interface ChannelConfigurationArgs {
@@ -197,10 +198,9 @@ function firstBlockOf(
  * because that step then reruns only when an operator uses `--replace` to accept a different block 0.
  */
 function hashToPin({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
-  if (genesisHashIn(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
-  return kind === "system"
-    ? genesisHashIn(previous, "fabric-genesis")
-    : recordedGenesisHash(previous, channel);
+  const { genesisHashes } = deployedFabric(previous);
+  if (genesisHashes.has(`${channel}-genesis-hash`)) return undefined;
+  return kind === "system" ? genesisHashes.get("fabric-genesis") : recordedGenesisHash(previous, channel);
 }
 
 function nodeIdentities({ planned, pki }: Organization) {

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
 import { type Genesis, unknownCertificate } from "../../src/topology/fabric/blocks/index.js";
 import { type ChannelHistory, previewUpdate } from "../../src/topology/fabric/history/channel-changes.js";
+import type { ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
 import { firstUpdateText, revokedByMsp } from "../../src/topology/fabric/summary/transactions.js";
 import type { FabricPlan } from "../../src/topology/fabric/types.js";
 import { reportTransactions } from "../summary.js";

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { isShared, sharesOrdering } from "../../src/topology/fabric/partners.js";
+import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
 import {
   anchorRevisions,
   anchorsOf,
@@ -9,7 +10,7 @@ import {
 } from "../../src/topology/fabric/summary/transactions.js";
 import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/types.js";
 import { byName } from "../../src/topology/names.js";
-import { ActionResource, lastRun } from "../action.js";
+import { ActionResource } from "../action.js";
 import { defined } from "../outputs.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";
 import { serviceReady } from "../service/ready.js";
@@ -257,7 +258,8 @@ function firstOrganization(
 ): ChannelOrganization {
   const admitted =
     isShared(channel) &&
-    lastRun(previous, "gate:SmokeTest", `${channel.name}-smoke`)?.spec.adminContext.organization.name;
+    deployedFabric(previous).smokeTests.find(({ spec }) => spec.channel === channel.name)?.spec.adminContext
+      .organization.name;
   const first = organizations.find(({ organization }) => organization.name === admitted) ?? organizations[0];
   return defined(first, `an organisation in channel ${channel.name}`);
 }
@@ -268,10 +270,11 @@ function admissionOf(
   { channel, previous }: ChannelArgs,
   configured: ActionResource<"fabric:ChannelConfig">,
 ): Pick<ChannelOrganization, "isAbsent"> {
-  const joined = lastRun(previous, "fabric:ChannelMembership", `${channel.name}-join-${name}`);
+  const { joins, configs } = deployedFabric(previous);
+  const joined = stepNamed(joins, `${channel.name}-join-${name}`);
   if (
     !isShared(channel) ||
-    !lastRun(previous, "fabric:ChannelConfig", `${channel.name}-config`) ||
+    !stepNamed(configs, `${channel.name}-config`) ||
     (joined && !joined.result.isAbsent)
   )
     return {};
@@ -293,7 +296,7 @@ function chaincodeContainers(
     .sort((a, b) => byName(a.server, b.server))
     .map((service) => {
       const { name, owner, server } = service;
-      const isDeployed = previous.some((one) => one.name === `${name}-ready`);
+      const isDeployed = previous.resources.has(`${name}-ready`);
       const after = isDeployed
         ? rollout.serviceTurn(service, [...deployed], target.isReplaced?.(service, new Map()))
         : [];

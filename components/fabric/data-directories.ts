@@ -1,6 +1,6 @@
 import { serverOf, watchedQuorum } from "../../src/actions/gates/member.js";
 import { asHost } from "../../src/runtime/pod.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import { movingLedgers } from "../../src/topology/fabric/history/moves.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
@@ -15,10 +15,7 @@ export function dataDirectories(
   plan: Plan,
   quorum: PlannedQuorum,
   { network }: DeploymentTarget,
-  {
-    previous,
-    channels,
-  }: { readonly previous: readonly StoredResource[]; readonly channels?: ChannelRollout },
+  { previous, channels }: { readonly previous: Status; readonly channels?: ChannelRollout },
 ): Pick<QuorumOptions, "movedFrom" | "beforeStart"> {
   const hostOf = (service: PlannedService) => asHost(serverOf(plan, service));
   const partsOf = (member: PlannedService) => [member, ...sidecarsOf(member, plan.services)];

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { Material } from "../service/material.js";
@@ -8,8 +8,8 @@ import type { FabricRecords } from "./records.js";
 /** What all parts of a Fabric network are deployed with. */
 export interface FabricDeployment {
   readonly plan: PlanWithFabric;
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
   readonly target: DeploymentTarget;
   /** The keys, certificates and passwords that the services' files refer to. */
   readonly material: Material;

@@ -1,21 +1,22 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { GenesisBlock } from "../../src/actions/fabric/channel/first-block.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
 import { fabricGenesisSettings } from "../../src/topology/fabric/history/genesis-settings.js";
-import { formerChannels, formerChannelsName } from "../../src/topology/fabric/history/known-channels.js";
+import { formerChannels } from "../../src/topology/fabric/history/known-channels.js";
+import { formerChannelsName } from "../../src/topology/fabric/history/records.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
-import { type CaDatabase, issuedIn, type RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
-import { retiredCertificates } from "../../src/topology/fabric/pki/rotation.js";
-import { signerKeys } from "../../src/topology/fabric/pki/signer-keys.js";
+import { type CaDatabase, caDatabaseName } from "../../src/topology/fabric/pki/issued.js";
+import type { PkiPlan } from "../../src/topology/fabric/pki/plan.js";
+import { planPki } from "../../src/topology/fabric/pki/plan.js";
+import { deployedFabric } from "../../src/topology/fabric/state/status.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { GenesisState } from "../genesis-state.js";
-import { heldMembers } from "../journal.js";
 import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../network-type.js";
 import { withoutDependency } from "../outputs.js";
 import { onlyAfterAll } from "../revision.js";
@@ -24,21 +25,21 @@ import { keptRecord } from "../teardown.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
-import { consenterKeys, type KeyRotation, planConsenterKeys, proposeKey } from "./consenter-keys.js";
+import { consenterKeys, type KeyRotation, proposeKey } from "./consenter-keys.js";
 import type { FabricDeployment } from "./deployment.js";
 import { genesisOf } from "./genesis.js";
 import { Kafka, kafkaPartitions, ZooKeeper } from "./kafka.js";
 import { adminLocation, peerServices } from "./locations.js";
-import { couchdbMaterial, messagingPki } from "./material.js";
+import { couchdbMaterial } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
 import { Orderers, ordererEndpoints } from "./orderers.js";
 import { Organization } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
 import { Peers, peerRollout } from "./peers.js";
-import type { MessagingPki } from "./pki/messaging-pki.js";
+import { MessagingPki } from "./pki/messaging-pki.js";
 import type { SignerContext } from "./pki/signer-issuer.js";
 import { FabricRecords } from "./records.js";
-import { caDatabase, publishCrls, publishCrlsBeforePreflight } from "./revocations.js";
+import { CrlPublisher } from "./revocations.js";
 
 /**
  * A Fabric network. The constructor creates its keys and genesis record. `deployTo` creates all other resources on a
@@ -48,70 +49,57 @@ import { caDatabase, publishCrls, publishCrlsBeforePreflight } from "./revocatio
  */
 export class FabricNetwork extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: PlanWithFabric;
-  readonly #previous: readonly StoredResource[];
+  readonly #previous: Status;
   /** All organisations whose keys this stack holds, by name. */
   readonly #organizations: ReadonlyMap<string, Organization>;
   readonly #messaging: MessagingPki | undefined;
   readonly #genesis: GenesisState<FabricGenesisSettings>;
   readonly #caDatabase: pulumi.Stash;
-  readonly #consenterKeys: ReturnType<typeof planConsenterKeys>;
-  readonly #retired: readonly RetiredCertificate[];
+  readonly #pki: PkiPlan;
+  readonly #crls: CrlPublisher;
 
   constructor(
     name: string,
     plan: PlanWithFabric,
-    { previous, secrets, unavailable }: UpdateInputs,
+    { previous, secrets, conditions }: UpdateInputs,
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
-    const keep = plan.data === "keep";
-    const { ordering, organizations, failedSigners = [] } = plan.networks.fabric;
-    const planned = new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one]));
-    const issued = issuedIn(previous);
-    const retired = retiredCertificates(plan.networks.fabric, issued);
-    this.#consenterKeys = planConsenterKeys(plan, previous, retired);
-    const signing: SignerContext = { previous, unavailable, failedSigners, steps: [] };
-    const keys = {
-      signing,
-      keys: issued.keys,
-      tlsKeys: issued.tlsKeys,
-      retired: retired.map(({ key }) => key),
-      pinned: this.#consenterKeys.pinned,
-      proposing: this.#consenterKeys.proposing,
-      // A held orderer still signs blocks with its revoked key, and nobody would accept them.
-      postponed: plan.networks.fabric.revoked.filter(
-        ({ identity, serials }) =>
-          heldMembers().includes(identity) && serials.some((one) => !issued.enforced.includes(one)),
-      ),
-    };
-    this.#retired = retired;
-    this.#previous = previous;
+    const { certificates: lifetime, failedSigners = [] } = plan.networks.fabric;
+    const protect = plan.data === "keep";
+    const pki = planPki(plan, previous, conditions);
     this.#plan = plan;
-    this.#organizations = new Map(
-      [...planned.values()].map((organization) => [
-        organization.name,
-        new Organization(
-          organization.name,
-          {
-            plan,
-            organization,
-            keep,
-            secrets,
-            ...keys,
-            signerKeys: signerKeys(plan.networks.fabric, organization, issued),
-          },
-          { parent: this },
-        ),
-      ]),
+    this.#previous = previous;
+    this.#pki = pki;
+    const { postponed } = pki.consenters;
+    if (postponed.length > 0)
+      void pulumi.log.warn(
+        `the TLS keys of ${postponed.join(", ")} are replaced by the next pulumi up, because this one restores the orderers first`,
+      );
+
+    const signing: SignerContext = {
+      previous,
+      unavailable: conditions.unavailable,
+      failedSigners,
+      steps: [],
+    };
+    const organizations = pki.organizations.map(
+      (one) => new Organization(one, { parent: this, protect, lifetime, secrets, signing }),
     );
-    const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
-    this.#caDatabase = caDatabase({ ...issued, retired }, identities, plan.networks.fabric, {
-      parent: this,
-      protect: keep,
+    this.#organizations = new Map(organizations.map((one) => [one.planned.name, one]));
+    const certificates = pulumi
+      .all([...pki.database.certificates, ...organizations.flatMap((one) => one.pki.identities)])
+      .apply((known) => [...new Set(known)].sort());
+    this.#caDatabase = new pulumi.Stash(
+      caDatabaseName,
+      { input: { ...pki.database, certificates } },
       // Every change waits for this record, so a signer that fails has changed nothing.
-      dependsOn: onlyAfterAll(signing.steps),
-    });
-    this.#messaging = messagingPki(plan, keep, this);
+      { parent: this, protect, dependsOn: onlyAfterAll(signing.steps) },
+    );
+    this.#crls = new CrlPublisher(plan, previous, pki.publication, organizations);
+    this.#messaging =
+      pki.messaging &&
+      new MessagingPki("messaging", { ...pki.messaging, protect, lifetime }, { parent: this });
     this.#genesis = new GenesisState(
       "consortium:fabric:Genesis",
       name,
@@ -137,9 +125,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       const { revoked = [] } = ((await withoutDependency(this.#caDatabase.input)) ??
         {}) as Partial<CaDatabase>;
       if (revoked.length === this.#plan.networks.fabric.revoked.length)
-        await publishCrlsBeforePreflight(this.#plan, [...this.#organizations.values()], this.#previous).catch(
-          failRun,
-        );
+        await this.#crls.publishBeforePreflight().catch(failRun);
       return known;
     });
   }
@@ -150,7 +136,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const { organizations, channels: plannedChannels } = plan.networks.fabric;
     const deployment = this.#deploymentOn(target);
     const signers = [...this.#organizations.values()];
-    const rotation = { ...this.#consenterKeys, plan, organizations: signers, previous: this.#previous };
+    const rotation = { plan, pki: this.#pki, organizations: signers, previous: this.#previous };
 
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
@@ -178,10 +164,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const updated = [...configured, ...ordererEndpoints(deployment, { parent: this, after: configured })];
     const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
     proposeKey(rotation, { parent: this, dependsOn: updated });
-    this.#revocations(
-      [...genesisHashes, ...(system ? [[system.name, system.genesisHash] as const] : [])],
-      updated,
-    );
+    this.#recordFormerChannels();
+    const allHashes = system ? new Map([...genesisHashes, [system.name, system.genesisHash]]) : genesisHashes;
+    this.#crls.register(allHashes, { parent: this, dependsOn: updated });
 
     this.registerOutputs({});
     const outputs = fabricOutputs(
@@ -211,7 +196,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         material.genesisBlock,
         this.#genesis.result.apply((one) => (one as GenesisBlock).block),
       );
-    const records = new FabricRecords(plan.networks.fabric, previous, {
+    const records = new FabricRecords(plan.networks.fabric, deployedFabric(previous), {
       parent: this,
       protect: plan.data === "keep",
     });
@@ -285,26 +270,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     return { name, ...system };
   }
 
-  /** Publishes the CRLs in these channels, and in those that the stack file no longer has. */
-  #revocations(
-    current: readonly (readonly [channel: string, genesisHash: pulumi.Output<string>])[],
-    after: pulumi.Resource[],
-  ): void {
-    const plan = this.#plan;
-    const previous = this.#previous;
-    const former = formerChannels(plan, previous);
+  /** Remembers the channels that the stack file no longer has, because they still need its revocations. */
+  #recordFormerChannels(): void {
+    const former = formerChannels(this.#plan, this.#previous);
     if (Object.keys(former).length > 0)
-      keptRecord(formerChannelsName, former, { parent: this, protect: plan.data === "keep" });
-    const genesisHashes = {
-      ...Object.fromEntries(Object.entries(former).map(([name, { genesisHash }]) => [name, genesisHash])),
-      ...Object.fromEntries(current),
-    };
-    publishCrls(
-      plan,
-      [...this.#organizations.values()],
-      { genesisHashes, retired: this.#retired, former, previous },
-      { parent: this, dependsOn: after },
-    );
+      keptRecord(formerChannelsName, former, { parent: this, protect: this.#plan.data === "keep" });
   }
 
   /** Returns the input for the genesis block of the system channel, if the network has one. */

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { AdminContext, FabricNode } from "../../src/actions/fabric/specs.js";
 import { serverOf } from "../../src/actions/gates/member.js";
-import type { KnownChannel } from "../../src/topology/fabric/history/known-channels.js";
+import type { KnownChannel } from "../../src/topology/fabric/history/records.js";
+import type { AdminContext, FabricNode } from "../../src/topology/fabric/state/specs.js";
 import type { Invitation, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";

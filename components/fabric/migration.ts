@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
-import { entryOf, journalIn } from "../../src/state/journal.js";
-import type { State } from "../../src/state/records.js";
+import { entryOf } from "../../src/state/journal.js";
+import type { Status } from "../../src/state/status.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
 import type { ForwardDirection, Progress } from "../../src/topology/fabric/migration/phases.js";
 import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/migration/transition.js";
@@ -21,9 +21,9 @@ import type { Organization } from "./organization.js";
 /** Returns the possible consensus migrations. `npx consortium network migrate` performs them before the update. */
 export function migrations(
   { stack }: PlanWithFabric,
-  previous: State,
+  { journal }: Status,
 ): PossibleTransition<FabricGenesisSettings>[] {
-  const last = entryOf<Pick<Progress, "direction">>(journalIn(previous), "migrate");
+  const last = entryOf<Pick<Progress, "direction">>(journal, "migrate");
   const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } satisfies Record<ForwardDirection, unknown>;
   return Object.entries(ways).map(([direction, changed]) => ({
     // The migration time is left empty, because the step fills it in.

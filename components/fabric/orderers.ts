@@ -1,10 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
-import {
-  endpointRecordName,
-  nextEndpointRecord,
-} from "../../src/topology/fabric/history/endpoint-history.js";
+import { nextEndpointRecord } from "../../src/topology/fabric/history/endpoint-history.js";
+import { endpointRecordName } from "../../src/topology/fabric/history/records.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import { ActionResource, runsOnce } from "../action.js";

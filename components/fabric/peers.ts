@@ -1,8 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type DiscoverySpec, discoverySpec } from "../../src/actions/fabric/probes/discovery.js";
-import { fabricAvailability, hasPendingRevocation } from "../../src/topology/fabric/availability.js";
+import { fabricAvailability } from "../../src/topology/fabric/availability.js";
 import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
 import { material as materialNames } from "../../src/topology/fabric/material.js";
+import { unpublishedIn } from "../../src/topology/fabric/pki/publication.js";
+import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { sidecarsOf } from "../../src/topology/sidecars.js";
 import { ActionResource, runAction } from "../action.js";
@@ -70,7 +72,7 @@ export function peerRollout(
     previous,
     channels: fabricAvailability.channels(plan, previous),
     // A CRL reaches the channels after the peers, and must not wait for the repair of another organisation's peer.
-    isUrgent: hasPendingRevocation(plan.networks.fabric, previous),
+    isUrgent: unpublishedIn(plan.networks.fabric, issuedIn(previous)).revocations.length > 0,
     readDiscovery: (peer) =>
       runAction({ action: "read-discovery", spec: discoverySpec(plan, peer), secrets }),
     awaitDiscovery: (peer, before) =>

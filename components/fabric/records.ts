@@ -1,6 +1,4 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { ConfigureChannelSpec } from "../../src/actions/fabric/specs.js";
-import type { State } from "../../src/state/records.js";
 import { desiredDefinition, withSequence } from "../../src/topology/fabric/chaincode/definition.js";
 import { channelFacts } from "../../src/topology/fabric/history/channel-changes.js";
 import { participantsAfter } from "../../src/topology/fabric/history/known-channels.js";
@@ -13,6 +11,8 @@ import {
   versionRecord,
 } from "../../src/topology/fabric/history/records.js";
 import { plannedFacts } from "../../src/topology/fabric/history/refusals.js";
+import type { ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
+import type { DeployedFabric } from "../../src/topology/fabric/state/status.js";
 import type { FabricPlan, PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { ActionResource } from "../action.js";
@@ -29,13 +29,13 @@ export class FabricRecords {
   readonly #sharing;
   readonly #versions;
 
-  constructor(fabric: FabricPlan, previous: State, opts: pulumi.CustomResourceOptions) {
+  constructor(fabric: FabricPlan, previous: DeployedFabric, opts: pulumi.CustomResourceOptions) {
     this.#fabric = fabric;
-    this.#channels = new StatusRecords(channelRecord, previous, opts);
-    this.#chaincodes = new StatusRecords(chaincodeRecord, previous, opts);
-    this.#sequences = new StatusRecords(sequenceRecord, previous, opts);
-    this.#sharing = new StatusRecords(sharingRecord, previous, opts);
-    this.#versions = new StatusRecords(versionRecord, previous, opts);
+    this.#channels = new StatusRecords(channelRecord, previous.channels, opts);
+    this.#chaincodes = new StatusRecords(chaincodeRecord, previous.chaincodes, opts);
+    this.#sequences = new StatusRecords(sequenceRecord, previous.sequences, opts);
+    this.#sharing = new StatusRecords(sharingRecord, previous.sharing, opts);
+    this.#versions = new StatusRecords(versionRecord, previous.versions, opts);
   }
 
   /** Records a quorum's version after its ready gate, so that an update that stops earlier can be reverted. */

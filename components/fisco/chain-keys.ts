@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
 import { certificateId, keyResources, planKeys } from "../../src/topology/fisco/certificates/planned.js";
 import { keyPem, nodeId } from "../../src/topology/fisco/keys.js";
@@ -16,8 +16,8 @@ interface ChainKeysArgs {
   readonly plan: FiscoPlan;
   /** Protects identity keys from deletion. */
   readonly protect: boolean;
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
 }
 
 /** The admin account of a 3.x chain. */

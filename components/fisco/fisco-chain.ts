@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { FiscoGenesisResult } from "../../src/actions/fisco/genesis-settings.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import { certificateId, holderOf } from "../../src/topology/fisco/certificates/planned.js";
 import { fiscoGenesisSettings } from "../../src/topology/fisco/genesis-changes.js";
 import {
@@ -8,17 +8,13 @@ import {
   type FiscoGenesisSettings,
   withNodeIds,
 } from "../../src/topology/fisco/genesis-record.js";
-import {
-  type ExchangedOutputs,
-  joinOrder,
-  nextRecord,
-  recordedCertificates,
-  withRetired,
-} from "../../src/topology/fisco/history.js";
+import { joinOrder, nextRecord, withRetired } from "../../src/topology/fisco/history.js";
 import { certificateName, fiscoMaterial, genesisFile } from "../../src/topology/fisco/material.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import { pending } from "../../src/topology/fisco/partners/files.js";
 import { invitationOf } from "../../src/topology/fisco/partners/plan.js";
+import type { ExchangedOutputs } from "../../src/topology/fisco/state.js";
+import { deployedChain } from "../../src/topology/fisco/state.js";
 import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
@@ -65,14 +61,9 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   /** The timestamp of block 0 in milliseconds since 1970. It is also the start of the certificates' validity. */
   readonly #timestampMs: pulumi.Output<number>;
   readonly #keys: ChainKeys;
-  readonly #previous: readonly StoredResource[];
+  readonly #previous: Status;
 
-  constructor(
-    name: string,
-    plan: PlanWithFisco,
-    previous: readonly StoredResource[],
-    opts?: pulumi.ComponentResourceOptions,
-  ) {
+  constructor(name: string, plan: PlanWithFisco, previous: Status, opts?: pulumi.ComponentResourceOptions) {
     super("consortium:fisco:Chain", name, {}, opts);
     const keep = plan.data === "keep";
     const keys = new ChainKeys(
@@ -199,7 +190,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     );
     return pulumi
       .all(current)
-      .apply((known) => withRetired(known, recordedCertificates(this.#previous), new Date()));
+      .apply((known) => withRetired(known, deployedChain(this.#previous).certificates, new Date()));
   }
 
   /** Returns the output that `org export` reads, if the chain has several owners. */

@@ -2,12 +2,14 @@ import * as pulumi from "@pulumi/pulumi";
 import type { SimulationSpec } from "../../src/actions/fisco/membership.js";
 import { deadlineSeconds, gateMember } from "../../src/actions/gates/member.js";
 import type { GateMember } from "../../src/actions/specs.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
-import { appliedNodes, appliedRotation } from "../../src/topology/fisco/history.js";
+import { recordName } from "../../src/state/records.js";
+import type { Status } from "../../src/state/status.js";
+import { appliedNodes } from "../../src/topology/fisco/history.js";
 import { free } from "../../src/topology/fisco/membership.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import { type NodeUpdate, planNodeUpdate } from "../../src/topology/fisco/node-update.js";
 import { partnerNodes } from "../../src/topology/fisco/partners/plan.js";
+import { membershipName, membershipRecord } from "../../src/topology/fisco/state.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { ActionCall, Inputs } from "../action.js";
@@ -20,6 +22,7 @@ import { onlyAfter } from "../revision.js";
 import type { Material } from "../service/material.js";
 import { contentOf } from "../service/service.js";
 import { reportTransactions } from "../summary.js";
+import { keptRecord, keptRecords } from "../teardown.js";
 import type { ChainKeys } from "./chain-keys.js";
 
 export interface ChainNodesArgs {
@@ -28,8 +31,8 @@ export interface ChainNodesArgs {
   readonly keys: ChainKeys;
   readonly material: Material;
   readonly target: DeploymentTarget;
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
 }
 
 /**
@@ -63,6 +66,9 @@ export function chainNodes(
     parent,
     dependsOn: onlyAfter(healthGate.result),
   });
+  const kept = { parent, protect: plan.data === "keep", dependsOn: [membership] };
+  keptRecord(recordName(membershipRecord, "fisco"), { completed: true }, kept);
+  keptRecords.push(recorded);
   systemConfig(chain, { parent, dependsOn: [membership] });
   return { healthGate, membership };
 }
@@ -78,7 +84,7 @@ function describeChain(args: ChainNodesArgs, update: NodeUpdate) {
     "the chain's nodes",
   );
   const planned = quorum.members.map((one) => gateMember(one, target.server(one.server).forSteps));
-  const applied = appliedNodes<GateMember>(previous);
+  const applied = appliedNodes(previous);
   // A planned server may have a new host key, so only the nodes that move or leave are probed as last applied.
   const deployed = [...applied.values()].map(
     (was) => planned.find(({ name }) => name === was.name && name !== update.moving?.name) ?? was,
@@ -192,7 +198,7 @@ function preparation(chain: Chain): ActionCall {
       ...(update.hasOtherOwners
         ? { owners: "several", partners: fisco.invitation ? undefined : partnerNodes(fisco) }
         : {}),
-      previousVersion: update.completed?.version,
+      previousVersion: update.completed?.chain.version,
       directories: Object.fromEntries(
         quorum.members.flatMap(({ name, volumes: [data] }) =>
           data?.directory ? [[name, data.directory]] : [],
@@ -209,7 +215,7 @@ function preparation(chain: Chain): ActionCall {
  * @param opts must record no dependency, so that the step's result stays in the state when a server or all workloads are removed
  */
 function consensusMembership(
-  { plan, fisco, keys, previous, update, desired, simulated, secrets }: Chain,
+  { plan, fisco, keys, update, desired, simulated, secrets }: Chain,
   simulation: pulumi.ResourceHook[],
   opts: pulumi.CustomResourceOptions,
 ): pulumi.Resource {
@@ -220,7 +226,7 @@ function consensusMembership(
       await runCheck({ action: "fisco:ConsensusMembership", spec: desired, secrets });
   };
   // Held nodes keep their files, so the phase has not reached them.
-  const caRotation = heldMembers().length > 0 ? appliedRotation(previous) : fisco.caRotation;
+  const caRotation = heldMembers().length > 0 ? update.completed?.caRotation : fisco.caRotation;
   const spec = {
     ...desired,
     revision: update.record.revision,
@@ -232,7 +238,7 @@ function consensusMembership(
     ? [new pulumi.ResourceHook("fisco-reset", reset, { onDryRun: true })]
     : simulation;
   return new ActionResource(
-    "fisco-membership",
+    membershipName,
     { action: "fisco:ConsensusMembership", spec, ...(keys.admin ? { secrets } : {}) },
     { ...opts, protect: plan.data === "keep", hooks: { beforeCreate, beforeUpdate: simulation } },
   );

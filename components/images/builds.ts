@@ -3,7 +3,7 @@ import type { BuildImageSpec } from "../../src/actions/images/specs.js";
 import type { Host } from "../../src/runtime/host.js";
 import { servingBuilds } from "../../src/topology/deployed.js";
 import type { BuiltImage } from "../../src/topology/images/catalogue.js";
-import { ActionResource, lastRun } from "../action.js";
+import { ActionResource } from "../action.js";
 import { currentMode } from "../journal.js";
 import { onlyAfter } from "../revision.js";
 import type { CheckedStack } from "../stack.js";
@@ -22,11 +22,11 @@ export function buildSpec(
  * @returns the output of the last build, or `checked` if there is none
  */
 export function buildImages(
-  { images, plan, mirrorCa, previous: state }: CheckedStack,
+  { images, plan, mirrorCa, previous: status }: CheckedStack,
   checked: pulumi.OutputInstance<unknown>,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.OutputInstance<unknown> {
-  const serving = servingBuilds({}, state);
+  const serving = servingBuilds({}, status);
   // One at a time: compilers use all CPUs, and a second build of the same source is then cached.
   return images
     .filter((image) => image.kind === "built")
@@ -38,7 +38,7 @@ export function buildImages(
         ...(isPlanned ? { optional: true as const, mirrorCa: mirrorCa?.address } : {}),
       };
       const name = `${image.name}-${image.architecture}-build`;
-      const last = lastRun(state, "images:Build", name)?.spec;
+      const last = status.builds.find((one) => one.name === name)?.spec as BuildImageSpec | undefined;
       const isServing =
         serving[image.name] === image.build.id && last?.build.repository === image.build.repository;
       // A recovery must work without a package registry, even if the builder was replaced. The delivery builds what is missing.

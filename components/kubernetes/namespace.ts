@@ -3,7 +3,7 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { NamespaceSpec } from "../../src/actions/kubernetes/namespace.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import { actionCommand } from "../../src/state/applied.js";
+import { actionCommand } from "../../src/state/steps.js";
 import { fieldManager } from "../../src/topology/kubernetes/as-applied.js";
 import { metadataOf, namespaceLabels } from "../../src/topology/kubernetes/objects.js";
 import { merged } from "../../src/topology/kubernetes/pods.js";

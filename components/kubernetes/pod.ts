@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
+import type { StoredWorkload } from "../../src/state/workloads.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import { envKey, fileKey } from "../../src/topology/kubernetes/containers.js";
 import { claimLabels } from "../../src/topology/kubernetes/objects.js";
@@ -8,7 +9,6 @@ import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
-import type { StoredWorkload } from "../../src/topology/summary/workloads.js";
 import { heldMembers } from "../journal.js";
 import { withoutDependency } from "../outputs.js";
 import { type Material, requireMaterial, secretEnvDigest } from "../service/material.js";
@@ -98,7 +98,7 @@ export function describePod(
     const running = stored.get(pod.name)?.spec;
     if (running === undefined) for (const { name } of services) changes.created.add(name);
     else if (running !== known && !heldMembers().includes(pod.main.name))
-      changes.restarted.set(pod.main.name, []);
+      changes.restarted.add(pod.main.name);
   });
   const metadata = namespace.metadata(pod.name, pod.labels);
   return {

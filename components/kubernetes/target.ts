@@ -3,12 +3,13 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { serverOf } from "../../src/actions/gates/member.js";
 import { clusterCheckSpec } from "../../src/actions/kubernetes/preflight/spec.js";
-import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/actions/partners.js";
+import { partnerCheckSpec } from "../../src/actions/partners.js";
 import { endpoint } from "../../src/runtime/endpoint.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { resources } from "../../src/runtime/kubernetes/paths.js";
 import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
 import type { Pod } from "../../src/runtime/pod.js";
+import type { PartnerCheckSpec } from "../../src/state/deployment.js";
 import { resolvedImages } from "../../src/topology/kubernetes/images.js";
 import { clientKeys, monitorName, monitorSpecs } from "../../src/topology/kubernetes/monitors.js";
 import { type PlannedPod, podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
@@ -23,7 +24,6 @@ import {
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { TlsFiles } from "../../src/topology/monitoring/types.js";
-import { storedWorkloads } from "../../src/topology/summary/workloads.js";
 import { ActionResource } from "../action.js";
 import type {
   DeploymentTarget,
@@ -106,7 +106,7 @@ export class KubernetesTarget implements DeploymentTarget {
       namespace,
       images,
       secretEnv,
-      stored: storedWorkloads(stack.previous),
+      stored: stack.previous.workloads,
       login: stack.login ? [pullSecret(stack.login, namespace)] : [],
     };
     const exposed = podsOf(plan).flatMap((pod) => {

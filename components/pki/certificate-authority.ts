@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
+import { keyResource } from "../../src/topology/model/material.js";
 import { defined } from "../outputs.js";
 import { runError } from "../run-error.js";
 import { trackedKey } from "../summary.js";
@@ -186,10 +187,6 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     return { ...certificate, certificatePem };
   }
 }
-
-/** Returns the resource name of a leaf certificate's key. */
-export const keyResource = (name: string, generation = 1) =>
-  generation === 1 ? `${name}-key` : `${name}-key-${generation}`;
 
 /** The key of a CA, and its certificate followed by any issuers. */
 interface CaMaterial {

@@ -1,10 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ChannelOrder } from "../../src/actions/gates/availability.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
-import type { BootstrapGateSpec, ReadySpec } from "../../src/actions/specs.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
-import { appliedResources } from "../../src/state/applied.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import { affectedChannels } from "../../src/topology/availability/channels.js";
 import type { Channel } from "../../src/topology/model/channel.js";
 import type { Plan } from "../../src/topology/model/plan.js";
@@ -20,7 +18,7 @@ export interface ChannelRolloutArgs {
   /** The channels as deployed. */
   readonly channels: readonly Channel[];
   readonly network: NetworkIdentity;
-  readonly previous: readonly StoredResource[];
+  readonly previous: Status;
   /** Set if the update must proceed at the cost of an outage. */
   readonly isUrgent: boolean;
   /** Reads how the other nodes see a member. */
@@ -104,9 +102,9 @@ export class ChannelRollout {
     const container = (await withoutDependency(inSync.result))?.container;
     if (container === undefined) return;
     // Only the health gate follows this wait, so a resumed update waits again.
-    const isReplaced = appliedResources<BootstrapGateSpec>(this.#args.previous, "gate:Healthy").some(
-      ({ spec }) =>
-        spec.quorum.members.some((one) => one.name === name) && !spec.containers.includes(container),
+    const isReplaced = this.#args.previous.quorums.some(
+      ({ applied, containers }) =>
+        applied.some((one) => one.name === name) && !containers.includes(container),
     );
     if (this.#discovered.has(name) || isReplaced)
       await this.#args
@@ -134,12 +132,12 @@ export class ChannelRollout {
     const workloads = plan.quorums
       .flatMap(({ name, members }) => (names.includes(name) ? members : []))
       .flatMap(({ name, container }) => [container, `${name}-quorum-check`]);
-    const isNew = !previous.some(({ name }) => workloads.includes(name));
+    const isNew = !workloads.some((name) => previous.resources.has(name));
     if (isNew || skipsNodes()) return [names];
     const planned = names.map((name) => [name]);
     // The two gates differ after a failed update, which a revert must not take for complete.
-    const applied = ["gate:Ready", "gate:Healthy"].map((type) =>
-      appliedResources<ReadySpec>(previous, type).flatMap(({ spec }) => spec.quorum.members),
+    const applied = (["started", "applied"] as const).map((stage) =>
+      previous.quorums.flatMap((one) => one[stage]),
     );
     const participants = [...this.#quorums.values()];
     const current = participants

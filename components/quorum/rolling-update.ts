@@ -112,8 +112,7 @@ export class RollingUpdate {
       await checks.requireMayRekey(member.name);
       await newKey.requireConsent();
     }
-    const isStored = (suffix: string) =>
-      host.previous.some(({ name }) => name === `${member.name}-${suffix}`);
+    const isStored = (suffix: string) => host.previous.resources.has(`${member.name}-${suffix}`);
     // An interrupted update has deleted the guard, but not the member.
     if (!heldMembers().includes(member.name) && isStored("in-sync") && !isStored("quorum-check"))
       await checks.requireMayStop(member, { precaution: true });

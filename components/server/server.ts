@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../../src/actions/gates/member.js";
 import type { PrepareServerSpec } from "../../src/actions/server/prepare.js";
 import type { Host } from "../../src/runtime/host.js";
-import { actionCommand } from "../../src/state/applied.js";
+import { actionCommand } from "../../src/state/steps.js";
 import type { MirrorCa } from "../../src/topology/context.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
 import { ActionResource, commandOnDelete, withStateCheck } from "../action.js";

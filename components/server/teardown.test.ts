@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { storedCommand } from "../../src/state/testing.js";
+import { storedCommand, storedStatus } from "../../src/state/testing.js";
 import { deliveredImages, formerServers } from "./teardown.js";
 
 const hosts = (names: string) =>
@@ -13,18 +13,17 @@ test.each([
   { title: "a server is added back", before: "a", former: "bc", now: "ab", gives: "c" },
 ])("the teardown remembers the servers '$gives' when $title", ({ before, former, now, gives }) => {
   const spec = { servers: hosts(before), formerServers: former ? hosts(former) : undefined };
-  expect(formerServers(hosts(now), [storedCommand("teardown", spec)])).toEqual(hosts(gives));
+  expect(formerServers(hosts(now), storedStatus([storedCommand("teardown", spec)]))).toEqual(hosts(gives));
 });
 
 test("the teardown lists each server's planned, stored and earlier images, except pulled ones", () => {
   const stored = (name: string, keepLocally: boolean) => ({
-    urn: name,
-    name: `${name}-on-a`,
+    urn: `::${name}-on-a`,
     type: "docker:index/remoteImage:RemoteImage",
     outputs: { name, keepLocally },
   });
   const previous = [
-    storedCommand("teardown", { images: { a: ["earlier"] } }),
+    storedCommand("teardown", { servers: [], images: { a: ["earlier"] } }),
     stored("replaced", false),
     stored("pulled", true),
   ];
@@ -32,7 +31,7 @@ test("the teardown lists each server's planned, stored and earlier images, excep
     { kind: "loaded", reference: "new", servers: ["a", "b"] },
     { kind: "reference", reference: "pulled", servers: ["a"] },
   ] as const;
-  expect(deliveredImages(hosts("ab"), planned, previous)).toEqual({
+  expect(deliveredImages(hosts("ab"), planned, storedStatus(previous))).toEqual({
     a: ["earlier", "new", "replaced"],
     b: ["new"],
   });

@@ -1,11 +1,8 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../../src/actions/gates/member.js";
-import type { TeardownSpec } from "../../src/actions/teardown/teardown.js";
 import type { Host, SshHost } from "../../src/runtime/host.js";
-import { commandSpecs } from "../../src/state/applied.js";
-import { ownResources } from "../../src/state/component.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { Status } from "../../src/state/status.js";
 import type { ResolvedImage } from "../../src/topology/images/catalogue.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { commandOnDelete } from "../action.js";
@@ -19,8 +16,8 @@ export interface TeardownArgs {
   readonly registry: string | undefined;
   /** The mirror whose CA the stack installs, `host[:port]`. */
   readonly mirror?: string | undefined;
-  /** The resources in the Pulumi state before this run. */
-  readonly previous: readonly StoredResource[];
+  /** The status before this run. */
+  readonly previous: Status;
 }
 
 /**
@@ -58,9 +55,8 @@ export function teardown(
 }
 
 /** Returns the servers in the previous teardown that the stack no longer uses. Only the teardown remembers them. */
-export function formerServers(current: readonly SshHost[], previous: readonly StoredResource[]): Host[] {
-  const { servers = [], formerServers: earlier = [] } =
-    commandSpecs<TeardownSpec>(previous, "teardown")[0] ?? {};
+export function formerServers(current: readonly SshHost[], previous: Status): Host[] {
+  const { servers = [], formerServers: earlier = [] } = previous.teardown ?? {};
   return [...earlier, ...servers].filter(({ name }) => current.every((one) => one.name !== name));
 }
 
@@ -71,16 +67,14 @@ export function formerServers(current: readonly SshHost[], previous: readonly St
 export function deliveredImages(
   servers: readonly Pick<Host, "name">[],
   images: readonly Pick<ResolvedImage, "kind" | "reference" | "servers">[],
-  previous: readonly StoredResource[],
+  previous: Status,
 ): Record<string, string[]> {
-  const listed = new Map(Object.entries(commandSpecs<TeardownSpec>(previous, "teardown")[0]?.images ?? {}));
-  const stored = ownResources(previous).filter(
-    ({ type, outputs }) => type.endsWith(":RemoteImage") && !outputs.keepLocally,
-  );
+  const listed = new Map(Object.entries(previous.teardown?.images ?? {}));
+  const stored = previous.images.filter(({ isKept }) => !isKept);
   const planned = images.filter(({ kind }) => kind !== "reference");
   const on = (server: string) => [
     ...(listed.get(server) ?? []),
-    ...stored.filter(({ name }) => name.endsWith(`-on-${server}`)).map(({ outputs }) => String(outputs.name)),
+    ...stored.filter(({ resource }) => resource.endsWith(`-on-${server}`)).map(({ name }) => name),
     ...planned.filter((image) => image.servers.includes(server)).map(({ reference }) => reference),
   ];
   return Object.fromEntries(servers.map(({ name }) => [name, [...new Set(on(name))].sort()]));

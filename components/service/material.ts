@@ -1,9 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { secretEnvSalt } from "../../src/state/keys.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { secretEnvPrefix } from "../../src/topology/overrides.js";
-import { secretEnvSalt as saltName } from "../../src/topology/summary/material.js";
 
 /** Certificates, keys and genesis blocks, indexed by the names by which the plan refers to them. */
 export type Material = ReadonlyMap<string, pulumi.Output<string>>;
@@ -21,8 +21,10 @@ export function requireMaterial(material: Material, name: string, user: string):
 /** Returns the secret environment values as material, and creates the salt of their digests. */
 export function secretEnvMaterial(values: SecretEnv, opts: pulumi.CustomResourceOptions): Material {
   if (values.size === 0) return new Map();
-  const salt = new random.RandomBytes(saltName, { length: 32 }, opts).hex;
-  return new Map([...values, [saltName, salt] as const].map(([name, value]) => [name, pulumi.secret(value)]));
+  const salt = new random.RandomBytes(secretEnvSalt, { length: 32 }, opts).hex;
+  return new Map(
+    [...values, [secretEnvSalt, salt] as const].map(([name, value]) => [name, pulumi.secret(value)]),
+  );
 }
 
 /**
@@ -35,6 +37,6 @@ export function secretEnvDigest(
 ): pulumi.Output<string>[] {
   const names = Object.values(secrets?.env ?? {}).filter((one) => one.startsWith(secretEnvPrefix));
   if (names.length === 0) return [];
-  const values = [saltName, ...names].map((one) => requireMaterial(material, one, name));
+  const values = [secretEnvSalt, ...names].map((one) => requireMaterial(material, one, name));
   return [pulumi.all(values).apply((known) => sha256(JSON.stringify(known)))];
 }

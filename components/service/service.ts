@@ -207,7 +207,7 @@ export function createContainer(
     ...opts,
     ...server.withTeardown,
     provider: server.provider,
-    hooks: withReport(service.container, described.args, withStateCheck(opts.hooks)),
+    hooks: withReport(withStateCheck(opts.hooks)),
     // Docker returns these fields in plain text, and the provider stores the response in the state.
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,

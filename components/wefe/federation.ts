@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { uploadName } from "../../src/actions/wefe/upload/scripts.js";
 import type { UploadText } from "../../src/actions/wefe/upload/specs.js";
 import { asHost } from "../../src/runtime/pod.js";
-import { actionCommand } from "../../src/state/applied.js";
+import { actionCommand } from "../../src/state/steps.js";
 import { consoleProgram } from "../../src/topology/fisco/plan.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";

@@ -1,10 +1,8 @@
 /** Measures `backup create` and `restore` of a 2 GiB volume against plain restic. */
 
-import type { ResticImageSpec } from "../../src/actions/backup.js";
 import { commandLine } from "../../src/runtime/ssh/index.js";
 import { volumeDirectory } from "../../src/runtime/volume-directory.js";
-import { appliedResources } from "../../src/state/applied.js";
-import { resourcesOf } from "../../src/state/export.js";
+import { statusIn } from "../../src/state/status.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { Findings } from "../../test/faults/result.js";
 import { withBackups } from "../../test/faults/scenarios/backup-steps.js";
@@ -45,8 +43,8 @@ async function measureRound(
   const { server, volumes } = await testEnv.service(peer);
   const volume = volumes[0]?.name ?? "";
   const ballast = `"$(${volumeDirectory(volume)})/ballast"`;
-  const stored = appliedResources<ResticImageSpec>(resourcesOf(await testEnv.state()), "gate:ResticImage");
-  const image = stored.find(({ spec }) => spec.server.name === server)?.spec.image ?? "";
+  const stored = statusIn(await testEnv.state()).resticImages;
+  const image = stored.find((one) => one.server.name === server)?.image ?? "";
   const env = {
     ...backend.env,
     RESTIC_REPOSITORY: `${backend.repository}/plain`,

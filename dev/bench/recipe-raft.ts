@@ -1,8 +1,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { appliedResource } from "../../src/state/applied.js";
-import { nameIn, revealSecrets, type StateResource } from "../../src/state/export.js";
+import type { StateResource } from "../../src/state/resources.js";
+import { nameIn, revealSecrets } from "../../src/state/resources.js";
 import { anchorUpdate, signedUpdate } from "../../src/topology/fabric/blocks/index.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 
@@ -24,7 +24,7 @@ export async function writeRaft(
   };
   const created = z
     .object({ block: z.base64() })
-    .parse(appliedResource(resources, "fabric:GenesisBlock", `${channel.name}-genesis`)?.result);
+    .parse(resources.find(({ urn }) => nameIn(urn) === `${channel.name}-genesis`)?.outputs?.result);
   const block = Buffer.from(created.block, "base64");
   await writeFile(join(folder, "admin", "channel.block"), block);
   for (const { mspId, anchors } of fabric.organizations.filter(({ name }) =>

@@ -9,13 +9,15 @@
  *     <host>/<role>/<container>/recipe.sha256    checksum of create.args and files, to recognise an existing container
  *     admin/                                     files for channel operations
  */
+
 import { chmod, copyFile, mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pack } from "tar-stream";
 import { z } from "zod";
 import type { Operations } from "../../src/actions/fabric/specs.js";
 import { cachePath } from "../../src/cli/checkout.js";
-import { revealSecrets, type StateExport } from "../../src/state/export.js";
+import type { StateExport } from "../../src/state/export.js";
+import { revealSecrets } from "../../src/state/resources.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { LabStack } from "../../test/e2e/support/stack.js";

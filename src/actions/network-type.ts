@@ -1,5 +1,5 @@
 import type { Finding } from "../config/findings.js";
-import type { StoredResource } from "../state/stored-resource.js";
+import type { Status } from "../state/status.js";
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
@@ -32,7 +32,7 @@ export interface NetworkActions {
   /** Like {@link checkStart}, but it may change servers, so it does not run in a dry run. */
   prepareStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Checks that the external signers can sign what an update of this state needs. Undefined if there are none. */
-  checkSigners?(plan: Plan, state: readonly StoredResource[]): Promise<SignerCheck | undefined>;
+  checkSigners?(plan: Plan, status: Status): Promise<SignerCheck | undefined>;
   /**
    * Returns shell code that removes the files which a stack has uploaded to a server, if there are any.
    * @param root prefix of every path: "" on a server, a temporary directory in tests

@@ -1,4 +1,4 @@
-import type { StoredResource } from "../state/stored-resource.js";
+import type { Status } from "../state/status.js";
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
@@ -47,8 +47,8 @@ export async function prepareStart(
 }
 
 /** Runs {@link NetworkActions.checkSigners} of the network type that has signers. */
-export async function checkSigners(plan: Plan, state: readonly StoredResource[]): Promise<SignerCheck> {
-  const all = await Promise.all(kinds.map((kind) => kind.checkSigners?.(plan, state)));
+export async function checkSigners(plan: Plan, status: Status): Promise<SignerCheck> {
+  const all = await Promise.all(kinds.map((kind) => kind.checkSigners?.(plan, status)));
   return all.find(Boolean) ?? { findings: [], unavailable: [] };
 }
 

@@ -1,33 +1,17 @@
-import { commandSpecs } from "../state/applied.js";
-import type { StoredResource } from "../state/stored-resource.js";
+import type { PartnerCheckSpec } from "../state/deployment.js";
+import type { Status } from "../state/status.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { Action } from "./action.js";
 import { acceptance, acceptedIn } from "./risks.js";
-
-/** The name of the check's resource and step. States store it. */
-export const partnerCheckName = "partner-check";
-
-/** The other owners of a stack's networks, as of its last update. */
-export interface PartnerCheckSpec {
-  readonly stack: string;
-  readonly partners: readonly string[];
-}
 
 /** Returns the input of the check, or undefined if the stack has no partners. */
 export function partnerCheckSpec({ stack, partners }: Plan): PartnerCheckSpec | undefined {
   return partners && { stack, partners: partners.map(({ name }) => name) };
 }
 
-type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
-
-/** Returns the input of the check in a state, if it has one. */
-export function storedPartnerCheck(state: State): PartnerCheckSpec | undefined {
-  return commandSpecs<PartnerCheckSpec>(state, partnerCheckName)[0];
-}
-
 /** Keeps the deployed partners' names in a plan whose stack file has none, so that deleting them skips no start check. */
-export function withDeployedPartners(plan: Plan, state: State): Plan {
-  const names = storedPartnerCheck(state)?.partners ?? [];
+export function withDeployedPartners(plan: Plan, status: Status): Plan {
+  const names = status.partnerCheck?.partners ?? [];
   if (plan.partners || names.length === 0) return plan;
   return { ...plan, partners: names.map((name) => ({ name, sources: [], dials: [], endpoints: [] })) };
 }

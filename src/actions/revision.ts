@@ -6,20 +6,12 @@
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import { scaled } from "../runtime/limits.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import type { DeploymentRecord, Revision } from "../state/deployment.js";
 import { unfinishedIn, unfinishedText } from "../state/journal.js";
-import type { DeploymentRecord } from "../topology/deployed.js";
 import type { Action } from "./action.js";
 import { readReplicas } from "./records/journal.js";
 import { openRecordStore } from "./records/open.js";
 import type { RecordLocation, RecordReplica, RecordType } from "./records/record-store.js";
-
-/** One update of a stack. */
-export interface Revision {
-  /** The number of the update, starting at 1. */
-  readonly serial: number;
-  /** Start time in ms since 1970. Distinguishes two copies of a state that reached the same serial. */
-  readonly timeMs: number;
-}
 
 /** The location of a network's stored revision. */
 export interface RevisionSpec extends RecordLocation {

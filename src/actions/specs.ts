@@ -1,5 +1,6 @@
 import type { Host } from "../runtime/host.js";
 import type { HostOrPod } from "../runtime/pod.js";
+import type { StoredMember } from "../state/quorums.js";
 import type { EngineRange } from "../topology/engine-range.js";
 /**
  * The inputs of actions (see action.ts). An action connects to servers only over SSH with pinned host keys, and to
@@ -11,20 +12,13 @@ import type { ReadyCheck } from "../topology/model/service.js";
 import type { TlsClient } from "./tls-over.js";
 
 /** A quorum member, as used by gates. */
-export interface GateMember {
-  readonly name: string;
-  readonly container: string;
-  readonly server: HostOrPod;
-  /** Client port: ZooKeeper, Kafka, orderer or peer gRPC, at the server's address. */
-  readonly port: number;
+export interface GateMember extends StoredMember {
   /** Operations endpoint (`/metrics`) of orderers and peers, JSON-RPC of sealers. */
   readonly operations?: { readonly host: string; readonly port: number };
   /** The member's ID within the quorum. For a 2.9 sealer, this is the ID of its group. */
   readonly id?: number;
   /** Set if a key of the member was revoked. Members that have the CRL may reject it until it is replaced. */
   readonly rekeyed?: true;
-  /** Host name used by other members (Kafka's advertised name). */
-  readonly host: string;
   /** The CA of the certificates that the client port requires. Undefined: the port uses plain text. */
   readonly authority?: string;
   /** The client certificate for that port. It is never part of a spec; the step adds it from its secrets. */
@@ -33,8 +27,6 @@ export interface GateMember {
   readonly quiet?: true;
   /** A ledger that probes omit. */
   readonly ignoredLedger?: string;
-  /** The physical names of the volumes whose data the member must not lose. */
-  readonly volumes: readonly string[];
 }
 
 /**

@@ -2,11 +2,11 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { loadStack } from "../config/load.js";
-import { storedAction } from "../state/testing.js";
+import { storedAction, storedStatus } from "../state/testing.js";
 import { fabricNetworkType } from "../topology/fabric/network-type.js";
 import { referenceStack } from "../topology/testing/stack.js";
 import { minimal, sourceProject } from "./fabric/testing/project.js";
-import { planRevocations, planUpdate } from "./plan-update.js";
+import { planUpdate, planWithoutArtifacts } from "./plan-update.js";
 
 test("the missing source of a deployed chaincode refuses the update, but not a pending revocation", async () => {
   const { directory, load, id } = sourceProject(minimal.go);
@@ -14,22 +14,28 @@ test("the missing source of a deployed chaincode refuses the update, but not a p
     storedAction("index:Revision", { identities: [], imageIds: { "mycc.mychannel": await id() } }),
   ];
   rmSync(join(directory, "cc"), { recursive: true });
-  await expect(planUpdate(load(), directory, state)).rejects.toThrow("there is no such directory");
-  expect(await planRevocations(load(), directory, state)).toBeUndefined();
+  await expect(planUpdate(load(), directory, storedStatus(state))).rejects.toThrow(
+    "there is no such directory",
+  );
+  expect(await planWithoutArtifacts(load(), directory, storedStatus(state))).toBeUndefined();
 
-  const pending = vi.spyOn(fabricNetworkType, "hasPendingRevocations").mockReturnValue(true);
+  const pending = vi
+    .spyOn(fabricNetworkType.certificates ?? expect.unreachable(), "hasPendingRevocations")
+    .mockReturnValue(true);
   onTestFinished(() => pending.mockRestore());
-  const planned = await planRevocations(load(), directory, state);
+  const planned = await planWithoutArtifacts(load(), directory, storedStatus(state));
   expect(planned?.plan.networks.fabric?.channels).toMatchObject([{ chaincodes: [{ name: "mycc" }] }]);
 });
 
 test("a pending revocation is planned once a new chaincode without a source is removed", async () => {
   const { directory, load } = sourceProject({});
   const state = [storedAction("index:Revision", { identities: [], imageIds: {} })];
-  const pending = vi.spyOn(fabricNetworkType, "hasPendingRevocations").mockReturnValue(true);
+  const pending = vi
+    .spyOn(fabricNetworkType.certificates ?? expect.unreachable(), "hasPendingRevocations")
+    .mockReturnValue(true);
   onTestFinished(() => pending.mockRestore());
-  expect(await planRevocations(load(), directory, state)).toBeUndefined();
+  expect(await planWithoutArtifacts(load(), directory, storedStatus(state))).toBeUndefined();
 
   const reverted = loadStack(referenceStack(), { stack: "test", directory });
-  expect(await planRevocations(reverted, directory, state)).toBeDefined();
+  expect(await planWithoutArtifacts(reverted, directory, storedStatus(state))).toBeDefined();
 });

@@ -2,11 +2,9 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Finding, hasErrors } from "../config/findings.js";
 import { fileFallbacks, type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
-import { appliedSpecs } from "../state/applied.js";
-import { appliedSettings } from "../state/settings.js";
-import type { StoredResource } from "../state/stored-resource.js";
+import type { Status } from "../state/status.js";
 import type { PackageDepth, Packages } from "../topology/context.js";
-import { checkChanges, type DeploymentRecord, networkHistory, servingBuilds } from "../topology/deployed.js";
+import { checkChanges, networkHistory, servingBuilds } from "../topology/deployed.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
@@ -35,7 +33,7 @@ import { type ImageIds, readImageIds } from "./images/ids.js";
 export async function planUpdate(
   loaded: LoadedStack,
   directory: string,
-  previous: readonly StoredResource[],
+  previous: Status,
   archives: "required" | "where present" = "required",
 ) {
   const { stack } = loaded;
@@ -89,15 +87,15 @@ export async function planUpdate(
  * images are placeholders, so the update must end before its preflight.
  * @returns undefined if no revocation is pending, or the stack file itself is invalid
  */
-export async function planRevocations(
+export async function planWithoutArtifacts(
   loaded: LoadedStack,
   directory: string,
-  previous: readonly StoredResource[],
+  previous: Status,
 ): Promise<Awaited<ReturnType<typeof planUpdate>> | undefined> {
   const imageIds = servingBuilds({}, previous);
   const history = { imageIds, ...networkHistory(previous) };
   const candidates = [];
-  for (const one of fileFallbacks(loaded, appliedSettings(previous)?.settings)) {
+  for (const one of fileFallbacks(loaded, previous.settings?.settings)) {
     const { valid, packages } = await checkWithPackages(one, directory, "package", history);
     if (valid && hasPendingRevocations(valid.plan, previous)) candidates.push({ ...valid, packages });
   }
@@ -113,14 +111,14 @@ export async function planRevocations(
   return { ...valid, ...unread, written: valid.settings, images, imageIds };
 }
 
-function hasPendingRevocations(plan: Plan, previous: readonly StoredResource[]): boolean {
-  return networkTypes.some((kind) => kind.hasPendingRevocations?.(plan, previous));
+function hasPendingRevocations(plan: Plan, previous: Status): boolean {
+  return networkTypes.some((kind) => kind.certificates?.hasPendingRevocations?.(plan, previous));
 }
 
 /** Returns the findings about an update's changes if a revocation depends on that update, and otherwise none. */
 export function revocationObstacles(
   { settings, plan }: { readonly settings: LoadedSettings; readonly plan: Plan },
-  previous: readonly StoredResource[],
+  previous: Status,
 ): readonly Finding[] {
   return hasPendingRevocations(plan, previous)
     ? checkChanges(settings, plan, previous, new Date()).findings
@@ -128,12 +126,9 @@ export function revocationObstacles(
 }
 
 /** Returns the deployed IDs of the images that cannot be read. An edited source gets another ID, as it would in an update. */
-export function assumedIds(
-  { unreadable, checksums }: ImageIds,
-  previous: readonly StoredResource[],
-): Record<string, string> {
-  const [last] = appliedSpecs<DeploymentRecord>(previous, "index:Revision");
-  const deployed = appliedSettings(previous)?.fingerprints?.sources;
+export function assumedIds({ unreadable, checksums }: ImageIds, previous: Status): Record<string, string> {
+  const last = previous.revision?.spec;
+  const deployed = previous.settings?.fingerprints?.sources;
   return Object.fromEntries(
     unreadable.flatMap((name) => {
       const id = checksums[name] === deployed?.[name] ? last?.imageIds[name] : checksums[name];
@@ -158,7 +153,7 @@ async function loadImageCatalogue(
   const names = archivesToRead(settings.images, needed).filter((name) => !builds[name]);
   const vendor = vendorImages(
     needed.filter(({ name }) => names.includes(name)),
-    networkTypes.flatMap((kind) => kind.archives?.(packages) ?? []),
+    networkTypes.flatMap((kind) => kind.vendorPackage?.archives(packages) ?? []),
   );
   const others = archivesToRead(settings.images, vendor.rest);
   const registry = plan.services.find((service) => service.role === "registry");

@@ -15,8 +15,8 @@ import { channelRoot, configUpdate, genesisBlock, signedUpdate } from "../topolo
 import { bundleText, invitationText } from "../topology/fabric/blocks/testing/bundles.js";
 import { organization, origin, raftChannel } from "../topology/fabric/blocks/testing/network.js";
 import { signUpdate } from "../topology/fabric/blocks/testing/signed.js";
-import * as fabricRecords from "../topology/fabric/history/records.js";
 import { connectionProfile } from "../topology/fabric/profile.js";
+import * as fabricStatus from "../topology/fabric/state/status.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
 import { FakeServers } from "./testing/ensemble.js";
@@ -309,7 +309,7 @@ function pausePeer(): void {
   Object.assign(stack.fabric.channels?.mychannel ?? {}, { peers: { Org5: ["bar"] } });
   writeStack(stack);
   const spies = [
-    vi.spyOn(fabricRecords, "channelPeersIn").mockReturnValue(new Map([["mychannel", { peers: [peer] }]])),
+    vi.spyOn(fabricStatus, "channelPeersIn").mockReturnValue(new Map([["mychannel", { peers: [peer] }]])),
     vi
       .spyOn(storedNodes, "readNodes")
       .mockResolvedValue([{ name: peer, ledgers: new Map([["mychannel", { height: 5 }]]) }] as never),
@@ -647,7 +647,10 @@ describe("purge in a program that passes the stack file's settings to the compon
   });
 
   test("recommends a command that removes only the component's containers", async () => {
-    stubs.resources = [id, { urn: `${own}$x::dev-kafka1`, type: "docker:index/container:Container" }];
+    stubs.resources = [
+      id,
+      { urn: `urn:pulumi:dev::consortium::${own}$x::dev-kafka1`, type: "docker:index/container:Container" },
+    ];
     expect((await run("network purge --yes")).stderr).toContain(
       `pulumi destroy --target '**${own}**:Container::**' --target-dependents --stack dev`,
     );

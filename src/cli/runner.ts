@@ -221,7 +221,9 @@ export async function withCommandContext<T>(
   return ConnectionPool.during((connections) => {
     const runtime = createRuntime(connections);
     const watchDiscovery: CommandContext["watchDiscovery"] = (member) =>
-      Promise.all(commandHooks.map((hooks) => hooks.watchDiscovery?.(member, plan, stackRef, runtime)));
+      Promise.all(
+        commandHooks.map((hooks) => hooks.members?.watchDiscovery(member, plan, stackRef, runtime)),
+      );
     return withSilences({ plan, connections, runtime, clients, watchDiscovery }, work);
   });
 }

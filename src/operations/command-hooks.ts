@@ -2,6 +2,7 @@ import type { TlsClient } from "../actions/tls-over.js";
 import type { Runtime } from "../runtime/runtime.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import type { StateExport } from "../state/export.js";
+import type { Status } from "../state/status.js";
 import type { PendingRotation } from "../topology/ca-rotation.js";
 import type { Drift } from "../topology/drift/types.js";
 import type { HeightsByService } from "../topology/heights.js";
@@ -79,59 +80,39 @@ export interface SavedFiles {
   read(path: string): Promise<Buffer>;
 }
 
-/** The hooks with which a network type extends the generic commands. */
+/** How a network type extends the generic commands. */
 export interface CommandHooks {
   /** The key of the network type. */
   readonly key: string;
-  /** Like {@link block}, for a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
-  blockIn(
-    stackRef: StackRef,
-    ledger: string,
-    number: number | undefined,
-  ): Promise<DescribedBlock | "unmanaged" | undefined>;
-  /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
-  dropDerived?(stack: string, service: PlannedService): DropOperation | undefined;
-  /** Describes the data of a service that no `running` service has a copy of, e.g. `collection prices of mycc`. */
-  unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
-  /** Returns the state of a backup with the records of the current state that a restore must not undo. */
-  mergeRestored?(saved: StateExport, current: StateExport): StateExport;
-  /** Returns the rotations and revocations that an update has started and not completed. */
-  rotations?(plan: Plan, state: StateExport): PendingRotation[];
-  /** Returns why a service would not fully recover from a restart now. */
-  restartObstacle?(plan: Plan, state: StateExport, service: PlannedService): string | undefined;
-  /** Returns what identifies each revocation in a state. */
-  revocations?(state: StateExport): readonly string[];
-  /** Returns the hash of a block in a node's saved volume, or undefined if it is missing. Omit it for other formats. */
-  savedBlockHash?(files: SavedFiles, ledger: string, number: number): Promise<string | undefined>;
-  /** Names the CAs that a backup trusts, and that were removed or rotated afterwards. */
-  removedCas?(saved: StateExport, current: StateExport): string[];
-  /** Returns a refusal for each rotation in the current state that a restore with this plan would undo. */
-  undoneByRestore?(plan: Plan, current: StateExport): string[];
-  /** Names the ledgers that the stack's nodes order, and that other owners have or once had. */
-  sharedLedgers?(plan: Plan, states: readonly StateExport[]): string[];
-  /** Returns why a backup, or one service of it, must not be restored into a network that has other owners. */
-  sharedRestore?(
+  readonly inspection: Inspectable;
+  readonly backup: Backupable;
+  readonly partners: SharedWithPartners;
+  readonly members?: MemberLifecycle;
+}
+
+/** For `status` and `drift`. */
+export interface Inspectable {
+  /** Inspects services for problems that their gates do not detect. */
+  examine(
     plan: Plan,
-    states: Readonly<Record<"saved" | "current", StateExport>>,
-    service?: PlannedService,
-  ): string[];
-  /** Returns the outages that other owners would have if the whole stack stopped. */
-  sharedOutage?(plan: Plan, runtime: Runtime): Promise<readonly string[]>;
-  /** Looks for revocations that only the ledgers in the volumes record. */
-  storedRevocations?(plan: Plan, state: StateExport, open: OpenVolume): Promise<RevocationCheck | undefined>;
-  /** Runs before a member restarts. Returns the function that waits until the other nodes have discovered it again. */
-  watchDiscovery?(
-    member: PlannedService,
-    plan: Plan,
-    stack: StackRef,
+    services: readonly PlannedService[],
     runtime: Runtime,
-  ): Promise<(() => Promise<void>) | undefined>;
-  /** Removes a member from the network before it is rebuilt with new keys. */
-  removeMember?(leaving: LeavingMember): Promise<void>;
+    open: OpenVolume,
+  ): Promise<StatusFinding[]>;
+  /** Returns the rotations and revocations that an update has started and not completed. */
+  rotations(plan: Plan, status: Status): PendingRotation[];
+  /** Names what {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
+  driftSubject(plan: Plan): string | undefined;
+  /**
+   * Compares the network with what the last update applied.
+   * @param outputs the decrypted stack outputs
+   * @param running names of the running services
+   */
+  drift(plan: Plan, status: Status, outputs: unknown, running: readonly string[]): Promise<NetworkDrift>;
   /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */
   clients?(plan: Plan, stackRef: StackRef): Promise<QuorumClients | undefined>;
   /**
-   * Calls services, such as chaincodes, as a client of the network. Returns undefined if the plan has none.
+   * Calls services, such as smart contracts, as a client of the network. Returns undefined if the plan has none.
    * @param running services whose containers are running
    */
   call?(
@@ -139,19 +120,64 @@ export interface CommandHooks {
     stackRef: StackRef,
     running: Promise<readonly PlannedService[]>,
   ): Promise<CallResults> | undefined;
-  /** Inspects services for problems that their gates do not detect. */
-  examine?(
+}
+
+/** For `backup`. */
+export interface Backupable {
+  /** Returns a block of a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
+  blockIn(
+    stackRef: StackRef,
+    ledger: string,
+    number: number | undefined,
+  ): Promise<DescribedBlock | "unmanaged" | undefined>;
+  /** Returns the hash of a block in a node's saved volume, or undefined if it is missing. Omit it for other formats. */
+  savedBlockHash?(files: SavedFiles, ledger: string, number: number): Promise<string | undefined>;
+  /** Names the CAs that a backup trusts, and that were removed or rotated afterwards. */
+  removedCas(saved: StateExport, current: StateExport): string[];
+  /** Returns a refusal for each rotation in the current status that a restore with this plan would undo. */
+  undoneByRestore?(plan: Plan, current: Status): string[];
+  readonly revocations?: RevocationsInBackups;
+}
+
+/** For a network with CRLs, whose entries a restore must not undo. */
+export interface RevocationsInBackups {
+  /** Returns what identifies each revocation. */
+  list(status: Status): readonly string[];
+  /** Returns the state of a backup with the revocations and later certificates of the current state. */
+  merge(saved: StateExport, current: StateExport): StateExport;
+  /** Looks for revocations that only the ledgers in the volumes record. */
+  findUnrecorded(plan: Plan, status: Status, open: OpenVolume): Promise<RevocationCheck | undefined>;
+}
+
+/** What a restore or a hibernation means for a network's other owners. */
+export interface SharedWithPartners {
+  /** Names the ledgers that the stack's nodes order, and that other owners have or once had. */
+  sharedLedgers?(plan: Plan, statuses: readonly Status[]): string[];
+  /** Returns why a backup, or one service of it, must not be restored. */
+  restoreRefusals?(
     plan: Plan,
-    services: readonly PlannedService[],
+    states: Readonly<Record<"saved" | "current", StateExport>>,
+    service?: PlannedService,
+  ): string[];
+  /** Returns the outages that they would have if the whole stack stopped. */
+  outages?(plan: Plan, runtime: Runtime): Promise<readonly string[]>;
+}
+
+/** For a network whose members need more than their quorum's rules to be restarted or rebuilt. */
+export interface MemberLifecycle {
+  /** Returns why a service would not fully recover from a restart now. */
+  restartObstacle(plan: Plan, status: Status, service: PlannedService): string | undefined;
+  /** Runs before a member restarts. Returns the function that waits until the other nodes have discovered it again. */
+  watchDiscovery(
+    member: PlannedService,
+    plan: Plan,
+    stack: StackRef,
     runtime: Runtime,
-    open: OpenVolume,
-  ): Promise<StatusFinding[]>;
-  /** Names the resources that {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
-  driftSubject?(plan: Plan): string | undefined;
-  /**
-   * Compares the resources named by `driftSubject` with the last applied configuration, which it reads from the state
-   * and the decrypted stack outputs.
-   * @param running names of the running services
-   */
-  drift?(plan: Plan, state: StateExport, outputs: unknown, running: readonly string[]): Promise<NetworkDrift>;
+  ): Promise<(() => Promise<void>) | undefined>;
+  /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
+  dropDerived(stack: string, service: PlannedService): DropOperation | undefined;
+  /** Describes the data of a service that no `running` service has a copy of, e.g. `collection prices of mycc`. */
+  unreplicated(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
+  /** Removes a member from the network before it is rebuilt with new keys. */
+  remove(leaving: LeavingMember): Promise<void>;
 }

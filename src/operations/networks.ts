@@ -1,4 +1,5 @@
 import type { StateExport } from "../state/export.js";
+import { statusIn } from "../state/status.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
@@ -14,7 +15,7 @@ export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoC
  * @throws UsageError when they are required and cannot be read
  */
 export async function readQuorumClients(plan: Plan, stackRef: StackRef): Promise<QuorumClients> {
-  const found = await Promise.all(commandHooks.map((hooks) => hooks.clients?.(plan, stackRef)));
+  const found = await Promise.all(commandHooks.map((hooks) => hooks.inspection.clients?.(plan, stackRef)));
   return Object.assign({}, ...found);
 }
 
@@ -25,6 +26,6 @@ export function restartObstacles(
   services: readonly PlannedService[],
 ): string[] {
   return services.flatMap((one) =>
-    commandHooks.flatMap((hooks) => hooks.restartObstacle?.(plan, state, one) ?? []),
+    commandHooks.flatMap((hooks) => hooks.members?.restartObstacle(plan, statusIn(state), one) ?? []),
   );
 }

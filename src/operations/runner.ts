@@ -13,10 +13,11 @@ import { pidScope } from "../runtime/process-id.js";
 import { logProgress } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { StateExport } from "../state/export.js";
-import { resourcesOf, storedResources } from "../state/export.js";
-import { entryOf, journalIn, withJournal } from "../state/journal.js";
+import { hasPendingOperations } from "../state/export.js";
+import { emptyJournal, entryOf, withJournal } from "../state/journal.js";
 import { conflictsOf, type OperationKind, phaseOf } from "../state/phases.js";
 import { StatusError } from "../state/records.js";
+import { statusIn } from "../state/status.js";
 import type { CommandContext } from "./command-context.js";
 import { withQuorumLock } from "./command-context.js";
 import { StateLockedError, UsageError } from "./errors.js";
@@ -160,7 +161,7 @@ async function assess<Args, Facts>(
     (connections) => readJournal(context.plan, state, connections),
     failFast,
   );
-  const journal = found ?? journalIn([]);
+  const journal = found ?? emptyJournal;
   const request = { ...given, observed, journal, earlier: entryOf<Facts>(journal, operation.kind) };
   const refusals: Exclude<Refusal, string>[] = conflictsOf(
     operation.kind,
@@ -181,14 +182,13 @@ async function assess<Args, Facts>(
     isProcedure(planned) &&
     planned.journal &&
     (planned.resumeAt || !planned.phases[0]?.edit) &&
-    (await observed.state).deployment?.pending_operations?.length
+    hasPendingOperations(await observed.state)
   )
     refusals.push({ message: new StateLockedError().message, next: cliCommand(stackRef, "recover update") });
   const keys =
     isProcedure(planned) && (planned.signsWith ?? (planned.phases.some(({ update }) => update) && state));
   if (keys)
-    for (const { path, message, remedy } of (await checkSigners(context.plan, storedResources(keys)))
-      .findings)
+    for (const { path, message, remedy } of (await checkSigners(context.plan, statusIn(keys))).findings)
       refusals.push({ message: `${path}: ${message}; ${remedy}` });
   const open = refusals.filter((one) => !isAccepted(one));
   return {
@@ -245,7 +245,7 @@ async function runPhases<Facts>(
     };
     const edit = (state: StateExport) => {
       requireLease();
-      if (journalIn(resourcesOf(state)).serial > journal.serial)
+      if (statusIn(state).journal.serial > journal.serial)
         throw new LeaseError("another command has changed the journal");
       return withJournal((phase?.name !== resumeAt && phase?.edit?.(state)) || state, written, new Date());
     };

@@ -14,7 +14,7 @@ import { sanitize, sanitizeLines } from "../runtime/sanitize.js";
 import { inScope, type Scope } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { SshPool } from "../runtime/ssh/pool.js";
-import { waitingIn } from "../state/applied.js";
+import { waitingIn } from "../state/steps.js";
 
 /** A resource's inputs or outputs in the engine's wire form. */
 export type Properties = Readonly<Record<string, unknown>>;
@@ -58,7 +58,7 @@ export class Resources {
 
   /** Checks whether a resource differs even if its inputs are unchanged. The engine compares those itself. */
   differs(urn: string, outputs: Properties): boolean {
-    return this.#refreshed.get(urn) ?? waitingIn({ outputs }) !== undefined;
+    return this.#refreshed.get(urn) ?? waitingIn(outputs) !== undefined;
   }
 
   /** Returns the outputs that are known in a preview. */

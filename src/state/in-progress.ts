@@ -1,8 +1,8 @@
 /** What an update must know about the unfinished operations in a state. */
 
-import { entryOf, type Journal, journalIn, unfinishedIn } from "./journal.js";
+import { type Journal, unfinishedIn } from "./journal.js";
 import { conflictsOf, phaseOf } from "./phases.js";
-import type { State } from "./records.js";
+import type { Status } from "./status.js";
 
 /** Returns the unfinished operations during which a plain `pulumi up` is refused. @param accepted IDs of risks */
 export function blockingUpdate(journal: Journal, accepted: readonly string[]) {
@@ -11,9 +11,9 @@ export function blockingUpdate(journal: Journal, accepted: readonly string[]) {
   );
 }
 
-/** Returns the unfinished restore in a state. After its nodes have started, an update follows the usual rules. */
-export function restoreIn(state: State) {
-  const found = journalIn(state).entries.find(({ kind }) => kind === "restore" || kind === "restore-service");
+/** Returns the unfinished restore. After its nodes have started, an update follows the usual rules. */
+export function restoreIn({ journal }: Pick<Status, "journal">) {
+  const found = journal.entries.find(({ kind }) => kind === "restore" || kind === "restore-service");
   if (!found) return undefined;
   const { restoreStage } = phaseOf(found);
   return {
@@ -21,7 +21,3 @@ export function restoreIn(state: State) {
     isBeforeStart: restoreStage !== "started" && restoreStage !== "final",
   };
 }
-
-/** Returns the channel whose deletion is unfinished. */
-export const channelBeingDeleted = (state: State) =>
-  entryOf<{ channel: string }>(journalIn(state), "channel delete")?.facts?.channel;

@@ -2,10 +2,10 @@
 
 import { z } from "zod";
 import type { StateExport } from "./export.js";
-import { nameIn, resourcesOf } from "./export.js";
 import { type OperationKind, type PhaseName, phaseOf } from "./phases.js";
-import type { State } from "./records.js";
 import { damaged, formatRecord } from "./records.js";
+import type { State } from "./resources.js";
+import { nameIn, resourcesOf, withComponent } from "./resources.js";
 
 /** The journal is the output of a component, which exists from a stack's first journaled operation on. */
 export const journalType = "consortium:index:Journal";
@@ -54,11 +54,14 @@ export type JournalEntry<Facts = unknown> = StoredEntry & {
   readonly facts: Facts;
 };
 
+/** The journal of a stack that has had no operation. */
+export const emptyJournal: Journal = { serial: 0, entries: [] };
+
 /** @throws StatusError if the journal is invalid */
-export function journalIn(state: State): Journal {
+export function readStoredJournal(state: State): Journal {
   const json = state.find(({ type }) => type === journalType)?.outputs?.json;
   try {
-    return json === undefined ? { serial: 0, entries: [] } : journalSchema.parse(JSON.parse(String(json)));
+    return json === undefined ? emptyJournal : journalSchema.parse(JSON.parse(String(json)));
   } catch {
     throw damaged("journal", "invalid");
   }
@@ -66,21 +69,14 @@ export function journalIn(state: State): Journal {
 
 /** Returns a state with this journal. Its resource has the parent and the protection of the format's record. */
 export function withJournal(state: StateExport, journal: Journal, now: Date): StateExport {
-  const {
-    urn = "",
-    parent,
-    protect,
-  } = resourcesOf(state).find((one) => nameIn(one.urn) === formatRecord.name) ?? {};
-  const resource = {
-    urn: `${urn.replace(/pulumi:index:Stash::.*/, "")}${journalType}::journal`,
+  const format = resourcesOf(state).find((one) => nameIn(one.urn) === formatRecord.name);
+  return withComponent(state, format, {
     type: journalType,
-    ...(parent && { parent }),
-    ...(protect && { protect }),
+    name: "journal",
+    ...(format?.protect && { protect: true }),
     modified: now.toISOString(),
     outputs: { json: JSON.stringify(journal) },
-  };
-  const others = state.deployment?.resources?.filter(({ type }) => type !== journalType) ?? [];
-  return { ...state, deployment: { ...state.deployment, resources: [...others, resource] } };
+  });
 }
 
 /** Returns the entry of one kind of operation. */

@@ -1,6 +1,5 @@
 /** The settings and the plan of the last update that passed the preflight. They hold no secret. */
-import { gunzipSync, gzipSync } from "node:zlib";
-import type { State } from "./records.js";
+import { gzipSync } from "node:zlib";
 
 /** The record is the output of a component, which Pulumi does not count as a change. */
 export const settingsType = "consortium:index:Settings";
@@ -37,10 +36,4 @@ interface ServiceFingerprint {
 /** Returns the record's outputs. They are compressed, because each checkpoint writes them. */
 export function settingsOutput(applied: AppliedSettings<unknown>): string {
   return gzipSync(JSON.stringify(applied)).toString("base64");
-}
-
-/** Returns the record, or undefined if no update has passed the preflight. */
-export function appliedSettings<Plan>(state: State): AppliedSettings<Plan> | undefined {
-  const stored = state.find(({ type }) => type === settingsType)?.outputs?.gzip;
-  return stored ? JSON.parse(gunzipSync(Buffer.from(String(stored), "base64")).toString()) : undefined;
 }

@@ -1,11 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../config/load.js";
-import type { StoredResource } from "../state/stored-resource.js";
-import { storedAction } from "../state/testing.js";
+import { emptyStatus, type Status } from "../state/status.js";
+import type { StoredResource } from "../state/testing.js";
+import { storedAction, storedResource, storedStatus } from "../state/testing.js";
 import { checkStack } from "./check.js";
 import { deployedIdentities, plannedIdentities, servingBuilds } from "./deployed.js";
-import { plannedFacts } from "./fabric/history/refusals.js";
-import { fabricNetworkType } from "./fabric/network-type.js";
+import { fabricRefusals, plannedFacts } from "./fabric/history/refusals.js";
+import { deployedFabric } from "./fabric/state/status.js";
 import { identityChanges } from "./identities.js";
 import { bigServer, stackWith } from "./rules/testing/stack.js";
 import { fabricPlanOf } from "./testing/stack.js";
@@ -27,9 +28,9 @@ function identitiesOf(stack: object, from = "", to = "") {
   return plannedIdentities(settings, plan);
 }
 
-const server = (name: string) => ({ urn: name, name, type: "consortium:server:Server", outputs: {} });
+const server = (name: string) => storedResource("consortium:server:Server", name);
 const stateOf = (stack: { readonly servers?: unknown }) => [
-  storedAction("index:Revision", { identities: identitiesOf(stack) }),
+  storedAction("index:Revision", { identities: identitiesOf(stack), imageIds: {} }),
   ...Object.keys(stack.servers ?? {}).map(server),
 ];
 const refused = (
@@ -38,7 +39,7 @@ const refused = (
   to: string,
   state: readonly StoredResource[] = stateOf(stack),
 ) =>
-  identityChanges(deployedIdentities(state), identitiesOf(stack, from, to))
+  identityChanges(deployedIdentities(storedStatus(state)), identitiesOf(stack, from, to))
     .map(({ path }) => path)
     .join(", ");
 
@@ -195,7 +196,7 @@ describe("the union service keeps its chain node", () => {
 
   test("the error names both nodes", () => {
     const planned = identitiesOf(stack, '"node1":"u1",', "");
-    expect(identityChanges(deployedIdentities(stateOf(stack)), planned)).toMatchObject([
+    expect(identityChanges(deployedIdentities(storedStatus(stateOf(stack))), planned)).toMatchObject([
       { found: "node2", allowed: "node1", remedy: expect.stringMatching(/^restore node1; /) },
     ]);
   });
@@ -220,7 +221,9 @@ test("without a deployment record, identities are read from the gates and CAs in
   const urn = `consortium:fabric:Organization$consortium:pki:Authority$${type}::Ord-tlsca-cert`;
   const state = [
     server("o1"),
-    storedAction("gate:Healthy", { quorum: { kind: "raft", members } }),
+    storedAction("gate:Healthy", {
+      quorum: { name: "orderers", kind: "raft", members: members.map((one) => ({ ...one, volumes: [] })) },
+    }),
     { urn, type, name: "Ord-tlsca-cert", outputs: { subject: { organization: "ord.example.com" } } },
   ];
   expect(refused(raft, "", "", state)).toBe("");
@@ -248,8 +251,10 @@ test.each([
     record("mychannel/mycc-chaincode-status", { sequence: 0, content: "{}" }),
   ];
   const { plan } = edited(raft, from, to);
-  expect(fabricNetworkType.refusals?.(plan, state).map(({ path }) => path)).toEqual(paths);
-  expect(fabricNetworkType.refusals?.(plan, [])).toEqual([]);
+  const refusals = (status: Status) =>
+    fabricRefusals(plan.networks.fabric ?? expect.unreachable(), deployedFabric(status));
+  expect(refusals(storedStatus(state)).map(({ path }) => path)).toEqual(paths);
+  expect(refusals(emptyStatus)).toEqual([]);
 });
 
 describe("with exactly four BFT orderers", () => {
@@ -276,9 +281,13 @@ test("without a deployment record, the P2P ports are read from the stored prefli
   const members = [{ name: "n0", port: 20200, server: { name: "o1", address: "198.51.100.91" } }];
   const state = [
     server("o1"),
-    storedAction("gate:Healthy", { quorum: { kind: "sealer", members } }),
+    storedAction("gate:Healthy", {
+      quorum: { name: "fisco", kind: "sealer", members: members.map((one) => ({ ...one, volumes: [] })) },
+    }),
     storedAction("gate:Preflight", {
-      servers: [{ services: [{ name: "n0", ports: [{ name: "p2p", port: 30300 }] }] }],
+      servers: [
+        { server: { name: "o1" }, services: [{ name: "n0", ports: [{ name: "p2p", port: 30300 }] }] },
+      ],
     }),
   ];
   expect(refused(fisco, "", "", state)).toBe("");
@@ -289,9 +298,13 @@ test("without a deployment record, the P2P ports are read from the stored prefli
 
 test("commands use the approved build, regardless of the archive", () => {
   const state = [
-    storedAction("index:Revision", { imageIds: { cc: "bad" } }),
-    storedAction("fabric:ChaincodeApproval", { imageIds: { cc: "good" } }),
+    storedAction("index:Revision", { identities: [], imageIds: { cc: "bad" } }),
+    storedAction("fabric:ChaincodeApproval", {
+      channel: "ch",
+      chaincode: { name: "cc" },
+      imageIds: { cc: "good" },
+    }),
   ];
-  expect(servingBuilds({ cc: "next" }, state)).toEqual({ cc: "good" });
-  expect(servingBuilds({ cc: "next" }, [])).toEqual({ cc: "next" });
+  expect(servingBuilds({ cc: "next" }, storedStatus(state))).toEqual({ cc: "good" });
+  expect(servingBuilds({ cc: "next" }, emptyStatus)).toEqual({ cc: "next" });
 });

@@ -1,16 +1,15 @@
 import { type Finding, hasErrors } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
 import { locate } from "../config/servers.js";
-import { appliedResources } from "../state/applied.js";
-import { hasOwnParent } from "../state/component.js";
-import { nameIn } from "../state/export.js";
-import { channelBeingDeleted, restoreIn } from "../state/in-progress.js";
-import type { State } from "../state/records.js";
-import type { StoredResource } from "../state/stored-resource.js";
+import { isPod } from "../runtime/pod.js";
+import type { Identity } from "../state/deployment.js";
+import { restoreIn } from "../state/in-progress.js";
+import type { Status } from "../state/status.js";
+import { quorumOfService, savedServices } from "./backup.js";
 import type { Packages } from "./context.js";
-import { currentGenesisSettings, type Transition } from "./genesis-settings.js";
+import type { GenesisHistory } from "./genesis-settings.js";
+import { currentGenesisSettings } from "./genesis-settings.js";
 import {
-  type Identity,
   identityChanges,
   inRestore,
   memberTrait,
@@ -18,66 +17,62 @@ import {
   targetIdentities,
 } from "./identities.js";
 import type { Plan } from "./model/plan.js";
-import { byName } from "./names.js";
+import { appliedPlan } from "./model/plan.js";
+import type { CheckedUpdate } from "./network-type.js";
 import { networkTypes } from "./networks.js";
 import { sshTarget } from "./plan.js";
-
-/** The record of the last update that passed preflight. It is stored in the state. */
-export interface DeploymentRecord {
-  /** Digest of the plan and its images. */
-  readonly digest: string;
-  readonly identities: readonly Identity[];
-  /** The image IDs used for planning. */
-  readonly imageIds: ImageIds;
-}
 
 /** Short image IDs by image name. */
 type ImageIds = Readonly<Record<string, string>>;
 
+const histories = networkTypes.flatMap(({ key, history }) => (history ? { key, ...history } : []));
+
 /**
- * Validates a plan against the state before an update, and adds the network's history to it. Stops after the first stage
+ * Validates a plan against the status before an update, and adds the networks' history to it. Stops after the first stage
  * with an error, because a renamed organisation or broker would also count as a removed one.
  * @throws StatusError
  */
 export function checkChanges(
   settings: LoadedSettings,
   planned: Plan,
-  state: readonly StoredResource[],
+  status: Status,
   now: Date,
-): { readonly plan: Plan; readonly findings: readonly Finding[] } {
+): CheckedUpdate {
   const identities = plannedIdentities(settings, planned);
-  const findings = [
-    ...identityChanges(
-      deployedIdentities(state),
-      restoreIn(state)?.isBeforeStart ? inRestore(identities) : identities,
-    ),
-    ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(planned, state) ?? []),
-  ].map((one) => ({ ...one, path: locate(one.path, settings.inventory) }));
-  if (!hasErrors(findings))
-    findings.push(...networkTypes.flatMap((kind) => kind.refusals?.(planned, state) ?? []));
+  const findings = identityChanges(
+    deployedIdentities(status),
+    restoreIn(status)?.isBeforeStart ? inRestore(identities) : identities,
+  );
   let plan = planned;
-  for (const kind of networkTypes) {
+  for (const history of histories) {
     if (hasErrors(findings)) break;
-    const reconciled = kind.reconcile?.(plan, state, now);
-    findings.push(...(reconciled?.findings ?? []));
-    plan = reconciled?.plan ?? plan;
+    const checked = history.checkUpdate(plan, status, now);
+    findings.push(...checked.findings);
+    plan = checked.plan;
   }
-  return { plan: ignoringLedger(plan, channelBeingDeleted(state)), findings };
+  return {
+    plan: ignoringLedger(plan, ignoredLedger(status)),
+    findings: findings.map((one) => ({ ...one, path: locate(one.path, settings.inventory) })),
+  };
 }
 
+/** Returns the ledger that an unfinished operation deletes. */
+export const ignoredLedger = (status: Status) =>
+  histories.flatMap((one) => one.ignoredLedger?.(status) ?? [])[0];
+
 /** Returns errors for the genesis settings that differ from a state's. Only the transitions in that state count. */
-export function genesisConflicts(plan: Plan, state: State): Finding[] {
-  return genesisHistories(plan, state)
+export function genesisConflicts(plan: Plan, status: Status): Finding[] {
+  return genesisHistories(plan, status)
     .flatMap(({ genesis, history, desired }) => genesis.compare(history, desired))
     .filter(({ severity }) => severity === "error");
 }
 
 /** Like {@link genesisConflicts}, but also counts the migrations that the next update records. */
-export function genesisRefusals(plan: Plan, state: State): Finding[] {
-  return genesisHistories(plan, state)
+export function genesisRefusals(plan: Plan, status: Status): Finding[] {
+  return genesisHistories(plan, status)
     .flatMap(({ genesis, history, desired }) => {
       const { transitions = [], findings = [] } =
-        genesis.pendingTransitions?.(currentGenesisSettings(history), desired, state) ?? {};
+        genesis.pendingTransitions?.(currentGenesisSettings(history), desired, status) ?? {};
       return [
         ...findings,
         ...genesis.compare({ ...history, transitions: [...history.transitions, ...transitions] }, desired),
@@ -86,64 +81,43 @@ export function genesisRefusals(plan: Plan, state: State): Finding[] {
     .filter(({ severity }) => severity === "error");
 }
 
-function genesisHistories(plan: Plan, state: State) {
-  return networkTypes.flatMap(({ key, genesis }) => {
-    const own = state.filter(({ urn }) => urn?.includes(`consortium:${key}:Genesis$`));
-    const [first, ...later] = own
-      .flatMap((one) =>
-        appliedResources<{ genesisSettings: unknown }, Transition<unknown>>(
-          [one],
-          one.type?.replace("consortium:", "") ?? "",
-        ),
-      )
-      .sort((a, b) => byName(a.name, b.name));
+function genesisHistories(plan: Plan, status: Status) {
+  return histories.flatMap(({ key, genesis }) => {
+    const history = status.genesis.get(key) as GenesisHistory<unknown> | undefined;
     const desired = genesis?.of(plan);
-    if (!genesis || !first || desired === undefined) return [];
-    const history = {
-      initialValues: first.spec.genesisSettings,
-      transitions: later.map(({ result }) => result),
-    };
-    return { genesis, history, desired };
+    return genesis && history && desired !== undefined ? { genesis, history, desired } : [];
   });
 }
 
 /** Returns the image IDs of the running services. The archives may be missing or contain other builds. */
-export function servingBuilds(archived: ImageIds, state: readonly Partial<StoredResource>[]): ImageIds {
-  const [last] = appliedResources<DeploymentRecord>(state, "index:Revision");
-  if (!last) return archived;
-  return Object.assign(
-    { ...archived, ...last.spec.imageIds },
-    ...networkTypes.map((kind) => kind.servingBuilds?.(state)),
-  );
+export function servingBuilds(archived: ImageIds, status: Status): ImageIds {
+  if (!status.revision) return archived;
+  const serving = histories.map((one) => one.servingBuilds?.(status));
+  return Object.assign({ ...archived, ...status.revision.spec.imageIds }, ...serving);
 }
 
-/** Returns the planning inputs that all network types read from a Pulumi state. */
-export function networkHistory(state: readonly Partial<StoredResource>[]): Packages {
-  return Object.assign({}, ...networkTypes.map((kind) => kind.history?.(state)));
+/** Returns the planning inputs that all network types read from the status. */
+export function networkHistory(status: Status): Packages {
+  return Object.assign({}, ...histories.map((one) => one.planningInputs?.(status)));
 }
 
 /** Returns all identities defined by a stack file. */
 export function plannedIdentities(settings: LoadedSettings, plan: Plan): PlannedIdentity[] {
-  return [
-    ...targetIdentities(plan),
-    ...networkTypes.flatMap((kind) => kind.identities?.(settings, plan) ?? []),
-  ];
+  return [...targetIdentities(plan), ...histories.flatMap((one) => one.identities(settings, plan))];
 }
 
 /**
- * Returns all identities in a Pulumi state. The deployment record can be incomplete after a failed
- * removal, so any identities that it lacks are read from the resources.
+ * Returns all deployed identities. The deployment record can be incomplete after a failed removal, so any identities that
+ * it lacks are read from the quorums and the keys.
  */
-export function deployedIdentities(state: readonly StoredResource[]): Identity[] {
-  const members = bootstrappedMembers(state);
+export function deployedIdentities(status: Status): Identity[] {
+  const members = bootstrappedMembers(status);
   const all = [
     ...members,
-    ...(members.length > 0 ? networkTypes.flatMap((kind) => kind.storedIdentities?.(state) ?? []) : []),
-    ...appliedResources<DeploymentRecord>(state, "index:Revision").flatMap(({ spec }) => spec.identities),
+    ...(members.length > 0 ? histories.flatMap((one) => one.storedIdentities?.(status) ?? []) : []),
+    ...(status.revision?.spec.identities ?? []),
   ];
-  const servers = state
-    .filter(({ type }) => type === "consortium:server:Server")
-    .map(({ name }) => `server ${name}`);
+  const servers = status.servers.map((name) => `server ${name}`);
   // A server that `consortium recover server` removed holds no data. Its services may move, but must keep their endpoints.
   return [...new Map(all.map((one) => [one.id, one])).values()]
     .filter(({ id }) => !id.startsWith("server ") || servers.includes(id))
@@ -155,35 +129,46 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
     });
 }
 
-type StoredPreflight = { readonly servers: readonly { readonly services: Plan["services"] }[] };
-
-interface BootstrappedQuorum {
-  readonly name: string;
-  readonly kind: string;
-  readonly members: readonly {
-    readonly name: string;
-    readonly port: number;
-    readonly server: { readonly name: string; readonly address: string; readonly cluster?: unknown };
-  }[];
+function bootstrappedMembers({ quorums, preflight }: Status): Identity[] {
+  const services = preflight?.servers.flatMap((one) => one.services) ?? [];
+  const portsOf = (member: string) => services.find(({ name }) => name === member)?.ports ?? [];
+  return quorums.flatMap((quorum) =>
+    quorum.applied.map(({ name, port, server }) => ({
+      id: `node ${name}`,
+      fixed: {
+        ...(isPod(server) ? {} : { server: server.name, address: server.address }),
+        port: String(port),
+        ...Object.fromEntries(portsOf(name).map((one) => [`${one.name}Port`, String(one.port)])),
+      },
+      traits: [memberTrait(quorum, isPod(server) ? undefined : server.name)],
+    })),
+  );
 }
 
-function bootstrappedMembers(state: readonly StoredResource[]): Identity[] {
-  const services = appliedResources<StoredPreflight>(state, "gate:Preflight").flatMap(({ spec }) =>
-    spec.servers.flatMap((one) => one.services),
-  );
-  const portsOf = (member: string) => services.find(({ name }) => name === member)?.ports ?? [];
-  return appliedResources<{ readonly quorum: BootstrappedQuorum }>(state, "gate:Healthy").flatMap(
-    ({ spec: { quorum } }) =>
-      quorum.members.map(({ name, port, server }) => ({
-        id: `node ${name}`,
-        fixed: {
-          ...(server.cluster ? {} : { server: server.name, address: server.address }),
-          port: String(port),
-          ...Object.fromEntries(portsOf(name).map((one) => [`${one.name}Port`, String(one.port)])),
-        },
-        traits: [memberTrait(quorum, server.cluster ? undefined : server.name)],
-      })),
-  );
+/**
+ * Returns the quorums and services whose data only this server has. Their markers are lost with it, so no update notices.
+ * @returns undefined if the server has volumes, but the status does not say whose they are
+ */
+export function unreplicatedOn(status: Status, server: string): string[] | undefined {
+  // The `recover server` of 0.2.0 kept no gates, so the last applied plan fills in for them.
+  const plan = appliedPlan(status) ?? { quorums: [], services: [] };
+  const replicas = new Map<string, readonly string[]>([
+    ...plan.quorums.map(({ name, members }) => [name, members.map((one) => one.server)] as const),
+    ...savedServices(plan).flatMap((one) =>
+      quorumOfService(plan, one) ? [] : [[one.name, [one.server]] as const],
+    ),
+    ...status.quorums.flatMap(({ name, started }) =>
+      started.length > 0 ? [[name, started.map((one) => one.server.name)] as const] : [],
+    ),
+    ...[...status.servicesWithData].map(([name, on]) => [name, [on]] as const),
+  ]);
+  if (replicas.size === 0 && status.volumes.some((one) => one.server === server)) return undefined;
+  const hasData = (name: string) => status.servers.includes(name) && !status.forgottenServers.includes(name);
+  return [...replicas]
+    .filter(
+      ([, servers]) => servers.includes(server) && servers.every((one) => one === server || !hasData(one)),
+    )
+    .map(([name]) => name);
 }
 
 /** Returns a stored plan with the SSH targets or the kubeconfig context of the local settings. */
@@ -208,16 +193,10 @@ export function withLocalAccess(stored: Plan, settings: LoadedSettings): Plan {
   };
 }
 
-/** Returns the containers and workloads in a state that a plan lacks. An update deletes them last. */
-export function unplannedWorkloads(
-  { services }: Plan,
-  state: readonly Pick<StoredResource, "urn" | "type">[],
-): string[] {
+/** Returns the deployed containers and workloads that a plan lacks. An update deletes them last. */
+export function unplannedWorkloads({ services }: Plan, { workloads }: Status): string[] {
   const planned = new Set(services.flatMap(({ container, server }) => [container, server]));
-  return state
-    .filter((one) => /:(Container|StatefulSet|Deployment)$/.test(one.type) && hasOwnParent(one))
-    .map(({ urn }) => nameIn(urn))
-    .filter((name) => !planned.has(name));
+  return [...workloads.keys()].filter((name) => !planned.has(name));
 }
 
 /** Returns a plan whose gates do not wait for a ledger that is being deleted, and therefore loses its quorum. */

@@ -60,7 +60,9 @@ describe("the current genesis settings", () => {
 describe("genesis settings", () => {
   const servers = { ...thirteenServers(), ...serversLike("u1", "u2", "b1", "b2") };
   const both = planNetwork(settingsOf({ ...referenceStack(), servers, fisco: fourNodes }), { stack: "prod" });
-  const atGenesis = networkTypes.flatMap(({ key, genesis }) => (genesis ? [{ key, genesis }] : []));
+  const atGenesis = networkTypes.flatMap(({ key, history }) =>
+    history?.genesis ? [{ key, genesis: history.genesis }] : [],
+  );
 
   test("exist for Fabric and FISCO BCOS", () => {
     expect(atGenesis.map(({ key }) => key)).toEqual(["fabric", "fisco"]);

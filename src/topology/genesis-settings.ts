@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Finding } from "../config/findings.js";
-import type { State } from "../state/records.js";
+import type { Status } from "../state/status.js";
 import type { Plan } from "./model/plan.js";
 
 /** A change to the genesis settings after bootstrap, as printed by the step that applied it. */
@@ -34,7 +34,7 @@ export interface GenesisRules<Values extends Wanted, Wanted = Values> {
   pendingTransitions?(
     recorded: Values,
     desired: Wanted,
-    state: State,
+    status: Status,
   ): { readonly transitions: readonly Transition<Values>[]; readonly findings: readonly Finding[] };
 }
 

@@ -1,16 +1,7 @@
 import type { Finding, RuleDescription } from "../config/findings.js";
+import type { Identity } from "../state/deployment.js";
 import type { Plan } from "./model/plan.js";
 import { describeDeploymentTarget } from "./placement/addresses.js";
-
-/** A deployed entity whose keys, data or channel entries are bound to its name. Stored in the state. */
-export interface Identity {
-  /** Type and name, e.g. `node peer0.org1.example.com`. */
-  readonly id: string;
-  /** Immutable values, by setting. */
-  readonly fixed: Readonly<Record<string, string>>;
-  /** Properties that survive a rename. A removed and an added identity that share one are treated as a rename. */
-  readonly traits: readonly string[];
-}
 
 /** An identity in the stack file. */
 export interface PlannedIdentity extends Identity {

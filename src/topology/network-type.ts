@@ -2,12 +2,12 @@ import type { Finding, Path } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
 import type { NetworkKey } from "../config/networks.js";
 import type { StackSettings } from "../config/schema.js";
-import type { State } from "../state/records.js";
-import type { StoredResource } from "../state/stored-resource.js";
+import type { Identity } from "../state/deployment.js";
+import type { Status } from "../state/status.js";
 import type { Packages, Shared, SourceText, StackContext } from "./context.js";
 import type { EngineRange } from "./engine-range.js";
 import type { GenesisRules } from "./genesis-settings.js";
-import type { Identity, PlannedIdentity } from "./identities.js";
+import type { PlannedIdentity } from "./identities.js";
 import type { VendorArchive } from "./images/archive-image.js";
 import type { Channel } from "./model/channel.js";
 import type { Lifetime } from "./model/lifetime.js";
@@ -23,6 +23,7 @@ import type { PackageSecrets } from "./package-secrets.js";
 import type { QuorumRules } from "./quorum/rules.js";
 import type { Named, RequiredImage, RuleGroup } from "./rules/rule.js";
 import type { NetworkStatusRules } from "./status/network-status.js";
+import type { UpdateConditions } from "./update-conditions.js";
 
 /** A network's contribution to the plan: services, quorums, bridge networks and its type-specific part. */
 export interface NetworkPart {
@@ -81,84 +82,104 @@ export interface NetworkType {
   names?(settings: LoadedSettings): readonly (readonly Named[])[];
   /** Returns the required images by catalogue name, excluding those from a vendor package. */
   images(settings: LoadedSettings): readonly RequiredImage[];
-  /** Checks whether a vendor package includes image archives for its services. */
-  hasOwnArchives?(settings: LoadedSettings): boolean;
-  /** Returns the vendor archives that were read. */
-  archives?(packages: Packages): readonly VendorArchive[];
   /** Returns the network's settings without the services on unknown servers. Empty if the rest cannot be planned. */
   onKnownServers(settings: LoadedSettings): Partial<LoadedSettings>;
-  /**
-   * Returns the network's settings with each service reassigned to another server. Network types that cannot run on a
-   * cluster omit this hook.
-   * @param serverOf maps a service name to its server
-   */
-  reassignServers?(settings: StackSettings, serverOf: (service: string) => string): Partial<StackSettings>;
   /** Returns the network's planner, or undefined if a required package was not read. */
   planner(context: StackContext): NetworkPlanner | undefined;
-  /** Returns the sources of the contracts that this network deploys on another network of the stack. */
-  contracts?(context: Pick<StackContext, "settings" | "packages">): readonly SourceText[];
-  /** Returns reduced limits for another network's service if this network reserves the whole server. */
-  share?(limits: Limits, settings: StackSettings, place: Shared): Limits;
   readonly roles: Readonly<Record<string, RoleTraits>>;
   /** The network's start phases, in order. Services of one phase may start together. */
   readonly phases: readonly string[];
   readonly quorums: readonly QuorumRules[];
+  /** Known exit causes whose log messages are misleading. */
+  readonly reasons?: readonly KnownReason[];
+  readonly history?: HistoryRules;
+  readonly certificates?: CertificateRules;
+  readonly requirements?: ServerRequirements;
+  readonly vendorPackage?: VendorPackageRules;
+  readonly kubernetes?: RunsOnKubernetes;
+  readonly availability?: AvailabilityRules;
+  readonly status?: NetworkStatusRules;
+}
+
+/** A plan with what it inherits from the status. An error finding stops the update before any resource changes. */
+export interface CheckedUpdate {
+  readonly plan: Plan;
+  readonly findings: readonly Finding[];
+}
+
+/** How a deployed network restricts its next update. The hooks that take a status throw `StatusError`. */
+export interface HistoryRules {
   /** Set if the network's data depends on its genesis settings. */
   readonly genesis?: GenesisRules<unknown>;
   /** Returns the identities that cannot be renamed or moved after deployment. */
-  identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
+  identities(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
+  /** Returns the identities whose keys are stored. */
+  storedIdentities?(status: Status): readonly Identity[];
   /** Returns the planning inputs that depend on earlier deployments. Its planner finds them in `packages`. */
-  history?(state: readonly Partial<StoredResource>[]): Packages;
-  /** Returns the identities whose keys are stored in a state. */
-  storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
+  planningInputs?(status: Status): Packages;
   /** Returns the short image IDs of the active builds, by image name. */
-  servingBuilds?(state: readonly Partial<StoredResource>[]): Readonly<Record<string, string>>;
-  /** Returns errors for the changes that the status rules out. @throws StatusError */
-  refusals?(plan: Plan, state: State): readonly Finding[];
-  /** Returns findings for other changes that cannot be applied safely to the deployed network. */
-  unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
-  /** Adds data from the state to the plan. An error finding stops the update before any resource changes. */
-  reconcile?(
-    plan: Plan,
-    previous: readonly StoredResource[],
-    now: Date,
-  ): { readonly plan: Plan; readonly findings: readonly Finding[] };
+  servingBuilds?(status: Status): Readonly<Record<string, string>>;
+  /** Returns the ledger that an unfinished operation deletes. No gate waits for it. */
+  ignoredLedger?(status: Status): string | undefined;
+  /** Validates a plan whose identities are unchanged, and adds the network's history to it. */
+  checkUpdate(plan: Plan, status: Status, now: Date): CheckedUpdate;
+  /** Returns its part of the summary of `consortium plan`. The status has no secrets. */
+  predict(plan: Plan, status: Status, update: ComparedUpdate): Prediction | undefined;
+}
+
+/** For a network whose keys and certificates the stack issues. */
+export interface CertificateRules {
+  /** Describes them after an update, so that the summary needs no secret. */
+  sources(plan: Plan, status: Status, conditions: UpdateConditions): MaterialSources | undefined;
+  /** Returns the stack output name of the certificate in a material. Default: its common name. */
+  outputName(material: string): string | undefined;
+  /** Returns the instructions for renewing a certificate. Undefined if `pulumi up` does, or for another network's. */
+  renewal(certificate: string): string | undefined;
+  /** Returns the material of the client certificate with which monitoring probes a member, if it needs one. */
+  probeClient(networks: Networks, member: PlannedService): TlsFiles | undefined;
+  /** Returns the configured validity of the leaf certificates that `pulumi up` renews. */
+  lifetime?(plan: Plan): Lifetime | undefined;
+  /** Returns checksums of the files whose change no other line of the summary would show, by subject. */
+  checksums?(plan: Plan): Readonly<Record<string, string>>;
   /** Checks whether a deployed network lacks revocations that an update publishes before its preflight. */
-  hasPendingRevocations?(plan: Plan, state: readonly StoredResource[]): boolean;
+  hasPendingRevocations?(plan: Plan, status: Status): boolean;
+}
+
+/** What a network needs from its servers, beyond the tier tables. */
+export interface ServerRequirements {
   /** Returns the network's total requirements for a server, if the tier tables do not size each service. */
   needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;
+  /** Returns reduced limits for another network's service if this network reserves the whole server. */
+  share?(limits: Limits, settings: StackSettings, place: Shared): Limits;
   /** Returns type-specific preflight input for a server. */
   preflight?(plan: Plan, server: string): Readonly<Record<string, unknown>>;
   /** Returns the supported Docker Engine versions. Default: all tested versions. */
   engines?(plan: Plan): EngineRange | undefined;
-  readonly availability?: AvailabilityRules;
-  readonly status?: NetworkStatusRules;
-  /** Returns the material of the client certificate with which monitoring probes a member, if it needs one. */
-  probeClient?(networks: Networks, member: PlannedService): TlsFiles | undefined;
-  /** Known exit causes whose log messages are misleading. */
-  readonly reasons?: readonly KnownReason[];
-  /** Returns the stack output name of the certificate in a material. Undefined for another network's certificate. */
-  certificate?(material: string): string | undefined;
-  /** Returns the configured validity of the leaf certificates that `pulumi up` renews. */
-  lifetime?(plan: Plan): Lifetime | undefined;
-  /** Returns the instructions for renewing a certificate. Undefined for another network's certificate. */
-  renewal?(certificate: string): string | undefined;
-  /** Describes its keys and certificates after an update, so that the summary needs no secret. */
-  materialSources?(plan: Plan, state: readonly StoredResource[]): MaterialSources | undefined;
-  /** Returns checksums of the files whose change no other line of the summary would show, by subject. */
-  checksums?(plan: Plan): Readonly<Record<string, string>>;
-  /** Returns its part of the summary of `consortium plan`. The state has no secrets. */
-  predict?(plan: Plan, state: readonly StoredResource[], update: ComparedUpdate): Prediction | undefined;
+}
+
+/** For a network that is deployed from a vendor's package. */
+export interface VendorPackageRules {
+  /** Checks whether the package includes image archives for its services. */
+  hasOwnArchives(settings: LoadedSettings): boolean;
+  /** Returns the archives that were read. */
+  archives(packages: Packages): readonly VendorArchive[];
+  /** Returns the sources of the contracts that this network deploys on another network of the stack. */
+  contracts(context: Pick<StackContext, "settings" | "packages">): readonly SourceText[];
   /** Returns the generated files that a service mounts from its server, and the values changed in the vendor's files there. */
-  uploads?(
-    plan: Plan,
-    service: PlannedService,
-  ):
-    | {
-        readonly files: readonly (Omit<PlannedFile, "mode"> & { readonly mode: string })[];
-        readonly changedValues: readonly object[];
-      }
-    | undefined;
+  uploads(plan: Plan, service: PlannedService): Uploads | undefined;
+}
+
+interface Uploads {
+  readonly files: readonly (Omit<PlannedFile, "mode"> & { readonly mode: string })[];
+  readonly changedValues: readonly object[];
+}
+
+export interface RunsOnKubernetes {
+  /**
+   * Returns the network's settings with each service reassigned to another server.
+   * @param serverOf maps a service name to its server
+   */
+  reassignServers(settings: StackSettings, serverOf: (service: string) => string): Partial<StackSettings>;
 }
 
 /** The changes that transactions make to a subject such as `channel mychannel`, and the identities that sign them. */
@@ -174,6 +195,7 @@ export interface ComparedUpdate {
   readonly kept: ReadonlyMap<string, string>;
   /** Names of the new services. */
   readonly created: ReadonlySet<string>;
+  readonly conditions: UpdateConditions;
 }
 
 /** What an update will do to a network. */
@@ -185,14 +207,11 @@ export interface Prediction {
   readonly unknown?: readonly string[];
 }
 
-/** What the applications of one network type depend on. An empty state selects the planned policies. */
+/** What the applications of one network type depend on. An empty status selects the planned policies. */
 export interface AvailabilityRules {
-  channels(
-    plan: Pick<Plan, "networks" | "services">,
-    state: readonly Partial<StoredResource>[],
-  ): readonly Channel[];
+  channels(plan: Pick<Plan, "networks" | "services">, status: Status): readonly Channel[];
   /** Describes the outages that a plan causes by removing what applications use. */
-  removals?(plan: Plan, state: readonly Partial<StoredResource>[]): readonly string[];
+  removals?(plan: Plan, status: Status): readonly string[];
 }
 
 /** A known reason why a process exits, with an explanation that is clearer than the process's own log message. */

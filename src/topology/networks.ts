@@ -57,7 +57,9 @@ export function quorumRulesOf(kind: string): QuorumRules {
 
 /** Returns the supported Docker Engine versions, from the first network type that restricts them. */
 export function enginesOf(plan: Plan): EngineRange {
-  const own = networkTypes.map((kind) => kind.engines?.(plan)).find((range) => range !== undefined);
+  const own = networkTypes
+    .map((kind) => kind.requirements?.engines?.(plan))
+    .find((range) => range !== undefined);
   // `reason` is part of the preflight step's input. Changing it reruns the step.
   return own ?? { minimum: oldestEngine, reason: "the oldest that networks were run on" };
 }
@@ -70,5 +72,5 @@ export function explainExitLog(log: string): string | undefined {
 
 /** Returns the validity of the leaf certificates that `pulumi up` renews. */
 export function leafLifetime(plan: Plan): Lifetime {
-  return networkTypes.flatMap((kind) => kind.lifetime?.(plan) ?? [])[0] ?? defaultLifetime;
+  return networkTypes.flatMap((kind) => kind.certificates?.lifetime?.(plan) ?? [])[0] ?? defaultLifetime;
 }

@@ -196,9 +196,12 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
 function planNetworks(stack: StackBase): Required<NetworkPart> {
   const context: StackContext = {
     ...stack,
-    contracts: networkTypes.flatMap((kind) => kind.contracts?.(stack) ?? []),
+    contracts: networkTypes.flatMap((kind) => kind.vendorPackage?.contracts(stack) ?? []),
     share: (limits, place) =>
-      networkTypes.reduce((left, kind) => kind.share?.(left, stack.settings, place) ?? left, limits),
+      networkTypes.reduce(
+        (left, kind) => kind.requirements?.share?.(left, stack.settings, place) ?? left,
+        limits,
+      ),
   };
   const planners = networkTypes.flatMap((kind) => kind.planner(context) ?? []);
   for (const { claimPorts } of planners) claimPorts();

@@ -102,6 +102,12 @@ describe("the layers", () => {
   });
 });
 
+test("only the state layer and each network type's state module read resources", () => {
+  const readers = /^src\/(state\/|topology\/(fabric|fisco|wefe)\/state(\/|\.ts$))/;
+  const format = (path: string) => /^src\/state\/(resources|read|forgotten)\.ts$/.test(path);
+  expect(crossing((path) => product(path) && !readers.test(path), format)).toEqual([]);
+});
+
 describe("network types", () => {
   const kindOf = (path: string) => /(?:^|\/)(fabric|fisco|wefe)\//.exec(path)?.[1];
   const registries = [

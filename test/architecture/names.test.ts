@@ -75,3 +75,27 @@ test.each([
 ])("the check finds $found mentions of a network type in $code", ({ code, found }) => {
   expect(matchesIn(code, namesNetworkType)).toHaveLength(found);
 });
+
+/** Matches a Pulumi type token or its last part, and an access to an exported state's content. */
+function knowsStateFormat(node: ts.Node): boolean {
+  if (ts.isPropertyAccessExpression(node))
+    return ["deployment", "pending_operations"].includes(node.name.text);
+  const token = /^\/?\^?(consortium|pulumi|docker|kubernetes|tls|random|command):[\w/.]+:|^\/?:\(?[A-Z][a-z]/;
+  return (ts.isLiteralExpression(node) || ts.isTemplateLiteralToken(node)) && token.test(node.text);
+}
+
+test("only the state modules match the types of resources", () => {
+  // Components register their own types.
+  const exempt = /^(components\/|src\/state\/|src\/topology\/(fabric|fisco|wefe)\/state(\/|\.ts$))/;
+  expect(violations(exempt, knowsStateFormat)).toEqual([]);
+});
+
+test.each([
+  { code: 'type === "docker:index/volume:Volume"', found: 1 },
+  { code: 'type.endsWith(":Container")', found: 1 },
+  { code: "/:(PrivateKey|RandomBytes)$/.test(type)", found: 1 },
+  { code: "state.deployment", found: 1 },
+  { code: 'read("consortium:data")', found: 0 },
+])("the check finds $found uses of the state's format in $code", ({ code, found }) => {
+  expect(matchesIn(code, knowsStateFormat)).toHaveLength(found);
+});

@@ -13,7 +13,8 @@ import { up as labUp } from "../../dev/lab/hosts.js";
 import { containerOf, currentLab } from "../../dev/lab/lab.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { run } from "../../src/runtime/process.js";
-import { type StateExport, storedResources } from "../../src/state/export.js";
+import type { StateExport } from "../../src/state/export.js";
+import { storedResources } from "../../src/state/testing.js";
 import { findLeftovers } from "./support/hosts.js";
 import { balances, LabStack } from "./support/stack.js";
 

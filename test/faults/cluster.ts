@@ -5,10 +5,11 @@ import { controlPlane } from "../../dev/lab/kubernetes/machines.js";
 import { readSubnet, writeSubnet } from "../../dev/lab/kubernetes/network.js";
 import { status } from "../../dev/lab/kubernetes/status.js";
 import { up } from "../../dev/lab/kubernetes/up.js";
-import type { FabricNode, Operations } from "../../src/actions/fabric/specs.js";
+import type { Operations } from "../../src/actions/fabric/specs.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { Deadline, pollUntil } from "../../src/runtime/poll.js";
+import type { FabricNode } from "../../src/topology/fabric/state/specs.js";
 
 /** Runs `kubectl` in the test namespace. @param line space-separated arguments */
 export const kubectlInNamespace = (line: string): Promise<string> =>

@@ -7,7 +7,7 @@ import { selectServices } from "../../src/operations/selection.js";
 import { undeployedSources } from "../../src/operations/stack/pending-builds.js";
 import { loadDeployedPlan, loadPlan } from "../../src/operations/stack/stack-ref.js";
 import { localLogin } from "../../src/runtime/ssh/local.js";
-import type { StateResource } from "../../src/state/export.js";
+import type { StateResource } from "../../src/state/resources.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
 import { comparableSettings } from "../../src/topology/summary/settings.js";
 import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";

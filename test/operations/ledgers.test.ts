@@ -1,7 +1,8 @@
 import { expect, test, vi } from "vitest";
 import * as catalog from "../../src/operations/backup/catalog.js";
+import { storedStatus } from "../../src/state/testing.js";
 import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
-import { deletedChannelsIn } from "../../src/topology/fabric/history/records.js";
+import { deletedChannelsIn } from "../../src/topology/fabric/state/status.js";
 import { deleteChannelExample, unjoinExample } from "./support/examples.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
@@ -65,7 +66,7 @@ test("a deletion removes the records of that channel only", async () => {
     "old-channel-status",
     "older-channel-status",
   ]);
-  expect(deletedChannelsIn(stack.resources)).toEqual(["old"]);
+  expect(deletedChannelsIn(storedStatus(stack.resources))).toEqual(["old"]);
 });
 
 test.each([
@@ -86,7 +87,10 @@ test.each(["backup create", "channel delete old", `recover node ${peer0}`])(
     const stack = new FakeStack();
     const server = { name: "p1" };
     stack.storeStep("gate:Ready", {
-      quorum: { members: [{ name: peer0, server, volumes: [`dev-${peer0}-ledger-1822d2db`] }] },
+      quorum: {
+        name: "peers-Org1",
+        members: [{ name: peer0, server, volumes: [`dev-${peer0}-ledger-1822d2db`] }],
+      },
     });
     await stack.expectRefusal(line, "is not in its new dataDirectory yet");
     await stack.expectRefusal(`recover node ${peer0} --accept pending-changes`, "still uses its old volume");

@@ -118,7 +118,7 @@ describe.each<[string, GroupEdit, string]>([
     await stack.expectRefusal(invitation("real.block", block), name);
     stack.storeStep("fabric:ChannelMembership", {
       channel: "joined",
-      adminContext: { organization: org1.msp },
+      adminContext: { organization: { ...org1.msp, name: "Org1" } },
     });
     expect(await stack.expectSuccess(invitation("real.block", block))).toContain(`warning: ${name}`);
   });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import * as callers from "../../src/runtime/caller.js";
-import { type Journal, journalIn, journalType, unfinishedIn } from "../../src/state/journal.js";
+import { type Journal, journalType, readStoredJournal, unfinishedIn } from "../../src/state/journal.js";
 import { fixtures } from "../upgrade/stack.js";
 import { type Example, examples } from "./support/examples.js";
 import { completed, killedAfter, worldOf } from "./support/runs.js";
@@ -31,7 +31,7 @@ async function recordJournals(): Promise<Journals> {
   const journals: Journals = {};
   for (const example of reproducible)
     for (const phase of (await completed(example)).phases) {
-      const journal = journalIn((await killedAfter(phase, example)).stack.resources);
+      const journal = readStoredJournal((await killedAfter(phase, example)).stack.resources);
       if (unfinishedIn(journal).length > 0)
         journals[example.line] = { ...journals[example.line], [phase]: journal };
     }

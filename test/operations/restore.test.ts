@@ -126,7 +126,8 @@ describe("a restore onto new servers", () => {
 
 describe("a restore in place", () => {
   const restore = "backup restore latest --discard-data";
-  const ledgerCheck = () => vi.spyOn(fabricCommandHooks, "storedRevocations");
+  const ledgerCheck = () =>
+    vi.spyOn(fabricCommandHooks.backup.revocations ?? expect.unreachable(), "findUnrecorded");
 
   test.each(["raft", "kafka", "fisco"] as const)(
     "of %s saves the state, and keeps the data until the restored nodes run",
@@ -272,7 +273,7 @@ describe("a restore of one service", () => {
     [
       "no node confirms the history",
       "--accept unverified-history",
-      () => vi.spyOn(fabricCommandHooks, "blockIn").mockRejectedValue(new Error("no peer responds")),
+      () => vi.spyOn(fabricCommandHooks.backup, "blockIn").mockRejectedValue(new Error("no peer responds")),
     ],
     ["the stack has no state", "has no state", ({ resources }) => resources.splice(0)],
   ])("changes nothing if %s", async (_, reason, arrange) => {

@@ -7,10 +7,10 @@ import { Participation } from "../../src/actions/fabric/channel/participation.js
 import { publishCrls } from "../../src/actions/fabric/channel/publish-crls.js";
 import { rotateConsenter } from "../../src/actions/fabric/channel/rotate-consenter.js";
 import { ordererProbe } from "../../src/actions/fabric/probes/ledger.js";
-import type { ChannelOrderer } from "../../src/actions/fabric/specs.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { asCommand } from "../../src/actions/records/audit.js";
 import { commonName } from "../../src/topology/fabric/blocks/policy/identity.js";
+import type { ChannelOrderer } from "../../src/topology/fabric/state/specs.js";
 import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import {
   administrators,
@@ -146,7 +146,9 @@ describe("in the stack file", () => {
   /** Simulates an update, and returns Org1's entry. */
   function applyPhase(stack: FakeStack) {
     const { caRotations } = settingsIn(stack, "fabric");
-    stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { caRotations } });
+    stack.store("fabric-ca-database", "pulumi:index:Stash", {
+      input: { certificates: [], revoked: [], caRotations },
+    });
     stack.storeStep("fabric:Revocations", { serials: [], caRotations });
     return caRotations.Org1;
   }
@@ -188,7 +190,9 @@ describe("in the stack file", () => {
       await stack.expectSuccess("certs rotate-ca Org1");
       const { caRotations } = settingsIn(stack, "fabric");
       expect(caRotations).toMatchObject({ Org1: { generation: 2, phase } });
-      stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { caRotations } });
+      stack.store("fabric-ca-database", "pulumi:index:Stash", {
+        input: { certificates: [], revoked: [], caRotations },
+      });
       expect(await stack.expectSuccess("certs rotate-ca Org1")).toContain("Already recorded");
       expect(settingsIn(stack, "fabric").caRotations).toEqual(caRotations);
       stack.storeStep("fabric:Revocations", { serials: [], caRotations });

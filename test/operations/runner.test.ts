@@ -73,7 +73,7 @@ test.each([
   const [kind = "", phase = ""] = entry.split(":");
   if (kind === "rotation")
     stack.store("fabric-ca-database", "pulumi:index:Stash", {
-      input: { certificates: [], caRotations: { Org1: { generation: 2, phase } } },
+      input: { certificates: [], revoked: [], caRotations: { Org1: { generation: 2, phase } } },
     });
   else stack.resources.push(storedJournal(kind, phase));
   const ran = new Set<string>();

@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { ChainKeys } from "../../components/fisco/chain-keys.js";
+import { emptyStatus } from "../../src/state/status.js";
 import { fourNodes, planOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
 import { underMocks } from "./program.js";
 
 test("with `data: keep`, a chain's identities are protected, but its SDK channel keys can be regenerated", async () => {
   const { fisco } = planOf(settingsOf(fourNodes));
   const all = await underMocks("test", async () => {
-    new ChainKeys("fisco-keys", { plan: fisco, protect: true, previous: [] });
+    new ChainKeys("fisco-keys", { plan: fisco, protect: true, previous: emptyStatus });
   });
   const keys = all.filter(({ type }) => /RandomBytes|PrivateKey/.test(type));
   const named = (desired: boolean) =>

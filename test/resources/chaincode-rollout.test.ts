@@ -1,17 +1,21 @@
 import { beforeAll, expect, test, vi } from "vitest";
+import { storedAction, storedResource, storedStatus } from "../../src/state/testing.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 // Org1's peer is on p1, and Org5's peers are on p2 and p3. Only the Docker network on p2 has a different subnet.
 vi.mock("../../components/previous-state.js", async (original) => ({
   ...(await original<object>()),
-  readPreviousState: async () =>
-    [
-      { name: "mycc-mychannel-peer0.org1.example.com-ready" },
-      { name: "mycc-mychannel-foo27.org5.example.com-ready" },
-      { name: "mycc-mychannel-bar.org5.example.com-ready" },
-      { name: "test-chaincode-on-p2", outputs: { ipamConfigs: [{ subnet: "172.28.0.0/24" }] } },
-    ].map((one) => ({ urn: one.name, type: "", outputs: {}, ...one })),
+  readPreviousStatus: async () =>
+    storedStatus([
+      ...["peer0.org1", "foo27.org5", "bar.org5"].map((peer) => {
+        const name = `mycc-mychannel-${peer}.example.com`;
+        return storedAction("gate:Service", { name, server: { name: "" } }, {}, `${name}-ready`);
+      }),
+      storedResource("docker:index/network:Network", "test-chaincode-on-p2", {
+        ipamConfigs: [{ subnet: "172.28.0.0/24" }],
+      }),
+    ]),
 }));
 
 const order: string[] = [];

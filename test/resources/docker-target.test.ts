@@ -1,7 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test } from "vitest";
 import { DockerTarget } from "../../components/docker/target.js";
+import { emptyStatus } from "../../src/state/status.js";
 import { planWithoutFabric } from "../../src/topology/testing/bridged.js";
+import { plainUpdate } from "../../src/topology/update-conditions.js";
 import { type Registration, underMocks } from "./program.js";
 
 let all: Registration[] = [];
@@ -28,7 +30,8 @@ beforeAll(async () => {
           plan,
           secrets: new Map(),
           images: Object.values(imageOf).map(image),
-          previous: [],
+          previous: emptyStatus,
+          conditions: plainUpdate(new Date(), () => false),
           settings: {},
           sources: {},
           record: { digest: "", identities: [], imageIds: {} },

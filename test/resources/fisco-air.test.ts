@@ -3,13 +3,15 @@ import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test } from "vitest";
 import { createNetworks, loadTarget } from "../../components/networks.js";
 import { throwOnErrors } from "../../src/config/load.js";
-import { appliedResources } from "../../src/state/applied.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
+import type { StoredResource } from "../../src/state/testing.js";
+import { storedStatus } from "../../src/state/testing.js";
 import { chainKey, keyPem } from "../../src/topology/fisco/keys.js";
 import { fiscoNetworkType } from "../../src/topology/fisco/network-type.js";
+import { deployedChain } from "../../src/topology/fisco/state.js";
 import { type FiscoInput, serversOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import { planNetwork } from "../../src/topology/plan.js";
+import { plainUpdate } from "../../src/topology/update-conditions.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { maskSecrets, mockOutputs, type Registration, revealed, underMocks } from "./program.js";
 import { testRsaKey } from "./rsa-key.js";
@@ -41,7 +43,7 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
     .filter(({ name }) => name === "fisco-genesis")
     .map((one) => [one.name, one.outputs]);
   const old = Object.fromEntries([...cas, ...genesis]);
-  const reconciled = fiscoNetworkType.reconcile?.(plan, previous, new Date());
+  const reconciled = fiscoNetworkType.history?.checkUpdate(plan, storedStatus(previous), new Date());
   throwOnErrors("prod", reconciled?.findings ?? []);
   let outputs: unknown;
   const all = await underMocks(
@@ -52,7 +54,8 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
         {
           settings: {},
           sources: {},
-          previous,
+          previous: storedStatus(previous),
+          conditions: plainUpdate(new Date(), () => false),
           record,
           plan: reconciled?.plan ?? plan,
           images: [image],
@@ -105,8 +108,12 @@ test("the keys of a removed agency and node stay protected, and the node stays f
       ["fisco-keys-node-n0", true],
       ["fisco-keys-agency-shop", true],
     ]);
-    const [membership] = appliedResources<{ nodes: unknown[] }>(state, "fisco:ConsensusMembership");
-    expect(membership?.spec.nodes.at(-1)).toEqual({ name: "n0", id, role: "free", weight: 0 });
+    expect(deployedChain(storedStatus(state)).completed?.nodes.at(-1)).toEqual({
+      name: "n0",
+      id,
+      role: "free",
+      weight: 0,
+    });
   }
   expect(inputsOf(later.all)).toEqual(inputsOf(removed.all));
 }, 180_000);

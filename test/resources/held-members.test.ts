@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
 import { pidScope } from "../../src/runtime/process-id.js";
-import { storedJournal } from "../../src/state/testing.js";
+import { storedJournal, storedStatus } from "../../src/state/testing.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
@@ -12,9 +12,9 @@ test("changes to the image, environment and labels are ignored only for members 
     host: pidScope(),
     pid: process.pid,
   } as const;
-  vi.spyOn(previousState, "readPreviousState").mockResolvedValue([
-    storedJournal("recover node", "rebuild", { update }),
-  ]);
+  vi.spyOn(previousState, "readPreviousStatus").mockResolvedValue(
+    storedStatus([storedJournal("recover node", "rebuild", { update })]),
+  );
   const all = await runProgram("test", referencedStack());
   const ignored = (name: string) => all.find((one) => one.name === `test-${name}`)?.ignoreChanges;
   expect(ignored("orderer1.example.com")).toEqual(

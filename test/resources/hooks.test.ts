@@ -1,9 +1,11 @@
 /** Pulumi's mocks run no hook, so these tests call the hooks that the program has bound to a resource. */
+
 import { generateKeyPairSync } from "node:crypto";
 import type * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
 import * as steps from "../../src/actions/registry.js";
+import { storedStatus } from "../../src/state/testing.js";
 import { onServers } from "../../src/topology/fisco/rules/testing/stack.js";
 import { stored } from "../support/test-ca.js";
 import { type Registration, runProgram } from "./program.js";
@@ -33,9 +35,9 @@ async function beforeCreating(name: string): Promise<void> {
 beforeAll(async () => {
   const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const publicKeyPem = publicKey.export({ type: "spki", format: "pem" });
-  vi.spyOn(previousState, "readPreviousState").mockResolvedValue([
-    stored("orderer1.example.com-tls-key-2", { publicKeyPem }),
-  ]);
+  vi.spyOn(previousState, "readPreviousStatus").mockResolvedValue(
+    storedStatus([stored("orderer1.example.com-tls-key-2", { publicKeyPem })]),
+  );
   vi.spyOn(steps, "loadAction").mockImplementation(async (step) => ({
     async run() {
       if (["start-check", "fisco-prepare", "rotate-consenter"].includes(step))

@@ -1,7 +1,8 @@
 import { beforeAll, expect, test, vi } from "vitest";
+import { storedRecord, storedStatus } from "../../src/state/testing.js";
 import { issueCrl } from "../../src/topology/fabric/blocks/testing/signed.js";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
-import { stored, testCa } from "../support/test-ca.js";
+import { testCa } from "../support/test-ca.js";
 import { maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
@@ -17,12 +18,12 @@ let all: Registration[];
 beforeAll(async () => {
   const previous = [
     ...stolen.flatMap(({ state }) => state),
-    stored("fabric-ca-database", { input: { certificates: [], revoked } }),
-    stored("fabric-former-channels", { input: former }),
+    storedRecord("fabric-ca-database", { certificates: [], revoked }),
+    storedRecord("fabric-former-channels", former),
   ];
   vi.doMock("../../components/previous-state.js", async (original) => ({
     ...(await original<object>()),
-    readPreviousState: async () => previous,
+    readPreviousStatus: async () => storedStatus(previous),
   }));
   const stack = referencedStack();
   all = await runProgram(

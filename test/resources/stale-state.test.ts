@@ -1,5 +1,6 @@
 import { beforeAll, expect, test, vi } from "vitest";
 import type { GateMember } from "../../src/actions/specs.js";
+import { storedAction, storedResource, storedStatus } from "../../src/state/testing.js";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
@@ -11,20 +12,11 @@ const { ran, deletionChecks } = vi.hoisted(() => ({
 // The state is stale: it matches the stack file, but the servers record a newer revision.
 vi.mock("../../components/previous-state.js", async (original) => ({
   ...(await original<object>()),
-  readPreviousState: async () => [
-    { urn: "::fabric-id", type: "random:index/randomId:RandomId", outputs: { hex: "0011223344556677" } },
-    {
-      urn: "::status-format",
-      name: "status-format",
-      type: "pulumi:index:Stash",
-      outputs: { input: { format: 6 } },
-    },
-    {
-      urn: "::revision",
-      type: "consortium:index:Revision",
-      outputs: { applied: '{"digest":"0000000000000000","identities":[]}' },
-    },
-  ],
+  readPreviousStatus: async () =>
+    storedStatus([
+      storedResource("random:index/randomId:RandomId", "fabric-id", { hex: "0011223344556677" }),
+      storedAction("index:Revision", { digest: "0000000000000000", identities: [], imageIds: {} }),
+    ]),
 }));
 vi.mock("../../components/revision.js", async (original) => ({
   ...(await original<object>()),

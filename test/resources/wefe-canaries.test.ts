@@ -1,8 +1,10 @@
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { createNetworks, loadTarget } from "../../components/networks.js";
 import * as settings from "../../src/state/settings.js";
+import { emptyStatus } from "../../src/state/status.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { renderServices } from "../../src/topology/render.js";
+import { plainUpdate } from "../../src/topology/update-conditions.js";
 import { planOf, settingsOf, wefeStack } from "../../src/topology/wefe/testing/stack.js";
 import type { VendorPackage } from "../../src/topology/wefe/types.js";
 import { fullDriftReport } from "../canary/full-drift.js";
@@ -68,7 +70,8 @@ beforeAll(async () => {
   all = await underMocks("prod", async () => {
     const created = createNetworks(
       {
-        previous: [],
+        previous: emptyStatus,
+        conditions: plainUpdate(new Date(), () => false),
         settings: {},
         sources: {},
         record: { digest: "", identities: [], imageIds: {} },

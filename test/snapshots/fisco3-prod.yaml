@@ -94,6 +94,7 @@ docker:index/volume:Volume:
   fisco3-prod-insurer1-data: 0e62b75eefe3bea0
   fisco3-prod-insurer1-log: 289d7cecc4dab1df
 pulumi:index:Stash:
+  fisco-membership-status: aa6897bcbe2d39bc
   status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   a1-docker: 33b86695b3826419

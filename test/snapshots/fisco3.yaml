@@ -10,6 +10,7 @@ command:local:Command:
   node2-quorum-check: fda5572b8d4d07e1
   node3-quorum-check: 9305372923e4fd02
   node4-quorum-check: 7030597b982b2900
+  records-check: 864ae26efbe327de
 consortium:fisco:ChainRecord:
   fisco-record: a5a9a2ccda42f722
 consortium:fisco:ConsensusMembership:
@@ -64,6 +65,7 @@ docker:index/volume:Volume:
   fisco3-node4-log: 867bd451aff324e8
   fisco3-registry-data: 242022c069fe7419
 pulumi:index:Stash:
+  fisco-membership-status: aa6897bcbe2d39bc
   status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   a1-docker: dbcffcf32ed42be4

@@ -9,6 +9,7 @@ command:local:Command:
   node1-quorum-check: 5bf439ce0fdc5221
   node2-quorum-check: d016f19d380af335
   node3-quorum-check: aed0efa2a1a9e4de
+  records-check: a828ff29e11456da
 consortium:fisco:ChainRecord:
   fisco-record: d0ca4619d2425eab
 consortium:fisco:ConsensusMembership:
@@ -64,6 +65,7 @@ docker:index/volume:Volume:
   fisco4-node3-log: a7806fb6d5fee0b8
   fisco4-registry-data: 41b98ab69b065030
 pulumi:index:Stash:
+  fisco-membership-status: aa6897bcbe2d39bc
   status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   f1-docker: fefeb91250a720cb

@@ -5,6 +5,7 @@ command:local:Command:
   network-teardown: 981d285a3cea2f6d
   node0-quorum-check: 3a1bc804c2c35299
   node1-quorum-check: b3a542a2d568adba
+  records-check: 7811bc6f01b04722
   u1-prepare: 09b70548d098f747
   u1-wefe-files: f1f3bc729acfc6ea
 consortium:fisco:ChainRecord:
@@ -125,6 +126,7 @@ docker:index/volume:Volume:
   wefe-demo-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: fb0b919491d46729
   wefe-demo-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: 03ac98e71df7db0f
 pulumi:index:Stash:
+  fisco-membership-status: aa6897bcbe2d39bc
   status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   m1-docker: 9d1b921a773a5624

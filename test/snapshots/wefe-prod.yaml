@@ -249,6 +249,7 @@ docker:index/volume:Volume:
   wefe-prod-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: d32986e57904fa52
   wefe-prod-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: e49034ba13785c45
 pulumi:index:Stash:
+  fisco-membership-status: aa6897bcbe2d39bc
   status-format: c10b4eeeb7f05f13
 pulumi:providers:docker:
   f1-docker: e293897589beac72

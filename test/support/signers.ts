@@ -1,4 +1,5 @@
 /** The real Vault and SoftHSM behind the shipped signers, set up as in docs/guides/signer.md. */
+
 import { spawn } from "node:child_process";
 import { createPublicKey, randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -10,8 +11,9 @@ import { createInterface } from "node:readline";
 import { ensureCondaPackages } from "../../dev/tools/conda.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { run } from "../../src/runtime/process.js";
-import { type StateExport, storedResources } from "../../src/state/export.js";
-import { domainOf, issuedIn } from "../../src/topology/fabric/pki/issued.js";
+import { statusIn } from "../../src/state/status.js";
+import { domainOf } from "../../src/topology/fabric/pki/issued.js";
+import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { fingerprintOf, summarize } from "../../src/topology/formats/certificate-summary.js";
 
 export interface KeyStore {
@@ -158,11 +160,7 @@ export async function createSoftHsm(): Promise<KeyStore> {
 export function keysInState(exported: string, domain: string): string[] {
   const found = [...exported.matchAll(/-----BEGIN (EC )?PRIVATE KEY-----[^-]+-----END [A-Z ]+-----/g)];
   const keys = found.map(([pem]) => fingerprintOf(createPublicKey(pem.replace(/\\+n/g, "\n"))));
-  const {
-    certificates,
-    otherCertificates,
-    retired = [],
-  } = issuedIn(storedResources(JSON.parse(exported) as StateExport));
+  const { certificates, otherCertificates, retired = [] } = issuedIn(statusIn(JSON.parse(exported)));
   const own = [...[...certificates, ...otherCertificates].map(summarize), ...retired].filter(
     ({ name }) => domainOf(name) === domain && /^(Admin@|(tls|admin)?ca[.-])/.test(name),
   );

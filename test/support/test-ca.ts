@@ -1,8 +1,8 @@
+import type { StoredResource } from "../../src/state/testing.js";
 import "reflect-metadata";
 import { createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { Name } from "@peculiar/x509";
 import { createRequest, createSelfSigned, createSigned } from "../../dev/providers/tls/certificate.js";
-import type { StoredResource } from "../../src/state/stored-resource.js";
 
 const names = { dnsNames: [], ipAddresses: [], uris: [] };
 const terms = {

@@ -2,14 +2,12 @@ import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
 import { material } from "../../../src/topology/fabric/material.js";
 import { exporter, operator } from "../../../src/topology/fabric/ordering/kafka/messaging.js";
-import type { MessagingCluster, PlannedCertificate } from "../../../src/topology/fabric/types.js";
+import type { MessagingPkiPlan } from "../../../src/topology/fabric/pki/plan.js";
+import type { MessagingCluster } from "../../../src/topology/fabric/types.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { CertificateAuthority, profiles } from "../../pki/certificate-authority.js";
 
-export interface MessagingPkiArgs {
-  /** Domain of the ordering organisation, which owns these clusters. */
-  readonly domain: string;
-  readonly certificates: readonly PlannedCertificate[];
+export interface MessagingPkiArgs extends MessagingPkiPlan {
   /** Protects all keys from deletion. */
   readonly protect: boolean;
   /** Validity of the leaf certificates. */

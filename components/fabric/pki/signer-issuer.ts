@@ -1,17 +1,19 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { SpecOf } from "../../../src/actions/registry.js";
-import type { State } from "../../../src/state/records.js";
+import type { Status } from "../../../src/state/status.js";
 import type { ExternalKey } from "../../../src/topology/fabric/pki/private-key.js";
+import { storedSignatures } from "../../../src/topology/fabric/state/pki.js";
+import { stepNamed } from "../../../src/topology/fabric/state/status.js";
 import { summarize } from "../../../src/topology/formats/certificate-summary.js";
 import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
-import { ActionResource, lastRun, requiredResult, runAction, runsOnce } from "../../action.js";
+import { ActionResource, requiredResult, runAction, runsOnce } from "../../action.js";
 import type { CertificateAuthority, ExternalIssuer } from "../../pki/certificate-authority.js";
 import { onlyAfterAll } from "../../revision.js";
 
 /** What the signers of one run share. */
 export interface SignerContext {
-  readonly previous: State;
+  readonly previous: Status;
   /** The common names of the CAs that cannot sign now. Their renewals wait. */
   readonly unavailable: readonly string[];
   /** The organisations whose certificates stay as they are stored, wherever the last update ended. */
@@ -45,7 +47,7 @@ export class SignerIssuer implements ExternalIssuer {
 
   certify(...[resource, { renewBeforeHours, ...request }, opts]: Parameters<ExternalIssuer["certify"]>) {
     const action = "signer:Certificate";
-    const last = lastRun(this.#context.previous, action, resource);
+    const last = stepNamed(storedSignatures(this.#context.previous).certificates, resource);
     const { serial, issuer = "", notAfter = "" } = last ? summarize(last.result.certPem) : {};
     const isDue =
       !this.#context.unavailable.includes(issuer) &&
@@ -74,7 +76,9 @@ export class SignerIssuer implements ExternalIssuer {
     document: pulumi.OutputInstance<Unsigned<string>>,
   ): pulumi.Output<string> {
     const action = "signer:Signature";
-    const last = resource ? lastRun(this.#context.previous, action, resource) : undefined;
+    const last = resource
+      ? stepNamed(storedSignatures(this.#context.previous).documents, resource)
+      : undefined;
     const spec = pulumi
       .all([ca.certificatePem, document.apply(({ content }) => Buffer.from(content).toString("base64"))])
       .apply(([issuer, content]) => this.#spec<SpecOf<typeof action>>({ issuer, content }, last?.spec));

@@ -5,9 +5,10 @@ import { limits } from "../../runtime/limits.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { lastConfigIn, ordererEnvelope, type SigningIdentity } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
+import type { DialledOrderer, Relays } from "../../topology/fabric/state/specs.js";
 import { asSignerError, SignerError } from "../signer-error.js";
 import { readAs, signAs } from "./identity.js";
-import type { ConfigureChannelSecrets, DialledOrderer, Relays } from "./specs.js";
+import type { ConfigureChannelSecrets } from "./specs.js";
 
 /** The reason why an orderer delivered no block or rejected a message. */
 export interface OrdererRefusal {

@@ -23,6 +23,7 @@ import {
 import { encode } from "../../topology/fabric/blocks/message.js";
 import { commonName } from "../../topology/fabric/blocks/policy/identity.js";
 import { validationName } from "../../topology/fabric/browser/block.js";
+import type { AdminContext, FabricNode } from "../../topology/fabric/state/specs.js";
 import type { Action } from "../action.js";
 import { recordSignature } from "../records/audit.js";
 import type { EventArguments } from "../records/record-store.js";
@@ -31,7 +32,7 @@ import { sendToAnyOrderer } from "./channel/through-orderers.js";
 import { classify, type Failure } from "./failures.js";
 import { readAs, signAs } from "./identity.js";
 import { gatewayCauses, OrdererClient, type OrdererRefusal } from "./orderer-client.js";
-import type { AdminContext, FabricNode, Secrets } from "./specs.js";
+import type { Secrets } from "./specs.js";
 import type { Target } from "./targets.js";
 
 /** A failed request. */

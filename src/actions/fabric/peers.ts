@@ -1,9 +1,9 @@
 import { common, peer } from "@hyperledger/fabric-protos";
 import { type Attempt, pollUntil } from "../../runtime/poll.js";
 import type { ChaincodeCall } from "../../topology/fabric/blocks/index.js";
+import type { Call } from "../../topology/fabric/state/specs.js";
 import type { Failure } from "./failures.js";
 import type { ChaincodeResponse, OrganizationClient } from "./organization-client.js";
-import type { Call } from "./specs.js";
 import type { Target } from "./targets.js";
 
 /** The queries that a peer allows only to its own admins (core/aclmgmt/defaultaclprovider.go). */

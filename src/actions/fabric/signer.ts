@@ -7,11 +7,10 @@ import { formatPath } from "../../config/findings.js";
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { inProject } from "../../runtime/ssh/local.js";
-import { appliedResource } from "../../state/applied.js";
-import type { StoredResource } from "../../state/stored-resource.js";
-import { type CertificateRequest, certificateFor } from "../../topology/fabric/pki/certificate.js";
+import type { Status } from "../../state/status.js";
+import { certificateFor } from "../../topology/fabric/pki/certificate.js";
 import { listsSerials } from "../../topology/fabric/pki/crl.js";
-import { domainOf, issuedIn, pendingRevocations } from "../../topology/fabric/pki/issued.js";
+import { domainOf, pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import type { ExternalKey } from "../../topology/fabric/pki/private-key.js";
 import { organizationsOf } from "../../topology/fabric/pki/rotation.js";
 import {
@@ -21,6 +20,9 @@ import {
   signerPath,
   withoutNewSignatures,
 } from "../../topology/fabric/pki/signer-keys.js";
+import { issuedIn, storedSignatures } from "../../topology/fabric/state/pki.js";
+import type { CertificateSpec, SignatureSpec } from "../../topology/fabric/state/specs.js";
+import { stepNamed } from "../../topology/fabric/state/status.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../topology/fabric/types.js";
 import { fingerprintOf, summarize } from "../../topology/formats/certificate-summary.js";
 import { goDuration } from "../../topology/formats/go-duration.js";
@@ -133,13 +135,6 @@ export const recordKey: Action<
   run: async ({ key }) => ({ publicKeyPem: await readPublicKey(key) }),
 };
 
-export interface CertificateSpec extends CertificateRequest {
-  readonly key: ExternalKey;
-  readonly durationHours: number;
-  /** The serial number of the last certificate that was due for renewal. */
-  readonly renews?: string | undefined;
-}
-
 /** `signer:Certificate`: issues a certificate that is valid from now. */
 export const issueCertificate: Action<CertificateSpec, Record<string, never>, { certPem: string }> = {
   async run({ key, durationHours, ...request }) {
@@ -156,11 +151,7 @@ export const issueCertificate: Action<CertificateSpec, Record<string, never>, { 
 };
 
 /** `signer:Signature`: signs a CRL or a copy of a certificate. The content and the signature are in base64. */
-export const signDocument: Action<
-  { readonly key: ExternalKey; readonly issuer: string; readonly content: string },
-  Record<string, never>,
-  { signature: string }
-> = {
+export const signDocument: Action<SignatureSpec, Record<string, never>, { signature: string }> = {
   async run({ key, issuer, content }) {
     const signature = await signExternally(key, issuer, Buffer.from(content, "base64"));
     return { signature: Buffer.from(signature).toString("base64") };
@@ -171,11 +162,8 @@ export const signDocument: Action<
 const testMessage = Buffer.from("consortium signer check");
 
 /** Lets each signer sign a test message with each key that an update may need. Reports one error for each signer. */
-export async function checkSigners(
-  plan: PlanWithFabric,
-  state: readonly StoredResource[],
-): Promise<SignerCheck> {
-  const issued = issuedIn(state);
+export async function checkSigners(plan: PlanWithFabric, status: Status): Promise<SignerCheck> {
+  const issued = issuedIn(status);
   const { fabric } = plan.networks;
   const replaced = replacedKeys(fabric, issued);
   const certificates = [...issued.certificates, ...issued.otherCertificates].map(summarize);
@@ -216,8 +204,7 @@ export async function checkSigners(
       if (!error) continue;
       // An interrupted update may have signed the CRL, which is its last signature.
       const crl = `${organization.name}-${key.name.replace(key.kind, "ca")}-crl`;
-      const { content = "" } =
-        appliedResource<{ content: string }>(state, "signer:Signature", crl)?.spec ?? {};
+      const { content = "" } = stepNamed(storedSignatures(status).documents, crl)?.spec ?? {};
       const unsigned = unrecorded.filter(
         ({ serials }) => !listsSerials(Buffer.from(content, "base64"), serials),
       );

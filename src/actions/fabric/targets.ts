@@ -1,4 +1,4 @@
-import type { FabricNode, OrganizationPeers } from "./specs.js";
+import type { FabricNode, OrganizationPeers } from "../../topology/fabric/state/specs.js";
 
 /** A peer, with the certificate of its TLS CA. */
 export interface Target {

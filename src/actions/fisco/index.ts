@@ -1,4 +1,4 @@
-import type { ChainRecord } from "../../topology/fisco/history.js";
+import type { ChainRecord } from "../../topology/fisco/state.js";
 import type { NetworkActions } from "../network-type.js";
 
 /** The actions of a FISCO BCOS network. */

@@ -4,7 +4,7 @@ import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { Waiting } from "../../state/applied.js";
+import type { Waiting } from "../../state/steps.js";
 import type { Receipt } from "../../topology/fisco/health/rpc.js";
 import { chainKey } from "../../topology/fisco/keys.js";
 import { changeText, type DesiredMember } from "../../topology/fisco/membership.js";

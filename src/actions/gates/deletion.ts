@@ -2,8 +2,9 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { socketDirectory } from "../../runtime/socket-directory.js";
+import type { PartnerCheckSpec } from "../../state/deployment.js";
 import type { Action } from "../action.js";
-import { type PartnerCheckSpec, partnerCheck } from "../partners.js";
+import { partnerCheck } from "../partners.js";
 import type { GateMember } from "../specs.js";
 
 /** A quorum member whose container or StatefulSet Pulumi is about to delete. */

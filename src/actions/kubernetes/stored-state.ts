@@ -2,7 +2,7 @@ import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { filledKey, initContainerName, objectName } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
-import { statusIn, waitingReasonOf } from "../../runtime/kubernetes/pod-state.js";
+import { containerStatusIn, waitingReasonOf } from "../../runtime/kubernetes/pod-state.js";
 import { livePod } from "../../runtime/kubernetes/pods.js";
 import {
   changeRecords,
@@ -56,7 +56,7 @@ export function volumesOf(
   pod: V1Pod | undefined,
 ): StoredQuorumState["volumes"] {
   const refused = pod && waitingReasonOf(pod)?.kind === "volume-emptied";
-  const passed = statusIn(pod, initContainerName(container))?.state?.terminated?.exitCode === 0;
+  const passed = containerStatusIn(pod, initContainerName(container))?.state?.terminated?.exitCode === 0;
   return Object.fromEntries(
     volumes.map((volume) => {
       const claim = claims.find(({ metadata }) => metadata?.name === objectName(volume));

@@ -7,9 +7,9 @@ import { isDeepStrictEqual } from "node:util";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { scaled } from "../../runtime/limits.js";
 import type { StateExport } from "../../state/export.js";
-import { resourcesOf } from "../../state/export.js";
 import type { Journal } from "../../state/journal.js";
-import { journalIn, journalSchema } from "../../state/journal.js";
+import { emptyJournal, journalSchema } from "../../state/journal.js";
+import { statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
 import { stepServer } from "../gates/member.js";
@@ -41,7 +41,7 @@ export async function readReplicas(
   const found = await Promise.all(
     replicasAt(location, connections).map((replica) =>
       replica.read().then(
-        ({ record = journalIn([]) }) => journalSchema.safeParse(record).data,
+        ({ record = emptyJournal }) => journalSchema.safeParse(record).data,
         () => undefined,
       ),
     ),
@@ -62,7 +62,7 @@ export async function writeReplicas(
 
 /** Returns the journal of a stack, or undefined if it is unknown. @param state undefined if it is unreadable */
 export async function readJournal(plan: Plan, state: StateExport | undefined, connections: ConnectionPool) {
-  const stored = state && journalIn(resourcesOf(state));
+  const stored = state && statusIn(state).journal;
   const replicated = await readReplicas(replicaLocation(plan), connections);
   return replicated && replicated.serial > (stored?.serial ?? -1) ? replicated : stored;
 }

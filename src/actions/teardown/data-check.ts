@@ -1,7 +1,7 @@
 import { readStackFile } from "../../config/stack-file.js";
+import type { TeardownSpec } from "../../state/deployment.js";
 import type { Action } from "../action.js";
 import { acceptance, acceptedIn } from "../risks.js";
-import type { TeardownSpec } from "./teardown.js";
 
 export interface DataCheckSpec extends Pick<TeardownSpec, "stack" | "data"> {
   /** The stack file, relative to the program's directory. */

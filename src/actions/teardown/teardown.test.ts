@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
-import { removeObjectsScript, type TeardownSpec, teardown } from "./teardown.js";
+import type { TeardownSpec } from "../../state/deployment.js";
+import { removeObjectsScript, teardown } from "./teardown.js";
 
 let root: string;
 beforeEach(() => {

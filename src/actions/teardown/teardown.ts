@@ -7,24 +7,9 @@ import type { DialPolicy } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
+import type { TeardownSpec } from "../../state/deployment.js";
 import type { Action } from "../action.js";
 import { removeScript } from "./remove-script.js";
-
-/** The data policy for destroying a stack. */
-export interface TeardownSpec {
-  readonly stack: string;
-  readonly network: string;
-  readonly data: "keep" | "delete";
-  readonly servers: readonly Host[];
-  /** Servers that the stack used earlier, with their last known addresses. They may still hold volumes. */
-  readonly formerServers?: readonly Host[];
-  /** The stack's own registry, `host:port`. */
-  readonly registry?: string;
-  /** The mirror whose CA the stack installed, `host[:port]`. */
-  readonly mirror?: string;
-  /** The references of the images that the stack has delivered, by server. Images from the user's registries stay. */
-  readonly images?: Readonly<Record<string, readonly string[]>>;
-}
 
 /**
  * Returns an idempotent script, for `sh -s` as root, that removes this network's containers and Docker networks from a

@@ -14,7 +14,8 @@ import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { type Paint, plain, type Style, table } from "../../operations/text/table.js";
 import { lastLines } from "../../runtime/process.js";
-import { networkOf, type StateExport } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import { networkOf } from "../../state/status.js";
 import type { CliCommand } from "../command.js";
 
 const details = `

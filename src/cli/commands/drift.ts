@@ -9,7 +9,8 @@ import { joinLines } from "../../operations/text/lines.js";
 import { type Paint, plain, table } from "../../operations/text/table.js";
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
-import { networkOf, outputsOf, type StateExport } from "../../state/export.js";
+import { outputsOf, type StateExport } from "../../state/export.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { certificateDrift } from "../../topology/drift/certificates.js";
 import { sortDrift } from "../../topology/drift/compare.js";
 import { byName } from "../../topology/names.js";
@@ -72,11 +73,17 @@ async function detectDrift(stackRef: StackRef): Promise<DriftReport> {
   const outputs = state ? outputsOf(state) : {};
   const networks = commandHooks.flatMap(
     (hooks) =>
-      (state && missing === undefined ? hooks.drift?.(plan, state, outputs, target.running) : []) ?? [],
+      (state && missing === undefined
+        ? hooks.inspection.drift(plan, statusIn(state), outputs, target.running)
+        : []) ?? [],
   );
   const all = [target, ...(await Promise.all(networks))];
   const skippedChecks = all.flatMap((one) => one.skippedChecks);
-  const subjects = ["images", "keys", ...commandHooks.flatMap((hooks) => hooks.driftSubject?.(plan) ?? [])];
+  const subjects = [
+    "images",
+    "keys",
+    ...commandHooks.flatMap((hooks) => hooks.inspection.driftSubject(plan) ?? []),
+  ];
   if (missing !== undefined)
     skippedChecks.push(`${subjects.join(", ")} and certificates, because ${missing}`);
   const certificates = certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan));

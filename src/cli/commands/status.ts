@@ -3,7 +3,8 @@ import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { loadDeployedPlan, withSharedState } from "../../operations/stack/stack-ref.js";
 import { logWarning } from "../../runtime/scope.js";
-import { resourcesOf } from "../../state/export.js";
+import { hasPendingOperations } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
 import { statusText } from "../output/status-text.js";
@@ -57,9 +58,9 @@ export const status: CliCommand = {
     const plan = await loadDeployedPlan(stackRef);
     const report = await collectStatus(stackRef, plan, selectServices(plan, patterns));
     const state = await stackRef.state?.catch(() => undefined);
-    if (state?.deployment?.pending_operations?.length) logWarning(new StateLockedError().message);
+    if (state && hasPendingOperations(state)) logWarning(new StateLockedError().message);
     const isUndeployed =
-      state && resourcesOf(state).length === 0 && report.services.every((one) => one.state === "absent");
+      state && statusIn(state).resources.size === 0 && report.services.every((one) => one.state === "absent");
     const text = isUndeployed
       ? `stack ${stack.stack} is not deployed: its state is empty, and no container was found. To create a new network, run: pulumi up --stack ${stack.stack}\n`
       : statusText(report, paint);

@@ -3,7 +3,6 @@
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { channelClient } from "../../operations/fabric/channel-client.js";
-import { configSpecs } from "../../operations/fabric/drift.js";
 import { readOperations } from "../../operations/fabric/operations.js";
 import { fromFile, projectPath, replacementLines } from "../../operations/stack/exchange.js";
 import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
@@ -11,8 +10,7 @@ import { firstLine } from "../../operations/text/lines.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { logProgress } from "../../runtime/scope.js";
-import { appliedSpecs } from "../../state/applied.js";
-import { resourcesOf } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { InvalidFileError, isSealedBy } from "../../topology/exchange.js";
 import { configDiff } from "../../topology/fabric/blocks/changes/config-diff.js";
 import { applicationGroup } from "../../topology/fabric/blocks/channel-groups.js";
@@ -31,6 +29,7 @@ import { keyFingerprint, validateIdentity } from "../../topology/fabric/blocks/p
 import { peerOrganizationPolicies } from "../../topology/fabric/blocks/policy/policies.js";
 import { readBundle, readInvitation } from "../../topology/fabric/bundle.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
+import { deployedFabric } from "../../topology/fabric/state/status.js";
 import type { FabricPlan, Partner, PlanWithFabric } from "../../topology/fabric/types.js";
 
 const mspOf = ({ msp }: Partner) => readMsp(Buffer.from(msp, "base64"));
@@ -79,8 +78,8 @@ export async function reviewBundle(
 async function sharedChannels(stackRef: StackRef, plan: PlanWithFabric, mspId: string) {
   const shared = plan.networks.fabric.channels.filter(isShared);
   if (shared.length === 0) return [];
-  const configured = appliedSpecs(resourcesOf(await exportState(stackRef)), "fabric:ChannelConfig");
-  const operations = configured.length > 0 ? await readOperations(stackRef) : undefined;
+  const { configs } = deployedFabric(statusIn(await exportState(stackRef)));
+  const operations = configs.length > 0 ? await readOperations(stackRef) : undefined;
   return withRuntime(async (runtime) => {
     const found = shared.map(async ({ name, invitation }) => {
       if (operations?.channels.some((one) => one.name === name)) {
@@ -139,7 +138,8 @@ export async function removalWarnings(
   };
   // An update admits organisations before it changes policies.
   const deployedAgreement = async () =>
-    configSpecs(await exportState(stackRef)).find((spec) => spec.channel === name)?.desired.agreement;
+    deployedFabric(statusIn(await exportState(stackRef))).configs.find(({ spec }) => spec.channel === name)
+      ?.spec.desired.agreement;
   if (
     allowsRemoval(channel.agreement) &&
     (!channel.agreement?.policies?.Admins || allowsRemoval(await deployedAgreement()))

@@ -6,11 +6,11 @@ import { gunzipSync } from "node:zlib";
 import { UsageError } from "../../operations/errors.js";
 import { runPulumi } from "../../operations/stack/pulumi.js";
 import { exportState, loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
-import { nameIn, resourcesOf, storedResources } from "../../state/export.js";
-import { certificateIn } from "../../state/pki.js";
+import { statusIn } from "../../state/status.js";
 import { enroll, hasContent } from "../../topology/fabric/pki/certificate.js";
-import { type Issued, isPkiResource, issuedIn } from "../../topology/fabric/pki/issued.js";
+import type { Issued } from "../../topology/fabric/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/pki/revocation.js";
+import { certificatesInUse, issuedIn } from "../../topology/fabric/state/pki.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";
 import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
 
@@ -41,9 +41,8 @@ export async function readInventory(
     throw new UsageError(
       `stack ${stackRef.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/certificates.md`,
     );
-  const exported = await exportState(stackRef);
-  const state = storedResources(exported);
-  const issued = issuedIn(state);
+  const status = statusIn(await exportState(stackRef));
+  const issued = issuedIn(status);
   // A user with attributes or a CSR has a copy of the certificate in the resource.
   const inUse = (pem: string) => {
     const [user = "", domain] = summarize(pem).name.split("@");
@@ -69,23 +68,16 @@ export async function readInventory(
       throw new UsageError(`--from ${path}: contains no certificate issued by this stack's identity CAs`);
     return found;
   });
-  const history = (await findHistoryDirectories(stackRef, state[0]?.urn.split("::")[1] ?? "")).flatMap(
-    search,
-  );
+  const history = (await findHistoryDirectories(stackRef, status.project ?? "")).flatMap(search);
   const identities = [...issued.certificates, ...[...given, ...history].map(String)].map(summarize);
   return {
     fabric,
     issued,
-    current: state
-      .filter(isPkiResource)
-      .flatMap((one) => certificateIn(one) ?? [])
-      .map((pem) => summarize(inUse(pem))),
+    current: certificatesInUse(status).map((pem) => summarize(inUse(pem))),
     identities: [...new Map(identities.map((one) => [one.serial, one])).values()].filter(({ name }) =>
       organizationOf(fabric, name),
     ),
-    created: new Map(
-      resourcesOf(exported).flatMap((one) => (one.delete ? [] : [[nameIn(one.urn), one.created]])),
-    ),
+    created: new Map([...status.resources].map(([name, { created }]) => [name, created])),
   };
 }
 

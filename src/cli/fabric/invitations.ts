@@ -2,7 +2,6 @@
 
 import { queryAllCommitted } from "../../actions/fabric/chaincode/lifecycle.js";
 import { queryPeerHeight } from "../../actions/fabric/peers.js";
-import type { JoinSpec } from "../../actions/fabric/specs.js";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
 import { UsageError } from "../../operations/errors.js";
@@ -21,8 +20,7 @@ import {
 import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { appliedSpecs } from "../../state/applied.js";
-import { resourcesOf } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { InvalidFileError, isSealedBy, requireUnexpired, seal } from "../../topology/exchange.js";
 import { oversizedGroups } from "../../topology/fabric/blocks/changes/partner-warnings.js";
 import { unsupportedCapabilities } from "../../topology/fabric/blocks/channel-groups.js";
@@ -41,6 +39,7 @@ import { hostsOf } from "../../topology/fabric/endpoints.js";
 import { foreignMembers } from "../../topology/fabric/partners.js";
 import { declaredOrganizations, undeclaredIn } from "../../topology/fabric/proposal-review.js";
 import { invitationUsable } from "../../topology/fabric/rules/partners.js";
+import { deployedFabric } from "../../topology/fabric/state/status.js";
 import type { Invitation } from "../../topology/fabric/types.js";
 import { sha256 } from "../../topology/formats/sha256.js";
 import { runRules } from "../../topology/rules/rule.js";
@@ -256,9 +255,9 @@ export async function accept(
     ...declaredOrganizations(plan.networks.fabric, operations),
   ];
   // A forged invitation gets into the stack file and the outputs, but fails this step.
-  const joined = appliedSpecs<JoinSpec>(resourcesOf(await exportState(stackRef)), "fabric:ChannelMembership")
-    .filter((spec) => spec.channel === channel)
-    .map((spec) => spec.adminContext.organization.mspId);
+  const joined = deployedFabric(statusIn(await exportState(stackRef)))
+    .joins.filter(({ spec }) => spec.channel === channel)
+    .map(({ spec }) => spec.adminContext.organization.mspId);
   const differences = undeclaredIn(
     root,
     declared.filter(({ mspId }) => !joined.includes(mspId)),

@@ -7,7 +7,8 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
 import { partnerHeightRefusals } from "../../operations/partner-heights.js";
 import { resolveStack } from "../../operations/stack/stack-ref.js";
-import { storedAction, storedRecord } from "../../state/testing.js";
+import { emptyStatus } from "../../state/status.js";
+import { storedAction, storedRecord, storedStatus } from "../../state/testing.js";
 import { bundleText, invitationText } from "../../topology/fabric/blocks/testing/bundles.js";
 import { organization, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
 import {
@@ -203,7 +204,7 @@ test("firewall rules, hosts files and connection profiles have the partner's end
     url: "grpcs://192.0.2.7:7051",
     tlsCACerts: { pem: org5.tlsCaCertificate },
   });
-  expect(sharedOrdering(plan, [])).toEqual(["trade"]);
+  expect(sharedOrdering(plan, emptyStatus)).toEqual(["trade"]);
 });
 
 test("a restricted peer pod may connect to the orderers of an invitation", async () => {
@@ -214,7 +215,7 @@ test("a restricted peer pod may connect to the orderers of an invitation", async
     to: [{ ipBlock: { cidr: "10.0.1.31/32" } }],
     ports: [{ port: 7050, protocol: "TCP" }],
   });
-  expect(sharedOrdering(plan, [])).toEqual([]);
+  expect(sharedOrdering(plan, emptyStatus)).toEqual([]);
 });
 
 test.each([
@@ -262,10 +263,10 @@ test.each([
   const updated = [storedAction("fabric:ChannelConfig", spec, { revisions })];
   const applied = {
     ...plannedFacts(plan.networks.fabric, "trade"),
-    ...{ kind: "application", members: {}, participants: participantsIn(updated)[0]?.[1] },
+    ...{ kind: "application", members: {}, participants: participantsIn(storedStatus(updated))[0]?.[1] },
   };
   const afterForget = [storedRecord("trade-channel-status", { applied })];
   for (const state of [updated, afterForget]) {
-    expect(droppedPartners(plan, state)).toHaveLength(refused ? 1 : 0);
+    expect(droppedPartners(plan, storedStatus(state))).toHaveLength(refused ? 1 : 0);
   }
 });

@@ -1,6 +1,6 @@
 import { Option } from "commander";
 import type { PeerReading } from "../../actions/fabric/chaincode/verification.js";
-import type { Call, OperatedChannel } from "../../actions/fabric/specs.js";
+import type { OperatedChannel } from "../../actions/fabric/specs.js";
 import { UsageError } from "../../operations/errors.js";
 import {
   asCaller,
@@ -15,6 +15,7 @@ import { readOperations } from "../../operations/fabric/operations.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
 import { Deadline, poll } from "../../runtime/poll.js";
+import type { Call } from "../../topology/fabric/state/specs.js";
 import type { Verdict, Verifier } from "../command-extension.js";
 
 const help = `

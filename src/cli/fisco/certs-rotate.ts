@@ -3,11 +3,11 @@ import { loadChain } from "../../operations/fisco/load-chain.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
 import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress } from "../../runtime/scope.js";
-import { networkOf, resourcesOf } from "../../state/export.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { phaseOutOfOrder } from "../../topology/ca-rotation.js";
-import { appliedKeys, appliedRotation, recordedCertificates } from "../../topology/fisco/history.js";
 import { isShared } from "../../topology/fisco/partners/plan.js";
 import { isAir } from "../../topology/fisco/release.js";
+import { deployedChain } from "../../topology/fisco/state.js";
 import type { CertificateExtension } from "../command-extension.js";
 import { writeSetting } from "../stack-file/edit-stack-file.js";
 
@@ -28,7 +28,7 @@ certificate stays valid until it expires or you run certs rotate-ca. The admin a
   },
   async list(stackRef) {
     const now = new Date().toISOString();
-    return recordedCertificates(resourcesOf(await exportState(stackRef))).map((one) => ({
+    return deployedChain(statusIn(await exportState(stackRef))).certificates.map((one) => ({
       ...one,
       status: one.date ? "retired" : one.notAfter < now ? "expired" : "valid",
     }));
@@ -49,7 +49,7 @@ certificate stays valid until it expires or you run certs rotate-ca. The admin a
     const state = await exportState(stackRef);
     if (networkOf(state) === undefined)
       throw new UsageError(`the chain is not deployed yet; run pulumi up --stack ${stackRef.stack}`);
-    const applied = appliedRotation(resourcesOf(state));
+    const applied = deployedChain(statusIn(state)).completed?.caRotation;
     return {
       owner: "the chain",
       written: chain.caRotation,
@@ -67,7 +67,7 @@ async function rotateKeys(stackRef: StackRef, identity: string): Promise<Outcome
   const isSdk = chain.agencies.some(({ name }) => identity === `sdk@${name}`);
   if (!node && !isSdk && identity !== "admin") return undefined;
   const state = await exportState(stackRef);
-  const generation = (appliedKeys(resourcesOf(state))[identity] ?? 1) + 1;
+  const generation = (deployedChain(statusIn(state)).appliedKeys[identity] ?? 1) + 1;
   const report = { identity, generation, written: false };
   const others = chain.nodes.filter((one) => one !== node && one.role === "sealer");
   const refused = [

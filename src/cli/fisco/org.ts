@@ -22,10 +22,9 @@ import {
 } from "../../operations/stack/stack-ref.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
-import { resourcesOf, revealSecrets } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { InvalidFileError, isSealedBy, kindOf, requireUnexpired, seal } from "../../topology/exchange.js";
 import { requestedKey } from "../../topology/fisco/certificates/certificate.js";
-import { exchangedOutputs } from "../../topology/fisco/history.js";
 import { standingText } from "../../topology/fisco/membership.js";
 import { refusedFiles, removedNodes } from "../../topology/fisco/partners/changes.js";
 import {
@@ -36,6 +35,7 @@ import {
   requestKind,
 } from "../../topology/fisco/partners/files.js";
 import { invitationOf } from "../../topology/fisco/partners/plan.js";
+import { deployedChain } from "../../topology/fisco/state.js";
 import type { FiscoPlan, Invitation, JoinRequest } from "../../topology/fisco/types.js";
 import { isSameKey } from "../../topology/formats/certificate-summary.js";
 import { sha256 } from "../../topology/formats/sha256.js";
@@ -77,7 +77,11 @@ async function exportFile(
         ? `${agency} is not this stack's agency, which is ${names}`
         : `${agency} is not a partner of this chain; import its request first. To join another owner's chain, set fisco.invitation: pending in a new stack`,
     );
-  const { csr, nodeIds = {}, invitations = {} } = exchangedOutputs(resourcesOf(await exportState(stackRef)));
+  const {
+    csr,
+    nodeIds = {},
+    invitations = {},
+  } = deployedChain(statusIn(await exportState(stackRef))).exchanged;
   const notApplied = new UsageError(
     `the stack file has changed; run pulumi up --stack ${stackRef.stack} first`,
   );
@@ -115,12 +119,12 @@ const ownerKey = (file: JoinRequest | Invitation) =>
 
 /** @throws UsageError if the state cannot be decrypted */
 async function privateKeyOf(stackRef: StackRef, key: KeyObject): Promise<string> {
-  const found = resourcesOf(await exportState(withSharedState(stackRef))).find(
-    ({ outputs }) =>
-      typeof outputs?.publicKeyPem === "string" && isSameKey(createPublicKey(outputs.publicKeyPem), key),
+  const { keyResources } = statusIn(await exportState(withSharedState(stackRef)));
+  const found = [...keyResources.values()].find(
+    ({ publicKey }) => publicKey && isSameKey(createPublicKey(publicKey), key),
   );
-  const pem = revealSecrets(found?.outputs?.privateKeyPem);
-  if (typeof pem === "string") return pem;
+  const pem = found?.privateKey();
+  if (pem !== undefined) return pem;
   throw new UsageError(
     "the CA key, which signs the file, cannot be read from the state. Check the stack's passphrase",
   );
@@ -161,7 +165,7 @@ async function importFile(
       `${path} would replace ${copy}, but its owner's CA key has not signed it; nothing was changed`,
     );
   const changes = before ? replacementLines(copy, describe(before, agency), describe(chain, agency)) : [];
-  const removals = removedNodes(chain, resourcesOf(await exportState(stackRef))).map(
+  const removals = removedNodes(chain, statusIn(await exportState(stackRef))).map(
     (name) => `warning: the next update removes ${name} permanently`,
   );
   show(joinLines(...describe(chain, agency), ...changes, ...removals, `fingerprint: ${fingerprint}`));
@@ -223,7 +227,7 @@ async function planWith(
   });
   const chain = plan.networks.fisco;
   if (!chain) throw new UsageError(`stack ${stackRef.stack} has no FISCO BCOS chain`);
-  const [stale] = refusedFiles(chain, resourcesOf(await exportState(stackRef)), new Date()).filter(
+  const [stale] = refusedFiles(chain, statusIn(await exportState(stackRef)), new Date()).filter(
     ({ path: at }) => partner === undefined || at === `fisco.partners.${partner}`,
   );
   if (stale) throw refuse(stale);

@@ -5,7 +5,7 @@ import { type RecordType, recordLocationOf } from "../../actions/records/record-
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { formatDuration } from "../../runtime/progress.js";
 import type { StateExport } from "../../state/export.js";
-import { resourcesOf } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { sha256 } from "../../topology/formats/sha256.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -73,12 +73,9 @@ export async function cancelRestarts(
 
 /** Returns a value that changes with the keys and the revocations in a state. */
 export function keysDigest(state: StateExport): string {
-  const keys = resourcesOf(state)
-    .filter(({ type }) => /:(PrivateKey|RandomBytes)$/.test(type))
-    .map(({ urn, created }) => `${urn} ${created}`);
-  return sha256(
-    String([...keys, ...commandHooks.flatMap((hooks) => hooks.revocations?.(state) ?? [])].sort()),
-  ).slice(0, 16);
+  const status = statusIn(state);
+  const revocations = commandHooks.flatMap((hooks) => hooks.backup.revocations?.list(status) ?? []);
+  return sha256(String([...status.privateKeys.versions, ...revocations].sort())).slice(0, 16);
 }
 
 /** Warns if a backup is due, and names what a backup has stopped. Unreachable servers are reported elsewhere. */

@@ -3,14 +3,12 @@
  * Each server gets back only its own copy, because servers may belong to different organisations.
  */
 
-import type { BuildImageSpec } from "../../actions/images/specs.js";
 import { limits } from "../../runtime/limits.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
-import { appliedResources } from "../../state/applied.js";
-import { resourcesOf } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Manifest } from "./catalog.js";
@@ -21,8 +19,9 @@ type Snapshot = Manifest["snapshots"][number];
 /** Saves each built image from each server that runs it. @param options for `restic backup` @throws Error */
 export async function saveBuiltImages(site: JobSite, options: readonly string[], signal: AbortSignal) {
   const saved: (Snapshot & { readonly addedBytes: number })[] = [];
-  const serving = servingBuilds({}, resourcesOf(site.state));
-  for (const { spec } of appliedResources<BuildImageSpec>(resourcesOf(site.state), "images:Build"))
+  const status = statusIn(site.state);
+  const serving = servingBuilds({}, status);
+  for (const { spec } of status.builds)
     for (const { name: server } of spec.servers) {
       const service = site.plan.services.find((one) => one.server === server && one.image === spec.name);
       if (!service) continue;

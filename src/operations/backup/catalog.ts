@@ -163,7 +163,7 @@ export async function missingBlocks(
   for (const { repository, id, services, ledgers = [] } of snapshots) {
     let files: SavedFiles | undefined;
     for (const { type, ledger, number, hash } of blocks.filter((one) => ledgers.includes(one.ledger))) {
-      const read = commandHooks.find(({ key }) => key === type)?.savedBlockHash;
+      const read = commandHooks.find(({ key }) => key === type)?.backup.savedBlockHash;
       if (!read) continue;
       files ??= await savedFiles(store.repository(repository), id);
       const found = await read(files, ledger, number).catch(firstLine);

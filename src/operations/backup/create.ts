@@ -7,7 +7,7 @@ import { recordLocationOf } from "../../actions/records/record-store.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { versionOf } from "../../state/export.js";
+import { hasPendingOperations, versionOf } from "../../state/export.js";
 import { stackRepository } from "../../topology/backup.js";
 import { signalName } from "../../topology/monitoring/signals.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -43,7 +43,7 @@ export const backupOperation = operation("backup create", {
   async observe({ stackRef, observed, context, once }: OperationRequest) {
     await once("servers", () => context.connections.excludeUnreachable(context.plan.servers));
     const { state, network } = await readDeployedState(observed, context.plan);
-    if (state.deployment?.pending_operations?.length)
+    if (hasPendingOperations(state))
       throw new Refused({
         message: new StateLockedError().message,
         next: cliCommand(stackRef, "recover update"),

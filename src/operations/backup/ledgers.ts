@@ -66,7 +66,7 @@ function readBlock(
   { type, ledger }: Pick<SavedBlock, "type" | "ledger">,
   number: number | undefined,
 ) {
-  return commandHooks.find(({ key }) => key === type)?.blockIn(stackRef, ledger, number);
+  return commandHooks.find(({ key }) => key === type)?.backup.blockIn(stackRef, ledger, number);
 }
 
 /** Returns the hash of a block. Returns undefined if the block does not exist, or `unmanaged`. */

@@ -9,9 +9,9 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { OpenVolume } from "../../runtime/volume.js";
 import { withVolumes } from "../../runtime/volume.js";
 import type { StateExport } from "../../state/export.js";
-import { networkOf, resourcesOf } from "../../state/export.js";
 import { restoreIn } from "../../state/in-progress.js";
 import { type PhaseName, phaseOf } from "../../state/phases.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { backupMethodOf, savedServices } from "../../topology/backup.js";
 import { genesisConflicts } from "../../topology/deployed.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -109,7 +109,7 @@ export async function startRefusals(
   { stackRef, plan }: Pick<Restore, "stackRef" | "plan">,
   state: StateExport,
 ): Promise<string[]> {
-  const genesis = genesisConflicts(plan, resourcesOf(state)).map((one) => ({
+  const genesis = genesisConflicts(plan, statusIn(state)).map((one) => ({
     ...one,
     remedy: "use the backup's setting until the restore is complete",
   }));
@@ -141,7 +141,11 @@ export async function lostRevocations({ plan, saved, current }: Restore, ignored
   const found = await ConnectionPool.during((connections) =>
     withVolumes(connections, "read", (open) => {
       const unlessIgnored: OpenVolume = async (one) => (ignored.includes(one.name) ? undefined : open(one));
-      return Promise.all(commandHooks.map((hooks) => hooks.storedRevocations?.(plan, state, unlessIgnored)));
+      return Promise.all(
+        commandHooks.map((hooks) =>
+          hooks.backup.revocations?.findUnrecorded(plan, statusIn(state), unlessIgnored),
+        ),
+      );
     }),
   );
   return found.flatMap((one) => [
@@ -211,7 +215,7 @@ export async function checkInPlace(
       plan,
       connections,
       store,
-      state: networkOf(current) && !restoreIn(resourcesOf(current)) ? current : saved,
+      state: networkOf(current) && !restoreIn(statusIn(current)) ? current : saved,
     };
     // Without volumes, because some may be lost.
     const probes = services.map((one) => ({ ...one, volumes: [] }));

@@ -2,9 +2,10 @@
 
 import { unreadLedgers } from "../../actions/risks.js";
 import type { StateExport } from "../../state/export.js";
-import { networkOf, versionOf } from "../../state/export.js";
+import { versionOf } from "../../state/export.js";
 import { type JournalEntry, type StoredEntry, withJournal } from "../../state/journal.js";
 import type { OperationKind } from "../../state/phases.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { savedServices } from "../../topology/backup.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import { commandHooks } from "../networks.js";
@@ -19,7 +20,7 @@ import {
 import { partnerHeightArgs, partnerHeightRefusals } from "../partner-heights.js";
 import { pendingChanges } from "../recovery/update.js";
 import { selectService } from "../selection.js";
-import { stateBackupPath } from "../stack/forget-state.js";
+import { stateBackupPath } from "../stack/state-backup.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
 import { describeLoss, survivingLedgers } from "./ledgers.js";
@@ -122,7 +123,10 @@ export async function reopenBackup(
 }
 
 function unlessUnusable(run: Restore, problems: readonly Refusal[]): Restore {
-  const all = [...commandHooks.flatMap((hooks) => hooks.sharedRestore?.(run.plan, run) ?? []), ...problems];
+  const all = [
+    ...commandHooks.flatMap((hooks) => hooks.partners.restoreRefusals?.(run.plan, run) ?? []),
+    ...problems,
+  ];
   if (all.length > 0) throw new Refused(all, restoreResult(run).report);
   return run;
 }
@@ -177,7 +181,7 @@ export async function observeFirstUpdate(
       .map((one) => selectService(plan, one).name),
     refusals: [
       ...[...later, current].flatMap((one) =>
-        commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, one) ?? []),
+        commandHooks.flatMap((hooks) => hooks.backup.undoneByRestore?.(plan, statusIn(one)) ?? []),
       ),
       ...(await once(`start ${versionOf(current)}`, () => startRefusals(run, start.withJournal))),
       ...pendingChanges(stackRef, plan, state),
@@ -215,7 +219,9 @@ export function networkRefusals(
   // Once the restored nodes have started, the heights of others say nothing.
   const shared = hasStarted(resumed)
     ? []
-    : commandHooks.flatMap((hooks) => hooks.sharedLedgers?.(plan, [saved, current]) ?? []);
+    : commandHooks.flatMap(
+        (hooks) => hooks.partners.sharedLedgers?.(plan, [saved, current].map(statusIn)) ?? [],
+      );
   const heights = Object.fromEntries(manifest.blocks.map(({ ledger, number }) => [ledger, number + 1]));
   return [
     ...restoreRefusals({
@@ -243,7 +249,7 @@ export function describeRestore({
 }: NetworkRestore): Omit<Procedure<RestoreFacts, "restore">, "phases"> {
   const { stackRef, manifest, saved, current } = run;
   const hasState = networkOf(current) !== undefined;
-  const cas = hasState ? commandHooks.flatMap((hooks) => hooks.removedCas?.(saved, current) ?? []) : [];
+  const cas = hasState ? commandHooks.flatMap((hooks) => hooks.backup.removedCas(saved, current)) : [];
   const intent = [
     `onto ${servers.planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
     args.discardData === true &&

@@ -2,16 +2,17 @@
 
 import { withAccepted } from "../../actions/risks.js";
 import { logProgress } from "../../runtime/scope.js";
-import { networkOf, type StateExport } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
 import type { PhaseName } from "../../state/phases.js";
+import { networkOf } from "../../state/status.js";
 import { savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { OperationPhase } from "../operation.js";
 import { inMode, runUpdate } from "../recovery/update.js";
 import { acceptStaleState } from "../stack/current-state.js";
-import { saveStateBackup } from "../stack/forget-state.js";
 import { attemptPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
+import { saveStateBackup } from "../stack/state-backup.js";
 import { operationsOf } from "../target.js";
 import type { NetworkRestore, RestoreFacts } from "./restore-network.js";
 import { fillingPhases, removeJobs, requireBlocks } from "./restore-volumes.js";

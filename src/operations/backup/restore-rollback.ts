@@ -3,8 +3,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { acceptance } from "../../actions/risks.js";
-import { networkOf, resourcesOf, type StateExport } from "../../state/export.js";
-import { type JournalEntry, journalIn, unfinishedIn, unfinishedText } from "../../state/journal.js";
+import type { StateExport } from "../../state/export.js";
+import { type JournalEntry, unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { abandonment, operation, Refused, reachableQuorums, requireUnfinished } from "../operation.js";
 import { pendingChanges, volumesPhase } from "../recovery/update.js";
@@ -104,9 +105,7 @@ async function readPrevious(
     ...earlier.facts,
     setsAside: isInVolumes(earlier),
     isRollback: true,
-    resumes: journalIn(resourcesOf(state)).entries.filter((one) =>
-      resumable.some((kind) => kind === one.kind),
-    ),
+    resumes: statusIn(state).journal.entries.filter((one) => resumable.some((kind) => kind === one.kind)),
   };
   return { state, facts, sources: await sourceRefusals(stackRef, previous) };
 }

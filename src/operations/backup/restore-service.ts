@@ -6,10 +6,10 @@ import { platformOf } from "../../runtime/create-runtime.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { volumeExists, withVolumes } from "../../runtime/volume.js";
 import { stagingDirectory } from "../../runtime/volume-directory.js";
-import { networkOf } from "../../state/export.js";
 import type { JournalEntry } from "../../state/journal.js";
 import { unfinishedText } from "../../state/journal.js";
 import type { PhaseName } from "../../state/phases.js";
+import { networkOf } from "../../state/status.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -164,7 +164,7 @@ async function observeServices(request: ServiceRequest, { id, pattern, from }: S
     );
   const sources = from === undefined ? services : [selectService(plan, from)];
   const unusable = [
-    ...commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run, service) ?? []),
+    ...commandHooks.flatMap((hooks) => hooks.partners.restoreRefusals?.(plan, run, service) ?? []),
     ...services.filter((one) => !snapshotOf(manifest, one)).map(({ name }) => `the backup lacks ${name}`),
     ...(id === "latest" && !resumed
       ? await newerBackupRefusals(request, run, (later) => sources.every((one) => snapshotOf(later, one)))

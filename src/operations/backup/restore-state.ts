@@ -1,7 +1,7 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
-import { networkOf, resourcesOf } from "../../state/export.js";
-import { journalIn, withJournal } from "../../state/journal.js";
+import { withJournal } from "../../state/journal.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { withCurrentContainerIds } from "../inspect/labelled.js";
 import { commandHooks } from "../networks.js";
 import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
@@ -33,7 +33,7 @@ export const restoreStateOperation = operation("restore-state", {
       await editState(
         stackRef,
         () =>
-          journal.serial > journalIn(resourcesOf(saved)).serial
+          journal.serial > statusIn(saved).journal.serial
             ? withJournal(restored, journal, new Date())
             : restored,
         current,
@@ -64,7 +64,7 @@ export async function laterStates({ store, manifest }: Restore): Promise<StateEx
 export function withRevocationsOf(others: readonly StateExport[], base: StateExport): StateExport {
   return others.reduce(
     (merged, other) =>
-      commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, other) ?? state, merged),
+      commandHooks.reduce((state, hooks) => hooks.backup.revocations?.merge(state, other) ?? state, merged),
     base,
   );
 }

@@ -5,8 +5,8 @@ import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
-import { networkOf, resourcesOf } from "../../state/export.js";
-import { requireFormat } from "../../state/records.js";
+import { requireFormat } from "../../state/format.js";
+import { networkOf } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { groupedBy } from "../../topology/services-on.js";
@@ -54,7 +54,7 @@ export async function savedState(
   { id, snapshot }: Pick<ListedBackup, "id" | "snapshot">,
 ): Promise<StateExport> {
   const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
-  requireFormat(resourcesOf(saved), `backup ${id}`);
+  requireFormat(saved, `backup ${id}`);
   return saved;
 }
 

@@ -1,8 +1,8 @@
 /** Restores the state and all volumes of a network, and starts it. */
 
 import { basename } from "node:path";
-import { resourcesOf } from "../../state/export.js";
-import { entryOf, journalIn, unfinishedText } from "../../state/journal.js";
+import { entryOf, unfinishedText } from "../../state/journal.js";
+import { statusIn } from "../../state/status.js";
 import { type Operation, operation, requireUnfinished } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { exportState } from "../stack/stack-ref.js";
@@ -108,10 +108,7 @@ export const restoreOperation: Operation<RestoreArgs, RestoreFacts> = {
   kind: "restore",
   async plan(given, args) {
     // Only the state that a restore has imported can resume it, so the journal's replicas do not count.
-    const earlier = entryOf<RestoreFacts>(
-      journalIn(resourcesOf(await exportState(given.observed))),
-      "restore",
-    );
+    const earlier = entryOf<RestoreFacts>(statusIn(await exportState(given.observed)).journal, "restore");
     const request = { ...given, earlier };
     if (args.abandon)
       return (hasStarted(earlier) && !keptStateOf(earlier) ? abandonRestore : rollBack).plan(request, args);

@@ -1,7 +1,7 @@
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { networkOf } from "../../state/export.js";
+import { networkOf } from "../../state/status.js";
 import type { CommandContext } from "../command-context.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState } from "../stack/stack-ref.js";

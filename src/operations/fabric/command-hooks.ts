@@ -1,12 +1,5 @@
 import type { CalledChaincode } from "../../actions/fabric/chaincode/chaincode-probe.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
-import type {
-  AnchorsSpec,
-  ApproveSpec,
-  ChannelSpec,
-  CommitSpec,
-  JoinSpec,
-} from "../../actions/fabric/specs.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { httpGet } from "../../runtime/exchange.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
@@ -14,93 +7,37 @@ import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { appliedResources, appliedSpecs } from "../../state/applied.js";
-import { resourcesOf, type StateExport, storedResources } from "../../state/export.js";
-import { desiredDefinition } from "../../topology/fabric/chaincode/definition.js";
-import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
+import { emptyStatus } from "../../state/status.js";
 import { parseEndpoint } from "../../topology/fabric/endpoints.js";
 import { sharedOrdering } from "../../topology/fabric/history/known-channels.js";
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
-import { issuedIn, pendingRevocations } from "../../topology/fabric/pki/issued.js";
+import { pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import { organizationsOf, pendingRotations } from "../../topology/fabric/pki/rotation.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
+import { mergeCaDatabases, removedCas, withLaterUserKeys } from "../../topology/fabric/state/edits.js";
+import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
-import type { CallResults, CommandHooks, DropOperation } from "../command-hooks.js";
+import type {
+  Backupable,
+  CallResults,
+  CommandHooks,
+  DropOperation,
+  Inspectable,
+  MemberLifecycle,
+  SharedWithPartners,
+} from "../command-hooks.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
 import { blockIn } from "./blocks.js";
-import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
 import { hasFabricOperations, readOperations, type StackOperations, withCurrentKeys } from "./operations.js";
 
-/** Fabric's hooks for the generic commands. */
-export const fabricCommandHooks: CommandHooks = {
-  key: "fabric",
-  blockIn,
-  dropDerived: (stack, service) =>
-    service.role === "peer" ? offlineCommand(stack, service, "rebuild-dbs") : undefined,
-  mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
-  removedCas,
-  rotations: ({ networks: { fabric } }, state) => (fabric ? pendingRotations(fabric, state) : []),
-  // Gossip drops the rest of a state snapshot at a revoked peer's entry (gossip/gossip/channel/channel.go), and the other
-  // peers keep sending that entry until they meet the peer's new key.
-  restartObstacle({ services }, state, { name, role }) {
-    if (role !== "peer") return undefined;
-    const peers = services.filter((one) => one.role === "peer").map((one) => one.name);
-    const revoked = pendingRevocations(issuedIn(storedResources(state))).find(({ identity }) =>
-      peers.includes(identity),
-    );
-    return (
-      revoked &&
-      `${name} may not discover the other peers again until pulumi up has completed the revocation of ${revoked.identity}`
-    );
-  },
-  revocations(state) {
-    const { revoked, clientCrls = [] } = issuedIn(storedResources(state));
-    return [...revoked.flatMap(({ serials }) => serials), ...clientCrls];
-  },
-  savedBlockHash: async (...args) =>
-    (await import("../../actions/fabric/ledger/stored-ledger.js")).savedBlockHash(...args),
-  // Each state is read separately, because their records have the same names. The empty one yields the plan's channels.
-  sharedLedgers: (plan, states) =>
-    hasFabric(plan)
-      ? [...new Set([[], ...states.map(resourcesOf)].flatMap((state) => sharedOrdering(plan, state)))]
-      : [],
-  async storedRevocations(plan, state, open) {
-    if (!hasFabric(plan)) return undefined;
-    const { compareStoredCrls } = await import("./examine-ledgers.js");
-    return compareStoredCrls(plan, state, open);
-  },
-  unreplicated: ({ networks: { fabric } }, { name }, running) =>
-    fabric ? unreplicatedData(fabric, name, running) : [],
-  async watchDiscovery({ name, role }, plan, stack, runtime) {
-    if (role !== "peer" || !hasFabric(plan)) return undefined;
-    const { discoverySpec, readListings, waitForDiscovery } = await import(
-      "../../actions/fabric/probes/discovery.js"
-    );
-    const operations = await readOperations(stack, outputSeconds).catch(() => undefined);
-    if (!operations)
-      return void logProgress(
-        `warning: discovery of ${name} is not checked, because the stack's secret outputs could not be read`,
-      );
-    const admins = operations.organizations.flatMap(
-      ({ mspId, tlsCaCertificate: tlsCa, identities: { Admin } }) =>
-        Admin ? { mspId, tlsCa, certificate: Admin.certificate, privateKey: Admin.key } : [],
-    );
-    const spec = discoverySpec(plan, name);
-    const before = await readListings(spec, { admins }, runtime);
-    return () => waitForDiscovery({ ...spec, before }, { admins }, runtime);
-  },
-  async removeMember(leaving) {
-    if (leaving.service.role !== "orderer") return;
-    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
-    const { leaveChannels } = await import("./leave-channels.js");
-    await leaveChannels(leaving);
-  },
+const inspection: Inspectable = {
+  rotations: ({ networks: { fabric } }, status) => (fabric ? pendingRotations(fabric, status) : []),
   async clients(plan, stackRef) {
     const consensus = plan.networks.fabric?.ordering.consensus;
     if (!consensus || !usesBrokers(consensus) || consensus.messagingTls === undefined) return undefined;
@@ -123,7 +60,7 @@ export const fabricCommandHooks: CommandHooks = {
     return (await Promise.all(found)).flat();
   },
   driftSubject: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
-  async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
+  async drift({ networks: { fabric } }, status, outputs, running) {
     if (fabric && running.length === 0)
       return { drift: [], failedQueries: [], skippedChecks: ["channels, because no service is running"] };
     const { operations } = outputs as { readonly operations?: StackOperations };
@@ -133,66 +70,82 @@ export const fabricCommandHooks: CommandHooks = {
     }
     // Loaded on demand, so that a stack without channels does not load Fabric's protobuf modules.
     const { detectChannelDrift } = await import("./drift.js");
-    const current = withCurrentKeys(operations, state, fabric ? organizationsOf(fabric) : []);
-    return detectChannelDrift(current, state, desiredChannels(state), running);
+    const current = withCurrentKeys(operations, status, fabric ? organizationsOf(fabric) : []);
+    return detectChannelDrift(current, status, running);
   },
 };
 
-/** Returns the applied channels from their step specs. A channel can be recreated only with Kafka ordering. */
-export function desiredChannels(state: StateExport): DesiredChannel[] {
-  const specs = <Spec>(type: string) => appliedSpecs<Spec>(resourcesOf(state), type);
-  const channels = [...new Set(specs<JoinSpec>("fabric:ChannelMembership").map(({ channel }) => channel))];
-  return channels.map((channel) => {
-    const own = <Spec extends { readonly channel: string }>(type: string) =>
-      specs<Spec>(type).filter((spec) => spec.channel === channel);
-    const joins = own<JoinSpec>("fabric:ChannelMembership");
-    const approvals = own<ApproveSpec>("fabric:ChaincodeApproval");
-    const createStep = appliedResources<ChannelSpec>(resourcesOf(state), "fabric:ChannelCreation").find(
-      ({ spec }) => spec.channel === channel,
-    );
-    return {
-      name: channel,
-      ...(createStep ? { madeBy: createStep.name } : {}),
-      server: joins[0]?.adminContext.server.name ?? "",
-      anchors: Object.fromEntries(
-        own<AnchorsSpec>("fabric:AnchorPeers").map(({ adminContext: { organization }, anchors }) => [
-          organization.name,
-          { mspId: organization.mspId, anchors: anchors.map(({ host, port }) => `${host}:${port}`) },
-        ]),
-      ),
-      members: Object.fromEntries(
-        joins.map(({ adminContext: { organization, server }, peers }) => [
-          organization.name,
-          { server: server.name, peers: peers.map(({ name }) => name) },
-        ]),
-      ),
-      chaincodes: committedIn(state, channel).map(({ chaincode, shared }) => {
-        // Every organisation installs the same package.
-        const approval = approvals.find(
-          (one) => one.chaincode.name === chaincode.name && one.shared === shared,
-        );
-        return {
-          name: chaincode.name,
-          packageId: approval?.packageId ?? "",
-          ...(approval && approval.chaincode.sequence === undefined ? { derived: true } : {}),
-          ...desiredDefinition(chaincode),
-        };
-      }),
-    };
-  });
-}
+const backup: Backupable = {
+  blockIn,
+  savedBlockHash: async (...args) =>
+    (await import("../../actions/fabric/ledger/stored-ledger.js")).savedBlockHash(...args),
+  removedCas,
+  revocations: {
+    list(status) {
+      const { revoked, clientCrls = [] } = issuedIn(status);
+      return [...revoked.flatMap(({ serials }) => serials), ...clientCrls];
+    },
+    merge: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
+    async findUnrecorded(plan, status, open) {
+      if (!hasFabric(plan)) return undefined;
+      const { compareStoredCrls } = await import("./examine-ledgers.js");
+      return compareStoredCrls(plan, status, open);
+    },
+  },
+};
 
-/** Returns the commit of each chaincode that took effect. One that waits for other owners is not drift. */
-function committedIn(state: StateExport, channel: string): CommitSpec[] {
-  const commits = appliedResources<CommitSpec>(resourcesOf(state), "fabric:ChaincodeDefinition").flatMap(
-    ({ spec, result }) => (spec.channel === channel && !result.waiting ? [spec] : []),
-  );
-  return commits.filter(
-    ({ shared, chaincode }) =>
-      shared !== "current" ||
-      !commits.some((one) => one.shared === "next" && one.chaincode.name === chaincode.name),
-  );
-}
+const partners: SharedWithPartners = {
+  // The empty status yields the plan's channels.
+  sharedLedgers: (plan, statuses) =>
+    hasFabric(plan)
+      ? [...new Set([emptyStatus, ...statuses].flatMap((one) => sharedOrdering(plan, one)))]
+      : [],
+};
+
+const members: MemberLifecycle = {
+  // Gossip drops the rest of a state snapshot at a revoked peer's entry (gossip/gossip/channel/channel.go), and the other
+  // peers keep sending that entry until they meet the peer's new key.
+  restartObstacle({ services }, status, { name, role }) {
+    if (role !== "peer") return undefined;
+    const peers = services.filter((one) => one.role === "peer").map((one) => one.name);
+    const revoked = pendingRevocations(issuedIn(status)).find(({ identity }) => peers.includes(identity));
+    return (
+      revoked &&
+      `${name} may not discover the other peers again until pulumi up has completed the revocation of ${revoked.identity}`
+    );
+  },
+  dropDerived: (stack, service) =>
+    service.role === "peer" ? offlineCommand(stack, service, "rebuild-dbs") : undefined,
+  unreplicated: ({ networks: { fabric } }, { name }, running) =>
+    fabric ? unreplicatedData(fabric, name, running) : [],
+  async watchDiscovery({ name, role }, plan, stack, runtime) {
+    if (role !== "peer" || !hasFabric(plan)) return undefined;
+    const { discoverySpec, readListings, waitForDiscovery } = await import(
+      "../../actions/fabric/probes/discovery.js"
+    );
+    const operations = await readOperations(stack, outputSeconds).catch(() => undefined);
+    if (!operations)
+      return void logProgress(
+        `warning: discovery of ${name} is not checked, because the stack's secret outputs could not be read`,
+      );
+    const admins = operations.organizations.flatMap(
+      ({ mspId, tlsCaCertificate: tlsCa, identities: { Admin } }) =>
+        Admin ? { mspId, tlsCa, certificate: Admin.certificate, privateKey: Admin.key } : [],
+    );
+    const spec = discoverySpec(plan, name);
+    const before = await readListings(spec, { admins }, runtime);
+    return () => waitForDiscovery({ ...spec, before }, { admins }, runtime);
+  },
+  async remove(leaving) {
+    if (leaving.service.role !== "orderer") return;
+    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
+    const { leaveChannels } = await import("./leave-channels.js");
+    await leaveChannels(leaving);
+  },
+};
+
+/** Fabric's hooks for the generic commands. */
+export const fabricCommandHooks: CommandHooks = { key: "fabric", inspection, backup, partners, members };
 
 /** Checks that a peer is connected to an orderer and to its state database. */
 async function examinePeer(

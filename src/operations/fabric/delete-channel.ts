@@ -3,19 +3,13 @@ import { hasEntry, readNodes } from "../../actions/fabric/ledger/stored-nodes.js
 import { channelPattern } from "../../config/fabric/common-schemas.js";
 import { limits } from "../../runtime/limits.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { nameIn, type StateExport, type StateResource, storedResources } from "../../state/export.js";
-import { readRecords, recordName } from "../../state/records.js";
+import { statusIn } from "../../state/status.js";
 import { ignoringLedger } from "../../topology/deployed.js";
 import { configOf, mspsOf } from "../../topology/fabric/blocks/index.js";
-import { formerChannelsName, participantsIn } from "../../topology/fabric/history/known-channels.js";
-import {
-  chaincodeRecord,
-  chaincodeSubject,
-  channelRecord,
-  sequenceRecord,
-  sharingRecord,
-} from "../../topology/fabric/history/records.js";
+import { participantsIn } from "../../topology/fabric/history/known-channels.js";
 import { hasSystemChannel } from "../../topology/fabric/ordering/traits.js";
+import { withoutChannel } from "../../topology/fabric/state/edits.js";
+import { deployedFabric } from "../../topology/fabric/state/status.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -24,7 +18,6 @@ import { UsageError } from "../errors.js";
 import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
 import { readCurrentState } from "../stack/current-state.js";
-import { forgetResources } from "../stack/forget-state.js";
 import { pendingSettings } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
@@ -118,19 +111,19 @@ async function observeChannel(request: DeleteRequest, channel: string) {
   const plan = planWithout(channel, request);
   const context = { ...request.context, plan };
   const { ordering, organizations, channels } = plan.networks.fabric;
-  const resources = storedResources(await readCurrentState(observed, plan));
+  const status = statusIn(await readCurrentState(observed, plan));
   if (
     channels.some(({ name }) => name === channel) ||
-    participantsIn(resources).some(([name]) => name === channel)
+    participantsIn(status).some(([name]) => name === channel)
   )
     throw new Refused(
       `${channel} is in use. Remove it from fabric.channels${earlier ? "" : ", and run pulumi up"}`,
     );
   const { holders, unread, members } = await findLedgers(plan, context, channel);
-  const record = readRecords(resources, channelRecord).get(channel);
+  const record = deployedFabric(status).channels.get(channel);
   if (!earlier && !record && holders.size + unread.size === 0)
     throw new Refused(`no node has a channel ${channel}. npx consortium status lists their channels`);
-  const edits = pendingSettings(stackRef, resources);
+  const edits = pendingSettings(stackRef, status);
   const own = [...organizations, ...ordering.organizations].map(({ mspId }) => mspId);
   const otherOwners = new Set([
     ...members.filter((mspId) => !own.includes(mspId)),
@@ -189,26 +182,3 @@ const deleteLedger = {
   string,
   (node: PlannedService, channel: string, context: CommandContext & { plan: PlanWithFabric }) => Promise<void>
 >;
-
-/** Removes a channel's records, so that it restricts no later change. Only its name stays. */
-function withoutChannel(state: StateExport, channel: string): StateExport {
-  const resources = storedResources(state);
-  const { [channel]: _deleted, ...input } = Object(
-    resources.find(({ name }) => name === formerChannelsName)?.outputs.input,
-  );
-  const names = [sharingRecord, chaincodeRecord, sequenceRecord].flatMap((kind) =>
-    [...readRecords<unknown>(resources, kind).keys()]
-      .filter((subject) => subject === channel || subject.startsWith(chaincodeSubject(channel, "")))
-      .map((subject) => recordName(kind, subject)),
-  );
-  if (Object.keys(input).length === 0) names.push(formerChannelsName);
-  const changed = new Map([
-    [formerChannelsName, input],
-    [recordName(channelRecord, channel), { removed: true, deleted: true }],
-  ]);
-  const edit = (one: StateResource) => {
-    const input = changed.get(nameIn(one.urn));
-    return input ? { ...one, inputs: { ...one.inputs, input }, outputs: { ...one.outputs, input } } : one;
-  };
-  return forgetResources(state, ({ urn }) => names.includes(nameIn(urn)), edit).state;
-}

@@ -1,16 +1,17 @@
 import { readConfigDrift } from "../../actions/fabric/channel/configure-channel.js";
 import { readChannels } from "../../actions/fabric/channel/read-channels.js";
-import type { ConfigureChannelSpec, Operations } from "../../actions/fabric/specs.js";
+import type { Operations } from "../../actions/fabric/specs.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
-import { appliedSpecs } from "../../state/applied.js";
-import type { StateExport } from "../../state/export.js";
-import { resourcesOf } from "../../state/export.js";
+import type { Status } from "../../state/status.js";
 import {
   channelDrift,
   type DesiredChannel,
   type ObservedChannel,
 } from "../../topology/fabric/drift/channel.js";
+import { channelsWithoutUpdate, desiredChannels } from "../../topology/fabric/drift/desired.js";
+import type { ConfigureChannelSpec } from "../../topology/fabric/state/specs.js";
+import { deployedFabric } from "../../topology/fabric/state/status.js";
 import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
 import { firstLine } from "../text/lines.js";
 
@@ -20,14 +21,17 @@ type ChainDrift = Omit<NetworkDrift, "skippedChecks"> & Partial<NetworkDrift>;
 /** Compares the channels' configurations, members and chaincodes with the last applied ones. */
 export async function detectChannelDrift(
   operations: Operations,
-  state: StateExport,
-  channels: readonly DesiredChannel[],
+  status: Status,
   running: readonly string[],
 ): Promise<NetworkDrift> {
-  const queries = [configurationDrift(operations, state), chainDrift(operations, channels, running)];
+  const configs = deployedFabric(status).configs.map(({ spec }) => spec);
+  const queries = [
+    configurationDrift(operations, configs),
+    chainDrift(operations, desiredChannels(status), running),
+  ];
   const found = (await Promise.all(queries)).flat();
   const unjoined = operations.channels
-    .filter(({ name, relays }) => relays && !configSpecs(state).some(({ channel }) => channel === name))
+    .filter(({ name, relays }) => relays && !configs.some(({ channel }) => channel === name))
     .map(({ name }) => ({
       what: `channel ${name}`,
       reason: "the stack has not finished joining it; run pulumi up",
@@ -35,7 +39,12 @@ export async function detectChannelDrift(
   return {
     drift: found.flatMap((one) => one.drift),
     failedQueries: [...found.flatMap((one) => one.failedQueries), ...unjoined],
-    skippedChecks: found.flatMap((one) => one.skippedChecks ?? []),
+    skippedChecks: [
+      ...found.flatMap((one) => one.skippedChecks ?? []),
+      ...channelsWithoutUpdate(status).map(
+        (name) => `channel ${name}, because the state lacks its last update; run pulumi up`,
+      ),
+    ],
   };
 }
 
@@ -83,16 +92,14 @@ async function chainDrift(
   return { drift, failedQueries, skippedChecks: [...new Set(skipped)] };
 }
 
-/** Returns the last applied configuration of each channel. */
-export function configSpecs(state: StateExport): ConfigureChannelSpec[] {
-  return appliedSpecs<ConfigureChannelSpec>(resourcesOf(state), "fabric:ChannelConfig");
-}
-
 /** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
-function configurationDrift({ administrators }: Operations, state: StateExport): Promise<ChainDrift[]> {
+function configurationDrift(
+  { administrators }: Operations,
+  configs: readonly ConfigureChannelSpec[],
+): Promise<ChainDrift[]> {
   return withRuntime((runtime) =>
     Promise.all(
-      configSpecs(state).map(async (spec): Promise<ChainDrift> => {
+      configs.map(async (spec): Promise<ChainDrift> => {
         const { channel, kind, orderers, relays } = spec;
         try {
           const found = await readConfigDrift(spec, administrators, runtime, new Deadline(60));

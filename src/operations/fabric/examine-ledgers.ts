@@ -3,13 +3,13 @@ import { readNodes, type StoredNode } from "../../actions/fabric/ledger/stored-n
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import type { OpenVolume, ServiceVolume } from "../../runtime/volume.js";
-import { type StateExport, storedResources } from "../../state/export.js";
+import type { Status } from "../../state/status.js";
 import { openGroups, oversizedGroups } from "../../topology/fabric/blocks/changes/partner-warnings.js";
 import { configOf, settingsOf } from "../../topology/fabric/blocks/index.js";
 import { outdatedParts } from "../../topology/fabric/bundle.js";
 import { unrecordedRevocations } from "../../topology/fabric/drift/revocations.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
-import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import { issuedIn } from "../../topology/fabric/state/pki.js";
 import type { FabricPlan, PlanWithFabric } from "../../topology/fabric/types.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import type { RevocationCheck } from "../command-hooks.js";
@@ -180,7 +180,7 @@ async function examineUnreadableLedger(
  */
 export async function compareStoredCrls(
   plan: PlanWithFabric,
-  state: StateExport,
+  status: Status,
   open: OpenVolume,
 ): Promise<RevocationCheck> {
   const { orderers, peers } = ledgerVolumes(plan);
@@ -199,6 +199,5 @@ export async function compareStoredCrls(
         }
     }),
   );
-  const stored = storedResources(state);
-  return { refused: unrecordedRevocations(plan.networks.fabric, issuedIn(stored), settings), unread };
+  return { refused: unrecordedRevocations(plan.networks.fabric, issuedIn(status), settings), unread };
 }

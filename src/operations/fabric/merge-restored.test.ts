@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
+import { mergeCaDatabases, removedCas, withLaterUserKeys } from "../../topology/fabric/state/edits.js";
 
 const stateWith = (input: object) => ({
   deployment: {

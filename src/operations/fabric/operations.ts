@@ -1,11 +1,11 @@
 import type { Operations } from "../../actions/fabric/specs.js";
-import type { StateExport } from "../../state/export.js";
-import { revealSecrets, storedResources } from "../../state/export.js";
+import { emptyStatus, type Status, statusIn } from "../../state/status.js";
 import { caLabel } from "../../topology/ca-rotation.js";
 import { everyOrganization, type WrittenOrganization } from "../../topology/fabric/organizations.js";
 import { attributesIn } from "../../topology/fabric/pki/certificate.js";
-import { issuedIn, latestKey, pendingRevocations } from "../../topology/fabric/pki/issued.js";
+import { latestKey, pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import type { PrivateKey } from "../../topology/fabric/pki/private-key.js";
+import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { summarize } from "../../topology/formats/certificate-summary.js";
 import { byName } from "../../topology/names.js";
 import { UsageError } from "../errors.js";
@@ -29,7 +29,7 @@ export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): 
   const operations = requireFabricOperations(await readOutput(shared, "operations", timeoutSeconds));
   return withCurrentKeys(
     operations,
-    await exportState(shared).catch(() => ({})),
+    await exportState(shared).then(statusIn, () => emptyStatus),
     fabric ? everyOrganization(fabric) : [],
   );
 }
@@ -40,11 +40,10 @@ export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): 
  */
 export function withCurrentKeys(
   operations: Operations,
-  state: StateExport,
+  status: Status,
   local: readonly Pick<WrittenOrganization, "name" | "signer">[],
 ): Operations {
-  const resources = storedResources(state);
-  const issued = issuedIn(resources);
+  const issued = issuedIn(status);
   const pending = pendingRevocations(issued);
   const current = (certificate: string, stored: PrivateKey): readonly [string, unknown] => {
     const key =
@@ -61,7 +60,7 @@ export function withCurrentKeys(
       .sort((a, b) => byName(order(b), order(a)));
     const nextKey =
       typeof key === "string"
-        ? revealSecrets(resources.find(({ name }) => name === next.resource)?.outputs.privateKeyPem)
+        ? status.keyResources.get(next.resource)?.privateKey()
         : { ...key, name: caLabel("admin", next.generation) };
     return reissued && nextKey ? [reissued, nextKey] : [certificate, key];
   };

@@ -1,5 +1,5 @@
-import type { ChannelOrderer } from "../../actions/fabric/specs.js";
 import { serverOf } from "../../actions/gates/member.js";
+import type { ChannelOrderer } from "../../topology/fabric/state/specs.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 

@@ -1,7 +1,7 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
-import type { StateExport } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { storedAction } from "../../state/testing.js";
 import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -42,7 +42,7 @@ test("status reports a node with a different block hash, but not a lagging node"
     },
   };
   expect(
-    await fiscoCommandHooks.examine?.(plan, plan.services, runtime, async () => undefined),
+    await fiscoCommandHooks.inspection.examine(plan, plan.services, runtime, async () => undefined),
   ).toMatchObject([
     {
       alarm: "ledger-fork",
@@ -57,10 +57,18 @@ test.each([
   { rotatedKeys: { node1: 3 }, refused: [] },
 ])("after two rotations, a restore with $rotatedKeys is refused for $refused", ({ rotatedKeys, refused }) => {
   const state = {
-    deployment: { resources: [storedAction("fisco:ConsensusMembership", { rotatedKeys: { node1: 3 } })] },
+    deployment: {
+      resources: [
+        storedAction("fisco:ConsensusMembership", {
+          revision: 1,
+          chain: { version: "3.16.4" },
+          rotatedKeys: { node1: 3 },
+        }),
+      ],
+    },
   };
   const plan = { networks: { fisco: { rotatedKeys } } } as unknown as Plan;
-  expect(fiscoCommandHooks.undoneByRestore?.(plan, state as StateExport)).toEqual(
+  expect(fiscoCommandHooks.backup.undoneByRestore?.(plan, statusIn(state))).toEqual(
     refused.map((text) => expect.stringContaining(text)),
   );
 });

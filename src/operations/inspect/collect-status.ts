@@ -9,9 +9,9 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { waitingIn } from "../../state/applied.js";
-import { nameIn, outputsOf, resourcesOf, type StateExport } from "../../state/export.js";
+import { outputsOf, type StateExport } from "../../state/export.js";
 import { isDeclarative } from "../../state/phases.js";
+import { statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -43,10 +43,8 @@ export function collectStatus(
     const inspected = operationsOf(plan).inspect(connections, services, ["disks", "certificates"]);
     const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
     const examine = (hooks: CommandHooks) =>
-      withVolumes(
-        connections,
-        "inspect",
-        async (open) => hooks.examine?.(plan, services, runtime, open) ?? [],
+      withVolumes(connections, "inspect", async (open) =>
+        hooks.inspection.examine(plan, services, runtime, open),
       );
     // If Pulumi or its state is unavailable, the report lists the skipped checks.
     const state = exportState(stackRef, outputSeconds).catch(() => undefined);
@@ -62,7 +60,7 @@ export function collectStatus(
           .then((clients) => observeQuorums(runtime, plan, services, clients)),
         probeStandaloneServices(runtime, plan, services),
         published,
-        Promise.all(commandHooks.flatMap((hooks) => hooks.call?.(plan, stackRef, running) ?? [])),
+        Promise.all(commandHooks.flatMap((hooks) => hooks.inspection.call?.(plan, stackRef, running) ?? [])),
         Promise.all([
           ...commandHooks.map(examine),
           operationsOf(plan).findings(services),
@@ -145,13 +143,11 @@ function publicOutputs(state: StateExport | undefined): Observation["outputs"] |
 
 /** Reports what the last `pulumi up` left to other owners. */
 function waitingFindings(state: StateExport | undefined): StatusFinding[] {
-  return (state ? resourcesOf(state) : []).flatMap((one) =>
-    (waitingIn(one) ?? []).map((line) => ({
-      level: "warn" as const,
-      subject: nameIn(one.urn),
-      message: `${line}; the next pulumi up checks again`,
-    })),
-  );
+  return (state ? statusIn(state).waiting : []).map(({ step, line }) => ({
+    level: "warn" as const,
+    subject: step,
+    message: `${line}; the next pulumi up checks again`,
+  }));
 }
 
 /** Delay before a lagging ledger is observed again. */

@@ -1,50 +1,11 @@
 import { parseKeyValuePairs } from "../../actions/drift/inspected.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { holdsSecret, revealSecrets, type StateResource } from "../../state/export.js";
+import type { ContainerInputs, DeclaredContainer } from "../../state/workloads.js";
 import { bindText } from "../../topology/drift/bind-text.js";
 import { formatPrivileges } from "../../topology/drift/privileges.js";
 import type { ContainerSettings, DesiredContainer } from "../../topology/drift/types.js";
 import { sha256 } from "../../topology/formats/sha256.js";
 import { knownRoles, traitsOf } from "../../topology/networks.js";
-
-/** Inputs of a container, as `components/service` writes them to the state. */
-interface ContainerInputs {
-  readonly name: string;
-  readonly image?: string;
-  readonly entrypoints?: readonly string[];
-  readonly command?: readonly string[];
-  readonly user?: string;
-  readonly privileged?: boolean;
-  readonly capabilities?: { readonly adds?: readonly string[]; readonly drops?: readonly string[] };
-  readonly devices?: readonly {
-    readonly hostPath: string;
-    readonly containerPath?: string;
-    readonly permissions?: string;
-  }[];
-  readonly securityOpts?: readonly string[];
-  readonly pidMode?: string;
-  readonly envs?: readonly string[];
-  readonly hosts?: readonly { readonly host: string; readonly ip: string }[];
-  /** Data volumes (by name) and bind mounts (by path on the server). */
-  readonly volumes?: readonly {
-    readonly volumeName?: string;
-    readonly hostPath?: string;
-    readonly containerPath: string;
-    readonly readOnly?: boolean;
-  }[];
-  readonly networksAdvanced?: readonly { readonly name: string }[];
-  readonly ports?: readonly { readonly internal: number; readonly external?: number; readonly ip?: string }[];
-  readonly uploads?: readonly {
-    readonly file: string;
-    readonly content?: string;
-    readonly contentBase64?: string;
-  }[];
-  readonly labels?: readonly { readonly label: string; readonly value?: string }[];
-  readonly networkMode?: string;
-  readonly memory?: number;
-  readonly cpus?: string;
-  readonly restart?: string;
-}
 
 /** The inputs from which each compared setting is derived. A setting is secret if any of its inputs is. */
 const settingInputs: Readonly<Record<keyof ContainerSettings, readonly (keyof ContainerInputs)[]>> = {
@@ -66,16 +27,22 @@ const settingInputs: Readonly<Record<keyof ContainerSettings, readonly (keyof Co
   restart: ["restart"],
 };
 
-/** Returns the settings that the state marks as secret. */
-function secretSettings(inputs: StateResource["inputs"] = {}): Pick<DesiredContainer, "secret"> {
+/** Returns the settings that are derived from secret inputs. */
+function secretSettings(secretInputs: readonly string[]): Pick<DesiredContainer, "secret"> {
   const all = Object.keys(settingInputs) as (keyof ContainerSettings)[];
-  const secret = all.filter((setting) => settingInputs[setting].some((input) => holdsSecret(inputs[input])));
+  const secret = all.filter((setting) =>
+    settingInputs[setting].some((input) => secretInputs.includes(input)),
+  );
   return secret.length === 0 ? {} : { secret };
 }
 
 /** Builds the desired container from its inputs in the state. Secrets are in plain text and flagged. */
-export function containerFromState(server: string, { id, inputs }: StateResource): DesiredContainer {
-  const given = revealSecrets(inputs ?? {}) as ContainerInputs;
+export function containerFromState({
+  server,
+  id,
+  inputs: given,
+  secret,
+}: Pick<DeclaredContainer, "id" | "inputs" | "secret"> & { readonly server: string }): DesiredContainer {
   const {
     image,
     entrypoints,
@@ -131,7 +98,7 @@ export function containerFromState(server: string, { id, inputs }: StateResource
       cpus: Number(given.cpus ?? 0),
       restart: given.restart ?? "no",
     },
-    ...secretSettings(inputs),
+    ...secretSettings(secret),
     files: filesOf(given.uploads, label(labelKey.role) ?? ""),
   };
 }

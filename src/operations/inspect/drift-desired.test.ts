@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
-import type { StateExport, StateResource } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import type { StateResource } from "../../state/resources.js";
+import { statusIn } from "../../state/status.js";
 import { storedAction, storedCommand } from "../../state/testing.js";
-import { desiredChannels } from "../fabric/command-hooks.js";
+import { desiredChannels } from "../../topology/fabric/drift/desired.js";
 import { desiredFromState } from "./drift-desired.js";
 
 const secretOf = (value: unknown) => ({
@@ -175,7 +177,10 @@ test("desired images, volumes and hosts come from the state", () => {
         script: `set -eu\nprintf '%s\\n' 'script ${hash}' >/var/lib/consortium/prod/markers/prepare.$$\n`,
       }),
       step("kafka-healthy", "gate:Healthy", {
-        quorum: { name: "kafka", members: [{ server: { name: "k1" } }, { server: { name: "k2" } }] },
+        quorum: {
+          name: "kafka",
+          members: ["k1", "k2"].map((name) => ({ name, server: { name }, volumes: [] })),
+        },
       }),
     ),
   );
@@ -252,7 +257,7 @@ test.each([
     }),
     step("mychannel-mycc-commit", "fabric:ChaincodeDefinition", { adminContext, channel, chaincode }),
   );
-  expect(desiredChannels(state)).toEqual([
+  expect(desiredChannels(statusIn(state))).toEqual([
     {
       name: "mychannel",
       ...again,

@@ -6,7 +6,9 @@ import { quote } from "../../runtime/ssh/quote.js";
 import type { ExecOptions } from "../../runtime/ssh/types.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
-import { networkOf, resourcesOf, type StateExport, serverOf, withChanges } from "../../state/export.js";
+import { withContainerId } from "../../state/edits.js";
+import type { StateExport } from "../../state/export.js";
+import { networkOf } from "../../state/status.js";
 import { UsageError } from "../errors.js";
 import { listText } from "../text/lines.js";
 
@@ -90,12 +92,7 @@ export async function withCurrentContainerIds(
   );
   return lines.reduce((result, { server, line }) => {
     const [, name, id] = /^(.+)\|([0-9a-f]{64})$/.exec(line) ?? [];
-    const stored = resourcesOf(result).find(
-      (one) =>
-        one.type.endsWith("container:Container") && one.inputs?.name === name && serverOf(one) === server,
-    );
-    if (!stored || id === undefined || stored.id === id) return result;
-    return withChanges(result, [stored], { id, outputs: { ...stored.outputs, id } });
+    return name && id ? withContainerId(result, { server, name, id }) : result;
   }, state);
 }
 

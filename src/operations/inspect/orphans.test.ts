@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
-import type { StateExport, StateResource } from "../../state/export.js";
+import { retainImagesInUse } from "../../state/edits.js";
+import type { StateExport } from "../../state/export.js";
+import type { StateResource } from "../../state/resources.js";
 import type { Labelled } from "./labelled.js";
-import { orphans, stuckImageDeletes } from "./orphans.js";
+import { orphans } from "./orphans.js";
 
 const networkId: StateResource = {
   urn: "urn:pulumi:dev::consortium::consortium:fabric:FabricNetwork$random:index/randomId:RandomId::fabric-id",
@@ -154,5 +156,6 @@ test("a pending image deletion is stuck only if the same server still uses that 
     delete: true,
   }));
   const resources = [image("s1", "good"), image("s2", "bad"), ...pending];
-  expect(stuckImageDeletes({ deployment: { resources } })).toEqual([pending[0]]);
+  const edited = retainImagesInUse({ deployment: { resources } })?.deployment?.resources;
+  expect(edited?.filter((one) => one.retainOnDelete)).toMatchObject([pending[0]]);
 });

@@ -7,15 +7,15 @@ import { readers } from "../../artifacts/networks.js";
 import { planUpdate } from "../../artifacts/plan-update.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import { ConfigurationError } from "../../config/load.js";
-import { revealSecrets, storedResources } from "../../state/export.js";
+import { hasPendingOperations } from "../../state/export.js";
 import { blockingUpdate } from "../../state/in-progress.js";
-import { journalIn, unfinishedText } from "../../state/journal.js";
-import { appliedSettings } from "../../state/settings.js";
-import type { StoredResource } from "../../state/stored-resource.js";
+import { unfinishedText } from "../../state/journal.js";
+import { statusIn } from "../../state/status.js";
 import { checkChanges, genesisRefusals } from "../../topology/deployed.js";
 import { predictSummary } from "../../topology/summary/predict.js";
 import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
 import type { SummaryRows } from "../../topology/summary/text.js";
+import { plainUpdate } from "../../topology/update-conditions.js";
 import { readSettings } from "../stack/project.js";
 import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
 
@@ -45,10 +45,11 @@ export async function planReport(
       (await checkWithPackages(loaded, directory, "package")).findings,
     );
   const state = await exportState(stackRef);
-  const previous = revealSecrets(storedResources(state)) as StoredResource[];
+  const previous = statusIn(state);
   refuseUnfinishedDestroy(previous, stackRef.stack, stackRef.label);
-  const [settings, applied] = [comparableSettings(loaded.settings, raw), appliedSettings(previous)];
-  const findings = blockingUpdate(journalIn(previous), acceptedIn(stackRef.label)).map(
+  const settings = comparableSettings(loaded.settings, raw);
+  const applied = previous.settings;
+  const findings = blockingUpdate(previous.journal, acceptedIn(stackRef.label)).map(
     (entry): Finding => ({
       path: "",
       rule: "unfinished-operation",
@@ -57,7 +58,7 @@ export async function planReport(
       remedy: "finish the operation first",
     }),
   );
-  const unknown = state.deployment?.pending_operations?.length
+  const unknown = hasPendingOperations(state)
     ? ["the result of an update that is running or was interrupted"]
     : [];
   const onlySettings = (reason: string) => {
@@ -81,10 +82,10 @@ export async function planReport(
 
   const hasLogin = planned.settings.images.credentials !== undefined;
   const exporter = plan.monitoring && readExporter();
+  const conditions = plainUpdate(now, (path) => existsSync(resolve(directory, path)));
   const predicted = predictSummary(
-    { ...planned, plan, settings, hasLogin, exporter, previous },
+    { ...planned, plan, settings, hasLogin, exporter, previous, conditions },
     unknown,
-    now,
   );
   return { summary: predicted.summary, findings: [...findings, ...predicted.findings] };
 }

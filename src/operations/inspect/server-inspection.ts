@@ -122,23 +122,16 @@ export function parseInspection(printed: string): ObservedServer {
   };
 }
 
-const purposes: Readonly<Record<string, string>> = { "msp/cert": "identity", "tls/cert": "tls" };
-
 /**
- * Parses the first certificate of a PEM file and names it as the stack outputs do: a CA certificate after the CA, and
- * a node certificate after the node and its purpose. A network type can override the name.
+ * Parses the first certificate of a PEM file and names it as the stack outputs do.
  */
 function certificatesIn(container: string, material: string, pem: string): ObservedCertificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   return blocks.slice(0, 1).map((block) => {
     const certificate = new X509Certificate(block);
     const notAfter = new Date(certificate.validTo).toISOString();
-    const own = networkTypes.map((kind) => kind.certificate?.(material)).find((name) => name !== undefined);
-    if (own !== undefined) return { name: own, container, notAfter };
-    const [, owner, purpose] = /^(.+?)\/(.+)$/.exec(material) ?? [];
-    const known = purpose === undefined ? undefined : purposes[purpose];
+    const [own] = networkTypes.flatMap((kind) => kind.certificates?.outputName(material) ?? []);
     const commonName = /^CN=(.*)$/m.exec(certificate.subject)?.[1];
-    const name = known !== undefined && owner !== undefined ? `${owner} ${known}` : (commonName ?? material);
-    return { name, container, notAfter };
+    return { name: own ?? commonName ?? material, container, notAfter };
   });
 }

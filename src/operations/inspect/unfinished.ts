@@ -1,13 +1,14 @@
 /** What is in progress, and the commands that continue it. */
 
 import { isDeepStrictEqual } from "node:util";
-import type { ReadySpec } from "../../actions/specs.js";
-import { appliedSpecs } from "../../state/applied.js";
 import type { StateExport } from "../../state/export.js";
-import { networkOf, resourcesOf } from "../../state/export.js";
+import { hasPendingOperations } from "../../state/export.js";
 import type { Journal } from "../../state/journal.js";
-import { journalIn, unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
+import type { QuorumStatus } from "../../state/quorums.js";
+import { networkOf, type Status, statusIn } from "../../state/status.js";
+import { ledgerMoves, staysOnServer } from "../../topology/ledger-moves.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import type { StatusReport, UnfinishedWork } from "../../topology/status/report.js";
@@ -24,7 +25,9 @@ export function unfinishedWork(
   state: StateExport | undefined,
   journal: Journal | undefined,
 ): UnfinishedWork[] {
-  const rotations = commandHooks.flatMap((hooks) => (state && hooks.rotations?.(plan, state)) ?? []);
+  const rotations = commandHooks.flatMap(
+    (hooks) => (state && hooks.inspection.rotations(plan, statusIn(state))) ?? [],
+  );
   return [
     ...(journal ? unfinishedIn(journal) : []).map((one) => ({
       kind: one.kind,
@@ -32,7 +35,7 @@ export function unfinishedWork(
       message: unfinishedText(one),
       next: one.next,
     })),
-    ...(state ? uncopiedLedgers(plan, state) : []).map((name) => {
+    ...(state ? uncopiedLedgers(plan, statusIn(state)) : []).map((name) => {
       const next = `pulumi up --stack ${stackRef.stack}`;
       return {
         kind: "move" satisfies OperationKind,
@@ -48,16 +51,11 @@ export function unfinishedWork(
   ];
 }
 
-/** Returns the members whose planned volume is not the one with their data. A quorum's first gate follows the copy. */
-export function uncopiedLedgers({ services }: Plan, state: StateExport): string[] {
-  return appliedSpecs<ReadySpec>(resourcesOf(state), "gate:Ready")
-    .flatMap(({ quorum }) => quorum.members)
-    .filter(({ name, server, volumes: [used] }) => {
-      const [planned] =
-        services.find((one) => one.name === name && one.server === server.name)?.volumes ?? [];
-      return planned && used !== planned.name && used?.startsWith(planned.resource ?? planned.name);
-    })
-    .map(({ name }) => name);
+/** Returns the members whose planned volume is not the one with their data. */
+export function uncopiedLedgers(plan: Plan, status: Status): string[] {
+  return ledgerMoves(plan, status)
+    .filter((move) => staysOnServer(move) && move.pending.includes("copy"))
+    .map(({ service }) => service.name);
 }
 
 interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
@@ -76,7 +74,7 @@ export async function recommendedCommands(
     services.filter(({ alarm = "" }) => alarms.includes(alarm)).map(({ service }) => service);
   // A compromised node must not start with its old key. The update starts it.
   const revoked = commandHooks
-    .flatMap((hooks) => (state && hooks.rotations?.(plan, state)) ?? [])
+    .flatMap((hooks) => (state && hooks.inspection.rotations(plan, statusIn(state))) ?? [])
     .flatMap(({ identities = [] }) => identities);
   const paused = plan.backup ? await readStopped({ plan, connections }) : [];
   const network = state && networkOf(state);
@@ -115,8 +113,8 @@ export async function recommendedCommands(
     unfinished.filter((one) => isDeclarative(one) === byUpdate).map(({ next }) => next);
   const needsRepair =
     state !== undefined &&
-    (Boolean(state.deployment?.pending_operations?.length) ||
-      (network !== undefined && (journal?.serial ?? 0) > journalIn(resourcesOf(state)).serial));
+    (hasPendingOperations(state) ||
+      (network !== undefined && (journal?.serial ?? 0) > statusIn(state).journal.serial));
   const all = [
     ...on([needsRepair && "npx consortium recover update"]),
     ...continuing(false),
@@ -125,7 +123,7 @@ export async function recommendedCommands(
       ...rebuilds,
       missing.length > 0 && "pulumi up --refresh",
       ...findings.flatMap(({ next }) => next ?? []),
-      state !== undefined && isUpdateUnfinished(state) && "pulumi up",
+      state !== undefined && isUpdateUnfinished(statusIn(state)) && "pulumi up",
     ]),
     ...continuing(true),
     ...on([findings.some(({ alarm }) => alarm === "backup-overdue") && "npx consortium backup create"]),
@@ -134,11 +132,7 @@ export async function recommendedCommands(
 }
 
 /** Checks whether a quorum's rolling update has passed its first gate, and not its last. */
-function isUpdateUnfinished(state: StateExport): boolean {
-  const [started, completed] = ["gate:Ready", "gate:Healthy"].map((type) =>
-    appliedSpecs<ReadySpec>(resourcesOf(state), type)
-      .flatMap(({ quorum }) => quorum.members.map(({ spec }) => spec))
-      .sort(),
-  );
-  return !isDeepStrictEqual(started, completed);
+function isUpdateUnfinished({ quorums }: Status): boolean {
+  const specsOf = (members: QuorumStatus["started"]) => members.map(({ spec }) => spec).sort();
+  return quorums.some(({ started, applied }) => !isDeepStrictEqual(specsOf(started), specsOf(applied)));
 }

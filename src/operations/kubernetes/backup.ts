@@ -1,7 +1,6 @@
 import { PassThrough } from "node:stream";
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
-import { leaveNamespace, type NamespaceSpec } from "../../actions/kubernetes/namespace.js";
-import type { ClusterCheckSpec } from "../../actions/kubernetes/preflight/spec.js";
+import { leaveNamespace } from "../../actions/kubernetes/namespace.js";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
 import { objectName, pausedKey } from "../../runtime/kubernetes/names.js";
@@ -22,15 +21,15 @@ import type { ClusterTarget, Pod } from "../../runtime/pod.js";
 import { isPod } from "../../runtime/pod.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { appliedResources, commandSpecs, deletesWith } from "../../state/applied.js";
-import { resourcesOf, type StateExport } from "../../state/export.js";
+import { forgetCluster } from "../../state/edits.js";
+import type { StateExport } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { jobDirectory, jobSuffix, resticImage } from "../../topology/backup.js";
 import { podOf } from "../../topology/kubernetes/pods.js";
 import { deploymentSpec } from "../../topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { UsageError } from "../errors.js";
-import { forgetResources, withoutReferences } from "../stack/forget-state.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { firstLine } from "../text/lines.js";
 import { listStackObjects } from "./labelled.js";
@@ -123,21 +122,9 @@ async function resume(pod: Pod): Promise<void> {
   if (waiting?.status?.phase === "Pending") await deletePodAndWait(pod, waiting);
 }
 
-function forgetCluster(state: StateExport): StateExport {
-  const claim = resourcesOf(state).find((one) => deletesWith("leave-namespace", one))?.urn;
-  // A step that only waits for the claim has no effect in the cluster. Running it again could create another genesis block.
-  const resources = state.deployment?.resources?.map((one) => withoutReferences(one, new Set([claim ?? ""])));
-  return forgetResources(
-    { ...state, deployment: { ...state.deployment, resources: resources ?? [] } },
-    // The preflight refuses another context than that of its last run.
-    (one) => /^(consortium:)?kubernetes:/.test(one.type) || one.type === "consortium:gate:ClusterPreflight",
-  ).state;
-}
-
 /** Starts a pod with the service's volumes, user and scheduling constraints. */
 async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPass, state: StateExport) {
-  const images = appliedResources<ClusterCheckSpec>(resourcesOf(state), "gate:ClusterPreflight")[0]?.spec
-    .restic;
+  const images = statusIn(state).preflight?.restic;
   if (!images) throw new UsageError("the stack has no restic image yet; run pulumi up");
   const own = podOf(plan, service.server);
   const api = await connectApi(own.cluster);
@@ -233,9 +220,7 @@ async function probeNamespaces(plan: ClusterPlan, states: readonly StateExport[]
       return { ...location, machine: "", found, reason: firstLine(error) };
     }
   };
-  const former = states.flatMap((state) =>
-    commandSpecs<NamespaceSpec>(resourcesOf(state), "leave-namespace"),
-  );
+  const former = states.flatMap((state) => statusIn(state).namespace ?? []);
   const contexts = new Map(former.map((spec) => [spec.cluster.context, spec.cluster]));
   return Promise.all([
     probe(target, true),

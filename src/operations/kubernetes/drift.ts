@@ -2,11 +2,12 @@ import type { KubernetesObject, V1StatefulSet } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { terminatingClaims } from "../../runtime/kubernetes/claims.js";
 import { recordsName } from "../../runtime/kubernetes/names.js";
-import { type ObjectHead, pathOfObject } from "../../runtime/kubernetes/paths.js";
+import { pathOfObject } from "../../runtime/kubernetes/paths.js";
 import { stateIn } from "../../runtime/kubernetes/pod-state.js";
 import { findPod } from "../../runtime/kubernetes/pods.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
-import { networkOf, resourcesOf, revealSecrets, type StateExport } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { notFromThisState } from "../../topology/drift/host.js";
 import type { Drift } from "../../topology/drift/types.js";
 import { driftedPaths } from "../../topology/kubernetes/as-applied.js";
@@ -25,12 +26,7 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
   const running: string[] = [];
   const differs = (name: string, expected: string, found: string, remedy: string) =>
     drift.push({ server: target.context, kind: "object", name, expected, found, remedy });
-  const applied = resourcesOf(state)
-    .filter(({ type }) => type.startsWith("kubernetes:"))
-    .map(({ inputs, outputs }) => ({
-      object: revealSecrets(inputs) as ObjectHead,
-      admitted: revealSecrets(outputs),
-    }));
+  const applied = statusIn(state).clusterObjects;
   const records = await readRecords(target);
   const network = networkOf(state);
   if (records && records.network !== network) {

@@ -1,6 +1,6 @@
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { lastFailureEvent } from "../../runtime/kubernetes/events.js";
-import { type FoundPod, stateIn, statusIn } from "../../runtime/kubernetes/pod-state.js";
+import { containerStatusIn, type FoundPod, stateIn } from "../../runtime/kubernetes/pod-state.js";
 import { findPod } from "../../runtime/kubernetes/pods.js";
 import { runInPod } from "../../runtime/kubernetes/streams.js";
 import type { Pod } from "../../runtime/pod.js";
@@ -63,7 +63,7 @@ async function inspectPodContainer(
 ): Promise<ObservedContainer> {
   const observed = stateIn(found, container);
   const { status, obstacle: known } = observed;
-  const { state, ready, imageID = "" } = statusIn(found.pod, container) ?? {};
+  const { state, ready, imageID = "" } = containerStatusIn(found.pod, container) ?? {};
   const isStarting = status === "waiting" && !known && !found.pod?.metadata?.deletionTimestamp;
   const message = isStarting ? await lastFailureEvent(cluster, found) : undefined;
   const obstacle = message === undefined ? known : ({ kind: "create-failed", message } as const);

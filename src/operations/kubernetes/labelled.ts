@@ -4,7 +4,8 @@ import { objectName } from "../../runtime/kubernetes/names.js";
 import { type ObjectKind, pathOf } from "../../runtime/kubernetes/paths.js";
 import { deleteAndWait } from "../../runtime/kubernetes/pods.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { resourcesOf, type StateExport } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { labelValue } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { Labelled } from "../inspect/labelled.js";
@@ -39,9 +40,7 @@ export async function findClaims(plan: ClusterPlan, state: StateExport): Promise
   ]);
   const assigned = new Set([
     ...plan.services.flatMap(({ volumes }) => volumes.map(({ name }) => objectName(name))),
-    ...resourcesOf(state)
-      .filter(({ type }) => type.endsWith(":PersistentVolumeClaim"))
-      .map(({ inputs }) => Object(inputs?.metadata).name),
+    ...statusIn(state).volumes.map(({ name }) => name),
   ]);
   const mounted = new Set(
     pods.flatMap(({ spec }) => spec?.volumes ?? []).map((one) => one.persistentVolumeClaim?.claimName),

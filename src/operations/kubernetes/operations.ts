@@ -15,13 +15,14 @@ import { ignoring } from "../../runtime/kubernetes/errors.js";
 import { podLogText } from "../../runtime/kubernetes/logs.js";
 import { objectName } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
-import { containerIn, statusIn } from "../../runtime/kubernetes/pod-state.js";
+import { containerIn, containerStatusIn } from "../../runtime/kubernetes/pod-state.js";
 import { deleteAndWait, findPod, helperMetadata, workloadPath } from "../../runtime/kubernetes/pods.js";
 import { noRecords, readRecords } from "../../runtime/kubernetes/records.js";
 import { noLimit } from "../../runtime/limits.js";
 import type { Pod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { networkOf, type StateExport } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { escapeDollars } from "../../topology/kubernetes/containers.js";
 import { configuredPodImages } from "../../topology/kubernetes/images.js";
 import { podOf, podsOf, volumeMiB } from "../../topology/kubernetes/pods.js";
@@ -31,7 +32,7 @@ import { describeDeploymentTarget } from "../../topology/placement/addresses.js"
 import type { StatusFinding } from "../../topology/status/report.js";
 import { UsageError } from "../errors.js";
 import type { ServerImages } from "../inspect/images-read.js";
-import { decidePurge, workloadsIn } from "../recovery/purge-decision.js";
+import { decidePurge } from "../recovery/purge-decision.js";
 import type { Replacement } from "../recovery/replacement.js";
 import type { RetainedData, TargetOperations } from "../target-operations.js";
 import { sizeText } from "../text/size.js";
@@ -90,7 +91,7 @@ async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Pro
   if (createNamespace)
     process.stderr.write(`namespace ${cluster.namespace} and everything in it will also be deleted\n`);
   return {
-    decision: decidePurge(network, workloads, claims, [], workloadsIn(state)),
+    decision: decidePurge(network, workloads, claims, [], [...statusIn(state).workloads.keys()]),
     workloadTypes: ["StatefulSet", "Deployment"],
     remove: async () =>
       network &&
@@ -157,7 +158,7 @@ async function runOneOffPod(stopped: Pod, container: string, command: readonly s
         const pod = await api.get<V1Pod>(path);
         const phase = pod?.status?.phase;
         // An injected sidecar may keep the pod running after the command has ended.
-        const exitCode = statusIn(pod, main.name)?.state?.terminated?.exitCode;
+        const exitCode = containerStatusIn(pod, main.name)?.state?.terminated?.exitCode;
         if (exitCode === undefined ? phase === "Failed" : exitCode !== 0)
           throw new Error(`${name} failed:\n${await podLogText({ name, cluster }, main.name, { tail: 15 })}`);
         return {

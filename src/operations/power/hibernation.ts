@@ -1,8 +1,8 @@
 import { WaitError, waitUntil } from "../../actions/gates/wait.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { networkOf } from "../../state/export.js";
 import { entryOf } from "../../state/journal.js";
+import { networkOf } from "../../state/status.js";
 import type { HeightComparison, HeightsByService } from "../../topology/heights.js";
 import { compareHeights, higherOf } from "../../topology/heights.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -108,8 +108,10 @@ export const hibernateOperation = operation("hibernate", {
 });
 
 async function partnerOutages({ plan, runtime }: CommandContext): Promise<Refusal[]> {
-  const shared = commandHooks.flatMap((hooks) => hooks.sharedLedgers?.(plan, []) ?? []);
-  const outages = await Promise.all(commandHooks.map((hooks) => hooks.sharedOutage?.(plan, runtime) ?? []));
+  const shared = commandHooks.flatMap((hooks) => hooks.partners.sharedLedgers?.(plan, []) ?? []);
+  const outages = await Promise.all(
+    commandHooks.map((hooks) => hooks.partners.outages?.(plan, runtime) ?? []),
+  );
   return [
     ...(shared.length > 0 ? [`of ${shared.join(", ")} may be unable to write until this stack wakes`] : []),
     ...outages.flat().map((outage) => `would lose their quorum: ${outage}`),

@@ -91,14 +91,14 @@ function stateRebuildTasks(
   const tasks = new Map<string, () => Promise<void>>();
   for (const service of services) {
     const drop = commandHooks
-      .map((hooks) => hooks.dropDerived?.(plan.stack, service))
+      .map((hooks) => hooks.members?.dropDerived(plan.stack, service))
       .find((one) => one !== undefined);
     if (drop) tasks.set(service.name, () => operationsOf(plan).dropState(service, drop, connections));
   }
   const without = services.map(({ name }) => name).filter((name) => !tasks.has(name));
   if (without.length > 0)
     throw new UsageError(
-      `--rebuild-state applies only to peers; remove ${without.join(", ")} from the selection`,
+      `--rebuild-state applies only to nodes with a state database; remove ${without.join(", ")} from the selection`,
     );
   return tasks;
 }

@@ -1,4 +1,4 @@
-import { networkOf } from "../../state/export.js";
+import { networkOf } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { collectStatus } from "../inspect/collect-status.js";
 import { qualifiedName, reasonsToKeepVolumes, selectUnused } from "../inspect/volume-use.js";

@@ -1,19 +1,16 @@
 import { once } from "node:events";
-import type { SpecOf } from "../../actions/registry.js";
-import type { ReadySpec, ServiceReadySpec } from "../../actions/specs.js";
 import { isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { messageOf, SshError } from "../../runtime/ssh/errors.js";
 import type { SshTarget } from "../../runtime/ssh/index.js";
 import { dial } from "../../runtime/ssh/index.js";
-import { appliedSpecs } from "../../state/applied.js";
-import type { StateExport, StateResource } from "../../state/export.js";
-import { nameIn, resourcesOf } from "../../state/export.js";
-import { journalIn, unfinishedIn } from "../../state/journal.js";
-import { appliedSettings } from "../../state/settings.js";
-import { quorumOfService, savedServices } from "../../topology/backup.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { RemovedResource } from "../../state/edits.js";
+import { forgetServer } from "../../state/edits.js";
+import type { StateExport } from "../../state/export.js";
+import { unfinishedIn } from "../../state/journal.js";
+import { statusIn } from "../../state/status.js";
+import { unreplicatedOn } from "../../topology/deployed.js";
 import {
   type OperationRequest,
   operation,
@@ -22,15 +19,9 @@ import {
   reachableQuorums,
 } from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
-import {
-  forgetServer,
-  saveStateBackup,
-  serversIn,
-  stateBackupPath,
-  teardownSpecIn,
-} from "../stack/forget-state.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { editState, requireServerTarget } from "../stack/stack-ref.js";
+import { saveStateBackup, stateBackupPath } from "../stack/state-backup.js";
 import { joinLines, listText } from "../text/lines.js";
 
 const lostNode =
@@ -59,7 +50,7 @@ export async function observeLostServer(
   server: string,
   planned: readonly Host[],
 ): Promise<LostServer> {
-  const { servers = [], formerServers = [] } = teardownSpecIn(state);
+  const { servers = [], formerServers = [] } = statusIn(state).teardown ?? {};
   const known = [...servers, ...formerServers].find(({ name }) => name === server)?.ssh;
   const { removed } = forgetServer(state, server);
   return {
@@ -71,15 +62,15 @@ export async function observeLostServer(
     answering: known
       ? await probeLostServer(known, probeSourcesOf(state, server, planned))
       : { kind: "nothing" },
-    protectedNames: removed.filter(({ protect }) => protect).map(({ urn }) => nameIn(urn)),
-    unreplicated: unreplicatedOn(state, server),
+    protectedNames: removed.filter(({ isProtected }) => isProtected).map(({ name }) => name),
+    unreplicated: unreplicatedOn(statusIn(state), server),
   };
 }
 
 interface LostServer extends ForgetRequest {
   readonly state: StateExport;
   /** The resources that leave the state. */
-  readonly removed: readonly StateResource[];
+  readonly removed: readonly RemovedResource[];
 }
 
 function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never, "recover server"> {
@@ -89,7 +80,7 @@ function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never,
     removed: removed.map(({ urn }) => urn),
   };
   const resources = removed.map(
-    ({ urn, type, protect }) => `${type.split(":").at(-1)} ${nameIn(urn)}${protect ? ", protected" : ""}`,
+    ({ kind, name, isProtected }) => `${kind} ${name}${isProtected ? ", protected" : ""}`,
   );
   const title = `stack ${stackRef.stack}: remove these resources from the state (the disks of ${server} are not modified):`;
   const run = () => {
@@ -106,34 +97,10 @@ function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never,
     finish: async () => ({
       text: joinLines(
         `Removed ${server} from the state. Backup of the previous state: ${report.backup}`,
-        `Next: ${unfinishedIn(journalIn(resourcesOf(state)))[0]?.next ?? `pulumi up --stack ${stackRef.stack}`}`,
+        `Next: ${unfinishedIn(statusIn(state).journal)[0]?.next ?? `pulumi up --stack ${stackRef.stack}`}`,
       ),
     }),
   };
-}
-
-/** Returns the quorums and services whose data only this server has. Their markers are lost too, so no update notices. */
-export function unreplicatedOn(state: StateExport, server: string): string[] {
-  const resources = resourcesOf(state);
-  const replicas = new Map<string, readonly string[]>();
-  // The recovery of another server deletes the gates that depend on it. The last applied plan outlives them.
-  const plan = appliedSettings<Plan>(resources)?.plan ?? { quorums: [], services: [] };
-  for (const { name, members } of plan.quorums)
-    replicas.set(
-      name,
-      members.map((member) => member.server),
-    );
-  for (const service of savedServices(plan))
-    if (!quorumOfService(plan, service)) replicas.set(service.name, [service.server]);
-  // After a failed update, the gates are more accurate than that plan.
-  for (const { quorum } of appliedSpecs<ReadySpec>(resources, "gate:Ready"))
-    replicas.set(
-      quorum.name,
-      quorum.members.map((member) => member.server.name),
-    );
-  for (const service of appliedSpecs<ServiceReadySpec>(resources, "gate:Service"))
-    if (service.data) replicas.set(service.name, [service.server.name]);
-  return [...replicas].filter(([, servers]) => servers.every((one) => one === server)).map(([name]) => name);
 }
 
 /** Probes the server's last known address. A missing response is conclusive only if another server responds. */
@@ -172,9 +139,8 @@ interface ProbeSource extends Host {
  * probes prove nothing. If the stack file retains none of the connected machines, returns all other servers.
  */
 function probeSourcesOf(state: StateExport, server: string, planned: readonly Host[]): ProbeSource[] {
-  const preflights = appliedSpecs<SpecOf<"gate:Preflight">>(resourcesOf(state), "gate:Preflight").flatMap(
-    ({ servers }) => servers,
-  );
+  const { preflight, teardown } = statusIn(state);
+  const preflights = preflight?.servers ?? [];
   const connection = (from: string, to: string) =>
     preflights.find((spec) => spec.server.name === from)?.dials.find(({ name }) => name === to);
   const own = preflights.find((spec) => spec.server.name === server);
@@ -183,7 +149,7 @@ function probeSourcesOf(state: StateExport, server: string, planned: readonly Ho
     own?.services.flatMap(({ ports }) => ports.filter(({ address }) => !address.startsWith("127."))) ?? [];
   const ports = own ? [...new Set([own.server.ssh.port, ...listening.map(({ port }) => port)])] : [];
   const endpoints = ports.map((port) => ({ address: own?.server.address ?? "", port }));
-  const others = serversIn(state)
+  const others = (teardown?.servers ?? [])
     .filter(({ name }) => name !== server)
     .map((host) => ({ ...host, endpoints }));
   const connected = others.filter(({ name }) => connection(name, server) ?? connection(server, name));
@@ -254,8 +220,8 @@ export interface ForgetRequest {
   readonly answering: ServerProbeResult;
   /** Names of protected resources that would be removed. */
   readonly protectedNames: readonly string[];
-  /** Names of the quorums and services with data that run only on the server. */
-  readonly unreplicated: readonly string[];
+  /** Names of the quorums and services with data that run only on the server. Undefined if that is unknown. */
+  readonly unreplicated: readonly string[] | undefined;
 }
 
 /** Returns all reasons why a server may not be forgotten, each with a remedy. */
@@ -279,7 +245,12 @@ export function forgetRefusals(question: ForgetRequest): Refusal[] {
       message: `protected resources on the server: ${protectedNames.join(", ")}`,
       accept: "data-loss",
     });
-  if (unreplicated.length > 0)
+  if (!unreplicated)
+    reasons.push({
+      message: `${server} has volumes, and the state does not say whether another server has replicas of them`,
+      accept: "data-loss",
+    });
+  else if (unreplicated.length > 0)
     reasons.push({
       message: `no other server has a replica of ${unreplicated.join(", ")}, and the next update would use empty volumes. Data that only this server had remains only in backups (docs/guides/backup.md)`,
       accept: "data-loss",

@@ -1,4 +1,3 @@
-import { nameIn, resourcesOf, type StateExport } from "../../state/export.js";
 import type { Labelled } from "../inspect/labelled.js";
 
 /** The decision about a stack's data. */
@@ -38,11 +37,4 @@ export function decidePurge(
     bridges: bridges.filter(own),
     others: volumes.filter((volume) => !own(volume)),
   };
-}
-
-/** Returns the names of the containers and workloads in a state. */
-export function workloadsIn(state: StateExport): string[] {
-  return resourcesOf(state)
-    .filter(({ type }) => /^(docker:.*:Container|kubernetes:.*:(StatefulSet|Deployment))$/.test(type))
-    .map(({ urn }) => nameIn(urn));
 }

@@ -1,11 +1,11 @@
-import { partnerCheck, storedPartnerCheck } from "../../actions/partners.js";
+import { partnerCheck } from "../../actions/partners.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { componentType, inComponent } from "../../state/component.js";
+import { componentType } from "../../state/component.js";
 import type { StateExport } from "../../state/export.js";
-import { limitedTo, nameIn, resourcesOf } from "../../state/export.js";
+import { limitedTo } from "../../state/export.js";
 import { unfinishedIn, unfinishedText, withJournal } from "../../state/journal.js";
-import { formatRecord } from "../../state/records.js";
-import { networkIdUrn } from "../../state/stored-names.js";
+import { statusIn } from "../../state/status.js";
+import { dependentResources, foreignResources, protectedInComponent } from "../../state/targets.js";
 import { UsageError } from "../errors.js";
 import { type OperationRequest, operation, type Refusal, Refused, reachableQuorums } from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
@@ -73,24 +73,19 @@ function destroyFirst({ stack, component }: StackRef, workloads: readonly string
 
 /** Without a component, the whole stack is destroyed. @throws UsageError if the program declares other resources */
 function refuseForeignResources(state: StateExport): void {
-  const foreign = resourcesOf(state).filter(({ urn, type, protect }) => {
-    const hasOwnParent = /(::|\$)consortium:\w/.test(urn);
-    const ownPackage = /^(pulumi|command|docker|kubernetes|random|tls):/.test(type);
-    const isOwnRecord = networkIdUrn.test(urn) || nameIn(urn) === formatRecord.name;
-    return !hasOwnParent && (!ownPackage || (protect === true && !isOwnRecord));
-  });
+  const foreign = foreignResources(state);
   if (foreign.length > 0)
     throw new UsageError(
       listText(
         "purge would also destroy these resources of your program. Move them to another stack with pulumi state move:",
-        foreign.map(({ urn }) => urn),
+        foreign,
       ),
     );
 }
 
 /** The destroy would fail after the volumes are deleted. @throws UsageError if the stack has partners */
 async function refusePartners(state: StateExport): Promise<void> {
-  const spec = storedPartnerCheck(resourcesOf(state));
+  const spec = statusIn(state).partnerCheck;
   if (spec !== undefined)
     await partnerCheck.run(spec, {}).catch((error: unknown) => {
       throw new UsageError(messageOf(error));
@@ -99,10 +94,9 @@ async function refusePartners(state: StateExport): Promise<void> {
 
 /** A targeted destroy would fail after the volumes are deleted. @throws UsageError if other resources need the network */
 function refuseDependents({ stack }: StackRef, state: StateExport): void {
-  const own = new Set(resourcesOf(state).map(({ urn }) => urn));
-  const dependents = (state.deployment?.resources ?? [])
-    .filter(({ urn, dependencies = [] }) => !own.has(urn) && dependencies.some((one) => own.has(one)))
-    .map(({ urn }) => `pulumi destroy --target '${urn}' --target-dependents --stack ${stack}`);
+  const dependents = dependentResources(state).map(
+    (urn) => `pulumi destroy --target '${urn}' --target-dependents --stack ${stack}`,
+  );
   if (dependents.length > 0)
     throw new UsageError(
       listText("resources of your program depend on the network. Destroy them first:", dependents),
@@ -112,8 +106,7 @@ function refuseDependents({ stack }: StackRef, state: StateExport): void {
 async function destroyProtectedResources(stackRef: StackRef, state: StateExport): Promise<void> {
   const onLine = (line: string) => process.stderr.write(`  ${line}\n`);
   // The other resources of a user's own program keep their protection.
-  const own = resourcesOf(state).filter((one) => one.protect && inComponent(one));
-  const selected = stackRef.component ? own.map(({ urn }) => urn) : ["--all"];
+  const selected = stackRef.component ? protectedInComponent(state) : ["--all"];
   if (selected.length > 0)
     await runPulumi(["state", "unprotect", ...selected, "--yes", "--non-interactive"], stackRef);
   // Checkpoints take most of the time, and every deletion can be repeated. A state with other resources keeps them.

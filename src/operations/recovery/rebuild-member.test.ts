@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withNewKeys } from "./rebuild-member.js";
+import { withNewKeys } from "../../state/edits.js";
 
 describe("new keys", () => {
   const resource = (type: string, name: string) => ({

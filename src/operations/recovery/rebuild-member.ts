@@ -1,7 +1,7 @@
 import { observe } from "../../actions/gates/observe.js";
 import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
 import { logProgress } from "../../runtime/scope.js";
-import { nameIn, resourcesOf, type StateExport, withChanges } from "../../state/export.js";
+import { withNewKeys } from "../../state/edits.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
@@ -32,7 +32,7 @@ export async function prepareRebuild(
       ? []
       : Object.keys(heightsOfOthers(health, service.name));
     const leaving = { service, quorum: planned, ledgers, plan, runtime, stackRef };
-    for (const hooks of commandHooks) await hooks.removeMember?.(leaving);
+    for (const hooks of commandHooks) await hooks.members?.remove(leaving);
     logProgress(`${service.name} gets new keys in the next update`);
     await editState(stackRef, (state) => withNewKeys(state, service.name));
   }
@@ -81,20 +81,6 @@ export async function waitUntilRebuilt(
     },
     context.runtime,
   );
-}
-
-/**
- * Taints a service's keys in the state, so that the next `pulumi up` generates new keys and certificates. The taint
- * survives interrupted updates. Only the old keys are unprotected.
- */
-export function withNewKeys(state: StateExport, service: string): StateExport {
-  const keys = resourcesOf(state).filter(
-    (one) =>
-      one.type === "tls:index/privateKey:PrivateKey" &&
-      nameIn(one.urn).startsWith(`${service}-`) &&
-      !one.delete,
-  );
-  return withChanges(state, keys, { protect: false, taint: true });
 }
 
 /** Returns the other members' ledgers that a rebuilt member would have to join, but that no update joins it to. */

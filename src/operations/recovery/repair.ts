@@ -3,16 +3,18 @@ import type { SshHost } from "../../runtime/host.js";
 import { scaled } from "../../runtime/limits.js";
 import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { retainImagesInUse, withoutPendingOperations } from "../../state/edits.js";
 import type { StateExport } from "../../state/export.js";
-import { limitedTo, networkOf, preparationsIn, resourcesOf, withChanges } from "../../state/export.js";
-import { journalIn, unfinishedIn, withJournal } from "../../state/journal.js";
+import { limitedTo } from "../../state/export.js";
+import { unfinishedIn, withJournal } from "../../state/journal.js";
 import type { PhaseName } from "../../state/phases.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
 import { UsageError } from "../errors.js";
 import type { Labelled } from "../inspect/labelled.js";
 import { listLabelled, removeLabelled } from "../inspect/labelled.js";
 import type { Orphans } from "../inspect/orphans.js";
-import { orphans, stuckImageDeletes } from "../inspect/orphans.js";
+import { orphans } from "../inspect/orphans.js";
 import { type OperationPhase, type OperationRequest, operation, reachableQuorums } from "../operation.js";
 import { acceptStaleState, readCurrentState } from "../stack/current-state.js";
 import { callBackend, streamPulumi } from "../stack/pulumi.js";
@@ -57,17 +59,13 @@ export const repairOperation = operation("recover update", {
       skipped
         ? {
             name: "clear-pending",
-            run: () =>
-              editState(stackRef, (current) => ({
-                ...current,
-                deployment: { ...current.deployment, pending_operations: [] },
-              })),
+            run: () => editState(stackRef, withoutPendingOperations),
           }
         : { name: "refresh", run: () => refresh(limitedTo(state, stackRef)) },
     ];
-    if (stuckImageDeletes(state).length > 0)
+    if (retainImagesInUse(state))
       phases.push({ name: "retain-images", run: () => editState(stackRef, retainImagesInUse) });
-    if (networkOf(state) && journal.serial > journalIn(resourcesOf(state)).serial)
+    if (networkOf(state) && journal.serial > statusIn(state).journal.serial)
       phases.push({
         name: "copy-journal",
         run: () => editState(stackRef, (current) => withJournal(current, journal, new Date())),
@@ -139,10 +137,6 @@ async function refresh(stackRef: StackRef): Promise<void> {
   await streamPulumi(stackRef, ["refresh", "--yes", "--clear-pending-creates"]);
 }
 
-function retainImagesInUse(state: StateExport): StateExport {
-  return withChanges(state, stuckImageDeletes(state), { retainOnDelete: true });
-}
-
 function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {
   const entry = (kind: keyof FoundOrphans, { server, name }: Labelled) => ({ kind, server, name });
   return {
@@ -161,7 +155,7 @@ const prepareSeconds = scaled(180);
 /** Returns each server's last applied preparation script. Omits a script that writes no marker file. */
 export function preparationScripts(state: StateExport): ReadonlyMap<string, string> {
   return new Map(
-    preparationsIn(resourcesOf(state)).flatMap(({ server, script }) =>
+    [...statusIn(state).preparations].flatMap(([server, script]) =>
       script !== undefined && markerHashOf(script, "prepare") !== undefined ? [[server, script]] : [],
     ),
   );

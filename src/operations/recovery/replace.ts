@@ -4,8 +4,7 @@ import { bootstrapMarkersIn, readStoredState } from "../../actions/records/store
 import { poll } from "../../runtime/poll.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { waitingIn } from "../../state/applied.js";
-import { resourcesOf } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { backupMethodOf } from "../../topology/backup.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -129,7 +128,7 @@ async function observeMember(request: ReplaceRequest, { pattern, withData }: Rep
   const health = await observe(quorumWithClient(quorum, context), context.runtime);
   // The accepted loss would otherwise stay on record for a member that keeps running on its old volume.
   if (
-    uncopiedLedgers(plan, state).includes(service.name) &&
+    uncopiedLedgers(plan, statusIn(state)).includes(service.name) &&
     health.members[service.name]?.container.status !== "absent"
   )
     throw new Refused(
@@ -195,7 +194,7 @@ function rebuildPhase(
     },
     async run(signal) {
       await runUpdate(updated, signal, "--refresh");
-      const waiting = resourcesOf(await exportState(stackRef)).flatMap((one) => waitingIn(one) ?? []);
+      const waiting = statusIn(await exportState(stackRef)).waiting.map(({ line }) => line);
       await Promise.all(
         rebuilt.map((one) => waitUntilRebuilt(one, quorumOf(one, context), context, waiting)),
       );
@@ -320,7 +319,7 @@ async function unreplicated(service: PlannedService, context: CommandContext): P
     }),
   );
   return commandHooks.flatMap(
-    (hooks) => hooks.unreplicated?.(context.plan, service, Object.fromEntries(up.flat())) ?? [],
+    (hooks) => hooks.members?.unreplicated(context.plan, service, Object.fromEntries(up.flat())) ?? [],
   );
 }
 

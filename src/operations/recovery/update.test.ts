@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { StateResource } from "../../state/export.js";
-import { volumeTargets } from "./update.js";
+import type { StateResource } from "../../state/resources.js";
+import { volumeTargets } from "../../state/targets.js";
 
 test("the update for the volumes targets their prerequisites, and neither a node nor a deletion", () => {
   const urn = (name: string) => `urn:pulumi:dev::p::${name}`;

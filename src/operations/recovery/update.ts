@@ -3,9 +3,12 @@
 import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { throwOnErrors } from "../../config/load.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import type { StateExport, StateResource } from "../../state/export.js";
-import { limitedTo, resourcesOf, versionOf } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import { limitedTo, versionOf } from "../../state/export.js";
 import type { UpdateMode } from "../../state/journal.js";
+import { statusIn } from "../../state/status.js";
+import type { PreviewStep } from "../../state/targets.js";
+import { volumeTargets } from "../../state/targets.js";
 import { genesisConflicts } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { lostMonitoring } from "../command-context.js";
@@ -25,17 +28,13 @@ const withCaRotations = new RegExp(`${appliedInRecovery.source}|^\\w+\\.caRotati
 export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExport): Refusal[] {
   // An update records a phase of a CA rotation before its preflight, and it cannot be reverted then.
   const isRotating = commandHooks.some((hooks) =>
-    hooks
-      .rotations?.(plan, state)
+    hooks.inspection
+      .rotations(plan, statusIn(state))
       .some(
         ({ phase, command }) => ["trust", "reissue", "complete"].includes(phase) && command === "pulumi up",
       ),
   );
-  const lines = pendingSettings(
-    stackRef,
-    resourcesOf(state),
-    isRotating ? withCaRotations : appliedInRecovery,
-  );
+  const lines = pendingSettings(stackRef, statusIn(state), isRotating ? withCaRotations : appliedInRecovery);
   const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete, unless they remove a lost server or correct a failed update`;
   return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
 }
@@ -62,7 +61,7 @@ export async function stackToRepair({
           "Check out the source that serves. To build and deploy this one, pass --accept pending-changes",
       );
     if (accepted.includes("pending-changes"))
-      throwOnErrors(given.label, genesisConflicts(context.plan, resourcesOf(state)));
+      throwOnErrors(given.label, genesisConflicts(context.plan, statusIn(state)));
     throwOnErrors(given.label, await updateErrors(given, state));
     const stackRef = limitedTo(state, given);
     const [lost] = await lostMonitoring(context);
@@ -124,26 +123,6 @@ async function previewTargets(stackRef: StackRef, signal: AbortSignal): Promise<
 
 /** The parts of `pulumi preview --json` that are read. */
 interface Preview {
-  readonly steps?: readonly { readonly op: string; readonly newState?: StateResource }[];
+  readonly steps?: readonly PreviewStep[];
   readonly diagnostics?: readonly Readonly<Record<"severity" | "message", string>>[];
-}
-
-/** Matches the volumes, what a job in them needs, and the resources whose outputs the program cannot run without. */
-const prerequisite =
-  /(:Volume|:PersistentVolumeClaim|Preflight|index:\w*Revision|:RandomPassword|:RandomBytes)::|consortium:(signer:|server:Server|kubernetes:Namespace)|[$:]tls:index|:Build::.*-build$/;
-
-/** Returns the URNs to create or update so that the volumes exist. Nothing is deleted, and no node is among them. */
-export function volumeTargets(steps: NonNullable<Preview["steps"]>): string[] {
-  const changing = new Map(
-    steps.flatMap(({ op, newState }) =>
-      op !== "same" && newState ? [[newState.urn, newState] as const] : [],
-    ),
-  );
-  const targets = new Set([...changing.keys()].filter((urn) => prerequisite.test(urn)));
-  for (const urn of targets) {
-    const { dependencies = [], parent = "", provider = "" } = changing.get(urn) ?? {};
-    for (const needed of [...dependencies, parent, provider.replace(/::[^:]*$/, "")])
-      if (changing.has(needed)) targets.add(needed);
-  }
-  return [...targets];
 }

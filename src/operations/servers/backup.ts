@@ -1,17 +1,16 @@
-import type { ResticImageSpec } from "../../actions/backup.js";
 import { ConnectionPool, failFast, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { scaled } from "../../runtime/limits.js";
 import { rootShell } from "../../runtime/shell.js";
 import { commandLine, quote, SshError } from "../../runtime/ssh/index.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
-import { appliedResources } from "../../state/applied.js";
-import { resourcesOf, type StateExport } from "../../state/export.js";
+import { forgetAllServers } from "../../state/edits.js";
+import type { StateExport } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { jobDirectory, jobSuffix } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { UsageError } from "../errors.js";
-import { forgetServer, teardownSpecIn } from "../stack/forget-state.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { firstLine } from "../text/lines.js";
 import { restoreInPlace } from "./previous-data.js";
@@ -20,13 +19,11 @@ import { restoreInPlace } from "./previous-data.js";
 export function serverBackup(plan: Plan): BackupOperations {
   return {
     async openJob(service, pass, state, connections) {
-      const stored = appliedResources<ResticImageSpec>(resourcesOf(state), "gate:ResticImage").find(
-        ({ spec }) => spec.server.name === service.server,
-      );
+      const stored = statusIn(state).resticImages.find(({ server }) => server.name === service.server);
       if (!stored) throw new UsageError(`${service.server} has no restic image yet; run pulumi up`);
-      const { image } = stored.spec;
+      const { image } = stored;
       // The state of a backup may have an earlier address or host key.
-      const server = plan.servers.find(({ name }) => name === service.server) ?? stored.spec.server;
+      const server = plan.servers.find(({ name }) => name === service.server) ?? stored.server;
       const shell = rootShell(server.ssh.user);
       return {
         isRoot: true,
@@ -71,8 +68,7 @@ export function serverBackup(plan: Plan): BackupOperations {
       await work(context).finally(() => clearInterval(heartbeat));
     },
     ...restoreInPlace(plan),
-    forgetAll: (saved) =>
-      knownServers(saved).reduce((state, { name }) => forgetServer(state, name).state, saved),
+    forgetAll: forgetAllServers,
   };
 }
 
@@ -157,7 +153,7 @@ const machineOf = ({ ssh }: Host) =>
   `${ssh.host}:${ssh.port} ${ssh.hostKey.split(" ").slice(0, 2).join(" ")}`;
 
 function knownServers(state: StateExport): Host[] {
-  const { servers = [], formerServers = [] } = teardownSpecIn(state);
+  const { servers = [], formerServers = [] } = statusIn(state).teardown ?? {};
   return [...servers, ...formerServers];
 }
 

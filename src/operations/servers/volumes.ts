@@ -5,14 +5,14 @@ import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import { networkOf, resourcesOf, type StateExport, serverOf } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import { sshTarget } from "../../topology/plan.js";
 import { UsageError } from "../errors.js";
 import { type Labelled, listLabelled, removeLabelled } from "../inspect/labelled.js";
 import { orphans } from "../inspect/orphans.js";
 import { qualifiedName } from "../inspect/volume-use.js";
-import { decidePurge, workloadsIn } from "../recovery/purge-decision.js";
-import { serversIn, teardownSpecIn } from "../stack/forget-state.js";
+import { decidePurge } from "../recovery/purge-decision.js";
 import { loadPlanAndSettings, type StackRef } from "../stack/stack-ref.js";
 import type { RetainedData, VolumeInventory } from "../target-operations.js";
 
@@ -27,7 +27,9 @@ export async function findRetainedOnServers(stackRef: StackRef, state: StateExpo
   // Skip the Docker networks that are still in the state, because `pulumi destroy` removes them.
   const orphaned = orphans(state, "network", bridges).remove;
   return {
-    decision: decidePurge(networkOf(state), containers, volumes, orphaned, workloadsIn(state)),
+    decision: decidePurge(networkOf(state), containers, volumes, orphaned, [
+      ...statusIn(state).workloads.keys(),
+    ]),
     workloadTypes: ["Container"],
     async remove(decided) {
       await removeLabelled("volume", decided.volumes, servers);
@@ -46,9 +48,7 @@ export async function findVolumesOnServers(stackRef: StackRef, state: StateExpor
   ]);
   const assigned = new Set([
     ...plan.services.flatMap(({ server, volumes }) => volumes.map(({ name }) => `${server}/${name}`)),
-    ...resourcesOf(state)
-      .filter(({ type }) => type === "docker:index/volume:Volume")
-      .map((one) => `${serverOf(one)}/${one.inputs?.name}`),
+    ...statusIn(state).volumes.map(({ server, name }) => `${server}/${name}`),
   ]);
   const unmounted = new Set(dangling.map(qualifiedName));
   return {
@@ -93,7 +93,7 @@ function holding(volumes: readonly Labelled[], servers: readonly SshHost[]): Ssh
 
 /** Removes the stack's files, including its ownership record, from unused servers that have no volume left. */
 async function release(stack: string, state: StateExport, unused: readonly SshHost[]): Promise<void> {
-  const args = { ...teardownSpecIn(state), stack };
+  const args = { ...statusIn(state).teardown, stack };
   await runScript("removing the stack's files", unused, () => removeScript(args));
 }
 
@@ -114,8 +114,8 @@ async function runScript(what: string, servers: readonly SshHost[], scriptFor: (
 async function serversWithVolumes(stackRef: StackRef, state: StateExport) {
   const { plan, settings } = await loadPlanAndSettings(stackRef);
   const inFile = Object.keys(settings.servers).map((name) => ({ name, ssh: sshTarget(settings, name) }));
-  const { formerServers = [] } = teardownSpecIn(state);
-  const known: SshHost[] = [...plan.servers, ...inFile, ...serversIn(state), ...formerServers];
+  const { servers: deployed = [], formerServers = [] } = statusIn(state).teardown ?? {};
+  const known: SshHost[] = [...plan.servers, ...inFile, ...deployed, ...formerServers];
   // A machine that was added again under another name must not be listed twice.
   const same = (a: SshHost, b: SshHost) =>
     a.name === b.name ||
@@ -132,7 +132,6 @@ async function serversWithVolumes(stackRef: StackRef, state: StateExport) {
       `warning: unused server ${name} could not be queried, so its volumes are skipped. If it no longer exists, remove it from the stack file and run npx consortium recover server ${name}`,
     );
   const withVolumes = others.filter((_, index) => found[index]?.length);
-  const deployed = serversIn(state).map(({ name }) => name);
-  const unused = withVolumes.filter(({ name }) => !deployed.includes(name));
+  const unused = withVolumes.filter(({ name }) => deployed.every((one) => one.name !== name));
   return { plan, servers: [...plan.servers, ...withVolumes], unused, skipped };
 }

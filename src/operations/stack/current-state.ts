@@ -1,6 +1,5 @@
 import { readJournal } from "../../actions/records/journal.js";
 import { recordLocationOf } from "../../actions/records/record-store.js";
-import type { Revision } from "../../actions/revision.js";
 import {
   type RevisionSpec,
   requireCurrent,
@@ -9,9 +8,9 @@ import {
 } from "../../actions/revision.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { appliedResources } from "../../state/applied.js";
-import { networkOf, resourcesOf, type StateExport } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
 import { unfinishedIn, unfinishedText } from "../../state/journal.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { UsageError } from "../errors.js";
 import { exportState, plannedWithoutState, type StackRef } from "./stack-ref.js";
@@ -62,8 +61,7 @@ export async function acceptStaleState(plan: Plan, state: StateExport): Promise<
 }
 
 function revisionSpec(plan: Plan, state: StateExport): RevisionSpec | undefined {
-  const network = networkOf(state);
-  const [last] = appliedResources<unknown, Revision>(resourcesOf(state), "index:Revision");
+  const { networkId: network, revision: last } = statusIn(state);
   return network === undefined ? undefined : { ...recordLocationOf(plan), network, revision: last?.result };
 }
 

@@ -3,8 +3,8 @@ import { readImageIds } from "../../artifacts/images/ids.js";
 import { assumedIds } from "../../artifacts/plan-update.js";
 import { valueAt } from "../../config/errors/issues.js";
 import { loadStack } from "../../config/load.js";
-import { type StateExport, storedResources } from "../../state/export.js";
-import { appliedSettings } from "../../state/settings.js";
+import type { StateExport } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import { requiredImages } from "../../topology/images/sources.js";
 import { comparableSettings } from "../../topology/summary/settings.js";
@@ -16,11 +16,9 @@ export async function undeployedSources(stackRef: StackRef, state: StateExport):
   const directory = programFolderOf(stackRef.folder);
   const { raw } = readSettings(stackRef.file);
   const { settings, files: all = [] } = loadStack(raw, { stack: stackRef.label, directory });
-  const resources = storedResources(state);
-  const [current, applied] = [
-    settings && comparableSettings(settings, raw),
-    appliedSettings(resources)?.settings,
-  ];
+  const status = statusIn(state);
+  const current = settings && comparableSettings(settings, raw);
+  const applied = status.settings?.settings;
   const changed = all.filter(({ setting, findings }) => {
     const deployed = valueAt(applied, setting);
     return (
@@ -32,9 +30,9 @@ export async function undeployedSources(stackRef: StackRef, state: StateExport):
   const built = settings ? requiredImages(settings).filter(({ build }) => build && !build.releases) : [];
   if (!settings || built.length === 0) return files;
   const read = await readImageIds({ settings }, directory);
-  const local = { ...assumedIds(read, resources), ...read.ids };
+  const local = { ...assumedIds(read, status), ...read.ids };
   // After a failed upgrade, this is not the build of the last update.
-  const serving = servingBuilds(local, resources);
+  const serving = servingBuilds(local, status);
   return built
     .filter(({ name }) => local[name] !== serving[name])
     .flatMap(({ build }) => build?.context.directory ?? [])

@@ -1,10 +1,9 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
-import { partnerCheckName } from "../../actions/partners.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
-import { componentType } from "../../state/component.js";
-import { monitoringType } from "../../topology/monitoring/roles.js";
+import { componentType, monitoringType } from "../../state/component.js";
+import { partnerCheckName } from "../../state/deployment.js";
 import { UsageError } from "../errors.js";
 import { withPassphrase } from "./passphrase.js";
 

@@ -20,21 +20,14 @@ import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { logWarning } from "../../runtime/scope.js";
 import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
-import {
-  outputsOf,
-  resourcesOf,
-  type StateExport,
-  type StateResource,
-  storedResources,
-  versionOf,
-} from "../../state/export.js";
-import { channelBeingDeleted } from "../../state/in-progress.js";
-import type { State } from "../../state/records.js";
-import { requireFormat, StatusError } from "../../state/records.js";
-import { appliedSettings } from "../../state/settings.js";
+import { outputsOf, type StateExport, versionOf } from "../../state/export.js";
+import { requireFormat } from "../../state/format.js";
+import { StatusError } from "../../state/records.js";
+import { emptyStatus, type Status, statusIn } from "../../state/status.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import {
   checkChanges,
+  ignoredLedger,
   ignoringLedger,
   networkHistory,
   servingBuilds,
@@ -42,6 +35,7 @@ import {
   withLocalAccess,
 } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
+import { appliedPlan } from "../../topology/model/plan.js";
 import { networkTypes } from "../../topology/networks.js";
 import { sshTarget } from "../../topology/plan.js";
 import {
@@ -136,16 +130,16 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
   const { raw, findings } = readSettings(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const { loaded: local, directory } = loadWithLogins(stackRef, edit(raw));
-  const { resources, ...deployed } = await readDeployed(stackRef, local, directory);
+  const { status, ...deployed } = await readDeployed(stackRef, local, directory);
   let errors: readonly Finding[] | undefined;
-  for (const loaded of fileFallbacks(local, appliedSettings(resources)?.settings)) {
+  for (const loaded of fileFallbacks(local, status.settings?.settings)) {
     const { valid, findings: all } = await checkWithPackages(
       { ...loaded, findings: [...findings, ...loaded.findings] },
       directory,
       "package",
       deployed,
     );
-    if (valid && !hasErrors(all)) return { ...valid, plan: asDeployed(valid.plan, resources) };
+    if (valid && !hasErrors(all)) return { ...valid, plan: asDeployed(valid.plan, status) };
     errors ??= all;
   }
   throwOnErrors(label, errors ?? []);
@@ -153,17 +147,17 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
 }
 
 /** Adds what the gates of a command need from the state. */
-function asDeployed(plan: Plan, resources: readonly StateResource[]): Plan {
+function asDeployed(plan: Plan, status: Status): Plan {
   return {
-    ...ignoringLedger(withDeployedPartners(plan, resources), channelBeingDeleted(resources)),
-    deployedChannels: channelsOf(plan, resources),
+    ...ignoringLedger(withDeployedPartners(plan, status), ignoredLedger(status)),
+    deployedChannels: channelsOf(plan, status),
   };
 }
 
 /** Returns the errors with which `pulumi up` would stop on this state before it registers a resource. */
 export async function updateErrors(stackRef: StackRef, state: StateExport): Promise<Finding[]> {
   const { loaded, directory } = loadWithLogins(stackRef, readSettings(stackRef.file).raw);
-  const previous = storedResources(state);
+  const previous = statusIn(state);
   const { findings } = await planUpdate(loaded, directory, previous).then(
     ({ settings, plan }) => checkChanges(settings, plan, previous, new Date()),
     (error: unknown) => (error instanceof ConfigurationError ? error : Promise.reject(error)),
@@ -192,11 +186,11 @@ export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig)
  */
 export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): Promise<Plan> {
   const state = exportState(stackRef, scaled(20));
-  const resources = await state.then(resourcesOf, (error: unknown) => {
+  const status = await state.then(statusIn, (error: unknown) => {
     if (error instanceof StatusError) throw error;
-    return [];
+    return emptyStatus;
   });
-  const applied = appliedSettings<Plan>(resources);
+  const applied = appliedPlan(status);
   const { raw, findings } = readSettings(stackRef.file);
   const { loaded } = applied ? loadWithLogins(stackRef, raw) : {};
   const settings = loaded?.settings;
@@ -205,26 +199,26 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
   for (const file of new Set(unreadFiles(loaded).map((one) => one.file)))
     warn(`${file} is missing or invalid, so pulumi up will fail. For details, run npx consortium validate`);
   // For example, the build that still serves after a failed upgrade.
-  const [left] = unplannedWorkloads(applied.plan, resources);
+  const [left] = unplannedWorkloads(applied, status);
   if (left !== undefined) {
     warn(`the last update is unfinished and has not deleted ${left}, so this command uses the stack file`);
     return loadPlan({ ...stackRef, state });
   }
-  const edited = pendingSettings(stackRef, resources);
+  const edited = pendingSettings(stackRef, status);
   if (edited.length > 0)
     warn(
       `the local settings differ from the deployed ones (${edited[0]}${edited.length > 1 ? `, and ${edited.length - 1} more` : ""}). This command shows what is deployed`,
     );
-  return asDeployed(withLocalAccess(applied.plan, settings), resources);
+  return asDeployed(withLocalAccess(applied, settings), status);
 }
 
 /**
  * Returns a line for each setting of the stack file that differs from that of a state's last update. Omits secrets.
  * @param ignored matches the paths of further settings to omit
  */
-export function pendingSettings(stackRef: StackRef, state: State, ignored?: RegExp): string[] {
+export function pendingSettings(stackRef: StackRef, status: Status, ignored?: RegExp): string[] {
   const { raw } = readSettings(stackRef.file);
-  const applied = appliedSettings(state);
+  const applied = status.settings;
   const { settings } = withDeployedFiles(loadWithLogins(stackRef, raw).loaded, applied?.settings);
   if (!applied || !settings) return [];
   const local = JSON.parse(JSON.stringify(comparableSettings(settings, raw)));
@@ -238,18 +232,21 @@ export const plannedWithoutState = new Set<string>();
 async function readDeployed(stackRef: StackRef, loaded: LoadedStack, directory: string) {
   const { ids, unreadable } = await readImageIds(loaded, directory);
   const hasBuilds = Object.keys(ids).length + unreadable.length > 0;
-  if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key]))
-    return { resources: [] };
+  if (
+    !hasBuilds &&
+    !networkTypes.some(({ key, history }) => history?.planningInputs && loaded.settings?.[key])
+  )
+    return { status: emptyStatus };
   const state = await exportState(stackRef, scaled(20)).catch((error: unknown) => {
     if (error instanceof StatusError) throw error;
     return undefined;
   });
   if (!state) plannedWithoutState.add(stackRef.file);
-  const resources = state?.deployment?.resources ?? [];
+  const status = state ? statusIn(state) : emptyStatus;
   return {
-    resources,
-    imageIds: hasBuilds ? servingBuilds(ids, resources) : {},
-    ...networkHistory(resources),
+    status,
+    imageIds: hasBuilds ? servingBuilds(ids, status) : {},
+    ...networkHistory(status),
   };
 }
 
@@ -260,7 +257,7 @@ async function runExport(
 ): Promise<StateExport> {
   const args = ["stack", "export", ...options, "--non-interactive"];
   const state = JSON.parse(await runPulumi(args, { ...stackRef, timeoutSeconds })) as StateExport;
-  requireFormat(state.deployment?.resources ?? [], `the state of stack ${stackRef.stack}`);
+  requireFormat(state, `the state of stack ${stackRef.stack}`);
   return state;
 }
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { componentType } from "../../state/component.js";
-import { limitedTo, networkOf, type StateResource } from "../../state/export.js";
-import { workloadsIn } from "../recovery/purge-decision.js";
-import { withNewKeys } from "../recovery/rebuild-member.js";
-import { forgetServer } from "./forget-state.js";
+import { forgetServer, withNewKeys } from "../../state/edits.js";
+import { limitedTo } from "../../state/export.js";
+import type { StateResource } from "../../state/resources.js";
+import { networkOf, statusIn } from "../../state/status.js";
 
 /* The state of a user's program, whose resources have the same types as the network's, and similar names. */
 
@@ -31,7 +31,7 @@ const resources = [
 const state = { deployment: { resources } };
 
 test("the program's resources are not mistaken for the network's ID or workloads", () => {
-  expect([networkOf(state), workloadsIn(state)]).toEqual(["ours", []]);
+  expect([networkOf(state), [...statusIn(state).workloads.keys()]]).toEqual(["ours", []]);
 });
 
 test("replace does not taint the program's keys", () => {
@@ -40,7 +40,7 @@ test("replace does not taint the program's keys", () => {
 
 test("forget keeps the program's commands in the state, so that they do not run again", () => {
   const { removed, state: after } = forgetServer(state, "s1");
-  expect(removed).toEqual([server]);
+  expect(removed).toMatchObject([{ urn: server.urn }]);
   expect(after.deployment?.resources).toHaveLength(resources.length - 1);
   expect(after.deployment?.resources?.at(-1)?.dependencies).toEqual([]);
 });

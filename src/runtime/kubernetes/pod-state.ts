@@ -28,7 +28,7 @@ export function containerIn(spec: V1PodSpec | undefined, name: string | undefine
 }
 
 /** Returns the last reported status of a container, sidecar or init container. */
-export function statusIn(pod: V1Pod | undefined, container: string): V1ContainerStatus | undefined {
+export function containerStatusIn(pod: V1Pod | undefined, container: string): V1ContainerStatus | undefined {
   return statusesOf(pod).find(({ name }) => name === container);
 }
 
@@ -36,7 +36,7 @@ export function statusIn(pod: V1Pod | undefined, container: string): V1Container
 export function stateIn({ workload, pod }: FoundPod, container: string): ContainerState {
   if (!workload) return { status: "absent", restarts: 0 };
   const spec = (pod ?? workload.spec?.template)?.metadata?.annotations?.[specAnnotation];
-  const own = statusIn(pod, container);
+  const own = containerStatusIn(pod, container);
   const ended = own?.state?.terminated ?? own?.lastState?.terminated;
   const known = { restarts: own?.restartCount ?? 0, ...(spec === undefined ? {} : { spec }) };
   if (workload.spec?.replicas === 0) return { ...known, status: "exited" };

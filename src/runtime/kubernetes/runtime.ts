@@ -7,13 +7,13 @@ import { connectApi } from "./api.js";
 import { lastFailureEvent } from "./events.js";
 import { podLogs, podLogText } from "./logs.js";
 import { pathOf } from "./paths.js";
-import { containerIn, stateIn, statusIn } from "./pod-state.js";
+import { containerIn, containerStatusIn, stateIn } from "./pod-state.js";
 import { deleteAndWait, deletePodAndWait, findPod, livePod, scale, workloadPath } from "./pods.js";
 import { forwardPort, runInPod } from "./streams.js";
 
 /** Returns a handle for a pod's container. It uses the API server, so the operator needs no route into the cluster. */
 export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
-  const isReady = async () => statusIn(await livePod(pod), container)?.ready === true;
+  const isReady = async () => containerStatusIn(await livePod(pod), container)?.ready === true;
   const suffix = pod.address.slice(pod.name.length);
   return {
     state: async () => stateIn(await findPod(pod), container),

@@ -11,7 +11,7 @@ import { labelKey } from "../stored-names.js";
 import { connectApi } from "./api.js";
 import { ClusterError, ignoring } from "./errors.js";
 import { pathOf } from "./paths.js";
-import { containerIn, statusIn, waitingReasonOf } from "./pod-state.js";
+import { containerIn, containerStatusIn, waitingReasonOf } from "./pod-state.js";
 import { deleteAndWait, findPod, helperMetadata } from "./pods.js";
 import { runInPod } from "./streams.js";
 
@@ -55,7 +55,7 @@ export async function openClaim(
   if (!claim || claim.status?.phase === "Lost") return undefined;
   if (access !== "write" && !claim.spec?.volumeName && !claim.spec?.dataSourceRef) return undefined;
   const { workload, pod } = await findPod(server);
-  const status = statusIn(pod, container);
+  const status = containerStatusIn(pod, container);
   if (status?.state?.running && (access === "inspect" || status.ready || status.restartCount === 0))
     return execIn(server);
   if (access === "inspect") throw new ClusterError(`${server.name} is not running`);
@@ -121,7 +121,7 @@ export async function startHelper(
     { pauseMs: 500 },
     () => api.get<V1Pod>(path),
     (helper, elapsedMs) => {
-      if (statusIn(helper, container)?.state?.running) return true;
+      if (containerStatusIn(helper, container)?.state?.running) return true;
       const obstacle = helper && waitingReasonOf(helper);
       if (elapsedMs <= (obstacle ? obstacleSeconds : startSeconds) * 1000) return false;
       throw new ClusterError(

@@ -1,4 +1,4 @@
-import type { StoredResource } from "../../state/stored-resource.js";
+import { emptyStatus, type Status } from "../../state/status.js";
 import type { Channel } from "../model/channel.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
@@ -6,14 +6,14 @@ import { networkTypes } from "../networks.js";
 
 /**
  * Returns the channels of all networks.
- * @param state the resources from which the deployed policies are read. Default: none, so the planned ones apply
+ * @param status has the deployed policies. Default: none, so the planned ones apply
  */
 export function channelsOf(
   plan: Pick<Plan, "networks" | "services" | "deployedChannels">,
-  state: readonly Partial<StoredResource>[] = [],
+  status: Status = emptyStatus,
 ): readonly Channel[] {
   return (
-    plan.deployedChannels ?? networkTypes.flatMap((kind) => kind.availability?.channels(plan, state) ?? [])
+    plan.deployedChannels ?? networkTypes.flatMap((kind) => kind.availability?.channels(plan, status) ?? [])
   );
 }
 

@@ -1,20 +1,17 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { storedAction } from "../../state/testing.js";
+import { storedAction, storedStatus } from "../../state/testing.js";
 import { channelsOf } from "../availability/channels.js";
 import { availabilityOf, outagesOfStopping, outageText, quorumBatches } from "../availability/evaluate.js";
 import type { Channel } from "../model/channel.js";
-import { networkMetrics } from "../monitoring/metrics.js";
-import { announcing } from "../monitoring/signals.js";
 import { runRules } from "../rules/rule.js";
-import { statusOf } from "../status/evaluate.js";
-import { container, healthyObservation, observedServer } from "../status/testing.js";
 import { summaryText } from "../summary/text.js";
 import { fabricPlanOf, referenceStack } from "../testing/stack.js";
-import { hasPendingRevocation } from "./availability.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
+import { unpublishedIn } from "./pki/publication.js";
 import { type PeerResponse, peerRules } from "./quorums/ledgers.js";
 import { channelRedundancy } from "./rules/availability.js";
+import { issuedIn } from "./state/pki.js";
 import type { Partner } from "./types.js";
 
 const letters = ["a", "b", "c"];
@@ -221,7 +218,7 @@ test.each([
   (plan, previous, lines) => {
     const text = summaryText(plans[plan], {
       ...{
-        previous,
+        previous: storedStatus(previous),
         settings: [],
         created: new Set(),
         removed: [],
@@ -248,59 +245,6 @@ test.each([
   [["01", "02"], false],
 ])("with the published serials %j, a revocation is pending: %s", (serials, expected) => {
   const revoked = [{ serials: ["01", "02"] }] as unknown as typeof fabric.revoked;
-  expect(hasPendingRevocation({ ...fabric, revoked }, [stored("fabric:Revocations", { serials })])).toBe(
-    expected,
-  );
-});
-
-test("status counts a running chaincode that fails its call as down", () => {
-  const containers = majority.services.map((one) => container(one.container));
-  const plan = { ...majority, quorums: majority.quorums.filter(({ kind }) => kind === "peer") };
-  const observed = healthyObservation({
-    ...observe("up up down"),
-    servers: Object.fromEntries(plan.servers.map(({ name }) => [name, observedServer({ containers })])),
-    unanswered: { "cc-ch-p.a.io": "does not respond" },
-  });
-  expect(statusOf(plan, plan.services, observed).findings).toContainEqual({
-    ...{ level: "bad", subject: "channel ch", alarm: "channel-unavailable" },
-    message: "is unavailable: the endorsement policy of cc cannot be met without cc-ch-p.a.io, p.c.io",
-  });
-  expect(statusOf(plan, plan.services.slice(0, 1), observed).channels).toEqual([]);
-});
-
-test.each([
-  ["up up down", [0, 0]],
-  ["up down no-chaincode", [1, 0]],
-  ["up down unknown", [0, 1]],
-])("with peers %s under maintenance, the metrics unavailable and unknown are %j", (peers, values) => {
-  const { quorums } = observe(peers);
-  const servicesOn = (server: string) => [peer(server), `cc-ch-${peer(server)}`] as const;
-  const reports = letters.flatMap((server, index) => {
-    const [state = "", [name, chaincode]] = [peers.split(" ")[index], servicesOn(server)];
-    const { chaincodes: _, ...member } = states[state] ?? up;
-    const services = { [name]: { passes: true, member }, [chaincode]: { passes: state === "up" } };
-    return state === "unknown"
-      ? []
-      : [[server, { services, signals: announcing("outage", servicesOn(server), 1) }] as const];
-  });
-  const exporters = letters.map((server) => ({
-    ...{ server, host: server, port: 1 },
-    services: servicesOn(server).map((service) => ({ service, role: "", server, organization: "" })),
-  }));
-  const text = networkMetrics(
-    {
-      exporters,
-      certificates: "",
-      channels: channelsOf(majority),
-      quorums: quorums.map(({ name, quorum }) => ({ ...quorum, name, kind: "peer" })),
-    },
-    {
-      reports: new Map(reports),
-      kinds: new Map([["peer", { rules: peerRules, silent: {} }]]),
-      certificates: [],
-      startedMs: 0,
-      nowMs: 0,
-    },
-  );
-  expect(text.match(/(?<=^consortium_channel_\w+\{channel="ch".*\} )\d/gm)?.map(Number)).toEqual(values);
+  const issued = issuedIn(storedStatus([stored("fabric:Revocations", { serials })]));
+  expect(unpublishedIn({ ...fabric, revoked }, issued).revocations.length > 0).toBe(expected);
 });

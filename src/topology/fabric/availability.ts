@@ -1,20 +1,19 @@
 /** Derives from a channel's policies which peers its applications need. */
-import { appliedResources } from "../../state/applied.js";
-import type { StoredResource } from "../../state/stored-resource.js";
+
+import type { Status } from "../../state/status.js";
 import { principalsOf, type SignatureTree, sufficientSigners } from "../availability/policy.js";
 import type { Channel, Requirement } from "../model/channel.js";
 import type { PlannedService } from "../model/service.js";
 import type { AvailabilityRules } from "../network-type.js";
 import { sidecarsOf } from "../sidecars.js";
-import type { Genesis } from "./blocks/index.js";
 import { parseImplicitMeta, parseSignaturePolicy } from "./blocks/policy/policy-text.js";
 import { implicitGate, signerInRole } from "./blocks/policy/satisfied.js";
 import { kafkaQuorum } from "./ordering/kafka/brokers.js";
 import { ordererQuorum } from "./ordering/orderer.js";
 import { foreignMembers, isShared } from "./partners.js";
+import { deployedFabric } from "./state/status.js";
 import type { FabricPlan, PlannedChaincode, PlannedChannel } from "./types.js";
 
-type State = readonly Partial<StoredResource>[];
 type Definition = Pick<PlannedChaincode, "name" | "policy" | "collections">;
 
 /** What decides who can endorse in a channel. */
@@ -27,13 +26,13 @@ interface Endorsement {
 }
 
 export const fabricAvailability: AvailabilityRules = {
-  channels: ({ networks: { fabric }, services }, state) =>
+  channels: ({ networks: { fabric }, services }, status) =>
     fabric?.channels.flatMap((channel) => {
-      const endorsement = asDeployed(channel.name, asPlanned(fabric, channel), state);
+      const endorsement = asDeployed(channel.name, asPlanned(fabric, channel), status);
       return endorsement ? channelOf(fabric, channel, endorsement, services) : [];
     }) ?? [],
-  removals: ({ networks: { fabric } }, state) =>
-    commitsIn(state)
+  removals: ({ networks: { fabric } }, status) =>
+    commitsIn(status)
       .filter(
         ({ channel, chaincode }) =>
           !fabric?.channels.some(
@@ -67,32 +66,30 @@ function asPlanned(fabric: FabricPlan, channel: PlannedChannel): Endorsement {
 }
 
 /** Returns the committed definitions, oldest first. */
-function commitsIn(state: State) {
-  type Commit = { readonly channel: string; readonly chaincode: Definition & { readonly sequence: number } };
-  return appliedResources<Commit>(state, "fabric:ChaincodeDefinition")
-    .flatMap(({ spec, result }) => (result.waiting ? [] : spec))
+function commitsIn(status: Status) {
+  return deployedFabric(status)
+    .commits.flatMap(({ spec, result }) => (result.waiting ? [] : spec))
     .sort((a, b) => a.chaincode.sequence - b.chaincode.sequence);
 }
 
 /**
  * An update restarts peers before it changes channels, so the deployed policies apply to it. Returns the planned ones
- * if the state lacks the channel's steps, as after `recover server`, and undefined for a channel that is yet to be added.
+ * if the status lacks the channel's steps, as in a restore, and undefined for a channel that is yet to be added.
  */
-function asDeployed(channel: string, planned: Endorsement, state: State): Endorsement | undefined {
-  const specOf = <Spec>(type: string) =>
-    appliedResources<Spec & { readonly channel: string }>(state, type).find(
-      ({ spec }) => spec.channel === channel,
-    )?.spec;
-  const desired = specOf<{ readonly desired: Genesis }>("fabric:ChannelConfig")?.desired;
-  type Joined = { readonly mspId: string; readonly peers: readonly { readonly name: string }[] };
-  const joined = specOf<{ readonly organizations: readonly Joined[] }>("gate:SmokeTest")?.organizations;
-  const isStored = state.some(({ urn }) => urn?.endsWith(`:Channel::${channel}`));
-  if (!desired || !joined)
-    return isStored || appliedResources(state, "gate:SmokeTest").length === 0 ? planned : undefined;
-  const commits = commitsIn(state).filter((one) => one.channel === channel);
+function asDeployed(channel: string, planned: Endorsement, status: Status): Endorsement | undefined {
+  const { configs, smokeTests, startedChannels } = deployedFabric(status);
+  const desired = configs.find(({ spec }) => spec.channel === channel)?.spec.desired;
+  const tested = smokeTests.find(({ spec }) => spec.channel === channel);
+  if (!desired || !tested)
+    return startedChannels.includes(channel) || smokeTests.length === 0 ? planned : undefined;
+  const joined = tested.spec.organizations.flatMap(({ mspId, peers }) =>
+    peers.map(({ name }) => ({ name, mspId })),
+  );
+  const commits = commitsIn(status).filter((one) => one.channel === channel);
   return {
     mspIds: [...desired.organizations, ...(desired.partners ?? [])].map(({ mspId }) => mspId),
-    peers: joined.flatMap(({ mspId, peers }) => peers.map(({ name }) => ({ name, mspId }))),
+    // A peer of a forgotten server would count as one that runs until the end of the update.
+    peers: tested.isForgotten ? planned.peers : joined,
     policies: desired.agreement?.policies ?? {},
     definitions: planned.definitions.flatMap(
       ({ name }) => commits.findLast(({ chaincode }) => chaincode.name === name)?.chaincode ?? [],
@@ -210,10 +207,4 @@ function policyOf(
     // Validation reports the syntax error.
     return unsatisfiable;
   }
-}
-
-/** Checks whether a plan has revocations that have not reached the channels. */
-export function hasPendingRevocation({ revoked }: FabricPlan, state: State): boolean {
-  const [published] = appliedResources<{ readonly serials: readonly string[] }>(state, "fabric:Revocations");
-  return revoked.some(({ serials }) => serials.some((serial) => !published?.spec.serials.includes(serial)));
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../../config/load.js";
-import type { StoredResource } from "../../state/stored-resource.js";
-import { storedAction } from "../../state/testing.js";
+import type { StoredResource } from "../../state/testing.js";
+import { storedAction, storedRecord, storedStatus } from "../../state/testing.js";
 import { checkStack } from "../check.js";
 import { containerSpecV1 } from "../container-spec.js";
 import { deployedIdentities, networkHistory, plannedIdentities } from "../deployed.js";
@@ -16,7 +16,7 @@ type State = readonly StoredResource[];
 
 function check(changes: Changes, state: State = []) {
   const raw = stackWith({ tier: "trial", "fabric.ordering.type": "etcdraft", ...changes });
-  return checkStack(loadStack(raw, { stack: "test", directory: "/" }), networkHistory(state));
+  return checkStack(loadStack(raw, { stack: "test", directory: "/" }), networkHistory(storedStatus(state)));
 }
 
 function planned(changes: Changes, state: State = []) {
@@ -52,15 +52,10 @@ function deploy(...updates: readonly Changes[]): State {
       [...ever].map((one) => [`Orderer/OrdererMSP/Endpoints/${one}`, "1:"]),
     );
     state = [
-      storedAction("index:Revision", { identities }),
+      storedAction("index:Revision", { identities, imageIds: {} }),
       storedAction("fabric:GenesisBlock", { genesis }),
       storedAction("fabric:ManagedSettings", { desired }, { revisions }),
-      {
-        urn: "x:Stash::fabric-orderer-endpoints",
-        name: "",
-        type: "",
-        outputs: { input: nextEndpointRecord(plan, state) },
-      },
+      storedRecord("fabric-orderer-endpoints", nextEndpointRecord(plan, storedStatus(state))),
       storedAction("fabric:ChannelConfig", { channel: "mychannel", desired, orderers }),
       ...plan.servers.map(({ name }) => ({ urn: name, name, type: "consortium:server:Server", outputs: {} })),
     ];
@@ -208,8 +203,8 @@ describe("names in channels", () => {
     const state = deploy(from);
     const { plan, identities } = planned(to, state);
     const findings = [
-      ...identityChanges(deployedIdentities(state), identities),
-      ...endpointChanges(plan, state),
+      ...identityChanges(deployedIdentities(storedStatus(state)), identities),
+      ...endpointChanges(plan, storedStatus(state)),
     ];
     expect(findings.filter(({ severity }) => severity === "error").map(({ path }) => path)).toEqual(refused);
   });
@@ -221,13 +216,15 @@ describe("names in channels", () => {
     "reverting a switch that failed after $replaced is refused at $refused",
     ({ replaced: roles, refused }) => {
       const containers = planned(names).plan.services.map(({ container: name, role, binds = [] }) => ({
-        urn: name,
+        urn: `urn:pulumi:test::consortium::consortium:fabric:Orderers$docker:index/container:Container::${name}`,
         name,
         type: "docker:index/container:Container",
         outputs: { volumes: roles.includes(role) ? binds.map(({ path }) => ({ containerPath: path })) : [] },
       }));
       const state = [...deploy(addresses), ...containers];
-      expect(endpointChanges(planned(addresses, state).plan, state).map(({ path }) => path)).toEqual(refused);
+      expect(
+        endpointChanges(planned(addresses, state).plan, storedStatus(state)).map(({ path }) => path),
+      ).toEqual(refused);
     },
   );
 
@@ -238,7 +235,7 @@ describe("names in channels", () => {
     { deployed: "Kafka", from: kafka, to: addresses, obstacles: 0 },
     { deployed: "Kafka", from: kafka, to: names, obstacles: 1 },
   ])("a migration from $deployed to $to has $obstacles obstacles", ({ from, to, obstacles }) => {
-    expect(unappliedNames(planned(to).plan, deploy(from))).toHaveLength(obstacles);
+    expect(unappliedNames(planned(to).plan, storedStatus(deploy(from)))).toHaveLength(obstacles);
   });
 
   test.each([
@@ -247,7 +244,7 @@ describe("names in channels", () => {
     { updates: [addresses, names], restart: true },
   ])("the step that reconnects the orderers exists only after a switch: $updates", ({ updates, restart }) => {
     const state = deploy(...updates);
-    expect(nextEndpointRecord(planned({}, state).plan, state).switched ?? false).toBe(restart);
+    expect(nextEndpointRecord(planned({}, state).plan, storedStatus(state)).switched ?? false).toBe(restart);
   });
 });
 

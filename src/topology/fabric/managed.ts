@@ -1,4 +1,4 @@
-import type { Waiting } from "../../state/applied.js";
+import type { Waiting } from "../../state/steps.js";
 import { sha256 } from "../formats/sha256.js";
 import { channelRoot, type Genesis, type Scope, type Settings, settingsOf } from "./blocks/index.js";
 

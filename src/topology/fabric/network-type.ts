@@ -1,6 +1,14 @@
 import { definitionsIn, type FabricSettings } from "../../config/fabric/schema.js";
+import { hasErrors } from "../../config/findings.js";
+import type { Status } from "../../state/status.js";
 import { oldestEngine } from "../engine-range.js";
-import type { KnownReason, NetworkType } from "../network-type.js";
+import type {
+  CertificateRules,
+  CheckedUpdate,
+  HistoryRules,
+  KnownReason,
+  NetworkType,
+} from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
 import { fabricAvailability } from "./availability.js";
@@ -8,10 +16,9 @@ import { chaincodeImages } from "./chaincode/chaincode-build.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode/chaincode-port.js";
 import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./history/endpoint-history.js";
 import { fabricGenesisSettings } from "./history/genesis-settings.js";
-import { fabricIdentities, storedOrganizations } from "./history/identities.js";
+import { fabricIdentities } from "./history/identities.js";
 import { channelIdentityErrors, checkFormerChannels, droppedPartners } from "./history/known-channels.js";
 import { unsupportedMoves } from "./history/moves.js";
-import { channelPeersIn, deletedChannelsIn, readFabricStatus } from "./history/records.js";
 import { fabricRefusals } from "./history/refusals.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
@@ -20,17 +27,26 @@ import { exporterClient } from "./ordering/kafka/messaging.js";
 import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
 import { everyOrderer, everyOrganization, monitorUser } from "./organizations.js";
-import { hasUnpublishedCrl } from "./pki/client-cas.js";
-import { issuedIn, pendingRevocations } from "./pki/issued.js";
+import { planPki } from "./pki/plan.js";
+import { unpublishedIn } from "./pki/publication.js";
 import { checkIntermediateCas, reconcileRevocations, requestsOf } from "./pki/revocation.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
 import { ordererRules, peerRules } from "./quorums/ledgers.js";
 import { fabricRoles } from "./roles.js";
 import { fabricRules } from "./rules/index.js";
+import { issuedIn, storedOrganizations } from "./state/pki.js";
+import {
+  channelBeingDeleted,
+  channelPeersIn,
+  deletedChannelsIn,
+  deployedFabric,
+  requireFabricRecords,
+} from "./state/status.js";
 import { fabricStatus } from "./status/status.js";
 import { fabricSources } from "./summary/material.js";
 import { predictFabric } from "./summary/predict.js";
+import type { PlanWithFabric } from "./types.js";
 import { hasFabric } from "./types.js";
 import { publishedImage } from "./versions.js";
 
@@ -61,6 +77,78 @@ const chaincodeReasons: readonly KnownReason[] = [
   },
 ];
 
+const fabricHistory: HistoryRules = {
+  genesis: fabricGenesisSettings,
+  identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
+  storedIdentities: storedOrganizations,
+  servingBuilds: approvedBuilds,
+  ignoredLedger: channelBeingDeleted,
+  planningInputs: (status) => ({
+    fabric: endpointHistory(status),
+    channelPeers: channelPeersIn(status),
+    deletedChannels: deletedChannelsIn(status),
+  }),
+  checkUpdate: (plan, status, now) =>
+    hasFabric(plan) ? checkFabricUpdate(plan, status, now) : { plan, findings: [] },
+  predict: (plan, status, update) => (hasFabric(plan) ? predictFabric(plan, status, update) : undefined),
+};
+
+/** Stops after the first stage with an error, because a later stage would report the same mistake in other words. */
+function checkFabricUpdate(plan: PlanWithFabric, status: Status, now: Date): CheckedUpdate {
+  const { fabric } = plan.networks;
+  const chaincodes = fabric.channels.flatMap((channel) => channel.chaincodes);
+  requireFabricRecords(status);
+  const findings = [
+    ...endpointChanges(plan, status),
+    ...addedBeforeRemoval(plan, status),
+    ...channelIdentityErrors(plan, status),
+    ...unsupportedMoves(plan, status),
+    ...droppedPartners(plan, status),
+    ...replacedInPlace(chaincodes, status),
+    ...uncheckedBuilds(chaincodes, status),
+  ];
+  if (!hasErrors(findings)) findings.push(...fabricRefusals(fabric, deployedFabric(status)));
+  if (hasErrors(findings)) return { plan, findings };
+  const issued = issuedIn(status);
+  const reconciled = reconcileRevocations(plan, issued);
+  findings.push(
+    ...reconciled.findings,
+    ...checkIntermediateCas(plan, issued, now),
+    ...checkFormerChannels(plan, status),
+  );
+  return { plan: reconciled.plan, findings };
+}
+
+const purposes: Readonly<Record<string, string>> = { "msp/cert": "identity", "tls/cert": "tls" };
+
+const fabricCertificates: CertificateRules = {
+  sources: (plan, status, conditions) =>
+    hasFabric(plan)
+      ? fabricSources(planPki(plan, status, conditions), plan.networks.fabric.certificates)
+      : undefined,
+  outputName(material) {
+    const [, owner, file = ""] = /^(.+?)\/(.+)$/.exec(material) ?? [];
+    return Object.hasOwn(purposes, file) ? `${owner} ${purposes[file]}` : undefined;
+  },
+  renewal: (certificate) =>
+    certificate.endsWith(" intermediate")
+      ? "add a new CA to fabric.intermediateCas, then run npx consortium certs rotate-ca; see docs/guides/certificates.md"
+      : undefined,
+  probeClient: (_networks, member) => exporterClient(member),
+  lifetime: ({ networks: { fabric } }) => fabric?.certificates,
+  checksums: ({ networks: { fabric } }) =>
+    Object.fromEntries(
+      (fabric ? requestsOf(fabric) : []).map(({ identity, key }) => [`key in the CSR of ${identity}`, key]),
+    ),
+  hasPendingRevocations(plan, status) {
+    const issued = issuedIn(status);
+    if (!hasFabric(plan) || issued.keys.length === 0) return false;
+    const { fabric } = reconcileRevocations(plan, issued).plan.networks;
+    const { revocations, hasClientCrl } = unpublishedIn(fabric, issued);
+    return revocations.length > 0 || hasClientCrl;
+  },
+};
+
 /** Hyperledger Fabric. */
 export const fabricNetworkType: NetworkType = {
   key: "fabric",
@@ -71,7 +159,6 @@ export const fabricNetworkType: NetworkType = {
   images: ({ fabric }) => (fabric ? imagesOf(fabric) : []),
   onKnownServers: ({ servers, fabric }) =>
     fabric ? { fabric: withNodes(fabric, (nodes) => placedOn(servers, nodes)) } : {},
-  reassignServers: ({ fabric }, serverOf) => (fabric ? { fabric: movedTo(fabric, serverOf) } : {}),
   planner(context) {
     const { fabric } = context.settings;
     return fabric && fabricPlanner({ ...context, fabric });
@@ -79,65 +166,19 @@ export const fabricNetworkType: NetworkType = {
   roles: fabricRoles,
   phases: ["zookeeper", "kafka", "orderer", "couchdb", "peer", "chaincode"],
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
-  genesis: fabricGenesisSettings,
-  identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
-  servingBuilds: approvedBuilds,
-  storedIdentities: storedOrganizations,
-  history: (state) => ({
-    fabric: endpointHistory(state),
-    channelPeers: channelPeersIn(state),
-    deletedChannels: deletedChannelsIn(state),
-  }),
-  refusals: ({ networks: { fabric } }, state) =>
-    fabric ? fabricRefusals(fabric, readFabricStatus(state)) : [],
-  reconcile(plan, previous, now) {
-    if (!hasFabric(plan)) return { plan, findings: [] };
-    const issued = issuedIn(previous);
-    const reconciled = reconcileRevocations(plan, issued);
-    const more = [...checkIntermediateCas(plan, issued, now), ...checkFormerChannels(plan, previous)];
-    return { ...reconciled, findings: [...reconciled.findings, ...more] };
+  reasons: [...couchdbReasons, ...chaincodeReasons],
+  history: fabricHistory,
+  certificates: fabricCertificates,
+  kubernetes: {
+    reassignServers: ({ fabric }, serverOf) => (fabric ? { fabric: movedTo(fabric, serverOf) } : {}),
   },
-  hasPendingRevocations(plan, state) {
-    const issued = issuedIn(state);
-    if (!hasFabric(plan) || issued.keys.length === 0) return false;
-    const { fabric } = reconcileRevocations(plan, issued).plan.networks;
-    return (
-      pendingRevocations({ ...issued, revoked: fabric.revoked }).length > 0 ||
-      hasUnpublishedCrl(fabric, state)
-    );
+  requirements: {
+    // Chaincode as a service does not use the Docker API, so there is no upper limit (hyperledger/fabric#5350).
+    engines: ({ networks: { fabric } }) =>
+      fabric && { minimum: oldestEngine, reason: `Fabric ${fabric.version}, chaincode as a service` },
   },
-  unsafeChanges(plan, state) {
-    if (!hasFabric(plan)) return [];
-    const { channels } = plan.networks.fabric;
-    const chaincodes = channels.flatMap((channel) => channel.chaincodes);
-    return [
-      ...endpointChanges(plan, state),
-      ...addedBeforeRemoval(plan, state),
-      ...channelIdentityErrors(plan, state),
-      ...unsupportedMoves(plan, state),
-      ...droppedPartners(plan, state),
-      ...replacedInPlace(chaincodes, state),
-      ...uncheckedBuilds(chaincodes, state),
-    ];
-  },
-  // Chaincode as a service does not use the Docker API, so there is no upper limit (hyperledger/fabric#5350).
-  engines: ({ networks: { fabric } }) =>
-    fabric && { minimum: oldestEngine, reason: `Fabric ${fabric.version}, chaincode as a service` },
-  lifetime: ({ networks: { fabric } }) => fabric?.certificates,
-  checksums: ({ networks: { fabric } }) =>
-    Object.fromEntries(
-      (fabric ? requestsOf(fabric) : []).map(({ identity, key }) => [`key in the CSR of ${identity}`, key]),
-    ),
   availability: fabricAvailability,
   status: fabricStatus,
-  probeClient: (_networks, member) => exporterClient(member),
-  reasons: [...couchdbReasons, ...chaincodeReasons],
-  renewal: (certificate) =>
-    certificate.endsWith(" intermediate")
-      ? "add a new CA to fabric.intermediateCas, then run npx consortium certs rotate-ca; see docs/guides/certificates.md"
-      : undefined,
-  materialSources: (plan, state) => (hasFabric(plan) ? fabricSources(plan, state) : undefined),
-  predict: (plan, state, update) => (hasFabric(plan) ? predictFabric(plan, state, update) : undefined),
 };
 
 /** Returns the images that a Fabric network needs. */

@@ -3,12 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { emptyStatus } from "../../state/status.js";
 import { planNetwork } from "../plan.js";
 import { referenceStack, settingsOf } from "../testing/stack.js";
 import type { ChannelPeers } from "./history/records.js";
-import { readFabricStatus } from "./history/records.js";
 import { fabricRefusals, plannedFacts } from "./history/refusals.js";
 import { withPaused } from "./peer.js";
+import { deployedFabric } from "./state/status.js";
 
 test("a start pauses each channel once, resumes it when it is listed again, and fails if it cannot pause", () => {
   const data = mkdtempSync(join(tmpdir(), "paused-"));
@@ -69,7 +70,7 @@ describe("a channel that has only bar of Org5", () => {
       members: {},
       peers,
     } as const;
-    const status = { ...readFabricStatus([]), channels: new Map([["mychannel", { applied }]]) };
+    const status = { ...deployedFabric(emptyStatus), channels: new Map([["mychannel", { applied }]]) };
     expect(fabricRefusals(fabric, status).map(({ path }) => path)).toEqual(refused);
   });
 });

@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { StoredResource } from "../../state/stored-resource.js";
-import { storedAction, storedCommand, storedJournal } from "../../state/testing.js";
-import { planNetwork } from "../plan.js";
+import type { StoredResource } from "../../state/testing.js";
 import {
-  type ChainRecord,
-  movingNodes,
-  nextRecord,
-  rekeyedNodes,
-  unsupportedChanges,
-  withHistory,
-  withRetired,
-} from "./history.js";
+  storedAction,
+  storedCommand,
+  storedJournal,
+  storedResource,
+  storedStatus,
+} from "../../state/testing.js";
+import { planNetwork } from "../plan.js";
+import { unsupportedChanges } from "./changes.js";
+import { movingNodes, nextRecord, rekeyedNodes, withHistory, withRetired } from "./history.js";
+import type { ChainRecord } from "./state.js";
 import { type FiscoInput, genesisRecordOf, serversOf, settingsOf } from "./testing/chain.js";
 
 type Nodes = FiscoInput["agencies"][string]["nodes"];
@@ -25,8 +25,8 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
   const planned = planNetwork(settingsOf(input, { servers }), { stack: "prod" });
   const { fisco } = planned.networks;
   if (!fisco) throw new Error("no chain");
-  const plan = withHistory(planned, fisco, state);
-  const record = nextRecord(plan.networks.fisco ?? fisco, state);
+  const plan = withHistory(planned, fisco, storedStatus(state));
+  const record = nextRecord(plan.networks.fisco ?? fisco, storedStatus(state));
   const recorded = storedAction("fisco:ChainRecord", record);
   const checks = plan.services.map(({ name, server, volumes }) =>
     storedCommand("request-deletion", {
@@ -36,13 +36,14 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
   );
   return {
     ...{ plan, fisco, record },
-    errors: unsupportedChanges(planned, fisco, state),
-    moving: movingNodes(planned, state).map(({ name }) => name),
+    errors: unsupportedChanges(planned, fisco, storedStatus(state)),
+    moving: movingNodes(planned, storedStatus(state)).map(({ name }) => name),
     failed: [recorded, ...state.filter(({ name }) => name !== recorded.name)],
     done: [
       recorded,
       ...checks,
       storedAction("fisco:ConsensusMembership", {
+        revision: 0,
         chain: input,
         rotatedKeys: plan.networks.fisco?.rotatedKeys,
       }),
@@ -200,12 +201,7 @@ test("after any updates, one node of each pair dials the other, and a new node c
 
 describe("a node without a container in the state", () => {
   const withoutNodes = created.done.filter(({ name }) => name !== "request-deletion");
-  const volume = {
-    urn: "prod-n2-data",
-    name: "prod-n2-data",
-    type: "docker:index/volume:Volume",
-    outputs: {},
-  };
+  const volume = storedResource("docker:index/volume:Volume", "prod-n2-data");
 
   test.each([
     { n2: "e", found: "e" },
@@ -259,7 +255,8 @@ describe("key rotation", () => {
   ])("with $given, the findings are $errors", ({ state, keys, rekeyed, errors }) => {
     const next = update(state, initial, { rotatedKeys: keys });
     expect(next.errors.map(({ path }) => path)).toEqual(errors);
-    if (rekeyed) expect(rekeyedNodes(next.plan.networks.fisco ?? next.fisco, state)).toEqual(rekeyed);
+    if (rekeyed)
+      expect(rekeyedNodes(next.plan.networks.fisco ?? next.fisco, storedStatus(state))).toEqual(rekeyed);
   });
 
   test("a retired certificate keeps the date of the update that replaced it", () => {
@@ -308,7 +305,7 @@ test.each([
 
 test("outside the trial tier, 3.2.0 is refused only for a new chain", () => {
   const check = (state: readonly StoredResource[]) =>
-    unsupportedChanges({ ...created.plan, tier: "economy" }, created.fisco, state);
+    unsupportedChanges({ ...created.plan, tier: "economy" }, created.fisco, storedStatus(state));
   expect([check([]), check(created.done)]).toMatchObject([
     [{ path: "fisco.version", severity: "error" }],
     [],

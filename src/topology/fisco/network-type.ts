@@ -5,8 +5,9 @@ import type { NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { referenced, runRules } from "../rules/rule.js";
 import { groupedBy } from "../services-on.js";
+import { fiscoChangeRule, unsupportedChanges } from "./changes.js";
 import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
-import { fiscoChangeRule, unsupportedChanges, withHistory } from "./history.js";
+import { withHistory } from "./history.js";
 import { nodeImages } from "./image.js";
 import { certificateIdIn, certificateName } from "./material.js";
 import { sealerQuorum } from "./node.js";
@@ -80,15 +81,6 @@ export const fiscoNetworkType: NetworkType = {
   roles: fiscoRoles,
   phases: ["fisco-node", "fisco-console"],
   quorums: [sealerRules],
-  genesis: fiscoGenesisSettings,
-  identities: (_settings, plan) => fiscoIdentities(plan),
-  reconcile(plan, previous, now) {
-    const { fisco } = plan.networks;
-    if (!fisco) return { plan, findings: [] };
-    const refused = refusedFiles(fisco, previous, now);
-    if (refused.length > 0) return { plan, findings: refused };
-    return { plan: withHistory(plan, fisco, previous), findings: unsupportedChanges(plan, fisco, previous) };
-  },
   availability: {
     channels: ({ networks: { fisco } }) =>
       fisco
@@ -105,27 +97,40 @@ export const fiscoNetworkType: NetworkType = {
         : [],
   },
   status: fiscoStatus,
-  probeClient: ({ fisco }, { name }) => {
-    const agency = fisco && isAir(fisco) && fisco.nodes.find((node) => node.name === name)?.agency;
-    return fisco?.sdks.find((sdk) => sdk.agency === agency)?.material;
-  },
   reasons: [
     {
       reported: /The Genesis Data is inconsistent/,
       means: "its volume holds the ledger of a chain with another genesis block",
     },
   ],
-  certificate(material) {
-    const id = certificateIdIn(material);
-    return id === undefined ? undefined : certificateName(id);
+  history: {
+    genesis: fiscoGenesisSettings,
+    identities: (_settings, plan) => fiscoIdentities(plan),
+    checkUpdate(plan, status, now) {
+      const { fisco } = plan.networks;
+      if (!fisco) return { plan, findings: [] };
+      const refused = refusedFiles(fisco, status, now);
+      if (refused.length > 0) return { plan, findings: refused };
+      return { plan: withHistory(plan, fisco, status), findings: unsupportedChanges(plan, fisco, status) };
+    },
+    predict: ({ networks: { fisco } }, status) => fisco && predictFisco(fisco, status),
   },
-  // Certificates are derived from the genesis time and `validityDays`, so only changing `validityDays` reissues them.
-  renewal: (certificate) =>
-    certificate.startsWith("fisco ")
-      ? "raise fisco.certificates.validityDays, then run pulumi up"
-      : undefined,
-  materialSources: ({ networks: { fisco } }, state) => fisco && fiscoSources(fisco, state),
-  predict: ({ networks: { fisco } }, state) => fisco && predictFisco(fisco, state),
+  certificates: {
+    sources: ({ networks: { fisco } }, status) => fisco && fiscoSources(fisco, status),
+    outputName(material) {
+      const id = certificateIdIn(material);
+      return id === undefined ? undefined : certificateName(id);
+    },
+    // Certificates are derived from the genesis time and `validityDays`, so only changing `validityDays` reissues them.
+    renewal: (certificate) =>
+      certificate.startsWith("fisco ")
+        ? "raise fisco.certificates.validityDays, then run pulumi up"
+        : undefined,
+    probeClient: ({ fisco }, { name }) => {
+      const agency = fisco && isAir(fisco) && fisco.nodes.find((node) => node.name === name)?.agency;
+      return fisco?.sdks.find((sdk) => sdk.agency === agency)?.material;
+    },
+  },
 };
 
 /** Returns the identities of a chain's agencies and nodes. */

@@ -1,16 +1,17 @@
-import type { StoredResource } from "../../state/stored-resource.js";
+import type { Status } from "../../state/status.js";
 import type { Plan } from "../model/plan.js";
-import { completedUpdate, movingNodes, nextRecord, rekeyedNodes } from "./history.js";
+import { movingNodes, nextRecord, rekeyedNodes } from "./history.js";
 import { sealerQuorum } from "./node.js";
 import { isShared } from "./partners/plan.js";
+import { deployedChain } from "./state.js";
 import type { FiscoPlan } from "./types.js";
 
 /** What an update does to a chain's nodes and its membership. */
 export type NodeUpdate = ReturnType<typeof planNodeUpdate>;
 
-export function planNodeUpdate(plan: Plan, fisco: FiscoPlan, previous: readonly StoredResource[]) {
+export function planNodeUpdate(plan: Plan, fisco: FiscoPlan, previous: Status) {
   const record = nextRecord(fisco, previous);
-  const completed = completedUpdate(previous);
+  const { completed } = deployedChain(previous);
   const isPending = (revision: number) => revision > (completed?.revision ?? 0);
   // A name can have had several IDs. The latest change is sorted last.
   const partners = Object.entries(record.partnerNodes ?? {}).sort(
@@ -21,7 +22,8 @@ export function planNodeUpdate(plan: Plan, fisco: FiscoPlan, previous: readonly 
     ...partners.map(([, node]) => [node.name, node.changed]),
   ]);
   const isBootstrapped =
-    completed !== undefined || previous.some(({ name }) => name === `${sealerQuorum}-healthy`);
+    completed !== undefined ||
+    previous.quorums.some(({ name, containers }) => name === sealerQuorum && containers.length > 0);
   const unsettled = Object.entries(changed).flatMap(([name, revision]) =>
     isPending(revision) ? [name] : [],
   );

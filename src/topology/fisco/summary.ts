@@ -1,17 +1,17 @@
 import { isDeepStrictEqual } from "node:util";
-import { appliedSpecs } from "../../state/applied.js";
-import type { StoredResource } from "../../state/stored-resource.js";
+import type { Status } from "../../state/status.js";
 import type { MaterialSources } from "../model/material.js";
 import type { Prediction } from "../network-type.js";
 import { keyResources } from "./certificates/planned.js";
-import { completedUpdate, nextRecord } from "./history.js";
+import { nextRecord } from "./history.js";
 import { certificateIdIn, planMaterial } from "./material.js";
 import { invitationOf } from "./partners/plan.js";
+import { deployedChain } from "./state.js";
 import type { FiscoPlan } from "./types.js";
 
 /** Describes the keys and the material of a chain after an update. Its certificates are derived from its keys. */
-export function fiscoSources(fisco: FiscoPlan, state: readonly StoredResource[]): MaterialSources {
-  const { all, current } = keyResources("fisco-keys", fisco, state);
+export function fiscoSources(fisco: FiscoPlan, status: Status): MaterialSources {
+  const { all, current } = keyResources("fisco-keys", fisco, status);
   const resourceOf = (id: string) => all.find((one) => one.id === current(id))?.resource;
   const invitation = invitationOf(fisco);
   const term = [fisco.validityDays, invitation?.ca, invitation?.certificate];
@@ -28,22 +28,21 @@ export function fiscoSources(fisco: FiscoPlan, state: readonly StoredResource[])
 }
 
 /** Names the pending changes of a running chain. Their transactions depend on what its nodes report. */
-export function predictFisco(fisco: FiscoPlan, state: readonly StoredResource[]): Prediction {
-  const completed = completedUpdate(state);
-  if (fisco.invitation || !state.some(({ name }) => name === "fisco-record")) return {};
-  const { nodes, partnerNodes = {} } = nextRecord(fisco, state);
+export function predictFisco(fisco: FiscoPlan, status: Status): Prediction {
+  const { completed, hasRecord, systemConfig } = deployedChain(status);
+  if (fisco.invitation || !hasRecord) return {};
+  const { nodes, partnerNodes = {} } = nextRecord(fisco, status);
   const pending = [
     ...Object.entries(nodes).map(([name, one]) => ({ ...one, name })),
     ...Object.values(partnerNodes),
   ]
     .filter(({ changed }) => changed > (completed?.revision ?? 0))
     .map(({ name }) => name);
-  const [applied] = appliedSpecs<{ readonly values: unknown }>(state, "fisco:SystemConfig");
   const subjects = [
     ...(pending.length > 0
       ? [`the membership of ${pending.join(", ")}, and whether the quorum allows them`]
       : []),
-    ...(fisco.systemConfig && !isDeepStrictEqual(applied?.values, fisco.systemConfig)
+    ...(fisco.systemConfig && !isDeepStrictEqual(systemConfig?.spec.values, fisco.systemConfig)
       ? ["the system settings"]
       : []),
   ];

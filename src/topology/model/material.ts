@@ -31,6 +31,10 @@ export interface MaterialSources {
   readonly expiry?: unknown;
 }
 
+/** Returns the resource name of a leaf certificate's key. */
+export const keyResource = (name: string, generation = 1) =>
+  generation === 1 ? `${name}-key` : `${name}-key-${generation}`;
+
 /** Describes the resources that a `CertificateAuthority` registers for a name. @param generation that of the key */
 export function certificateSource(
   name: string,
@@ -39,7 +43,7 @@ export function certificateSource(
 ): CertificateSource {
   return {
     resource: `${name}-cert`,
-    key: generation === 1 ? `${name}-key` : `${name}-key-${generation}`,
+    key: keyResource(name, generation),
     ...leaf,
   };
 }

@@ -7,6 +7,7 @@ import type { ClusterSettings } from "../../config/cluster-schema.js";
 import type { Tier } from "../../config/enums.js";
 import type { Thresholds } from "../../config/monitoring-schema.js";
 import type { ClusterTarget, Pod } from "../../runtime/pod.js";
+import type { Status } from "../../state/status.js";
 import type { PlannedMonitoring } from "../monitoring/types.js";
 import type { Channel } from "./channel.js";
 import type { PlannedQuorum } from "./quorum.js";
@@ -74,3 +75,10 @@ export interface PlannedCluster extends Omit<ClusterSettings, keyof ClusterTarge
   /** The pods. The `server` field of a service holds the name of its pod. */
   readonly pods: readonly Pod[];
 }
+
+/** Returns the resource name of a service's container or pod. */
+export const workloadName = (plan: Pick<Plan, "cluster">, { container, server }: PlannedService) =>
+  plan.cluster ? server : container;
+
+/** Returns the plan of the last update that passed the preflight. */
+export const appliedPlan = ({ settings }: Status) => settings?.plan as Plan | undefined;

@@ -222,7 +222,7 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
       : undefined;
 
   const { client: clientPort, operations } = memberPortsOf(service);
-  const [material] = networkTypes.flatMap((kind) => kind.probeClient?.(own, service) ?? []);
+  const [material] = networkTypes.flatMap((kind) => kind.certificates?.probeClient(own, service) ?? []);
   const tls = material && tlsFiles(material.key.replace(/\W+/g, "-"), material);
   const member = {
     ...{ kind: quorum.kind, address, port: clientPort.port },

@@ -53,6 +53,3 @@ export function isMonitoringOnly({ services }: Pick<Plan, "services">, server: s
   const own = servicesOn(services, server);
   return own.length > 0 && own.every(({ phase }) => phase === monitoringPhase);
 }
-
-/** The Pulumi type of the monitoring component. */
-export const monitoringType = "consortium:monitoring:Monitoring";

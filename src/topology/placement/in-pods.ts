@@ -8,15 +8,13 @@ export function inPods<Settings extends StackSettings>(settings: Settings): Sett
   return Object.assign(
     {},
     settings,
-    ...networkTypes.map((kind) => kind.reassignServers?.(settings, podName)),
+    ...networkTypes.map((kind) => kind.kubernetes?.reassignServers(settings, podName)),
   );
 }
 
 /** Returns each network's settings without the services on unknown servers. A service in a pod needs no server. */
 export function plannableNetworks(settings: LoadedSettings): Partial<LoadedSettings>[] {
   return networkTypes.map((kind) =>
-    settings.cluster && kind.reassignServers
-      ? { [kind.key]: settings[kind.key] }
-      : kind.onKnownServers(settings),
+    settings.cluster && kind.kubernetes ? { [kind.key]: settings[kind.key] } : kind.onKnownServers(settings),
   );
 }

@@ -9,7 +9,7 @@ import { inPods } from "../placement/in-pods.js";
 import { type Rule, repeated } from "./rule.js";
 
 /** The network types that can run on a cluster. */
-const clusterNetworkTypes = networkTypes.filter(({ reassignServers }) => reassignServers);
+const clusterNetworkTypes = networkTypes.filter(({ kubernetes }) => kubernetes);
 
 const serversOnly: Rule<LoadedSettings> = {
   id: "servers-only",
@@ -20,7 +20,7 @@ const serversOnly: Rule<LoadedSettings> = {
     if (!settings.cluster) return [];
     const about = { found: "a cluster", allowed: "servers" };
     const networks = networkTypes
-      .filter(({ key, reassignServers }) => !reassignServers && settings[key])
+      .filter(({ key, kubernetes }) => !kubernetes && settings[key])
       .map(({ key }) =>
         at([key], {
           ...about,

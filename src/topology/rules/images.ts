@@ -224,5 +224,5 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
 };
 
 function hasOwnArchives(stack: LoadedSettings): boolean {
-  return networkTypes.some((kind) => kind.hasOwnArchives?.(stack));
+  return networkTypes.some((kind) => kind.vendorPackage?.hasOwnArchives(stack));
 }

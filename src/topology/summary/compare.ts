@@ -3,27 +3,21 @@
  * the engine decides which services restart.
  */
 
-import { certificateIn, publicKeyIn } from "../../state/pki.js";
-import { appliedSettings, type Digests, type Fingerprints } from "../../state/settings.js";
-import type { StoredResource } from "../../state/stored-resource.js";
+import type { Digests, Fingerprints } from "../../state/settings.js";
+import type { Status } from "../../state/status.js";
 import { fingerprintOf, summarize } from "../formats/certificate-summary.js";
 import { sha256 } from "../formats/sha256.js";
 import type { ResolvedImage } from "../images/catalogue.js";
 import type { CertificateSource, MaterialSources } from "../model/material.js";
 import type { Plan } from "../model/plan.js";
+import { workloadName } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { networkTypes } from "../networks.js";
 import { sidecarsOf } from "../sidecars.js";
-import { materialSources, storedKeys } from "./material.js";
+import type { UpdateConditions } from "../update-conditions.js";
+import { materialSources } from "./material.js";
 import { changedSettingLines } from "./settings.js";
-import {
-  changesSubnet,
-  removedWorkloads,
-  specificationParts,
-  storedWorkloads,
-  wholePart,
-  workloadName,
-} from "./workloads.js";
+import { changesSubnet, removedWorkloads, specificationParts, wholePart } from "./workloads.js";
 
 /** A planned update. */
 export interface Update {
@@ -41,8 +35,9 @@ export interface Update {
   readonly hasLogin: boolean;
   /** The script of the exporters, if the stack has monitoring. */
   readonly exporter: string | undefined;
-  /** The resources in the state before the update. */
-  readonly previous: readonly StoredResource[];
+  /** The status before the update. */
+  readonly previous: Status;
+  readonly conditions: UpdateConditions;
 }
 
 const digest = (value: unknown) => sha256(JSON.stringify([value])).slice(0, 16);
@@ -78,15 +73,12 @@ function imageIdentity({ cluster }: Plan, image: ResolvedImage): string {
 /** Returns the record that an update stores for the next comparison. */
 export function fingerprintsOf(update: Update, sources: MaterialSources = sourcesOf(update)): Fingerprints {
   const { plan, previous } = update;
-  const [last, workloads] = [appliedSettings(previous)?.fingerprints, storedWorkloads(previous)];
+  const last = previous.settings?.fingerprints;
   const specification = specificationParts(plan, update.hasLogin);
-  const imageIds = new Map(
-    previous
-      .filter(({ type }) => type.endsWith(":RemoteImage"))
-      .map(({ outputs }) => [outputs.name, outputs.imageId]),
-  );
+  const imageIds = new Map(previous.images.map(({ name, id }) => [name, id]));
   const services = plan.services.map((service) => {
-    const [stored, workload] = [last?.services[service.name], workloads.get(workloadName(plan, service))];
+    const stored = last?.services[service.name];
+    const workload = previous.workloads.get(workloadName(plan, service));
     const running =
       workload && (stored?.running?.spec === workload.spec ? stored.running.parts : stored?.parts);
     const values = [
@@ -103,14 +95,18 @@ export function fingerprintsOf(update: Update, sources: MaterialSources = source
       ...Object.fromEntries(values.map(([part, value]) => [part, digest(value)])),
     };
     // An archive and a reference turn out to be the same image only after the pull.
-    const id = imageIds.get(image?.reference);
-    const hasImage = id !== undefined && id === workload?.resource.outputs.image;
+    const id = image && imageIds.get(image.reference);
+    const hasImage = id !== undefined && id === workload?.image;
     const old = running && { ...running, ...(hasImage && { image: String(parts.image) }) };
     const isOutdated = old && differing(old, parts).length > 0;
     return [service.name, { parts, ...(isOutdated && { running: { spec: workload.spec, parts: old } }) }];
   });
   return {
-    sources: Object.assign({}, update.sources, ...networkTypes.map((kind) => kind.checksums?.(plan))),
+    sources: Object.assign(
+      {},
+      update.sources,
+      ...networkTypes.map((kind) => kind.certificates?.checksums?.(plan)),
+    ),
     sourceFiles: update.sourceFiles,
     certificates: Object.fromEntries(
       sources.certificates.map((one) => [one.resource, certificateDigest(one)]),
@@ -119,39 +115,20 @@ export function fingerprintsOf(update: Update, sources: MaterialSources = source
   };
 }
 
-const sourcesOf = ({ plan, previous, exporter }: Update) => materialSources(plan, previous, exporter);
+const sourcesOf = ({ plan, previous, conditions, exporter }: Update) =>
+  materialSources(plan, previous, conditions, exporter);
 
 /**
  * Returns the changes of an update, without its transactions.
  * @returns also `kept`, the PEM of each certificate that stays as it is, by resource name
  */
-export function compareUpdate(update: Update, now: Date) {
+export function compareUpdate(update: Update) {
   const { plan, previous } = update;
-  const [applied, sources, workloads] = [
-    appliedSettings(previous),
-    sourcesOf(update),
-    storedWorkloads(previous),
-  ];
-  const [before, after] = [applied?.fingerprints, fingerprintsOf(update, sources)];
-  const resources = new Map(previous.map((one) => [one.name, one]));
-
-  const kept = new Map<string, string>();
-  const issuedAt = new Map<string, number>();
-  const renewed: string[] = [];
-  for (const { resource, key, lifetime } of sources.certificates) {
-    const [pem, publicKey] = [
-      certificateIn(resources.get(resource) ?? {}),
-      publicKeyIn(resources.get(key) ?? {}),
-    ];
-    if (!pem || !publicKey) continue;
-    const { notBefore, notAfter, key: certified } = summarize(pem);
-    issuedAt.set(resource, Date.parse(notBefore));
-    const was = before?.certificates[resource];
-    if (certified !== fingerprintOf(publicKey) || (was && was !== after.certificates[resource])) continue;
-    if (lifetime && Date.parse(notAfter) - lifetime.renewBeforeHours * 3_600_000 <= now.getTime())
-      renewed.push(resource.replace(/-cert$/, ""));
-    else kept.set(resource, pem);
-  }
+  const { settings: applied, workloads } = previous;
+  const sources = sourcesOf(update);
+  const before = applied?.fingerprints;
+  const after = fingerprintsOf(update, sources);
+  const { kept, issuedAt, renewed } = compareCertificates(sources.certificates, update);
 
   const ownReasons = (service: PlannedService): string[] => {
     const workload = workloads.get(workloadName(plan, service));
@@ -169,7 +146,7 @@ export function compareUpdate(update: Update, now: Date) {
         sources.material[name]?.certificates?.some(isPending) ? part : [],
       ),
       ...(bridge && changesSubnet(bridge, previous) ? ["subnet"] : []),
-      ...(workload.resource.taint || workload.resource.pendingReplacement ? [wholePart] : []),
+      ...(workload.isTainted ? [wholePart] : []),
     ];
   };
   const created = plan.services.filter((one) => !workloads.has(workloadName(plan, one)));
@@ -199,8 +176,32 @@ export function compareUpdate(update: Update, now: Date) {
     created: new Set(created.map(({ name }) => name)),
     restarted: new Map<string, readonly string[]>(restarted),
     removed: removedWorkloads(plan, previous),
-    deletedKeys: storedKeys(previous).filter((name) => !keys.has(name)),
+    deletedKeys: previous.privateKeys.names.filter((name) => !keys.has(name)),
   };
+}
+
+/** Returns the certificates that stay as they are, when each was issued, and those that are due for renewal. */
+function compareCertificates(
+  planned: readonly CertificateSource[],
+  { previous, conditions: { now } }: Update,
+) {
+  const kept = new Map<string, string>();
+  const issuedAt = new Map<string, number>();
+  const renewed: string[] = [];
+  for (const source of planned) {
+    const { resource, key, lifetime } = source;
+    const pem = previous.keyResources.get(resource)?.certificate;
+    const publicKey = previous.keyResources.get(key)?.publicKey;
+    if (!pem || !publicKey) continue;
+    const { notBefore, notAfter, key: certified } = summarize(pem);
+    issuedAt.set(resource, Date.parse(notBefore));
+    const was = previous.settings?.fingerprints?.certificates[resource];
+    if (certified !== fingerprintOf(publicKey) || (was && was !== certificateDigest(source))) continue;
+    if (lifetime && Date.parse(notAfter) - lifetime.renewBeforeHours * 3_600_000 <= now.getTime())
+      renewed.push(resource.replace(/-cert$/, ""));
+    else kept.set(resource, pem);
+  }
+  return { kept, issuedAt, renewed };
 }
 
 function changedFiles(before: Digests | undefined, after: Digests | undefined): string {

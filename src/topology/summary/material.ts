@@ -1,36 +1,26 @@
 import { localAddress } from "../../runtime/host.js";
-import { hasOwnParent } from "../../state/component.js";
-import type { StoredResource } from "../../state/stored-resource.js";
+import type { Status } from "../../state/status.js";
 import { registryMaterial } from "../images/registry.js";
 import { certificateSource, type MaterialSources, mergeSources } from "../model/material.js";
 import type { Plan } from "../model/plan.js";
 import { monitoringMaterial } from "../monitoring/plan.js";
 import { byName } from "../names.js";
 import { leafLifetime, networkTypes } from "../networks.js";
-
-/** Name of a random value that is not a key. */
-export const secretEnvSalt = "secret-env-salt";
-
-/** Returns the resource names of the private keys in a state, sorted. */
-export function storedKeys(state: readonly StoredResource[]): string[] {
-  return state
-    .filter((one) => /:(PrivateKey|RandomBytes)$/.test(one.type) && hasOwnParent(one))
-    .map(({ name }) => name)
-    .filter((name) => name !== secretEnvSalt)
-    .sort();
-}
+import type { UpdateConditions } from "../update-conditions.js";
 
 /**
- * Describes all keys, certificates and material after an update. The snapshot tests compare the result with the
- * resources that the program registers.
+ * Describes all keys, certificates and material after an update.
  * @param exporter the script of the exporters, if the stack has monitoring
  */
 export function materialSources(
   plan: Plan,
-  state: readonly StoredResource[],
+  status: Status,
+  conditions: UpdateConditions,
   exporter: string | undefined,
 ): MaterialSources {
-  const networks = mergeSources(networkTypes.flatMap((kind) => kind.materialSources?.(plan, state) ?? []));
+  const networks = mergeSources(
+    networkTypes.flatMap((kind) => kind.certificates?.sources(plan, status, conditions) ?? []),
+  );
   const lifetime = leafLifetime(plan);
   const ofRegistry = plan.services
     .filter(({ role }) => role === "registry")

@@ -1,6 +1,5 @@
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import { type Finding, formatPath, type Path } from "../../config/findings.js";
-import { appliedSettings } from "../../state/settings.js";
 import { networkTypes } from "../networks.js";
 import { compareUpdate, type Update } from "./compare.js";
 import { credential } from "./settings.js";
@@ -15,18 +14,17 @@ import { removedVolumes } from "./workloads.js";
 export function predictSummary(
   update: Update,
   alsoUnknown: readonly string[],
-  now: Date,
 ): { readonly summary: SummaryRows; readonly findings: Finding[] } {
-  const { plan, previous } = update;
-  const { kept, ...compared } = compareUpdate(update, now);
+  const { plan, previous, conditions } = update;
+  const { kept, ...compared } = compareUpdate(update);
   const networks = networkTypes.flatMap(
-    (kind) => kind.predict?.(plan, previous, { ...compared, kept }) ?? [],
+    (kind) => kind.history?.predict(plan, previous, { ...compared, kept, conditions }) ?? [],
   );
-  const recorded = appliedSettings(previous)?.fingerprints?.services ?? {};
+  const recorded = previous.settings?.fingerprints?.services ?? {};
   const deployed = plan.services.map(({ name }) => name).filter((name) => !compared.created.has(name));
   const unrecorded = deployed.filter((name) => !Object.hasOwn(recorded, name));
   const secrets = deployed.length > 0 ? secretPaths(update.settings, []) : [];
-  const tainted = previous.filter(({ taint }) => taint).map(({ name }) => name);
+  const tainted = [...previous.resources].flatMap(([name, { taint }]) => (taint ? name : []));
   const line = (text: string, names: readonly string[]) =>
     names.length > 0 ? [`${text}: ${names.join(", ")}`] : [];
   const unknown = [
@@ -44,9 +42,7 @@ export function predictSummary(
     ...removedVolumes(plan, previous),
     ...networks.flatMap((one) => one.deleted ?? []),
   ]);
-  const refused = previous
-    .filter(({ name, protect }) => protect && deleted.has(name))
-    .map(({ name }) => name);
+  const refused = [...deleted].filter((name) => previous.resources.get(name)?.protect);
   const refusal: Finding = {
     path: "data",
     rule: "protected",

@@ -1,5 +1,5 @@
 import { sanitize } from "../../runtime/sanitize.js";
-import type { StoredResource } from "../../state/stored-resource.js";
+import { emptyStatus, type Status } from "../../state/status.js";
 import { channelsOf } from "../availability/channels.js";
 import { outagesOfStopping } from "../availability/evaluate.js";
 import type { Plan } from "../model/plan.js";
@@ -14,8 +14,8 @@ import { unavoidableOutage } from "../quorum/may-restart.js";
 export interface Changes {
   /** Whether `--target` limits the run. */
   readonly isPartial?: boolean;
-  /** The resources in the state before the update. Default: none. */
-  readonly previous?: readonly Partial<StoredResource>[];
+  /** The status before the update. Default: that of a new stack. */
+  readonly previous?: Status;
   /** One line for each changed setting. */
   readonly settings: readonly string[];
   /** Names of the new services. */
@@ -180,7 +180,7 @@ function ledgerLines(transactions: readonly Transaction[]): string[] {
 }
 
 /** Returns one line for each channel that becomes unavailable, and one for all other interruptions. */
-function outageLines(plan: Plan, { restarted, previous = [] }: Changes): readonly string[] {
+function outageLines(plan: Plan, { restarted, previous = emptyStatus }: Changes): readonly string[] {
   const services = plan.services.filter(
     ({ name, role }) => restarted.has(name) && role !== "registry" && !(role in monitoringRoles),
   );

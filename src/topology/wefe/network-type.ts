@@ -1,11 +1,10 @@
 import { commonTier } from "../../config/enums.js";
 import type { StackSettings } from "../../config/schema.js";
 import { chainNodeMiB, wefeHardware } from "../../config/wefe/tiers.js";
-import { appliedSettings } from "../../state/settings.js";
 import type { Shared } from "../context.js";
 import type { FiscoPlan } from "../fisco/types.js";
 import type { PlannedIdentity } from "../identities.js";
-import type { Plan } from "../model/plan.js";
+import { appliedPlan } from "../model/plan.js";
 import type { RoleTraits } from "../model/role-traits.js";
 import type { Limits } from "../model/service.js";
 import type { NetworkType } from "../network-type.js";
@@ -83,11 +82,6 @@ export const wefeNetworkType: NetworkType = {
   },
   servers: () => [],
   images: () => [],
-  hasOwnArchives({ wefe }) {
-    const archives = wefe?.package.images;
-    return archives !== undefined && archives.amd64.length + archives.arm64.length > 0;
-  },
-  archives: ({ wefe }) => wefe?.archives ?? [],
   onKnownServers({ servers, wefe }) {
     // A federation cannot be planned without its union.
     const union = wefe?.union.server;
@@ -100,52 +94,65 @@ export const wefeNetworkType: NetworkType = {
     const vendorPackage = context.packages.wefe;
     return wefe && vendorPackage && wefePlanner({ ...context, wefe, vendorPackage });
   },
-  contracts: ({ settings, packages }) => contractFilesOf(settings.wefe, packages.wefe).contracts,
-  share: limitsOnUnionServer,
   roles: wefeRoles,
   phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
   quorums: [],
   reasons: [registeredTwice],
-  unsafeChanges: (plan, state) =>
-    plan.networks.wefe ? packageChanges(appliedSettings<Plan>(state)?.plan, plan) : [],
-  identities: (settings, { networks: { wefe, fisco } }) => [
-    ...(wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({
-      id: side === "union" ? "the union" : `member ${name}`,
-      path: side === "union" ? "wefe.union" : `wefe.members.${name}`,
-      fixed: { server },
-      traits: [`${side} on ${server}`],
-      within: [`server ${server}`],
-      reason: "it would start with empty databases",
-      alternative: "if its server is lost, see docs/guides/recovery.md",
-    })),
-    ...(wefe && fisco ? registrationIdentity(settings, fisco) : []),
-  ],
-  needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),
-  preflight({ services, networks: { wefe } }, server) {
-    const runsWefe = services.some(
-      (service) => service.server === server && Object.hasOwn(wefeRoles, service.role),
-    );
-    if (!runsWefe) return {};
-    // Every member runs the wefe-flow service, and the union does not.
-    const flow = wefe?.members.some((member) => member.server === server);
-    return { vendorPackage: "wefe", ...(flow ? { wefeFlow: true } : {}) };
+  history: {
+    identities: (settings, { networks: { wefe, fisco } }) => [
+      ...(wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({
+        id: side === "union" ? "the union" : `member ${name}`,
+        path: side === "union" ? "wefe.union" : `wefe.members.${name}`,
+        fixed: { server },
+        traits: [`${side} on ${server}`],
+        within: [`server ${server}`],
+        reason: "it would start with empty databases",
+        alternative: "if its server is lost, see docs/guides/recovery.md",
+      })),
+      ...(wefe && fisco ? registrationIdentity(settings, fisco) : []),
+    ],
+    checkUpdate: (plan, status) => ({
+      plan,
+      findings: plan.networks.wefe ? packageChanges(appliedPlan(status), plan) : [],
+    }),
+    predict({ networks: { wefe } }, status) {
+      const deployed = appliedPlan(status)?.networks.wefe?.package.sha256;
+      const isNew = wefe && deployed && deployed !== wefe.package.sha256;
+      return {
+        unknown: isNew ? ["whether the new package has other passwords, which restarts their services"] : [],
+      };
+    },
   },
-  predict({ networks: { wefe } }, state) {
-    const deployed = appliedSettings<Plan>(state)?.plan.networks.wefe?.package.sha256;
-    const isNew = wefe && deployed && deployed !== wefe.package.sha256;
-    return {
-      unknown: isNew ? ["whether the new package has other passwords, which restarts their services"] : [],
-    };
+  requirements: {
+    share: limitsOnUnionServer,
+    needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),
+    preflight({ services, networks: { wefe } }, server) {
+      const runsWefe = services.some(
+        (service) => service.server === server && Object.hasOwn(wefeRoles, service.role),
+      );
+      if (!runsWefe) return {};
+      // Every member runs the wefe-flow service, and the union does not.
+      const flow = wefe?.members.some((member) => member.server === server);
+      return { vendorPackage: "wefe", ...(flow ? { wefeFlow: true } : {}) };
+    },
   },
-  uploads({ networks: { wefe } }, { server, binds = [] }) {
-    const placement = wefe?.placements.find((one) => one.server === server);
-    if (!wefe || !placement || binds.length === 0) return undefined;
-    return {
-      files: placement.texts
-        .map((one) => ({ ...one, path: `${placement.root}/${one.path}` }))
-        .filter(({ path }) => binds.some(({ from }) => `${path}/`.startsWith(`${from}/`))),
-      changedValues: wefe.changes.filter((one) => one.server === server),
-    };
+  vendorPackage: {
+    hasOwnArchives({ wefe }) {
+      const archives = wefe?.package.images;
+      return archives !== undefined && archives.amd64.length + archives.arm64.length > 0;
+    },
+    archives: ({ wefe }) => wefe?.archives ?? [],
+    contracts: ({ settings, packages }) => contractFilesOf(settings.wefe, packages.wefe).contracts,
+    uploads({ networks: { wefe } }, { server, binds = [] }) {
+      const placement = wefe?.placements.find((one) => one.server === server);
+      if (!wefe || !placement || binds.length === 0) return undefined;
+      return {
+        files: placement.texts
+          .map((one) => ({ ...one, path: `${placement.root}/${one.path}` }))
+          .filter(({ path }) => binds.some(({ from }) => `${path}/`.startsWith(`${from}/`))),
+        changedValues: wefe.changes.filter((one) => one.server === server),
+      };
+    },
   },
 };
 

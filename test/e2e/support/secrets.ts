@@ -6,8 +6,9 @@ import { referenceHostNames } from "../../../dev/lab/names.js";
 import { passphraseFile, pulumiHome, stateFolder } from "../../../dev/tools/environment.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { run } from "../../../src/runtime/process.js";
-import { resourcesOf, revealSecrets, type StateExport } from "../../../src/state/export.js";
-import { appliedSettings } from "../../../src/state/settings.js";
+import type { StateExport } from "../../../src/state/export.js";
+import { revealSecrets } from "../../../src/state/resources.js";
+import { statusIn } from "../../../src/state/status.js";
 import { type Canary, canaryOf, newCanaryValue, secretLine } from "../../canary/canary.js";
 import { hostSteps } from "../../canary/host.js";
 import { parseSearch, type SearchResult, searchScript, searchStep } from "../../canary/search.js";
@@ -124,7 +125,7 @@ async function writeEvidence(
       "applied settings, decompressed",
       async () => {
         const { stdout } = await stack.pulumi("stack", "export", "--stack", stack.name);
-        return { stdout: JSON.stringify(appliedSettings(resourcesOf(JSON.parse(stdout)))), stderr: "" };
+        return { stdout: JSON.stringify(statusIn(JSON.parse(stdout)).settings), stderr: "" };
       },
     ],
     ["pulumi config", () => stack.pulumi("config", "--stack", stack.name)],

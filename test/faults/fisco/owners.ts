@@ -1,8 +1,9 @@
 /** Support for scenarios in which two owners have a stack each. */
+
 import { createPrivateKey } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { ignoringPartners } from "../../../dev/lab/partners/owner.js";
-import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/export.js";
+import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/resources.js";
 import { chainKey, keyPem } from "../../../src/topology/fisco/keys.js";
 import { onHosts } from "../../e2e/support/hosts.js";
 import { LabStack } from "../../e2e/support/stack.js";

@@ -4,9 +4,10 @@ import { join, relative } from "node:path";
 import { splitAirImage } from "../../../dev/lab/images/fisco-bcos-air/variants.js";
 import { fiscoSystemConfig, type SystemConfigSpec } from "../../../src/actions/fisco/system-config.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
-import { appliedResources } from "../../../src/state/applied.js";
-import { resourcesOf, revealSecrets } from "../../../src/state/export.js";
+import { resourcesOf, revealSecrets } from "../../../src/state/resources.js";
+import { statusIn } from "../../../src/state/status.js";
 import { knownCompatibility } from "../../../src/topology/fisco/release.js";
+import { deployedChain } from "../../../src/topology/fisco/state.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { inspectNodeImage } from "../../e2e/support/node-image.js";
 import { connectToChain } from "../../support/load/fisco.js";
@@ -55,7 +56,7 @@ async function applySettings(testEnv: TestEnvironment, values: SystemConfigSpec[
     ...["stack", "export", "--show-secrets", "--stack", testEnv.stack.name],
   );
   const resources = resourcesOf(JSON.parse(stdout));
-  const [applied] = appliedResources<SystemConfigSpec>(resources, "fisco:SystemConfig");
+  const applied = deployedChain(statusIn(JSON.parse(stdout))).systemConfig;
   if (!applied) throw new Error("the stack manages no system settings");
   const admin = resources.find(({ urn }) => urn.endsWith("-admin"));
   await fiscoSystemConfig.run(

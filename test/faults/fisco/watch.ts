@@ -1,4 +1,4 @@
-import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/export.js";
+import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/resources.js";
 import { chainKey, nodeId } from "../../../src/topology/fisco/keys.js";
 import { connectToChain } from "../../support/load/fisco.js";
 import { duplicateMembers, quorumLosses, type RequiredMembers } from "../random/quorum-history.js";

@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { OrdererClient } from "../../../src/actions/fabric/orderer-client.js";
-import type { DialledOrderer, Operations } from "../../../src/actions/fabric/specs.js";
+import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { direct } from "../../../src/actions/fabric/testing/loopback-orderers.js";
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import {
@@ -14,6 +14,7 @@ import {
 import type { Edit } from "../../../src/topology/fabric/blocks/testing/edits.js";
 import { unverifiableSignature } from "../../../src/topology/fabric/blocks/testing/hostile.js";
 import { signUpdate } from "../../../src/topology/fabric/blocks/testing/signed.js";
+import type { DialledOrderer } from "../../../src/topology/fabric/state/specs.js";
 
 /** Returns an organisation with one of its users. */
 export function memberIn({ organizations }: Operations, name: string, user = "Admin") {

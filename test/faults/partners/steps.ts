@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fingerprintIn, firstDefinition, Owner, type OwnerName } from "../../../dev/lab/partners/owner.js";
 import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { run } from "../../../src/runtime/process.js";
-import { resourcesOf } from "../../../src/state/export.js";
+import { resourcesOf } from "../../../src/state/resources.js";
 import { hasPrivateKey } from "../../../src/topology/exchange.js";
 import type { ConnectionProfile } from "../../../src/topology/fabric/profile.js";
 import { onHost } from "../../e2e/support/hosts.js";

@@ -1,8 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
-import { nameIn, revealSecrets, type StateExport } from "../../../src/state/export.js";
-import { certificateIn, publicKeyIn } from "../../../src/state/pki.js";
+import { statusIn } from "../../../src/state/status.js";
 import { fingerprintOf, summarize } from "../../../src/topology/formats/certificate-summary.js";
 import { changedContainers } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
@@ -159,16 +158,13 @@ export type Credentials = UserCredentials & { readonly name: string };
 /** Reads the current certificates and keys of Org5 identities, by resource name prefix. */
 export async function steal({ stack }: TestEnvironment, names: readonly string[]): Promise<Credentials[]> {
   const { stdout } = await stack.pulumiUnlogged("stack", "export", "--show-secrets", "--stack", stack.name);
-  const resources = (JSON.parse(stdout) as StateExport).deployment?.resources ?? [];
+  const { keyResources } = statusIn(JSON.parse(stdout));
   return names.map((name) => {
-    const certificate = String(
-      certificateIn(resources.find(({ urn }) => nameIn(urn) === `${name}-cert`) ?? {}),
+    const certificate = String(keyResources.get(`${name}-cert`)?.certificate);
+    const key = [...keyResources.values()].find(
+      ({ publicKey }) => publicKey && fingerprintOf(publicKey) === summarize(certificate).key,
     );
-    const key = resources.find((one) => {
-      const publicKey = publicKeyIn(one);
-      return publicKey && fingerprintOf(publicKey) === summarize(certificate).key;
-    });
-    return { name, mspId: "Org5MSP", certificate, key: String(revealSecrets(key?.outputs?.privateKeyPem)) };
+    return { name, mspId: "Org5MSP", certificate, key: String(key?.privateKey()) };
   });
 }
 

@@ -37,8 +37,8 @@ import { formatRecord } from "../../../src/state/records.js";
 import { storedCommand, storedJournal } from "../../../src/state/testing.js";
 import { type Genesis, genesisBlock } from "../../../src/topology/fabric/blocks/index.js";
 import { origin, raftChannel } from "../../../src/topology/fabric/blocks/testing/network.js";
-import * as records from "../../../src/topology/fabric/history/records.js";
 import type { Phase } from "../../../src/topology/fabric/migration/phases.js";
+import * as fabricStatus from "../../../src/topology/fabric/state/status.js";
 import type { PlannedService } from "../../../src/topology/model/service.js";
 import { shortName } from "./effects.js";
 import type { FakeStack } from "./stack.js";
@@ -69,7 +69,7 @@ function loseDisk(stack: FakeStack): void {
   const members = Object.fromEntries(names.map((name) => [name, { server: "", volumes: [] }]));
   stack.quorumState = { volumes, stamp: { network: "3f9a", since: "", members } };
   stack.nodes.get("orderer2").status = "absent";
-  vi.spyOn(fabricCommandHooks, "removeMember").mockImplementation(async () =>
+  vi.spyOn(fabricCommandHooks.members ?? expect.unreachable(), "remove").mockImplementation(async () =>
     stack.effects.record("leave channels"),
   );
   stack.effects.before("up --refresh", () => {
@@ -125,7 +125,7 @@ export const unjoinExample = {
   },
   given(stack) {
     const name = "peer1.org1.example.com";
-    vi.spyOn(records, "channelPeersIn").mockReturnValue(new Map([["audit", { peers: [name] }]]));
+    vi.spyOn(fabricStatus, "channelPeersIn").mockReturnValue(new Map([["audit", { peers: [name] }]]));
     vi.spyOn(storedNodes, "readNodes").mockResolvedValue([
       { name, ledgers: new Map([["audit", { height: 5 }]]) },
     ] as never);

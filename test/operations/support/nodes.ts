@@ -47,7 +47,7 @@ export class FakeNodes {
     // It has its own probes, and its own tests.
     vi.spyOn(fiscoStart, "prepareStart").mockResolvedValue();
     for (const reader of commandHooks)
-      vi.spyOn(reader, "blockIn").mockImplementation(
+      vi.spyOn(reader.backup, "blockIn").mockImplementation(
         async (_, ledger, number = 20) => ({ number, hash: `${this.history}-${ledger}-${number}` }) as never,
       );
   }

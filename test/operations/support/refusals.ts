@@ -36,7 +36,7 @@ export const ofAnyRestore: Situation[] = [
   [
     "other owners have the chain",
     "shared chain",
-    () => vi.spyOn(fiscoCommandHooks, "sharedRestore").mockReturnValue(["shared chain"]),
+    () => vi.spyOn(fiscoCommandHooks.partners, "restoreRefusals").mockReturnValue(["shared chain"]),
   ],
 ];
 
@@ -56,7 +56,7 @@ export const ofNetworkRestore: Situation[] = [
   [
     "it would undo a key rotation",
     "rotated key",
-    () => vi.spyOn(fiscoCommandHooks, "undoneByRestore").mockReturnValue(["rotated key"]),
+    () => vi.spyOn(fiscoCommandHooks.backup, "undoneByRestore").mockReturnValue(["rotated key"]),
   ],
 ];
 

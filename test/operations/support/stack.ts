@@ -19,9 +19,9 @@ import type { OperationReport } from "../../../src/operations/runner.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
-import type { StateResource } from "../../../src/state/export.js";
-import { journalIn } from "../../../src/state/journal.js";
-import { storedAction } from "../../../src/state/testing.js";
+import { readStoredJournal } from "../../../src/state/journal.js";
+import type { StateResource } from "../../../src/state/resources.js";
+import { storedAction, storedStatus } from "../../../src/state/testing.js";
 import * as check from "../../../src/topology/check.js";
 import * as catalogue from "../../../src/topology/images/catalogue.js";
 import { planNetwork } from "../../../src/topology/plan.js";
@@ -123,7 +123,7 @@ export class FakeStack {
 
   /** The journal's entries in the state, as `KIND:PHASE`. */
   get journal(): string[] {
-    return journalIn(this.resources).entries.map(({ kind, phase }) => `${kind}:${phase}`);
+    return readStoredJournal(this.resources).entries.map(({ kind, phase }) => `${kind}:${phase}`);
   }
 
   /** Adds a resource to the state, or replaces it. */
@@ -193,14 +193,14 @@ export class FakeStack {
       return json({ deployment: { resources: this.resources, pending_operations: this.pendingOperations } });
     if (subcommand !== "import") return { code: 1, stdout: "", stderr: `no fake for ${args.join(" ")}` };
     const { resources } = JSON.parse(stdin).deployment;
-    this.effects.record(`import ${journalIn(resources).entries.at(-1)?.phase ?? "state"}`);
+    this.effects.record(`import ${readStoredJournal(resources).entries.at(-1)?.phase ?? "state"}`);
     this.resources = resources;
     return succeeded();
   }
 
   async #up(args: readonly string[]): Promise<processes.ProcessResult> {
     // Throws like the program if an operation forgets to state its mode.
-    expect(obeyJournal("dev", this.resources)).toBeUndefined();
+    expect(obeyJournal("dev", storedStatus(this.resources))).toBeUndefined();
     const isForVolumes = currentMode()?.scope === "volumes";
     expect(args.includes("--target")).toBe(isForVolumes);
     this.effects.record(isForVolumes ? "create volumes" : args.includes("--refresh") ? "up --refresh" : "up");

@@ -79,7 +79,7 @@ export class FakeStorage {
       }),
     });
     vi.spyOn(volumes, "volumeExists").mockResolvedValue(true);
-    vi.spyOn(fabricCommandHooks, "savedBlockHash").mockImplementation(
+    vi.spyOn(fabricCommandHooks.backup, "savedBlockHash").mockImplementation(
       async ({ paths: [service = ""] }, ledger, number) =>
         this.junk.has(service) ? undefined : `hash-${ledger}-${number}`,
     );

@@ -4,7 +4,7 @@ import {
   definitionText,
   difference,
 } from "../../../topology/fabric/chaincode/definition.js";
-import type { SharedDefinition } from "../specs.js";
+import type { SharedDefinition } from "../../../topology/fabric/state/specs.js";
 
 /** Pure functions that decide, from the observed state, which action a step takes. The steps perform the action. */
 

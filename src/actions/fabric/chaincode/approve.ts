@@ -1,15 +1,15 @@
 import { pollUntil } from "../../../runtime/poll.js";
-import type { Waiting } from "../../../state/applied.js";
+import type { Waiting } from "../../../state/steps.js";
 import {
   type DefinedChaincode,
   type Definition,
   desiredDefinition,
   withSequence,
 } from "../../../topology/fabric/chaincode/definition.js";
+import type { ApproveSpec } from "../../../topology/fabric/state/specs.js";
 import { retryableFailures } from "../failures.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
 import { callOf } from "../peers.js";
-import type { ApproveSpec } from "../specs.js";
 import type { Target } from "../targets.js";
 import { approveAction, sharedStage } from "./actions.js";
 import { approve, queryApproved, queryCommitted, usesPackage } from "./lifecycle.js";

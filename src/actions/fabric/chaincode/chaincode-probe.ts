@@ -1,9 +1,10 @@
 import { scaled } from "../../../runtime/limits.js";
 import type { HostOrPod } from "../../../runtime/pod.js";
+import type { Call } from "../../../topology/fabric/state/specs.js";
 import { asUser } from "../as-user.js";
 import type { RequestFailure } from "../organization-client.js";
 import { callOf } from "../peers.js";
-import type { Call, OperatedOrganization, Operations } from "../specs.js";
+import type { OperatedOrganization, Operations } from "../specs.js";
 import { targetsIn } from "../targets.js";
 
 /** A chaincode service and the peer through which it is called. */

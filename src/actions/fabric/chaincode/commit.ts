@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { scaled } from "../../../runtime/limits.js";
 import { type Attempt, Deadline, pollUntil, sleep } from "../../../runtime/poll.js";
-import type { Waiting } from "../../../state/applied.js";
+import type { Waiting } from "../../../state/steps.js";
 import {
   type ChaincodeCall,
   configOf,
@@ -14,10 +14,10 @@ import {
   desiredDefinition,
   initRequired,
 } from "../../../topology/fabric/chaincode/definition.js";
+import type { CommitSpec, SharedDefinition } from "../../../topology/fabric/state/specs.js";
 import { type Failure, retryableFailures } from "../failures.js";
 import { adminAction, OrganizationClient, type RequestFailure } from "../organization-client.js";
 import { callOf } from "../peers.js";
-import type { CommitSpec, SharedDefinition } from "../specs.js";
 import { firstPeers, type Target } from "../targets.js";
 import { commitAction, sharedStage } from "./actions.js";
 import { commit, commitCall, queryCommitReadiness, queryCommitted } from "./lifecycle.js";

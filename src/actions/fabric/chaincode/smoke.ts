@@ -1,7 +1,7 @@
 import { pollUntil } from "../../../runtime/poll.js";
+import type { SmokeSpec } from "../../../topology/fabric/state/specs.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
 import { callOf, queryChaincodeWithRetry, queryEachPeer, queryPeerHeight } from "../peers.js";
-import type { SmokeSpec } from "../specs.js";
 import { type Target, targetsIn } from "../targets.js";
 import { queryCommitted } from "./lifecycle.js";
 

@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
+import type { AnchorsSpec } from "../../../topology/fabric/state/specs.js";
 import { OrganizationClient } from "../organization-client.js";
-import type { AnchorsSpec, Secrets } from "../specs.js";
+import type { Secrets } from "../specs.js";
 import { anchors } from "./anchors.js";
 
 afterEach(() => {

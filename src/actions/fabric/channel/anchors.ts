@@ -1,8 +1,9 @@
 import { pollUntil } from "../../../runtime/poll.js";
 import { anchorUpdate } from "../../../topology/fabric/blocks/index.js";
+import type { AnchorsSpec } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 import { OrganizationClient } from "../organization-client.js";
-import type { AnchorsSpec, Secrets } from "../specs.js";
+import type { Secrets } from "../specs.js";
 
 /** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
 export const anchors: Action<

@@ -11,9 +11,9 @@ import {
 } from "../../../topology/fabric/blocks/index.js";
 import { forged } from "../../../topology/fabric/blocks/testing/edits.js";
 import { bftChannel, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import type { TlsClient } from "../../tls-over.js";
 import { OrdererClient } from "../orderer-client.js";
-import type { ChannelOrderer } from "../specs.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { Participation } from "./participation.js";
 

@@ -29,11 +29,12 @@ import { commonName } from "../../../topology/fabric/blocks/policy/identity.js";
 import { refersTo } from "../../../topology/fabric/endpoints.js";
 import { channelHeight, membershipObstacles } from "../../../topology/fabric/ordering/membership-change.js";
 import { isByzantine } from "../../../topology/fabric/ordering/traits.js";
+import type { ChannelOrderer, ConfigureChannelSpec, Relays } from "../../../topology/fabric/state/specs.js";
 import { recordSignature } from "../../records/audit.js";
 import type { Refusal } from "../chaincode/actions.js";
 import { signAs } from "../identity.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
-import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "../specs.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
 import { ChannelReader, trustOf } from "./channel-reader.js";
 import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
 import {
@@ -123,38 +124,48 @@ export class ChannelOrderers {
         channel === "existing" && (problems.length < observed.length / 2 || this.#relays);
       if (problems.length > 0 && !(majorityResponds && (await this.#hasConsentersOf(desired, managed))))
         return { observed: problems.join("; ") };
-      const missing = observed.filter(({ state, problem }) => state === undefined && problem === undefined);
-      // The orderers of the channel's creator have its blocks.
-      const heights = [...observed.map(({ state }) => state?.height ?? 0), this.#relays ? Infinity : 0];
       const consenters = observed.filter(({ state }) => state?.consensusRelation === "consenter");
       if (consenters.length > 0) this.#consenters = consenters.map(({ orderer }) => orderer);
+      const heights = observed.map(({ state }) => state?.height ?? 0);
+      const missing = observed.flatMap(({ orderer, state, problem }) => (state || problem ? [] : orderer));
       if (missing.length > 0) {
-        const newest =
-          Math.max(...heights) > 1 ? await this.configBlock() : Buffer.from(firstBlock ?? "", "base64");
-        const known = consentersOf(newest, desired);
-        for (const { orderer } of missing) {
-          const listed = known.some((consenter) => refersTo(consenter, orderer));
-          const next = ordererJoin({ name: orderer.name, listed, heights, channel });
-          if (next.action === "refuse") throw new Error(`${this.#channel}: ${next.reason}`);
-          await this.#adminPortOf(orderer).join(newest);
-        }
+        await this.#joinAll(missing, { firstBlock, desired, channel, heights });
+        return { observed: "some orderers are still joining the channel" };
       }
-      if (missing.length > 0) return { observed: "some orderers are still joining the channel" };
       // Do not wait for a new orderer yet: it receives no blocks until its organisation is in the channel.
-      const behind = observed.filter(
-        ({ state }) => state?.consensusRelation === "consenter" && state.status !== "active",
-      );
-      return behind.length === 0
-        ? { done: true }
-        : {
-            observed: behind
-              .map(
-                ({ orderer, state }) =>
-                  `${orderer.name} is ${state?.status}, at height ${state?.height} of ${Math.max(...heights.filter(Number.isFinite))}`,
-              )
-              .join("; "),
-          };
+      const behind = consenters
+        .filter(({ state }) => state?.status !== "active")
+        .map(
+          ({ orderer, state }) =>
+            `${orderer.name} is ${state?.status}, at height ${state?.height} of ${Math.max(0, ...heights)}`,
+        );
+      return behind.length === 0 ? { done: true } : { observed: behind.join("; ") };
     });
+  }
+
+  /** Gives these orderers the latest configuration block, or block 0 of a new channel. */
+  async #joinAll(
+    missing: readonly ChannelOrderer[],
+    {
+      firstBlock = "",
+      desired,
+      channel,
+      ...own
+    }: Pick<MissingOrderer, "channel" | "heights"> & {
+      readonly firstBlock: string | undefined;
+      readonly desired: common.ConfigGroup;
+    },
+  ): Promise<void> {
+    // The orderers of the channel's creator have its blocks.
+    const heights = [...own.heights, this.#relays ? Infinity : 0];
+    const newest = Math.max(...heights) > 1 ? await this.configBlock() : Buffer.from(firstBlock, "base64");
+    const known = consentersOf(newest, desired);
+    for (const orderer of missing) {
+      const listed = known.some((consenter) => refersTo(consenter, orderer));
+      const next = ordererJoin({ name: orderer.name, listed, heights, channel });
+      if (next.action === "refuse") throw new Error(`${this.#channel}: ${next.reason}`);
+      await this.#adminPortOf(orderer).join(newest);
+    }
   }
 
   /** Checks that no consenter of the stack has to change. Only then may an update proceed while an orderer is down. */
@@ -370,7 +381,8 @@ export class ChannelOrderers {
     const joining = consenter === undefined ? undefined : this.#ordererAt(consenter).name;
     const voters = this.#orderers.filter((orderer) => next.some((one) => refersTo(one, orderer)));
     const relays = channelClients({ orderers: [], relays: this.#relays }, this.#secrets, this.#runtime);
-    let [goal, validity] = [0, new Deadline(0)];
+    let goal = 0;
+    let validity = new Deadline(0);
     await pollUntil(this.#deadline, `the next consenters of ${this.#channel} to catch up`, async () => {
       const own = await Promise.all(
         voters.map(async (one) => ({ name: one.name, height: await this.#heightOf(one).catch(shortReason) })),
@@ -385,7 +397,8 @@ export class ChannelOrderers {
         ];
         const known = heights.filter((one) => typeof one === "number");
         if (known.length === 0 && heights.length > 0) return { observed: heights.join("; ") };
-        [goal, validity] = [channelHeight(known), new Deadline(lagSeconds)];
+        goal = channelHeight(known);
+        validity = new Deadline(lagSeconds);
       }
       const obstacles = membershipObstacles(
         { type: consensusTypeIn(to).getType(), size: next.length, own, joining },
@@ -432,7 +445,7 @@ export interface MissingOrderer {
   readonly listed: boolean;
   /** The channel's height on each orderer, or 0 if the orderer has not joined. */
   readonly heights: readonly number[];
-  /** `genesis-setting` means that all of the channel's original orderers have served the channel before. */
+  /** `existing` means that all of the channel's original orderers have served the channel before. */
   readonly channel: "new" | "existing";
 }
 

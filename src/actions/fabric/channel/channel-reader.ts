@@ -13,8 +13,9 @@ import {
 import type { OrganizationGroup } from "../../../topology/fabric/blocks/partners.js";
 import { refersTo } from "../../../topology/fabric/endpoints.js";
 import { usesBrokers } from "../../../topology/fabric/ordering/traits.js";
+import type { Relays } from "../../../topology/fabric/state/specs.js";
 import type { OrdererClient, OrdererRefusal } from "../orderer-client.js";
-import type { ConfigureChannelSecrets, Relays } from "../specs.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
 
 /** A configuration block that an orderer delivered. Its data hash has been verified. */
 interface DeliveredBlock {

@@ -1,7 +1,7 @@
 import { pollUntil } from "../../../runtime/poll.js";
 import { channelCreation, readBlock } from "../../../topology/fabric/blocks/index.js";
+import type { ChannelSpec } from "../../../topology/fabric/state/specs.js";
 import { adminAction } from "../organization-client.js";
-import type { ChannelSpec } from "../specs.js";
 
 /**
  * Creates the channel if it does not exist. Concurrent runs create it only once. A separate step updates its

@@ -24,9 +24,10 @@ import {
 } from "../../../topology/fabric/blocks/partners.js";
 import { configDrift } from "../../../topology/fabric/drift/configuration.js";
 import { type Applied, updateScope } from "../../../topology/fabric/managed.js";
+import type { ConfigureChannelSpec } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 import { channelClients } from "../orderer-client.js";
-import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "../specs.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
 import { ChannelOrderers, ConfigTooLargeError } from "./channel-orderers.js";
 import { ChannelReader, trustOf } from "./channel-reader.js";
 import { SignaturesMissingError } from "./proposals.js";
@@ -67,6 +68,8 @@ export async function readConfigDrift(
 /** Matches the settings that add or remove orderers. Each of their updates depends on the one before. */
 const ordererSetting = /^Orderer\/(Consenters\/|[^/]+\/Endpoints\/|(?!Capabilities$|ConsensusType$)[^/]+$)/;
 
+type ConfigGroup = ChannelChange["to"];
+
 /** @param applied the result of the last successful run; undefined when the step is created or replaced */
 export async function updateChannel(
   spec: ConfigureChannelSpec,
@@ -77,6 +80,7 @@ export async function updateChannel(
   const { channel, kind, managed } = spec;
   const orderers = new ChannelOrderers(spec, secrets, runtime);
   const inScope = updateScope(managed, applied);
+  const own = secrets.admins.map(({ mspId }) => mspId);
   await orderers.join(
     secrets.firstBlock,
     channelRoot(spec.desired, kind),
@@ -84,69 +88,77 @@ export async function updateChannel(
     managed.consenters,
   );
   const { desired: wanted, refused } = await orderers.withFormerCrls(spec, inScope);
-  const partners = wanted.partners?.map(({ mspId }) => mspId) ?? [];
-  const own = secrets.admins.map(({ mspId }) => mspId);
-  const settingsChangedBy = ({ from, to }: { from: ChannelChange["to"]; to: ChannelChange["to"] }) =>
-    changedSettings(settingsOf(withOpaquePartners(from, own)), settingsOf(withOpaquePartners(to, own)));
   // The group may have changed since the invitation.
   if (wanted.invited && !applied)
     for (const { name, found, expected } of configDrift(spec, configOf(await orderers.configBlock()).root))
       if (found !== "none") logWarning(`${name} is ${found}, but the stack file has ${expected}`);
-  const waiting = Object.entries(refused).map(
-    ([mspId, reason]) =>
-      `${mspId} cannot be admitted: ${reason}. Import a new one with npx consortium org import`,
-  );
-  const proposals: string[] = [];
+  const partners = wanted.partners?.map(({ mspId }) => mspId) ?? [];
+  const desiredFrom = (root: ConfigGroup) => alignedWith(root, channelRoot(wanted, kind), partners);
+  const { root, remaining, proposals } = await submitChanges(channel, orderers, {
+    desiredFrom,
+    inScope,
+    own,
+  });
+
+  const left: Unapplied = {
+    settings: [...remaining, ...Object.keys(refused).map((mspId) => `Application/${mspId}`)],
+    waiting: [
+      ...Object.entries(refused).map(
+        ([mspId, reason]) =>
+          `${mspId} cannot be admitted: ${reason}. Import a new one with npx consortium org import`,
+      ),
+      ...proposals.map(({ message }) => message.slice(channel.length + 2)),
+    ],
+    files: proposals.map(({ file }) => file),
+  };
+  requireRemovalsApplied(spec, { root, desired: desiredFrom(root), own }, left);
+  for (const { name, found, expected, remedy } of configDrift(spec, root))
+    if (!left.settings.includes(name.slice(channel.length + 1)))
+      logWarning(`${name} is left unchanged: ${found} (stack file: ${expected}). Remedy: ${remedy}`);
+  for (const warning of irremovableOwners(root, own)) logWarning(`${channel}: ${warning}`);
+  for (const file of applied?.proposals ?? []) if (!left.files.includes(file)) rmSync(file, { force: true });
+  return resultOf(spec, root, left);
+}
+
+/** What an update of a channel has left to other owners. */
+interface Unapplied {
+  readonly settings: readonly string[];
+  /** One line for each thing that it waits for. */
+  readonly waiting: readonly string[];
+  /** The files of the proposals. */
+  readonly files: readonly string[];
+}
+
+interface Goal {
+  /** Returns the desired configuration, with the partners' groups as the channel has them. */
+  desiredFrom(root: ConfigGroup): ConfigGroup;
+  readonly inScope: Scope;
+  /** MSP IDs of the stack's organisations. */
+  readonly own: readonly string[];
+}
+
+/**
+ * Submits one configuration update at a time, until only those remain that other owners must sign.
+ * @returns the final configuration, the settings in which it differs from the desired one, and the proposals
+ */
+async function submitChanges(
+  channel: string,
+  orderers: ChannelOrderers,
+  { desiredFrom, inScope, own }: Goal,
+) {
+  const settingsChangedBy = ({ from, to }: Readonly<Record<"from" | "to", ConfigGroup>>) =>
+    changedSettings(settingsOf(withOpaquePartners(from, own)), settingsOf(withOpaquePartners(to, own)));
+  const proposals: SignaturesMissingError[] = [];
   const skipped: number[] = [];
-  let scope: Scope = inScope;
+  let scope = inScope;
   for (;;) {
     const { config, root } = configOf(await orderers.configBlock());
-    const desired = alignedWith(root, channelRoot(wanted, kind), partners);
+    const desired = desiredFrom(root);
     // Authorise the whole sequence before submitting any update.
     const remaining = planChanges(root, desired, inScope);
     for (const change of remaining) orderers.authorize(change.from, change);
     const [next] = skipped.length > 0 ? planChanges(root, desired, scope, skipped) : remaining;
-    if (!next) {
-      const unapplied = [
-        ...remaining.flatMap(settingsChangedBy),
-        ...Object.keys(refused).map((mspId) => `Application/${mspId}`),
-      ];
-      // A successful update would go on to delete the orderer, or the organisation's keys.
-      const [leaving] = [
-        ...managed.consenters.filter(
-          (one) =>
-            unapplied.includes(consenterSetting(one)) && !(consenterSetting(one) in settingsOf(desired)),
-        ),
-        ...managed.organizations.filter(
-          (one) => !own.includes(one) && mspsOf(root).has(one) && waiting.length > 0,
-        ),
-      ];
-      if (leaving)
-        throw new Error(
-          `${[`${channel} still has ${leaving}, which this update would delete, so it stops here`, ...waiting].join("\n  ")}\nRun pulumi up again when the others have signed. If an organisation that you removed must sign, restore it in the stack file, but not in the channel`,
-        );
-      const warnings = [
-        ...configDrift(spec, root)
-          .filter(({ name }) => !unapplied.includes(name.slice(channel.length + 1)))
-          .map(
-            (one) =>
-              `${one.name} is left unchanged: ${one.found} (stack file: ${one.expected}). Remedy: ${one.remedy}`,
-          ),
-        ...irremovableOwners(root, own).map((warning) => `${channel}: ${warning}`),
-      ];
-      for (const warning of warnings) logWarning(warning);
-      for (const file of applied?.proposals ?? [])
-        if (!proposals.includes(file)) rmSync(file, { force: true });
-      const members = organizationsIn(root, "Application").map(({ mspId }) => mspId);
-      const absent = wanted.organizations.map(({ mspId }) => mspId).filter((one) => !members.includes(one));
-      return {
-        channel,
-        revisions: Object.fromEntries(
-          Object.entries(managed.revisions).map(([name, is]) => [name, unapplied.includes(name) ? "" : is]),
-        ),
-        ...(waiting.length > 0 && { waiting, proposals, absent }),
-      };
-    }
+    if (!next) return { root, remaining: remaining.flatMap(settingsChangedBy), proposals };
     logProgress(`${channel}: ${next.what}`);
     try {
       // The change may be valid only after one that is waiting.
@@ -160,8 +172,7 @@ export async function updateChannel(
         continue;
       }
       if (!(error instanceof SignaturesMissingError)) throw error;
-      waiting.push(error.message.slice(channel.length + 2));
-      proposals.push(error.file);
+      proposals.push(error);
       skipped.push(next.phase);
       if (settingsChangedBy(next).some((name) => ordererSetting.test(name)))
         scope = (name) => inScope(name) && !ordererSetting.test(name);
@@ -169,8 +180,45 @@ export async function updateChannel(
   }
 }
 
+/** A successful update would go on to delete the orderer, or the organisation's keys. @throws Error if the channel has one */
+function requireRemovalsApplied(
+  { channel, managed }: ConfigureChannelSpec,
+  { root, desired, own }: Pick<Goal, "own"> & Readonly<Record<"root" | "desired", ConfigGroup>>,
+  { settings, waiting }: Unapplied,
+): void {
+  const [leaving] = [
+    ...managed.consenters.filter(
+      (one) => settings.includes(consenterSetting(one)) && !(consenterSetting(one) in settingsOf(desired)),
+    ),
+    ...managed.organizations.filter(
+      (one) => !own.includes(one) && mspsOf(root).has(one) && waiting.length > 0,
+    ),
+  ];
+  if (leaving)
+    throw new Error(
+      `${[`${channel} still has ${leaving}, which this update would delete, so it stops here`, ...waiting].join("\n  ")}\nRun pulumi up again when the others have signed. If an organisation that you removed must sign, restore it in the stack file, but not in the channel`,
+    );
+}
+
+/** An unapplied setting gets no revision, so the next update tries it again. */
+function resultOf(
+  { channel, managed, desired }: ConfigureChannelSpec,
+  root: ConfigGroup,
+  { settings, waiting, files }: Unapplied,
+) {
+  const members = organizationsIn(root, "Application").map(({ mspId }) => mspId);
+  const absent = desired.organizations.map(({ mspId }) => mspId).filter((one) => !members.includes(one));
+  return {
+    channel,
+    revisions: Object.fromEntries(
+      Object.entries(managed.revisions).map(([name, is]) => [name, settings.includes(name) ? "" : is]),
+    ),
+    ...(waiting.length > 0 && { waiting, proposals: files, absent }),
+  };
+}
+
 /** Returns the next update that removes a partner. If a partner has filled the configuration, no other update fits. */
-function nextPartnerRemoval(root: ChannelChange["to"], desired: ChannelChange["to"], inScope: Scope) {
+function nextPartnerRemoval(root: ConfigGroup, desired: ConfigGroup, inScope: Scope) {
   // The stack's own ordering organisations leave in the usual order, after their successors have joined.
   const withoutOrderers: Scope = (name) =>
     inScope(name) && !inScope(name.replace(/^Application\//, "Orderer/"));

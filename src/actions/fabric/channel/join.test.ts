@@ -3,8 +3,9 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Deadline } from "../../../runtime/poll.js";
 import { type ChaincodeCall, genesisBlock } from "../../../topology/fabric/blocks/index.js";
 import { origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+import type { JoinSpec } from "../../../topology/fabric/state/specs.js";
 import { OrganizationClient } from "../organization-client.js";
-import type { JoinSpec, Secrets } from "../specs.js";
+import type { Secrets } from "../specs.js";
 import { join } from "./join.js";
 
 afterEach(() => vi.restoreAllMocks());

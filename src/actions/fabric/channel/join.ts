@@ -1,9 +1,9 @@
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import { readBlock } from "../../../topology/fabric/blocks/index.js";
+import type { JoinSpec } from "../../../topology/fabric/state/specs.js";
 import { joinAction } from "../chaincode/actions.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
 import { joinedChannels, payloadOf, queryPeerHeight, systemCall } from "../peers.js";
-import type { JoinSpec } from "../specs.js";
 import { type Target, targetsIn } from "../targets.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */

@@ -1,7 +1,7 @@
 import { channelRoot, membershipIn } from "../../../topology/fabric/blocks/index.js";
 import { type Managed, managedSettings, nextRevisions } from "../../../topology/fabric/managed.js";
+import type { ManagedSpec } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
-import type { ManagedSpec } from "../specs.js";
 
 /**
  * Records the stack's changes to a channel before they are applied. If the run is killed or fails, the next run can

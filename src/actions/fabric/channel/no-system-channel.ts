@@ -4,12 +4,13 @@ import type { Runtime } from "../../../runtime/runtime.js";
 import { logProgress } from "../../../runtime/scope.js";
 import { configOf } from "../../../topology/fabric/blocks/index.js";
 import { stateChange } from "../../../topology/fabric/migration/changes.js";
+import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { unmetQuorumConditions } from "../../../topology/quorum/in-sync.js";
 import type { Action } from "../../action.js";
 import { observeMembers } from "../../gates/observe-members.js";
 import { waitForHealth } from "../../gates/wait-for-health.js";
 import { raftProbe } from "../probes/raft.js";
-import type { ChannelOrderer, ConfigureChannelSecrets, NoSystemChannelSpec } from "../specs.js";
+import type { ConfigureChannelSecrets, NoSystemChannelSpec } from "../specs.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { adminPortOf, type Participation } from "./participation.js";
 

@@ -2,8 +2,9 @@ import type { Duplex } from "node:stream";
 import { z } from "zod";
 import { type HttpResponse, httpDelete, httpGet, httpPost } from "../../../runtime/exchange.js";
 import type { Runtime } from "../../../runtime/runtime.js";
+import type { ChannelOrderer, DialledOrderer } from "../../../topology/fabric/state/specs.js";
 import { type TlsClient, tlsOver } from "../../tls-over.js";
-import type { ChannelOrderer, ConfigureChannelSecrets, DialledOrderer } from "../specs.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
 
 /** A channel as reported by an orderer (Fabric's `types.ChannelInfo`). */
 const channelInfo = z.object({

@@ -5,8 +5,9 @@ import { genesisBlock, readBlock } from "../../../topology/fabric/blocks/index.j
 import { editMsp, forged } from "../../../topology/fabric/blocks/testing/edits.js";
 import { organization, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import { issueCrl } from "../../../topology/fabric/blocks/testing/signed.js";
+import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { OrdererClient } from "../orderer-client.js";
-import type { ChannelOrderer, ConfigureChannelSecrets } from "../specs.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { genesisHash } from "./first-block.js";
 import { publishTo } from "./publish-crls.js";

@@ -16,6 +16,7 @@ import {
 } from "../../../topology/fabric/blocks/msp.js";
 import { revokedSerials } from "../../../topology/fabric/blocks/policy/identity.js";
 import type { CaDatabase } from "../../../topology/fabric/pki/issued.js";
+import type { ConfigureChannelSpec, Relays } from "../../../topology/fabric/state/specs.js";
 import { downMembers } from "../../../topology/quorum/health.js";
 import type { Action } from "../../action.js";
 import { observe } from "../../gates/observe.js";
@@ -25,7 +26,7 @@ import { SignerError } from "../../signer-error.js";
 import type { WatchedQuorum } from "../../specs.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
 import { ordererProbe } from "../probes/ledger.js";
-import type { ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "../specs.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
 import { ChannelOrderers, ForbiddenError } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
 

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import type { common } from "@hyperledger/fabric-protos";
 import { withRuntime } from "../../../runtime/create-runtime.js";
-import type { Waiting } from "../../../state/applied.js";
 import type { ChannelChange } from "../../../topology/fabric/blocks/changes/next-change.js";
 import { configOf } from "../../../topology/fabric/blocks/index.js";
 import { withConsenterCertificate } from "../../../topology/fabric/blocks/membership.js";
 import { pemBytes } from "../../../topology/fabric/blocks/msp.js";
 import { refersTo } from "../../../topology/fabric/endpoints.js";
+import type { KeyProposal } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 import type { ConfigureChannelSecrets } from "../specs.js";
 import type { ChannelOrderers } from "./channel-orderers.js";
@@ -77,13 +77,6 @@ export const rotateConsenter: Action<RotateConsenterSpec, ConfigureChannelSecret
       return "repeat";
     }),
 };
-
-/** The state of the updates for a consenter's next key. It always waits: for signatures, or for the next update. */
-export interface KeyProposal extends Waiting {
-  readonly isSigned: boolean;
-  /** The proposals that have the other owners' signatures. */
-  readonly files: readonly string[];
-}
 
 /** Collects the other owners' signatures for {@link rotateConsenter} while the old key is in use. Submits nothing. */
 export const proposeConsenterKey: Action<RotateConsenterSpec, ConfigureChannelSecrets, KeyProposal> = {

@@ -10,7 +10,8 @@ import { cachePath } from "../../../cli/checkout.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import type { Genesis, SigningIdentity } from "../../../topology/fabric/blocks/index.js";
 import { raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import type { ChannelOrderer, ConfigureChannelSecrets } from "../specs.js";
+import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
+import type { ConfigureChannelSecrets } from "../specs.js";
 
 const host = "127.0.0.1";
 type Organization = "Orderer" | "Org1" | "Org2" | "Org3";

@@ -1,7 +1,6 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { ChannelOrderers } from "../../../actions/fabric/channel/channel-orderers.js";
 import { OrdererClient } from "../../../actions/fabric/orderer-client.js";
-import type { ChannelOrderer } from "../../../actions/fabric/specs.js";
 import { shortReason } from "../../../runtime/exchange.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import { logProgress } from "../../../runtime/scope.js";
@@ -21,6 +20,7 @@ import {
   stateChange,
 } from "../../../topology/fabric/migration/changes.js";
 import { notSettled, type ObservedOrdererChannel } from "../../../topology/fabric/migration/settled.js";
+import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { type Migration, orderersOf } from "./migration.js";
 
 /** Timeout for a channel update to be committed, and for every orderer to receive the block. */

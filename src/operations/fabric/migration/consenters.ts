@@ -1,5 +1,4 @@
 import type { common } from "@hyperledger/fabric-protos";
-import type { ChannelOrderer } from "../../../actions/fabric/specs.js";
 import { tlsOver } from "../../../actions/tls-over.js";
 import { type ChannelChange, type Consenter, commonName } from "../../../topology/fabric/blocks/index.js";
 import { listedEndpoints } from "../../../topology/fabric/endpoints.js";
@@ -8,6 +7,7 @@ import {
   raftCertificates,
   typeChange,
 } from "../../../topology/fabric/migration/changes.js";
+import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { type Migration, ordererQuorumOf, orderersOf } from "./migration.js";
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { StateExport } from "../../../state/export.js";
-import { unprotectKafka } from "./migrate.js";
+import { unprotectKafka } from "../../../topology/fabric/state/edits.js";
 
 describe("unprotect kafka", () => {
   const urn = (types: string, name: string) =>

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { unreadLedgers } from "../../../actions/risks.js";
-import type { StateExport } from "../../../state/export.js";
-import { resourcesOf, withChanges } from "../../../state/export.js";
+import { statusIn } from "../../../state/status.js";
 import { unappliedNames } from "../../../topology/fabric/history/endpoint-history.js";
 import type {
   ForwardDirection,
@@ -13,6 +12,7 @@ import { recordOf, remainingPhases } from "../../../topology/fabric/migration/ph
 import { linesToChange, orderingAfter } from "../../../topology/fabric/migration/stack-file.js";
 import { targets } from "../../../topology/fabric/migration/targets.js";
 import { systemChannelOf } from "../../../topology/fabric/ordering/traits.js";
+import { unprotectKafka } from "../../../topology/fabric/state/edits.js";
 import { hasFabric } from "../../../topology/fabric/types.js";
 import type { CommandContext } from "../../command-context.js";
 import { UsageError } from "../../errors.js";
@@ -115,7 +115,7 @@ async function observeMigration(
   const obstacles = [
     ...(progress
       ? []
-      : [...(await findMigrationObstacles(migration)), ...unappliedNames(known.target, resourcesOf(state))]),
+      : [...(await findMigrationObstacles(migration)), ...unappliedNames(known.target, statusIn(state))]),
     ...(left.phases.includes("restore") ? await restoreObstacles(migration) : []),
   ];
   return { stack: stackRef.stack, state, direction, migration, phases: left.phases, edits, obstacles };
@@ -174,16 +174,4 @@ async function loadMigration(
 function migratedStack(direction: ForwardDirection, written: RawStackConfig): RawStackConfig {
   const { ordering, ...fabric } = written.fabric as { readonly ordering: Readonly<Record<string, unknown>> };
   return { ...written, fabric: { ...fabric, ordering: orderingAfter(direction, ordering) } };
-}
-
-/** Matches the URNs of components that exist only with Kafka ordering. */
-const onlyKafka = /consortium:(fabric:(ZooKeeper|Kafka)|pki:MessagingPki)\$/;
-
-/**
- * Unprotects the ZooKeeper and Kafka resources, so that `pulumi up` can delete them. Returns undefined if none is
- * protected. Their volumes are retained on the servers.
- */
-export function unprotectKafka(state: StateExport): StateExport | undefined {
-  const held = resourcesOf(state).filter(({ urn, protect }) => protect && onlyKafka.test(urn));
-  return held.length === 0 ? undefined : withChanges(state, held, { protect: false });
 }

@@ -1,7 +1,8 @@
-import type { ChannelOrderer, ConfigureChannelSecrets } from "../../../actions/fabric/specs.js";
+import type { ConfigureChannelSecrets } from "../../../actions/fabric/specs.js";
 import { observe } from "../../../actions/gates/observe.js";
 import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
 import { ordererQuorum } from "../../../topology/fabric/ordering/orderer.js";
+import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import type { PlanWithFabric } from "../../../topology/fabric/types.js";
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
 import type { Heights } from "../../../topology/quorum/rules.js";

@@ -9,7 +9,7 @@ import type { ConnectionPool } from "../../../runtime/connection-pool.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { volumeExists, withVolumes } from "../../../runtime/volume.js";
 import { stagingDirectory } from "../../../runtime/volume-directory.js";
-import { resourcesOf } from "../../../state/export.js";
+import { statusIn } from "../../../state/status.js";
 import { sharedOrdering } from "../../../topology/fabric/history/known-channels.js";
 import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
 import type { RaftResponse } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
@@ -118,7 +118,7 @@ async function observeOrderers(request: OperationRequest<object>, { from, partne
     updated,
     partnerHeight,
     hasVolumes: exist.every(Boolean),
-    sharedChannels: works ? [] : sharedOrdering(plan, resourcesOf(state)),
+    sharedChannels: works ? [] : sharedOrdering(plan, statusIn(state)),
     pending: pendingChanges(stackRef, plan, state),
   };
 }

@@ -1,11 +1,10 @@
 import type { ChaincodeSettings } from "../../../config/fabric/schema.js";
 import type { Finding } from "../../../config/findings.js";
-import { appliedResources, appliedSpecs } from "../../../state/applied.js";
 import { restoreIn } from "../../../state/in-progress.js";
-import { readRecords } from "../../../state/records.js";
-import type { StoredResource } from "../../../state/stored-resource.js";
+import type { Status } from "../../../state/status.js";
 import { sha256 } from "../../formats/sha256.js";
-import { chaincodeRecord, chaincodeSubject } from "../history/records.js";
+import { chaincodeSubject } from "../history/records.js";
+import { deployedFabric } from "../state/status.js";
 import type { PlannedChaincode } from "../types.js";
 
 /** 21000 to 29999: rarely used by services, and below Linux's ephemeral port range, which starts at 32768. */
@@ -25,36 +24,26 @@ export function chaincodePort({ port, sequence = 1 }: ChaincodeSettings, runs: o
   return range.first + (Number.parseInt(sha256(JSON.stringify(runs)).slice(0, 8), 16) % range.count);
 }
 
-type Approval = Pick<PlannedChaincode, "channel" | "port" | "build" | "packageId" | "imageIds"> & {
-  readonly chaincode: { readonly name: string };
-};
-
 /** Returns the image IDs of the approved builds, by image name. */
-export function approvedBuilds(state: readonly Partial<StoredResource>[]): Record<string, string> {
-  return Object.assign(
-    {},
-    ...appliedResources<Approval>(state, "fabric:ChaincodeApproval").map(({ spec }) => spec.imageIds),
-  );
+export function approvedBuilds(status: Status): Record<string, string> {
+  return Object.assign({}, ...deployedFabric(status).approvals.map(({ spec }) => spec.imageIds));
 }
 
 /** Returns the stored approvals of a chaincode's other builds. */
-function otherBuilds({ channel, name, build }: PlannedChaincode, state: readonly StoredResource[]) {
-  const approvals = appliedSpecs<Approval>(state, "fabric:ChaincodeApproval").filter(
-    (spec) => spec.channel === channel && spec.chaincode.name === name,
-  );
-  // `recover server` removes the approvals while the other servers still run the build. Nothing runs during a restore.
-  const record = readRecords(state, chaincodeRecord).get(chaincodeSubject(channel, name));
-  const recorded = record?.approved && !record.removed && !restoreIn(state) ? [record.approved] : [];
+function otherBuilds({ channel, name, build }: PlannedChaincode, status: Status) {
+  const approvals = deployedFabric(status)
+    .approvals.map(({ spec }) => spec)
+    .filter((spec) => spec.channel === channel && spec.chaincode.name === name);
+  // The `recover server` of 0.2.0 removed the approvals while the other servers still ran the build. Nothing runs during a restore.
+  const record = deployedFabric(status).chaincodes.get(chaincodeSubject(channel, name));
+  const recorded = record?.approved && !record.removed && !restoreIn(status) ? [record.approved] : [];
   return (approvals.length > 0 ? approvals : recorded).filter((one) => one.build !== build);
 }
 
 /** Returns errors for new builds that would reuse an approved build's port and therefore replace its containers. */
-export function replacedInPlace(
-  chaincodes: readonly PlannedChaincode[],
-  state: readonly StoredResource[],
-): Finding[] {
+export function replacedInPlace(chaincodes: readonly PlannedChaincode[], status: Status): Finding[] {
   return chaincodes
-    .filter((chaincode) => otherBuilds(chaincode, state).some(({ port }) => port === chaincode.port))
+    .filter((chaincode) => otherBuilds(chaincode, status).some(({ port }) => port === chaincode.port))
     .map(({ channel, name, port }) => ({
       path: `fabric.channels.${channel}.chaincodes.${name}.port`,
       rule: "chaincode-in-place",
@@ -68,13 +57,10 @@ export function replacedInPlace(
 }
 
 /** Returns warnings for new builds of approved chaincodes that have no `check`. */
-export function uncheckedBuilds(
-  chaincodes: readonly PlannedChaincode[],
-  state: readonly StoredResource[],
-): Finding[] {
+export function uncheckedBuilds(chaincodes: readonly PlannedChaincode[], status: Status): Finding[] {
   return chaincodes
     .filter(
-      (one) => !one.check && otherBuilds(one, state).some(({ packageId }) => packageId !== one.packageId),
+      (one) => !one.check && otherBuilds(one, status).some(({ packageId }) => packageId !== one.packageId),
     )
     .map(({ channel, name }) => ({
       path: `fabric.channels.${channel}.chaincodes.${name}.check`,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { storedAction } from "../../../state/testing.js";
+import { storedAction, storedStatus } from "../../../state/testing.js";
 import { needsOf } from "../../needs.js";
 import { planNetwork } from "../../plan.js";
 import { settingsWith } from "../../rules/testing/stack.js";
@@ -117,7 +117,7 @@ test.each([
     const { chaincode } = planned({ port: 9999 });
     const approved = storedAction("fabric:ChaincodeApproval", { ...chaincode, chaincode });
     const next = planned({ port: 9999, ...changes }).chaincode;
-    expect(replacedInPlace([next], [approved])).toHaveLength(errors);
+    expect(replacedInPlace([next], storedStatus([approved]))).toHaveLength(errors);
   },
 );
 
@@ -132,6 +132,6 @@ test.each([
     const { chaincode } = planned();
     const approved = storedAction("fabric:ChaincodeApproval", { ...chaincode, chaincode, ...approval });
     const state = [approved];
-    expect(uncheckedBuilds([planned(changes).chaincode], state)).toHaveLength(warnings);
+    expect(uncheckedBuilds([planned(changes).chaincode], storedStatus(state))).toHaveLength(warnings);
   },
 );

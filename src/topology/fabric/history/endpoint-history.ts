@@ -1,45 +1,35 @@
-/** The orderer endpoints that a deployed network's channels have or once had, read from the Pulumi state. */
+/** The orderer endpoints that a deployed network's channels have or once had. */
 
 import { isIP } from "node:net";
 import type { Finding } from "../../../config/findings.js";
-import { appliedSpecs } from "../../../state/applied.js";
-import type { StoredResource } from "../../../state/stored-resource.js";
+import type { Status } from "../../../state/status.js";
 import { containerOf } from "../../context.js";
 import { identityRule } from "../../identities.js";
-import type { Genesis } from "../blocks/index.js";
 import { endpointText, listedEndpoints } from "../endpoints.js";
 import { hasRaftLog, hasSystemChannel, quorumSize } from "../ordering/traits.js";
 import { isShared } from "../partners.js";
+import { deployedFabric } from "../state/status.js";
 import type { EndpointHistory, EndpointRecord, PlanWithFabric } from "../types.js";
 import { formerChannels, participantsIn } from "./known-channels.js";
 
-type State = readonly Partial<StoredResource>[];
+const orderersIn = (status: Status) => participantsIn(status).flatMap(([, { orderers }]) => orderers);
 
-const orderersIn = (state: State) => participantsIn(state).flatMap(([, { orderers }]) => orderers);
-
-/** Name of the resource that stores the {@link EndpointRecord}. */
-export const endpointRecordName = "fabric-orderer-endpoints";
-
-/** Returns the endpoint history of the network in a state. */
-export function endpointHistory(state: State): EndpointHistory {
-  const stored = state.find(({ urn }) => urn?.endsWith(`:Stash::${endpointRecordName}`));
-  const record = stored?.outputs?.input as EndpointRecord | undefined;
-  const genesis = ["fabric:GenesisRecord", "fabric:GenesisBlock"]
-    .flatMap((type) => appliedSpecs<{ readonly genesis?: Genesis }>(state, type))
-    .flatMap((spec) => spec.genesis ?? [])
-    .map(({ channel, ordering }) => ({
-      ...(hasSystemChannel(ordering.consensus) ? {} : { channel }),
-      endpoints: ordering.organizations.flatMap(({ endpoints }) => endpoints),
-    }));
+/** Returns the endpoint history of the network. */
+export function endpointHistory(status: Status): EndpointHistory {
+  const { endpoints: record, genesisConfigs } = deployedFabric(status);
+  const genesis = genesisConfigs.map(({ channel, ordering }) => ({
+    ...(hasSystemChannel(ordering.consensus) ? {} : { channel }),
+    endpoints: ordering.organizations.flatMap(({ endpoints }) => endpoints),
+  }));
   return { listed: genesis.flatMap(({ endpoints }) => endpoints), ...record, genesis };
 }
 
 /** Returns the record that an update stores. */
 export function nextEndpointRecord(
   { networks: { fabric }, servers }: PlanWithFabric,
-  state: State,
+  status: Status,
 ): EndpointRecord {
-  const before = endpointHistory(state);
+  const before = endpointHistory(status);
   const form = servers.some(({ hosts }) => hosts) ? "names" : "addresses";
   const listed = [...before.listed, ...listedEndpoints(fabric, Object.keys(fabric.ordering.endpoints))];
   const switched = form === "names" && (before.switched || before.form === "addresses");
@@ -61,13 +51,13 @@ export function nextEndpointRecord(
  * Returns findings for consenters whose endpoint cannot change as planned. The only supported change replaces an IP
  * address with the orderer's name, while the server keeps that address.
  */
-export function endpointChanges(plan: PlanWithFabric, state: readonly StoredResource[]): Finding[] {
+export function endpointChanges(plan: PlanWithFabric, status: Status): Finding[] {
   const { endpoints, inheritsAddresses } = plan.networks.fabric.ordering;
   const findings = new Map<string, Finding>();
   const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
     findings.set(path, { path, rule: identityRule.id, severity: "error", message, found, allowed, remedy });
-  const former = Object.keys(formerChannels(plan, state));
-  for (const { name, address, listed } of orderersIn(state)) {
+  const former = Object.keys(formerChannels(plan, status));
+  for (const { name, address, listed } of orderersIn(status)) {
     if (listed === undefined) continue;
     const planned = endpoints[name]?.host ?? listed;
     const on = plan.services.find((one) => one.name === name)?.server;
@@ -96,7 +86,7 @@ export function endpointChanges(plan: PlanWithFabric, state: readonly StoredReso
         `add these channels to the stack file again until the switch is done: ${former.join(", ")}`,
       );
   }
-  if (isSwitchReverted(plan, state))
+  if (isSwitchReverted(plan, status))
     refuse(setting, "channels cannot switch back to addresses", "addresses", "names", "set endpoints: names");
   return [...findings.values(), ...(inheritsAddresses ? [inherited] : [])];
 }
@@ -105,17 +95,16 @@ export function endpointChanges(plan: PlanWithFabric, state: readonly StoredReso
  * Refuses to add a consenter in the update that removes a lost one. Additions come first, and Raft rejects one if the
  * active consenters would not be a majority afterwards. The stack cannot count the consenters of other owners.
  */
-export function addedBeforeRemoval(plan: PlanWithFabric, state: readonly StoredResource[]): Finding[] {
+export function addedBeforeRemoval(plan: PlanWithFabric, status: Status): Finding[] {
   const {
     ordering: { consensus, endpoints },
     channels,
   } = plan.networks.fabric;
   if (!hasRaftLog(consensus) || plan.servers.length === 0 || channels.every(isShared)) return [];
-  const deployed = [...new Set(orderersIn(state).map(({ name }) => name))];
+  const deployed = [...new Set(orderersIn(status).map(({ name }) => name))];
   const added = Object.keys(endpoints).filter((name) => !deployed.includes(name));
-  const containers = state.filter(({ type }) => type.endsWith(":Container")).map(({ name }) => name);
   const lost = deployed.filter(
-    (name) => !(name in endpoints) && !containers.includes(containerOf(plan, name)),
+    (name) => !(name in endpoints) && !status.workloads.has(containerOf(plan, name)),
   );
   if (added.length === 0 || lost.length === 0) return [];
   if (deployed.length - lost.length >= quorumSize(consensus, deployed.length + 1)) return [];
@@ -134,19 +123,13 @@ export function addedBeforeRemoval(plan: PlanWithFabric, state: readonly StoredR
  * Checks whether the plan removes the hosts file after all nodes of a channel got it. The channel may then list names
  * although the state does not say so, because its update can fail after the change is committed.
  */
-function isSwitchReverted(
-  { networks: { fabric }, servers, services }: PlanWithFabric,
-  state: readonly StoredResource[],
-) {
+function isSwitchReverted({ networks: { fabric }, servers, services }: PlanWithFabric, status: Status) {
   if (servers.some(({ hosts }) => hosts)) return false;
   const orderers = Object.keys(fabric.ordering.endpoints);
   return fabric.channels.some(({ peers }) => {
     const mounted = services
       .filter(({ name }) => orderers.includes(name) || peers.includes(name))
-      .flatMap(({ container }) =>
-        state.filter(({ type, name }) => type.endsWith(":Container") && name === container),
-      )
-      .map(({ outputs }) => JSON.stringify(outputs.volumes ?? []).includes('"/etc/hosts"'));
+      .flatMap(({ container }) => status.workloads.get(container)?.mounts?.includes("/etc/hosts") ?? []);
     return mounted.length > 0 && mounted.every(Boolean);
   });
 }
@@ -155,10 +138,10 @@ function isSwitchReverted(
  * Returns a reason if a migration would write names into channels whose orderers may not resolve them yet.
  * @param target the plan after the migration
  */
-export function unappliedNames({ servers, networks }: PlanWithFabric, state: State): string[] {
+export function unappliedNames({ servers, networks }: PlanWithFabric, status: Status): string[] {
   if (!servers.some(({ hosts }) => hosts)) return [];
   const { endpoints } = networks.fabric.ordering;
-  return orderersIn(state).some(({ name, listed }) => endpoints[name]?.host === name && listed !== name)
+  return orderersIn(status).some(({ name, listed }) => endpoints[name]?.host === name && listed !== name)
     ? [
         `the migration would list the orderers by name, but the channels have not switched to names. If you set ${setting}, run pulumi up first. Otherwise the state could not be read: run the command again`,
       ]

@@ -1,5 +1,5 @@
 import type { Finding, RuleDescription } from "../../../config/findings.js";
-import { entryOf, journalIn } from "../../../state/journal.js";
+import { entryOf } from "../../../state/journal.js";
 import { currentGenesisSettings, type GenesisRules } from "../../genesis-settings.js";
 import { kafkaToRaft, raftToBft } from "../migration/transition.js";
 import { hasSystemChannel } from "../ordering/traits.js";
@@ -176,11 +176,11 @@ export function compareGenesisSettings(
 export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
   of: (plan) => (hasFabric(plan) ? genesisSettingsOf(plan) : undefined),
   compare: (recorded, desired) => compareGenesisSettings(currentGenesisSettings(recorded), desired),
-  pendingTransitions(initialValues, desired, state) {
+  pendingTransitions(initialValues, desired, { journal }) {
     const toRaft = kafkaToRaft(initialValues, desired, "");
     const toBft = raftToBft({ ...initialValues, ...toRaft?.to }, desired, "");
     const transitions = [toRaft, toBft].filter((one) => one !== undefined);
-    const last = entryOf<{ readonly direction: string }>(journalIn(state), "migrate");
+    const last = entryOf<{ readonly direction: string }>(journal, "migrate");
     const findings = [...(toRaft ? ["raft"] : []), ...(toBft ? ["bft"] : [])]
       .filter((type) => last?.phase !== "done" || last.facts.direction !== `to ${type}`)
       .map((type) => ({

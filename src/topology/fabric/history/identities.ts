@@ -1,15 +1,16 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { type Finding, formatPath } from "../../../config/findings.js";
-import type { StoredResource } from "../../../state/stored-resource.js";
-import { type Identity, identityChanges, memberIdentity, type PlannedIdentity } from "../../identities.js";
+import type { Identity } from "../../../state/deployment.js";
+import { identityChanges, memberIdentity, type PlannedIdentity } from "../../identities.js";
 import type { Plan } from "../../model/plan.js";
 import { nodeName } from "../../names.js";
 import { clustersOf } from "../ordering/clusters.js";
 import { isByzantine, usesBrokers } from "../ordering/traits.js";
 import { everyOrganization } from "../organizations.js";
+import type { DeployedFabric } from "../state/status.js";
 import type { PlannedChannel } from "../types.js";
 import { addressChangeRemedy } from "./endpoint-history.js";
-import { deployedIn, type FabricStatus } from "./records.js";
+import { deployedIn } from "./records.js";
 
 const inTwoUpdates = (what: string) =>
   `to replace the ${what}, add another ${what} and remove this one in two separate updates`;
@@ -89,17 +90,6 @@ function addressRule({ ordering, organizations }: FabricSettings, plan: Plan, no
     : free;
 }
 
-/** Returns the organisations that have a CA in the state. */
-export function storedOrganizations(state: readonly StoredResource[]): Identity[] {
-  // During a CA rotation, an organisation has two.
-  const found = state.flatMap(({ urn, outputs }) => {
-    const name = /:Organization\$.*:SelfSignedCert::(.+)-tlsca(?:-\d+)?-cert$/.exec(urn)?.[1];
-    const traits = [`domain ${Object(outputs.subject).organization}`];
-    return name === undefined ? [] : [{ id: `organisation ${name}`, fixed: {}, traits }];
-  });
-  return [...new Map(found.map((one) => [one.id, one])).values()];
-}
-
 const channelIdentity = (name: string): Identity => ({
   id: `channel ${name}`,
   fixed: {},
@@ -116,7 +106,10 @@ const chaincodeIdentity = (channel: string, name: string): Identity => ({
  * Returns errors for apparent renames: an update that removes one channel or chaincode and adds another. Only created
  * channels and committed chaincodes count, so a name can still be corrected after a failed update.
  */
-export function channelRenames(channels: readonly PlannedChannel[], status: FabricStatus): Finding[] {
+export function channelRenames(
+  channels: readonly PlannedChannel[],
+  status: Pick<DeployedFabric, "channels" | "chaincodes">,
+): Finding[] {
   const created = [...deployedIn(status.channels)].filter(([, { kind }]) => kind === "application");
   const committed = [...deployedIn(status.chaincodes).keys()].map((subject) => {
     const [channel = "", name = ""] = subject.split("/");

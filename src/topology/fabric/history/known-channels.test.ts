@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stored, testCa } from "../../../../test/support/test-ca.js";
-import { storedAction } from "../../../state/testing.js";
+import { storedAction, storedRecord, storedStatus } from "../../../state/testing.js";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
 import {
   channelIdentityErrors,
@@ -31,18 +31,20 @@ const updated = (channel: string, organizations: object[], managed: string[], ge
     `${channel}-config`,
   );
 const withOrg9 = { genesisHash: "aa", members: { Org9MSP: "org9.example.com" } };
-const record = (channel: string) => stored("fabric-former-channels", { input: { [channel]: withOrg9 } });
+const record = (channel: string) => storedRecord("fabric-former-channels", { [channel]: withOrg9 });
 const created = storedAction("fabric:GenesisBlock", {}, { hash: "bb" }, "old-genesis");
 
 test("a channel is recorded in the update that removes it, and the next update leaves the record unchanged", () => {
-  expect(formerChannels(plan, [updated("old", [org9], ["Org9MSP"], "aa")])).toEqual({ old: withOrg9 });
-  expect(formerChannels(plan, [record("old")])).toEqual({ old: withOrg9 });
-  expect(formerChannels(plan, [updated("mychannel", [org9], ["Org9MSP"], "aa")])).toEqual({});
+  expect(formerChannels(plan, storedStatus([updated("old", [org9], ["Org9MSP"], "aa")]))).toEqual({
+    old: withOrg9,
+  });
+  expect(formerChannels(plan, storedStatus([record("old")]))).toEqual({ old: withOrg9 });
+  expect(formerChannels(plan, storedStatus([updated("mychannel", [org9], ["Org9MSP"], "aa")]))).toEqual({});
 });
 
 test("a re-added channel keeps its recorded genesis hash, not the hash of a newly generated block", () => {
-  expect(recordedGenesisHash([created, updated("old", [], [])], "old")).toBe("bb");
-  expect(recordedGenesisHash([created, record("old")], "old")).toBe("aa");
+  expect(recordedGenesisHash(storedStatus([created, updated("old", [], [])]), "old")).toBe("bb");
+  expect(recordedGenesisHash(storedStatus([created, record("old")]), "old")).toBe("aa");
 });
 
 test.each([
@@ -71,7 +73,7 @@ test.each([
 ])(
   "an organisation is removed from the stack, and its channel $channel (refused: $refused)",
   ({ state, refused }) => {
-    const rules = checkFormerChannels(plan, [...keys, ...state]).map(({ rule }) => rule);
+    const rules = checkFormerChannels(plan, storedStatus([...keys, ...state])).map(({ rule }) => rule);
     expect(rules).toEqual(refused ? ["organization-in-channel"] : []);
   },
 );
@@ -81,22 +83,28 @@ test.each([
   { members: { Org5MSP: "org5.example.com" }, rules: [] },
 ])("removing Org1's client CA while a former channel has $members reports $rules", ({ members, rules }) => {
   const state = [
-    stored("fabric-ca-database", { input: { clientCas: { Org1MSP: [ca.certificate] } } }),
-    stored("fabric-former-channels", { input: { old: { members } } }),
+    storedRecord("fabric-ca-database", {
+      certificates: [],
+      revoked: [],
+      clientCas: { Org1MSP: [ca.certificate] },
+    }),
+    storedRecord("fabric-former-channels", { old: { members } }),
   ];
-  expect(checkFormerChannels(plan, state).map(({ rule }) => rule)).toEqual(rules);
+  expect(checkFormerChannels(plan, storedStatus(state)).map(({ rule }) => rule)).toEqual(rules);
 });
 
 test("a channel cannot be removed while a failed update has left a removed client CA in it", () => {
   const clientCas = { roots: [ca.certificate], intermediates: [], crls: [] };
   const state = [updated("old", [{ ...org9, mspId: "Org1MSP", clientCas }], ["Org1MSP"])];
-  expect(checkFormerChannels(plan, state).map(({ rule }) => rule)).toEqual(["client-ca-in-channel"]);
+  expect(checkFormerChannels(plan, storedStatus(state)).map(({ rule }) => rule)).toEqual([
+    "client-ca-in-channel",
+  ]);
 });
 
 test("the name of a deleted channel cannot be used again", () => {
   const input = { removed: true, deleted: true };
   const state = [{ ...stored("mychannel-channel-status", { input }), type: "pulumi:index:Stash" }];
-  expect(channelIdentityErrors(plan, state)).toMatchObject([
+  expect(channelIdentityErrors(plan, storedStatus(state))).toMatchObject([
     { path: "fabric.channels.mychannel", severity: "error" },
   ]);
 });
@@ -116,5 +124,5 @@ test.each([
   const state = [
     { ...stored(`${channel}-channel-status`, { input: { applied } }), type: "pulumi:index:Stash" },
   ];
-  expect(checkFormerChannels(plan, state)).toHaveLength(errors);
+  expect(checkFormerChannels(plan, storedStatus(state))).toHaveLength(errors);
 });

@@ -1,90 +1,65 @@
 import type { Finding } from "../../../config/findings.js";
-import { appliedResource, appliedResources, appliedSpecs } from "../../../state/applied.js";
-import { channelBeingDeleted } from "../../../state/in-progress.js";
-import { readRecords } from "../../../state/records.js";
-import type { StoredResource } from "../../../state/stored-resource.js";
+import type { Status } from "../../../state/status.js";
 import { summarize } from "../../formats/certificate-summary.js";
 import { identityRule } from "../../identities.js";
 import { type Rule, runRules } from "../../rules/rule.js";
-import type { Genesis } from "../blocks/index.js";
-import type { Applied, Managed } from "../managed.js";
+import type { Applied } from "../managed.js";
 import { usesBrokers } from "../ordering/traits.js";
 import { sharesOrdering } from "../partners.js";
 import { clientCasOf } from "../pki/client-cas.js";
-import { domainOf, issuedIn } from "../pki/issued.js";
+import { domainOf } from "../pki/issued.js";
+import { issuedIn } from "../state/pki.js";
+import type { ConfigureChannelSpec } from "../state/specs.js";
+import { channelBeingDeleted, deletedChannelsIn, deployedFabric } from "../state/status.js";
 import type { PlanWithFabric } from "../types.js";
-import { channelRecord, deletedChannelsIn, deployedIn, type Participants, sharingRecord } from "./records.js";
-
-/** Name of the resource that holds {@link formerChannels}. */
-export const formerChannelsName = "fabric-former-channels";
-
-/** A channel as of its last successful update. */
-export interface KnownChannel {
-  /** Hash of block 0. */
-  readonly genesisHash?: string;
-  /** Domains of its organisations, by MSP id. */
-  readonly members: Readonly<Record<string, string>>;
-  /** Set if another owner created it. */
-  readonly invited?: true;
-}
+import type { KnownChannel } from "./records.js";
+import { deployedIn, type Participants } from "./records.js";
 
 type Channels = Readonly<Record<string, KnownChannel>>;
-type State = readonly StoredResource[];
+const updatesIn = (status: Status) => deployedFabric(status).configs.map(({ spec }) => spec);
 
-interface ChannelUpdate {
-  readonly channel: string;
-  readonly kind: "system" | "application";
-  readonly genesisHash?: string;
-  readonly desired: Genesis;
-  readonly managed?: Partial<Managed>;
-  readonly orderers: readonly { readonly name: string; readonly host: string }[];
-}
+const deployedChannels = (status: Status) => deployedIn(deployedFabric(status).channels);
 
-const updatesIn = (state: State) => appliedSpecs<ChannelUpdate>(state, "fabric:ChannelConfig");
-
-const statusIn = (state: State) => deployedIn(readRecords(state, channelRecord));
-
-const recordIn = (state: State) =>
-  (state.find(({ name }) => name === formerChannelsName)?.outputs.input ?? {}) as Channels;
+const recordIn = (status: Status): Channels => deployedFabric(status).formerChannels;
 
 /** Returns the MSP ids that the stack manages in a channel. The next update removes those not in the stack file. */
-const managedIn = (state: State, channel: string) =>
-  updatesIn(state).find((one) => one.channel === channel)?.managed?.organizations ?? [];
+const managedIn = (status: Status, channel: string) =>
+  updatesIn(status).find((one) => one.channel === channel)?.managed?.organizations ?? [];
 
 /**
  * Returns all channels ever removed from the stack file, including in this run. The record is append-only. It does not
  * track channels that are still in the stack file, because each update would then cause a change in the next one.
  */
-export function formerChannels(plan: PlanWithFabric, state: State): Channels {
-  const channels = { ...recordIn(state) };
-  for (const [channel, { kind, genesisHash, invited, members }] of statusIn(state))
+export function formerChannels(plan: PlanWithFabric, status: Status): Channels {
+  const channels = { ...recordIn(status) };
+  for (const [channel, { kind, genesisHash, invited, members }] of deployedChannels(status))
     if (kind !== "system" && !isPlanned(plan, channel))
       channels[channel] = {
         ...(genesisHash === undefined ? {} : { genesisHash }),
         ...(invited && { invited }),
-        members: { ...Object.fromEntries(unmanagedMembers(state, channel)), ...members },
+        members: { ...Object.fromEntries(unmanagedMembers(status, channel)), ...members },
       };
   // A step is newer than its record if the update stopped between the two.
-  for (const { channel, kind, desired } of updatesIn(state)) {
+  for (const { channel, kind, desired } of updatesIn(status)) {
     if (kind === "system" || isPlanned(plan, channel)) continue;
-    const genesisHash = recordedGenesisHash(state, channel);
+    const genesisHash = recordedGenesisHash(status, channel);
     const members = [...desired.organizations, ...desired.ordering.organizations].map(
       ({ mspId, caCertificate }) => [mspId, domainOf(summarize(caCertificate).name)],
     );
     channels[channel] = {
       ...(genesisHash === undefined ? {} : { genesisHash }),
       ...(desired.invited && { invited: true }),
-      members: Object.fromEntries([...unmanagedMembers(state, channel), ...members]),
+      members: Object.fromEntries([...unmanagedMembers(status, channel), ...members]),
     };
   }
   return Object.fromEntries(Object.entries(channels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** Returns errors for deployed channels whose `invitation` was added or removed, or that were deleted. */
-export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
+export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, status: Status): Finding[] {
   return fabric.channels.flatMap(({ name, invitation }) => {
     // An invitation leads to the same ledger again.
-    if (name === channelBeingDeleted(state) || (!invitation && deletedChannelsIn(state).includes(name)))
+    if (name === channelBeingDeleted(status) || (!invitation && deletedChannelsIn(status).includes(name)))
       return {
         ...{ path: `fabric.channels.${name}`, rule: identityRule.id, severity: "error" },
         message:
@@ -94,9 +69,9 @@ export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, 
         remedy: "choose another name",
       };
     const known =
-      updatesIn(state).find(({ channel }) => channel === name)?.desired ??
-      statusIn(state).get(name) ??
-      recordIn(state)[name];
+      updatesIn(status).find(({ channel }) => channel === name)?.desired ??
+      deployedChannels(status).get(name) ??
+      recordIn(status)[name];
     if (!known || Boolean(known.invited) === Boolean(invitation)) return [];
     return {
       ...{ path: `fabric.channels.${name}.invitation`, rule: identityRule.id, severity: "error" },
@@ -110,7 +85,7 @@ export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, 
 
 /** Returns the participants of a channel after this update. */
 export function participantsAfter(
-  { desired, managed, orderers }: Pick<ChannelUpdate, "desired" | "managed" | "orderers">,
+  { desired, managed, orderers }: Pick<ConfigureChannelSpec, "desired" | "managed" | "orderers">,
   { revisions = {} }: Applied,
 ): Participants {
   const waiting = Object.keys(revisions)
@@ -136,18 +111,18 @@ export function participantsAfter(
 }
 
 /** Returns the participants of each deployed channel. A resource is newer than its record if the update stopped between the two. */
-export function participantsIn(state: readonly Partial<StoredResource>[]): [channel: string, Participants][] {
+export function participantsIn(status: Status): [channel: string, Participants][] {
   const known = new Map<string, Participants>();
-  for (const [channel, { participants }] of deployedIn(readRecords(state, channelRecord)))
+  for (const [channel, { participants }] of deployedChannels(status))
     if (participants) known.set(channel, participants);
-  for (const { spec, result } of appliedResources<ChannelUpdate, Applied>(state, "fabric:ChannelConfig"))
+  for (const { spec, result } of deployedFabric(status).configs)
     known.set(spec.channel, participantsAfter(spec, result));
   return [...known];
 }
 
 /** Returns errors for partners that the stack file drops while they are members. Its nodes still need their addresses. */
-export function droppedPartners({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
-  return participantsIn(state).flatMap(([channel, { partners }]) =>
+export function droppedPartners({ networks: { fabric } }: PlanWithFabric, status: Status): Finding[] {
+  return participantsIn(status).flatMap(([channel, { partners }]) =>
     partners
       .filter((mspId) => !fabric.partners?.some((one) => one.mspId === mspId))
       .map((mspId) => ({
@@ -162,53 +137,41 @@ export function droppedPartners({ networks: { fabric } }: PlanWithFabric, state:
 }
 
 /** Returns the stored hash of a channel's block 0. A re-added channel keeps its original block, not the new one. */
-export function recordedGenesisHash(state: State, channel: string): string | undefined {
-  const update = updatesIn(state).find((one) => one.channel === channel);
+export function recordedGenesisHash(status: Status, channel: string): string | undefined {
+  const { genesisHashes } = deployedFabric(status);
+  const update = updatesIn(status).find((one) => one.channel === channel);
   return (
     update?.genesisHash ??
-    statusIn(state).get(channel)?.genesisHash ??
-    recordIn(state)[channel]?.genesisHash ??
-    genesisHashIn(state, `${channel}-genesis`) ??
-    genesisHashIn(state, `${channel}-channel`)
+    deployedChannels(status).get(channel)?.genesisHash ??
+    recordIn(status)[channel]?.genesisHash ??
+    genesisHashes.get(`${channel}-genesis`) ??
+    genesisHashes.get(`${channel}-channel`)
   );
-}
-
-/** Returns the hash of block 0 in the result of the resource with this name. */
-export function genesisHashIn(state: State, name: string): string | undefined {
-  return [
-    "fabric:GenesisRecord",
-    "fabric:GenesisBlock",
-    "fabric:FetchedGenesisBlock",
-    "fabric:GenesisHash",
-    "fabric:ChannelCreation",
-  ].flatMap(
-    (type) => appliedResource<unknown, { readonly hash?: string }>(state, type, name)?.result.hash ?? [],
-  )[0];
 }
 
 const isPlanned = (plan: PlanWithFabric, channel: string) =>
   plan.networks.fabric.channels.some(({ name }) => name === channel);
 
 /** Returns the recorded members that the stack file has not listed since the channel was re-added. */
-function unmanagedMembers(state: State, channel: string): [mspId: string, domain: string][] {
-  const managed = managedIn(state, channel);
-  return Object.entries(recordIn(state)[channel]?.members ?? {}).filter(
+function unmanagedMembers(status: Status, channel: string): [mspId: string, domain: string][] {
+  const managed = managedIn(status, channel);
+  return Object.entries(recordIn(status)[channel]?.members ?? {}).filter(
     ([mspId]) => !managed.includes(mspId),
   );
 }
 
-export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readonly state: State }> = {
+export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readonly status: Status }> = {
   id: "organization-in-channel",
   severity: "error",
   holds: "an organisation must be removed from all channels before it is removed from the stack",
   source:
     "project rule: removal deletes the organisation's CA key, which is needed to revoke its certificates",
-  check({ plan, state }, at) {
+  check({ plan, status }, at) {
     const { organizations, ordering } = plan.networks.fabric;
     const staying = [...organizations, ...ordering.organizations].map(({ domain }) => domain);
-    const deployed = issuedIn(state).keys.map(({ identity }) => domainOf(identity));
-    return Object.entries(formerChannels(plan, state)).flatMap(([channel, { members }]) =>
-      (isPlanned(plan, channel) ? unmanagedMembers(state, channel) : Object.entries(members))
+    const deployed = issuedIn(status).keys.map(({ identity }) => domainOf(identity));
+    return Object.entries(formerChannels(plan, status)).flatMap(([channel, { members }]) =>
+      (isPlanned(plan, channel) ? unmanagedMembers(status, channel) : Object.entries(members))
         .filter(([, domain]) => deployed.includes(domain) && !staying.includes(domain))
         .flatMap(([mspId]) =>
           at(["organizations"], {
@@ -222,18 +185,18 @@ export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readon
   },
 };
 
-export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly state: State }> = {
+export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly status: Status }> = {
   id: "client-ca-in-channel",
   severity: "error",
   holds: "a client CA can be removed only while the stack file lists all channels of its organisation",
   source: "project rule: the other channels would keep trusting the CA",
-  check({ plan, state }, at) {
-    const before = issuedIn(state).clientCas ?? {};
-    const former = Object.entries(formerChannels(plan, state)).filter(
+  check({ plan, status }, at) {
+    const before = issuedIn(status).clientCas ?? {};
+    const former = Object.entries(formerChannels(plan, status)).filter(
       ([channel]) => !isPlanned(plan, channel),
     );
     // The CA database is written first, so a failed run may have left a removed CA in a channel.
-    const leaving = updatesIn(state)
+    const leaving = updatesIn(status)
       .filter(({ channel, kind }) => kind !== "system" && !isPlanned(plan, channel))
       .flatMap(({ desired }) => [...desired.organizations, ...desired.ordering.organizations]);
     return plan.networks.fabric.organizations.flatMap((organization) => {
@@ -259,13 +222,13 @@ export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly s
 };
 
 /** Returns errors for removed orderers that a channel outside the stack file needs. No update changes its consenters. */
-function droppedConsenters(plan: PlanWithFabric, state: State): Finding[] {
-  return [...readRecords(state, channelRecord)].flatMap(([channel, { applied }]) => {
+function droppedConsenters(plan: PlanWithFabric, status: Status): Finding[] {
+  return [...deployedFabric(status).channels].flatMap(([channel, { applied }]) => {
     if (
       applied?.kind !== "application" ||
       applied.invited ||
       isPlanned(plan, channel) ||
-      channel === channelBeingDeleted(state)
+      channel === channelBeingDeleted(status)
     )
       return [];
     const dropped = (applied.participants?.orderers ?? []).filter(
@@ -282,16 +245,13 @@ function droppedConsenters(plan: PlanWithFabric, state: State): Finding[] {
 }
 
 /** Checks that the stack file still lists the organisations of channels that were removed from it. */
-export function checkFormerChannels(plan: PlanWithFabric, state: State): readonly Finding[] {
-  const findings = runRules([organizationInChannel, clientCaInChannel], { plan, state }, ["fabric"]);
-  return findings.length > 0 ? findings : droppedConsenters(plan, state);
+export function checkFormerChannels(plan: PlanWithFabric, status: Status): readonly Finding[] {
+  const findings = runRules([organizationInChannel, clientCaInChannel], { plan, status }, ["fabric"]);
+  return findings.length > 0 ? findings : droppedConsenters(plan, status);
 }
 
 /** Returns the channels that the stack's orderers serve, and that have or once had other owners as members. */
-export function sharedOrdering(
-  { networks: { fabric } }: PlanWithFabric,
-  state: readonly Partial<StoredResource>[],
-): string[] {
+export function sharedOrdering({ networks: { fabric } }: PlanWithFabric, status: Status): string[] {
   const planned = fabric.channels.filter(sharesOrdering);
-  return [...new Set([...planned.map(({ name }) => name), ...readRecords(state, sharingRecord).keys()])];
+  return [...new Set([...planned.map(({ name }) => name), ...deployedFabric(status).sharing.keys()])];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { storedAction } from "../../../state/testing.js";
+import { storedAction, storedStatus } from "../../../state/testing.js";
 import { planNetwork } from "../../plan.js";
 import { referenceStack, settingsOf } from "../../testing/stack.js";
 import { movingLedgers, unsupportedMoves } from "./moves.js";
@@ -12,6 +12,7 @@ const volume = "dev-orderer0.example.com-ledger";
 const gate = (type: string, elsewhere: number) =>
   storedAction(type, {
     quorum: {
+      name: "orderers",
       members: orderers.map(({ name, server, volumes }, index) => ({
         name,
         server: { name: server },
@@ -27,21 +28,22 @@ test.each([
   { moment: "when an unfinished move is reverted", ready: 1, healthy: 0, from: [`${volume}-old`] },
 ])("$moment, the ledger moves from $from", ({ ready, healthy, from }) => {
   const state = [gate("gate:Ready", ready), gate("gate:Healthy", healthy)];
-  expect(movingLedgers(plan, state).map((one) => one.from)).toEqual(from);
-  expect(unsupportedMoves(plan, state)).toEqual([]);
+  expect(movingLedgers(plan, storedStatus(state)).map((one) => one.from)).toEqual(from);
+  expect(unsupportedMoves(plan, storedStatus(state))).toEqual([]);
 });
 
 test.each([
   { resource: gate("gate:Ready", 2), reason: "only one ledger" },
   {
     resource: {
-      urn: "",
-      name: volume,
+      urn: `::${volume}`,
       type: "docker:index/volume:Volume",
       outputs: { name: `${volume}-old` },
     },
     reason: "not deployed",
   },
 ])("a move is refused: $reason", ({ resource, reason }) =>
-  expect(unsupportedMoves(plan, [resource])).toMatchObject([{ message: expect.stringContaining(reason) }]),
+  expect(unsupportedMoves(plan, storedStatus([resource]))).toMatchObject([
+    { message: expect.stringContaining(reason) },
+  ]),
 );

@@ -1,8 +1,6 @@
 /** The status records of a Fabric network. */
 
 import { z } from "zod";
-import { appliedResources } from "../../../state/applied.js";
-import { readRecords, type State } from "../../../state/records.js";
 
 const names = z.array(z.string()).readonly();
 const version = z.string().regex(/^\d+\.\d+/);
@@ -100,31 +98,6 @@ export const versionRecord = {
   schema: z.strictObject({ started: z.object({ version, images: names }).optional(), removed }),
 };
 
-/** Reads the status of a Fabric network. @throws StatusError if a record is invalid or missing */
-export function readFabricStatus(state: State) {
-  // These steps depend on the records of their subjects.
-  const tested = appliedResources<{ channel: string; chaincodes: { name: string }[] }>(
-    state,
-    "gate:SmokeTest",
-  );
-  const quorums = state.flatMap(
-    ({ urn = "" }) =>
-      /:fabric:(?:Orderers|Peers)\$consortium:gate:Healthy::(.+)-healthy$/.exec(urn)?.[1] ?? [],
-  );
-  const channels = tested.map(({ spec }) => spec.channel);
-  const chaincodes = tested.flatMap(({ spec }) =>
-    spec.chaincodes.map(({ name }) => chaincodeSubject(spec.channel, name)),
-  );
-  return {
-    channels: readRecords(state, channelRecord, channels),
-    chaincodes: readRecords(state, chaincodeRecord, chaincodes),
-    sequences: readRecords(state, sequenceRecord),
-    versions: readRecords(state, versionRecord, quorums),
-  };
-}
-
-export type FabricStatus = ReturnType<typeof readFabricStatus>;
-
 /** Returns what was applied for the subjects that are not removed. */
 export function deployedIn<Value>(
   records: ReadonlyMap<string, { readonly applied?: Value | undefined; readonly removed?: true | undefined }>,
@@ -137,11 +110,18 @@ export function deployedIn<Value>(
 /** The peers in a channel's record. */
 export type ChannelPeers = Partial<Readonly<Record<"peers" | "paused", readonly string[] | undefined>>>;
 
-/** Returns the recorded peers by channel. */
-export function channelPeersIn(state: State): ReadonlyMap<string, ChannelPeers> {
-  return new Map([...readRecords(state, channelRecord)].map(([name, { applied = {} }]) => [name, applied]));
+/** Name of the resource that holds the channels that were removed from the stack file. */
+export const formerChannelsName = "fabric-former-channels";
+
+/** A channel as of its last successful update. */
+export interface KnownChannel {
+  /** Hash of block 0. */
+  readonly genesisHash?: string;
+  /** Domains of its organisations, by MSP id. */
+  readonly members: Readonly<Record<string, string>>;
+  /** Set if another owner created it. */
+  readonly invited?: true;
 }
 
-/** Returns the channels that `channel delete` has deleted. */
-export const deletedChannelsIn = (state: State) =>
-  [...readRecords(state, channelRecord)].flatMap(([name, { deleted }]) => (deleted ? name : []));
+/** Name of the resource that stores the `EndpointRecord`. */
+export const endpointRecordName = "fabric-orderer-endpoints";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
 import { desiredDefinition } from "../chaincode/definition.js";
-import type { FabricStatus } from "./records.js";
+import type { DeployedFabric } from "../state/status.js";
 import { fabricRefusals, plannedFacts } from "./refusals.js";
 
 const fabric = { ...fabricPlanOf(referenceStack(), "prod").networks.fabric, version: "2.5" } as const;
@@ -13,7 +13,7 @@ const withCollection = desiredDefinition({
   collections: [{ name: "prices", policy: "OR('Org1MSP.member')" }],
 });
 
-test.each<{ what: string; status: Partial<FabricStatus>; paths: string[] }>([
+test.each<{ what: string; status: Partial<DeployedFabric>; paths: string[] }>([
   { what: "an unchanged channel", status: { channels: new Map([["mychannel", { applied }]]) }, paths: [] },
   {
     what: "a removed organisation that must sign in a channel",

@@ -11,10 +11,13 @@ import {
 } from "../chaincode/definition.js";
 import { systemChannelOf, usesBrokers } from "../ordering/traits.js";
 import { isShared } from "../partners.js";
+import type { DeployedFabric } from "../state/status.js";
 import type { FabricPlan } from "../types.js";
 import { isFabric3 } from "../versions.js";
 import { channelRenames } from "./identities.js";
-import { type ChannelFacts, chaincodeSubject, deployedIn, type FabricStatus } from "./records.js";
+import { type ChannelFacts, chaincodeSubject, deployedIn } from "./records.js";
+
+type Records = Pick<DeployedFabric, "channels" | "chaincodes" | "sequences" | "versions">;
 
 export const fabricChange = {
   id: "fabric-change",
@@ -27,7 +30,7 @@ export const fabricChange = {
 const error = { rule: fabricChange.id, severity: fabricChange.severity };
 
 /** Returns one error for each setting that cannot follow the status. */
-export function fabricRefusals(fabric: FabricPlan, status: FabricStatus): Finding[] {
+export function fabricRefusals(fabric: FabricPlan, status: Records): Finding[] {
   const channels = deployedIn(status.channels);
   const signers = [...fabric.organizations, ...fabric.ordering.organizations].map(({ mspId }) => mspId);
   const planned = [...fabric.channels.map(({ name }) => name), systemChannelOf(fabric.ordering.consensus)];
@@ -63,7 +66,7 @@ export function plannedFacts(fabric: FabricPlan, name: string): ChannelFacts {
   };
 }
 
-function downgrade({ version }: FabricPlan, { versions, channels }: FabricStatus): Finding[] {
+function downgrade({ version }: FabricPlan, { versions, channels }: Records): Finding[] {
   const limits = [
     ...[...channels].flatMap(([name, { applied }]) =>
       applied
@@ -148,7 +151,7 @@ export function channelRefusals(
 }
 
 /** Skips channels with other owners, who commit definitions too. */
-function definitionRefusals({ channels }: FabricPlan, status: FabricStatus): Finding[] {
+function definitionRefusals({ channels }: FabricPlan, status: Records): Finding[] {
   const committed = deployedIn(status.chaincodes);
   const chaincodes = channels.filter((one) => !isShared(one)).flatMap((one) => one.chaincodes);
   return chaincodes.flatMap((written) => {
@@ -190,7 +193,7 @@ function definitionRefusals({ channels }: FabricPlan, status: FabricStatus): Fin
 }
 
 /** A peer is paused before others join, and they can fetch private data only from a running peer. */
-function exchangedPeers({ channels, organizations }: FabricPlan, status: FabricStatus): Finding[] {
+function exchangedPeers({ channels, organizations }: FabricPlan, status: Records): Finding[] {
   return channels.flatMap((channel) => {
     const { peers = [], paused = [] } = status.channels.get(channel.name)?.applied ?? {};
     return organizations.flatMap(({ name, peers: own }) => {

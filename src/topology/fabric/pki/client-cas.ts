@@ -1,6 +1,4 @@
 import { X509Certificate } from "node:crypto";
-import { appliedSpecs } from "../../../state/applied.js";
-import type { State } from "../../../state/records.js";
 import { summarize } from "../../formats/certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { type ClientCas, serialsInCrl } from "../blocks/index.js";
@@ -125,12 +123,3 @@ const renewed: Rule<Subject> = {
 
 /** Rules that compare the client CAs with the state. */
 export const clientCaRules = [ofStack, renewed];
-
-/** Checks whether a client CA has a CRL that the last complete update did not publish. */
-export function hasUnpublishedCrl({ organizations, ordering }: FabricPlan, state: State): boolean {
-  type Organizations = readonly Pick<PlannedOrganization, "clientCas">[];
-  const crlsOf = (all: Organizations) => all.flatMap(({ clientCas }) => clientCas?.crls ?? []);
-  const [applied] = appliedSpecs<{ organizations: Organizations }>(state, "fabric:Revocations");
-  const published = crlsOf(applied?.organizations ?? []);
-  return crlsOf([...organizations, ...ordering.organizations]).some((one) => !published.includes(one));
-}

@@ -1,9 +1,6 @@
 import type { Revocation } from "../../../config/fabric/certificates.js";
 import type { OrganizationRotation } from "../../../config/fabric/schema.js";
-import { appliedResources } from "../../../state/applied.js";
-import { certificateIn, publicKeyIn } from "../../../state/pki.js";
-import type { StoredResource } from "../../../state/stored-resource.js";
-import { type CertificateSummary, fingerprintOf } from "../../formats/certificate-summary.js";
+import type { CertificateSummary } from "../../formats/certificate-summary.js";
 
 /** Name of the resource that holds the {@link CaDatabase}. */
 export const caDatabaseName = "fabric-ca-database";
@@ -64,71 +61,12 @@ export interface Issued extends CaDatabase {
   readonly enforced: readonly string[];
   /** The generation of each orderer's TLS key that its channels know. Default: 1. */
   readonly knownKeys?: ReadonlyMap<string, number>;
+  /** The generation of the TLS key that each orderer has started with. Default: 1. */
+  readonly deployedKeys?: ReadonlyMap<string, number>;
+  /** The CRLs of client CAs that have reached every channel, PEM. Default: none. */
+  readonly publishedClientCrls?: readonly string[];
   /** Names of the orderers in the last successful update of any channel. */
   readonly orderers: readonly string[];
-}
-
-/** Matches the keys and certificates of users, of nodes' identities, of TLS, and of CAs. */
-const pkiResourceName =
-  /^(?:(.+@.+)|(.+)-identity|(.+-(?:tls|operator))|(.+-(?:tls|admin)?ca(?:-\d+)?))-(cert|key)(?:-(\d+))?$/;
-
-/** By public key, PEM. Parsing a key is slow, and one run reads the state's identities at least five times. */
-const fingerprints = new Map<string, string>();
-
-function cachedFingerprint(publicKey: string): string {
-  const fingerprint = fingerprints.get(publicKey) ?? fingerprintOf(publicKey);
-  fingerprints.set(publicKey, fingerprint);
-  return fingerprint;
-}
-
-/** Reads the CA database from the state and adds certificates missing after an upgrade or an interrupted run. */
-export function issuedIn(state: readonly StoredResource[]): Issued {
-  const recorded = state.find(({ name }) => name === caDatabaseName)?.outputs.input as CaDatabase | undefined;
-  const certificates = new Set(recorded?.certificates);
-  const keys: IdentityKey[] = [];
-  const tlsKeys: IdentityKey[] = [];
-  const caKeys: IdentityKey[] = [];
-  const otherCertificates: string[] = [];
-  for (const resource of state.filter(isPkiResource)) {
-    const { name, urn } = resource;
-    const [, user, node, tls, ca, kind, generation = 1] = pkiResourceName.exec(name) ?? [];
-    const signer = user ?? node;
-    if (signer === undefined && !urn.includes("consortium:fabric:Organization$")) continue;
-    if (kind === "cert" && signer !== undefined) certificates.add(String(certificateIn(resource)));
-    else if (kind === "cert") otherCertificates.push(String(certificateIn(resource)));
-    else if (kind === "key")
-      (signer ? keys : tls ? tlsKeys : caKeys).push({
-        identity: signer ?? ca ?? tls?.replace(/-tls$/, "") ?? "",
-        resource: name,
-        generation: Number(generation),
-        fingerprint: cachedFingerprint(String(publicKeyIn(resource))),
-        ...(urn.includes("$consortium:signer:") && { isExternal: true }),
-      });
-  }
-  const published = appliedResources<{ serials: string[] } & Pick<CaDatabase, "caRotations">>(
-    state,
-    "fabric:Revocations",
-  );
-  return {
-    ...recorded,
-    certificates: [...certificates].sort(),
-    revoked: recorded?.revoked ?? [],
-    keys,
-    tlsKeys,
-    caKeys,
-    otherCertificates,
-    knownKeys: keyGenerations(state, "known"),
-    appliedRotations: published[0]?.spec.caRotations ?? {},
-    enforced: published.flatMap(({ spec }) => spec.serials),
-    orderers: appliedResources<{ orderers: { name: string }[] }>(state, "fabric:ChannelConfig").flatMap(
-      ({ spec }) => spec.orderers.map(({ name }) => name),
-    ),
-  };
-}
-
-/** Checks whether a resource is a key, request or certificate of one of the stack's CAs. */
-export function isPkiResource({ urn }: StoredResource): boolean {
-  return /consortium:pki:Authority\$(tls|consortium:signer):/.test(urn);
 }
 
 /** Returns the newest key of an identity. */
@@ -151,16 +89,6 @@ export function domainOf(identity: string): string {
 export const keyRecordSuffixes = { deployed: "-deployed-key", known: "-consenter-key" } as const;
 
 export type KeyRecord = keyof typeof keyRecordSuffixes;
-
-/** Returns the recorded generations by orderer, including removed orderers. Without a record, the generation is 1. */
-export function keyGenerations(previous: readonly StoredResource[], record: KeyRecord): Map<string, number> {
-  const suffix = keyRecordSuffixes[record];
-  return new Map(
-    previous
-      .filter(({ type, name }) => type.endsWith(":Stash") && name.endsWith(suffix))
-      .map(({ name, outputs }) => [name.slice(0, -suffix.length), Number(outputs.input)]),
-  );
-}
 
 /** Returns the revocations that have not reached every node and channel. */
 export function pendingRevocations({ revoked, enforced }: Issued): Revocation[] {

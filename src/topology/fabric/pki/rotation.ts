@@ -1,8 +1,7 @@
 /** Rotation of an organisation's CAs and of its nodes' TLS keys. */
 
 import type { OrganizationRotation } from "../../../config/fabric/schema.js";
-import type { StateExport } from "../../../state/export.js";
-import { nameIn, resourcesOf, storedResources } from "../../../state/export.js";
+import type { Status } from "../../../state/status.js";
 import type { PendingRotation } from "../../ca-rotation.js";
 import {
   type CaGenerations,
@@ -18,12 +17,12 @@ import { summarize } from "../../formats/certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
 import { foreignMembers } from "../partners.js";
+import { issuedIn } from "../state/pki.js";
 import type { FabricPlan, PlannedOrganization } from "../types.js";
 import {
   caDatabaseName,
   domainOf,
   type Issued,
-  issuedIn,
   latestKey,
   pendingRevocations,
   type RetiredCertificate,
@@ -129,10 +128,9 @@ export function foreignOrdererCounts(fabric: FabricPlan): number[] {
 }
 
 /** Returns the rotations and revocations that an update has started, and that have not reached every node and channel. */
-export function pendingRotations(fabric: FabricPlan, state: StateExport): PendingRotation[] {
-  const issued = issuedIn(storedResources(state));
-  const changed = (name: string) =>
-    resourcesOf(state).find(({ urn }) => nameIn(urn) === name)?.modified ?? "";
+export function pendingRotations(fabric: FabricPlan, status: Status): PendingRotation[] {
+  const issued = issuedIn(status);
+  const changed = (name: string) => status.resources.get(name)?.modified ?? "";
   const revoked = pendingRevocations(issued);
   const identities = [...new Set(revoked.map(({ identity }) => identity))];
   const nodes = organizationsOf(fabric)
@@ -176,7 +174,7 @@ export function cannotRekeyOrderer(fabric: FabricPlan, issued: Issued) {
       remedy: "replace the orderers by orderers of a new organisation (docs/networks/fabric.md#bft)",
     };
   const planned = ordering.organizations.flatMap(({ orderers }) => orderers);
-  // `recover server` and `restore` remove the channels' updates from the state, but not the keys.
+  // `restore` removes the channels' updates from the state, but not the keys.
   const deployed =
     issued.orderers.length > 0 ? issued.orderers : issued.tlsKeys.map(({ identity }) => identity);
   const [foreign = 0] = foreignOrdererCounts(fabric).sort((a, b) => a - b);

@@ -1,3 +1,4 @@
+import { emptyStatus } from "../../../state/status.js";
 import { outagesOfStopping } from "../../availability/evaluate.js";
 import type { Plan } from "../../model/plan.js";
 import type { Rule } from "../../rules/rule.js";
@@ -11,7 +12,7 @@ export const channelRedundancy: Rule<Plan> = {
   source: "project rule: updates, certificate renewals and backups restart each peer",
   check(plan, at) {
     if (plan.tier !== "production") return [];
-    return fabricAvailability.channels(plan, []).flatMap((channel) => {
+    return fabricAvailability.channels(plan, emptyStatus).flatMap((channel) => {
       const needed = channel.nodes.flatMap(({ name }) =>
         outagesOfStopping([channel], [name]).map(({ requirement }) => ({ name, requirement })),
       );

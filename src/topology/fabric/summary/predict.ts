@@ -1,14 +1,17 @@
-import { appliedResources } from "../../../state/applied.js";
-import type { StoredResource } from "../../../state/stored-resource.js";
+import type { Status } from "../../../state/status.js";
 import type { ComparedUpdate, Prediction, Transaction } from "../../network-type.js";
 import { unknownCertificate } from "../blocks/index.js";
 import { desiredChannel } from "../desired-channel.js";
 import { previewUpdate } from "../history/channel-changes.js";
 import { systemChannelOf } from "../ordering/traits.js";
-import { domainOf, issuedIn } from "../pki/issued.js";
+import type { OrganizationPkiPlan } from "../pki/organization-plan.js";
+import { planPki } from "../pki/plan.js";
 import { foreignOrdererCounts, orderersToRekey, organizationsOf } from "../pki/rotation.js";
-import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
-import { type TrustedCa, trustedCas } from "./material.js";
+import { issuedIn } from "../state/pki.js";
+import { deployedFabric } from "../state/status.js";
+import type { PlannedOrganization, PlanWithFabric } from "../types.js";
+import type { CaSource } from "./material.js";
+import { caSources } from "./material.js";
 import {
   channelHistory,
   firstUpdateText,
@@ -20,15 +23,18 @@ import {
 /** Returns the transactions of a Fabric network's next update, from the public part of the state. */
 export function predictFabric(
   plan: PlanWithFabric,
-  state: readonly StoredResource[],
-  { kept, created }: ComparedUpdate,
+  status: Status,
+  { kept, created, conditions }: ComparedUpdate,
 ): Prediction {
   const { fabric } = plan.networks;
   const pemOf = (resource: string) => kept.get(resource) ?? unknownCertificate;
-  const bundleOf = (one: PlannedOrganization) => publicBundle(fabric, one, pemOf);
-  const ordering = fabric.ordering.organizations.map((planned) => ({
-    planned,
-    bundle: bundleOf(planned),
+  const { organizations } = planPki(plan, status, conditions);
+  const bundles = (planned: readonly PlannedOrganization[]) =>
+    planned
+      .flatMap(({ name }) => organizations.filter((one) => one.organization.name === name))
+      .map((one) => ({ planned: one.organization, bundle: publicBundle(one, pemOf) }));
+  const ordering = bundles(fabric.ordering.organizations).map((one) => ({
+    ...one,
     certificatesOf: (node: string) => ({
       identity: pemOf(`${node}-identity-cert`),
       tls: pemOf(`${node}-tls-cert`),
@@ -39,14 +45,16 @@ export function predictFabric(
   const admins = organizationsOf(fabric).map(({ mspId }) => mspId);
   const configure = (name: string): Transaction => {
     const channel = fabric.channels.find((one) => one.name === name);
-    const members = (channel ? membersOf(plan, channel) : fabric.organizations).map(bundleOf);
+    const members = bundles(channel ? membersOf(plan, channel) : fabric.organizations).map(
+      ({ bundle }) => bundle,
+    );
     const desired = desiredChannel(
       plan,
       name,
       channel?.invitation && !channel.addOrderers ? [] : ordering,
       members,
     );
-    const history = channelHistory(state, name);
+    const history = channelHistory(status, name);
     const update = history
       ? previewUpdate(history, desired, channel ? "application" : "system", admins, revokedByMsp(fabric))
       : { lines: isNew ? [] : [firstUpdateText(desired)], signers: [] };
@@ -56,17 +64,17 @@ export function predictFabric(
     systemChannelOf(fabric.ordering.consensus) ?? [],
     ...fabric.channels.map(({ name }) => name),
   ].flat();
-  const rekeyed = orderersToRekey(fabric, issuedIn(state));
+  const rekeyed = orderersToRekey(fabric, issuedIn(status));
   const mayWait =
     foreignOrdererCounts(fabric).some((count) => count > 0) || orderers.some((one) => created.has(one));
   return {
     transactions: [
-      ...fabric.channels.flatMap((one) => memberTransactions(plan, one, state)),
+      ...fabric.channels.flatMap((one) => memberTransactions(plan, one, status)),
       ...names.map(configure),
     ],
-    deleted: appliedResources(state, "fabric:GenesisBlock")
-      .map(({ name }) => name)
-      .filter((name) => !names.includes(name.replace(/-genesis$/, ""))),
+    deleted: deployedFabric(status).genesisBlockSteps.filter(
+      (name) => !names.includes(name.replace(/-genesis$/, "")),
+    ),
     unknown:
       rekeyed.length > 0 && mayWait
         ? [
@@ -78,20 +86,19 @@ export function predictFabric(
 
 /** Returns an organisation's CAs and CRLs as a channel gets them, with placeholders for those that do not exist yet. */
 function publicBundle(
-  fabric: FabricPlan,
-  organization: PlannedOrganization,
+  { organization, ca, tlsCa, crls }: OrganizationPkiPlan,
   pemOf: (resource: string) => string,
 ) {
-  const { mspId, domain, clientCas } = organization;
-  const chainOf = (ca: TrustedCa) => (typeof ca === "string" ? ca : pemOf(ca.resource));
-  const [caCertificate = "", otherCa] = trustedCas(fabric, organization, "ca").map(chainOf);
-  const [tlsCaCertificate = "", otherTlsCa = ""] = trustedCas(fabric, organization, "tlsca").map(chainOf);
+  const { mspId, clientCas } = organization;
+  const chainOf = (one: CaSource) => (typeof one === "string" ? one : pemOf(one.resource));
+  const [caCertificate = "", otherCa] = caSources(ca).map(chainOf);
+  const [tlsCaCertificate = "", otherTlsCa = ""] = caSources(tlsCa).map(chainOf);
   return {
-    ...{ mspId, caCertificate, tlsCaCertificate },
+    mspId,
+    caCertificate,
+    tlsCaCertificate,
     ...(otherCa && { otherCas: { caCertificate: otherCa, tlsCaCertificate: otherTlsCa } }),
-    ...(fabric.revoked.some(({ identity }) => domainOf(identity) === domain) && {
-      crls: [unknownCertificate],
-    }),
+    ...(crls.published.length > 0 && { crls: [unknownCertificate] }),
     ...(clientCas && { clientCas }),
   };
 }

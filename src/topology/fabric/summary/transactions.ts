@@ -1,38 +1,26 @@
 /** The transactions of an update, as the summary lists them. Both the program and `consortium plan` use them. */
 
-import { appliedResource } from "../../../state/applied.js";
-import type { State } from "../../../state/records.js";
+import type { Status } from "../../../state/status.js";
+import type { Step } from "../../../state/steps.js";
 import type { Transaction } from "../../network-type.js";
 import type { Genesis } from "../blocks/index.js";
-import {
-  type DefinedChaincode,
-  definitionChanges,
-  desiredDefinition,
-  withSequence,
-} from "../chaincode/definition.js";
+import { definitionChanges, desiredDefinition, withSequence } from "../chaincode/definition.js";
 import { endpointText } from "../endpoints.js";
 import type { ChannelHistory } from "../history/channel-changes.js";
-import { type AnchorRevisions, type Applied, type Managed, nextAnchorRevisions } from "../managed.js";
+import { type AnchorRevisions, nextAnchorRevisions } from "../managed.js";
 import { isShared } from "../partners.js";
 import { domainOf } from "../pki/issued.js";
 import { organizationsOf } from "../pki/rotation.js";
+import { deployedFabric, stepNamed } from "../state/status.js";
 import type { Endpoint, FabricPlan, PlannedChannel, PlannedOrganization, PlanWithFabric } from "../types.js";
 
-const lastManaged = (state: State, channel: string) =>
-  appliedResource<{ anchors?: AnchorRevisions }, Managed>(
-    state,
-    "fabric:ManagedSettings",
-    `${channel}-managed`,
-  );
+const lastManaged = (status: Status, channel: string) =>
+  stepNamed(deployedFabric(status).managed, `${channel}-managed`);
 
 /** Reads a channel's update history. Returns undefined if the state has no successful update of it. */
-export function channelHistory(state: State, channel: string): ChannelHistory | undefined {
-  const config = appliedResource<{ desired: Genesis }, Applied>(
-    state,
-    "fabric:ChannelConfig",
-    `${channel}-config`,
-  );
-  const revisions = lastManaged(state, channel)?.result.revisions ?? {};
+export function channelHistory(status: Status, channel: string): ChannelHistory | undefined {
+  const config = stepNamed(deployedFabric(status).configs, `${channel}-config`);
+  const revisions = lastManaged(status, channel)?.result.revisions ?? {};
   return config && { desired: config.spec.desired, applied: config.result, revisions };
 }
 
@@ -78,10 +66,10 @@ const addressList = (anchors: readonly Endpoint[]) => anchors.map(endpointText).
 export function anchorRevisions(
   plan: PlanWithFabric,
   channel: PlannedChannel,
-  state: State,
+  status: Status,
 ): AnchorRevisions {
   return nextAnchorRevisions(
-    lastManaged(state, channel.name)?.spec.anchors ?? {},
+    lastManaged(status, channel.name)?.spec.anchors ?? {},
     Object.fromEntries(
       membersOf(plan, channel).map((one) => [one.name, addressList(anchorsOf(plan, channel, one))]),
     ),
@@ -92,14 +80,16 @@ export function anchorRevisions(
 export function memberTransactions(
   plan: PlanWithFabric,
   channel: PlannedChannel,
-  state: State,
+  status: Status,
 ): Transaction[] {
-  const [members, revisions] = [membersOf(plan, channel), anchorRevisions(plan, channel, state)];
-  const last = <Spec>(type: string, name: string) =>
-    appliedResource<Spec>(state, `fabric:${type}`, `${channel.name}-${name}`)?.spec;
+  const members = membersOf(plan, channel);
+  const revisions = anchorRevisions(plan, channel, status);
+  const deployed = deployedFabric(status);
+  const last = <Spec>(steps: readonly Step<Spec>[], name: string) =>
+    stepNamed(steps, `${channel.name}-${name}`)?.spec;
   const ofAnchors = members.flatMap((member) => {
     const anchors = anchorsOf(plan, channel, member);
-    const before = last<{ anchors: Endpoint[]; revision?: number }>("AnchorPeers", `anchors-${member.name}`);
+    const before = last(deployed.anchors, `anchors-${member.name}`);
     if (anchors.length === 0 || !before || (before.revision ?? 0) === revisions[member.name]?.revision)
       return [];
     const line = `Application/${member.mspId}/AnchorPeers: ${addressList(before.anchors)} → ${addressList(anchors)}`;
@@ -109,11 +99,11 @@ export function memberTransactions(
     const id = `${chaincode.name}${chaincode.isNext ? ".next" : ""}`;
     const subject = `chaincode ${chaincode.name} on ${channel.name}`;
     const approvals = members.flatMap(({ name, mspId }) => {
-      const approved = last<{ packageId: string }>("ChaincodeApproval", `${id}-approve-${name}`)?.packageId;
+      const approved = last(deployed.approvals, `${id}-approve-${name}`)?.packageId;
       if (approved === chaincode.packageId) return [];
       return { subject, lines: [`${approved ? "a new" : "the"} package is approved`], signers: [mspId] };
     });
-    const before = last<{ chaincode: DefinedChaincode }>("ChaincodeDefinition", `${id}-commit`)?.chaincode;
+    const before = last(deployed.commits, `${id}-commit`)?.chaincode;
     // With other owners, the state does not say which definition is committed.
     if (!before || (isShared(channel) && !chaincode.sequence)) return approvals;
     const lines = definitionChanges(before, withSequence(chaincode, desiredDefinition(before)));

@@ -1,6 +1,7 @@
-import type { StoredResource } from "../../../state/stored-resource.js";
+import type { Status } from "../../../state/status.js";
 import { caGenerations, caLabel } from "../../ca-rotation.js";
 import { isAir } from "../release.js";
+import { deployedChain } from "../state.js";
 import type { FiscoPlan, PlannedFiscoCertificate, SubjectName } from "../types.js";
 
 /** IDs of a chain's certificates. Each also identifies the certificate's key. */
@@ -103,24 +104,18 @@ export function planKeys(
   );
 }
 
-const keyTypes: Readonly<Record<string, PlannedKey["key"]>> = {
-  "random:index/randomBytes:RandomBytes": "secp256k1",
-  "tls:index/privateKey:PrivateKey": "rsa-2048",
-};
-
 /**
  * Lists a chain's keys after an update with their resource names: the `planned` ones, and the `stored` ones of removed
  * nodes and agencies. `current` maps a key's ID to that of its latest generation.
  * @param name the prefix of the resource names
  */
-export function keyResources(name: string, plan: FiscoPlan, previous: readonly StoredResource[]) {
+export function keyResources(name: string, plan: FiscoPlan, status: Status) {
   const { issuing, other } = caGenerations(plan.caRotation);
-  const stored = previous.flatMap(({ name: resource, type, outputs }) => {
+  const stored = deployedChain(status).keys.flatMap(({ resource, key, hex }) => {
     const [, generation = 1, kind, owner = ""] =
       new RegExp(`^${name}-(?:(\\d+)-)?(node|agency)-(.+)$`).exec(resource) ?? [];
-    const key = keyTypes[type];
-    return kind && key && (kind === "node" || Number(generation) === issuing)
-      ? [{ id: `${kind}/${owner}`, key, permanent: true, owner, hex: String(outputs.hex) }]
+    return kind && (kind === "node" || Number(generation) === issuing)
+      ? [{ id: `${kind}/${owner}`, key, permanent: true, owner, hex }]
       : [];
   });
   // A rotated key is another resource, whose name ends in its generation.

@@ -1,25 +1,27 @@
-/** Compares the files of other owners with the Pulumi state. */
+/** Compares the files of other owners with the status. */
 
 import { createPublicKey, X509Certificate } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { Finding } from "../../../config/findings.js";
-import { appliedResources } from "../../../state/applied.js";
-import type { StoredResource } from "../../../state/stored-resource.js";
+import type { Status } from "../../../state/status.js";
 import { InvalidFileError, requireUnexpired, type Sealed } from "../../exchange.js";
 import { isSameKey } from "../../formats/certificate-summary.js";
-import { type ChainRecord, completedUpdate, type RecordedFile, recordedFiles } from "../history.js";
-import type { DesiredMember } from "../membership.js";
+import { recordedFiles } from "../history.js";
+import type { ChainRecord, RecordedFile } from "../state.js";
+import { deployedChain } from "../state.js";
 import type { FiscoPartner, FiscoPlan, Invitation } from "../types.js";
 import { pending } from "./files.js";
 import { fileFinding, invitationOf, partnerNodes } from "./plan.js";
 
-type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
-
-const recordIn = (state: State) => appliedResources<ChainRecord>(state, "fisco:ChainRecord")[0]?.spec;
+function recordIn(status: Status): ChainRecord | undefined {
+  const { record, hasRecord } = deployedChain(status);
+  return hasRecord ? record : undefined;
+}
 
 /** Returns at most one error for each file that the stack must not start to use now. */
-export function refusedFiles(chain: FiscoPlan, state: State, now: Date): Finding[] {
-  const [last, next] = [recordIn(state)?.files ?? {}, recordedFiles(chain)];
+export function refusedFiles(chain: FiscoPlan, status: Status, now: Date): Finding[] {
+  const last = recordIn(status)?.files ?? {};
+  const next = recordedFiles(chain);
   if (chain.invitation === pending && Object.keys(last).length > 0)
     return [
       fileFinding(undefined, "the stack has already joined a chain", {
@@ -30,14 +32,14 @@ export function refusedFiles(chain: FiscoPlan, state: State, now: Date): Finding
   if (invitation) {
     const { agency } = invitation;
     const problem =
-      certificateProblem(invitation, state, now) ??
+      certificateProblem(invitation, status, now) ??
       fileProblem(invitation, now, last[agency], next[agency], "the invitation is for another chain");
     return problem ? [fileFinding(undefined, problem)] : [];
   }
   return (chain.partners ?? []).flatMap((partner) => {
     const { name, request } = partner;
     const otherKey = `the chain already has an agency ${name}, with another CA key`;
-    const problem = fileProblem(request, now, last[name], next[name], otherKey) ?? idProblem(partner, state);
+    const problem = fileProblem(request, now, last[name], next[name], otherKey) ?? idProblem(partner, status);
     return problem ? [fileFinding(name, problem)] : [];
   });
 }
@@ -63,29 +65,26 @@ function fileProblem(
   }
 }
 
-function certificateProblem({ agency, ca, certificate }: Invitation, state: State, now: Date) {
-  const own = state.find(({ urn }) => urn?.endsWith(`::fisco-keys-agency-${agency}`))?.outputs?.publicKeyPem;
-  if (typeof own !== "string" || !isSameKey(new X509Certificate(certificate).publicKey, createPublicKey(own)))
+function certificateProblem({ agency, ca, certificate }: Invitation, status: Status, now: Date) {
+  const own = status.keyResources.get(`fisco-keys-agency-${agency}`)?.publicKey;
+  if (own === undefined || !isSameKey(new X509Certificate(certificate).publicKey, createPublicKey(own)))
     return `the invitation is for another CA key than that of ${agency} in this stack`;
-  const isNew = recordIn(state)?.files === undefined;
+  const isNew = recordIn(status)?.files === undefined;
   const expired = [ca, certificate].find((pem) => new Date(new X509Certificate(pem).validTo) < now);
   return isNew && expired ? "the invitation has an expired certificate" : undefined;
 }
 
-function idProblem({ name: agency, nodes }: FiscoPartner, state: State): string | undefined {
-  const recorded = recordIn(state)?.partnerNodes ?? {};
-  const [applied] = appliedResources<{ readonly nodes: readonly DesiredMember[] }>(
-    state,
-    "fisco:ConsensusMembership",
-  );
+function idProblem({ name: agency, nodes }: FiscoPartner, status: Status): string | undefined {
+  const recorded = recordIn(status)?.partnerNodes ?? {};
+  const { completed } = deployedChain(status);
   for (const { name, id } of nodes) {
     const was = recorded[id];
-    const holder = was?.name ?? applied?.spec.nodes.find((node) => node.id === id)?.name;
+    const holder = was?.name ?? completed?.nodes.find((node) => node.id === id)?.name;
     // Overrides are by name, so a renamed node would escape them.
     if (holder !== undefined && (was?.agency !== agency || holder !== name))
       return `${name} has the node ID of ${holder}`;
     // An unfinished removal can be reverted.
-    if (was?.removed && was.changed <= (completedUpdate(state)?.revision ?? 0))
+    if (was?.removed && was.changed <= (completed?.revision ?? 0))
       return `${name} has a node ID that was removed from the chain, and whose key may be stolen; its owner must add a node with another name`;
   }
   return undefined;
@@ -99,13 +98,13 @@ function idProblem({ name: agency, nodes }: FiscoPartner, state: State): string 
 export function restoreRefusal(
   chain: FiscoPlan,
   scope: "network" | "node",
-  saved: State,
-  current: State,
+  saved: Status,
+  current: Status,
 ): string | undefined {
   const [then = {}, now] = [saved, current].map(
-    (state) => recordIn(state) && (recordIn(state)?.partnerNodes ?? {}),
+    (status) => recordIn(status) && (recordIn(status)?.partnerNodes ?? {}),
   );
-  const completed = completedUpdate(now ? current : saved)?.revision ?? 0;
+  const completed = deployedChain(now ? current : saved).completed?.revision ?? 0;
   const remaining = Object.values(now ?? then).filter(
     ({ removed, changed }) => !removed || changed > completed,
   );
@@ -121,9 +120,9 @@ export function restoreRefusal(
 }
 
 /** Returns the partners' nodes that an update with this plan removes permanently. */
-export function removedNodes(chain: FiscoPlan, state: State): string[] {
+export function removedNodes(chain: FiscoPlan, status: Status): string[] {
   const kept = partnerNodes(chain).map(({ id }) => id);
-  return Object.entries(recordIn(state)?.partnerNodes ?? {})
+  return Object.entries(recordIn(status)?.partnerNodes ?? {})
     .filter(([id, { removed }]) => !removed && !kept.includes(id))
     .map(([, { name }]) => name);
 }

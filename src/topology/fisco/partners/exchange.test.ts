@@ -1,7 +1,7 @@
 import { createPublicKey, generateKeyPairSync, X509Certificate } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import type { StoredResource } from "../../../state/stored-resource.js";
-import { storedAction, storedCommand } from "../../../state/testing.js";
+import type { StoredResource } from "../../../state/testing.js";
+import { storedAction, storedCommand, storedStatus } from "../../../state/testing.js";
 import type { Packages } from "../../context.js";
 import { type Sealed, seal } from "../../exchange.js";
 import { firewallsOf } from "../../firewall/openings.js";
@@ -10,9 +10,10 @@ import { runRules } from "../../rules/rule.js";
 import { signingRequest } from "../certificates/certificate.js";
 import { agencySubject } from "../certificates/planned.js";
 import { rsaSigner } from "../certificates/signer.js";
+import { unsupportedChanges } from "../changes.js";
 import { compareFiscoGenesis } from "../genesis-changes.js";
 import { desiredFiscoGenesis } from "../genesis-record.js";
-import { nextRecord, unsupportedChanges, withHistory } from "../history.js";
+import { nextRecord, withHistory } from "../history.js";
 import { planMaterial } from "../material.js";
 import { fiscoStackRules } from "../rules/index.js";
 import { stackWith } from "../rules/testing/stack.js";
@@ -78,8 +79,8 @@ function update(
   });
   const { fisco } = planned.networks;
   if (!fisco) throw new Error("no chain");
-  const plan = withHistory(planned, fisco, state);
-  const record = nextRecord(fisco, state);
+  const plan = withHistory(planned, fisco, storedStatus(state));
+  const record = nextRecord(fisco, storedStatus(state));
   const applied = { revision: record.revision, chain: input, nodes: [{ name: "n4", id: "4".repeat(128) }] };
   const checks = plan.services.map(({ name, server, volumes }) =>
     storedCommand(
@@ -90,8 +91,8 @@ function update(
   );
   const errors = [
     ...findings,
-    ...refusedFiles(fisco, state, day(on)),
-    ...unsupportedChanges(planned, fisco, state),
+    ...refusedFiles(fisco, storedStatus(state), day(on)),
+    ...unsupportedChanges(planned, fisco, storedStatus(state)),
   ];
   return {
     ...{ plan, fisco, record, errors: errors.map(({ message }) => message) },
@@ -352,7 +353,9 @@ describe("the founder", () => {
     ],
     ["never had a partner", removal.fisco, "network", created, created, undefined],
   ] as const)("restores a backup if it %s", (_, fisco, scope, saved, current, message) => {
-    expect(restoreRefusal(fisco, scope, saved, current)).toEqual(message && expect.stringContaining(message));
+    expect(restoreRefusal(fisco, scope, storedStatus(saved), storedStatus(current))).toEqual(
+      message && expect.stringContaining(message),
+    );
   });
 });
 
@@ -475,5 +478,7 @@ test.each<[Partial<FiscoInput>, string | undefined]>([
 
 test("an import names the nodes that its request no longer has", () => {
   const state = founder({ shop: requestWith({ nodes: [node, observer] }) }).done();
-  expect(removedNodes(founder({ shop: requestWith({}, 1) }, state).fisco, state)).toEqual(["shop/n2"]);
+  expect(removedNodes(founder({ shop: requestWith({}, 1) }, state).fisco, storedStatus(state))).toEqual([
+    "shop/n2",
+  ]);
 });

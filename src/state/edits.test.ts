@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { storedAction, storedCommand } from "../../state/testing.js";
-import { forgetServer, serversIn, teardownSpecIn } from "./forget-state.js";
+import { forgetServer } from "./edits.js";
+import { statusIn } from "./status.js";
+import { storedAction, storedCommand } from "./testing.js";
 
 const urn = (type: string, name: string) => `urn:pulumi:prod::consortium::${type}::${name}`;
 const target = (host: string) => ({ host, port: 22, user: "root", hostKey: "ssh-ed25519 AAAA" });
@@ -116,6 +117,7 @@ describe("forgetting a server", () => {
     expect(names(left.map((one) => one.urn))).toEqual([
       ...["k1", "k1-prepare", "k1-docker", "fabric-teardown"],
       ...["prod-kafka1-data", "prod-kafka1", "kafka1-in-sync", "prod-orderer0", "orderer0-in-sync"],
+      "forgotten",
     ]);
   });
 
@@ -125,7 +127,7 @@ describe("forgetting a server", () => {
   });
 
   test("removes it from the teardown's inputs and outputs", () => {
-    expect(serversIn(after).map(({ name }) => name)).toEqual(["k1"]);
+    expect(statusIn(after).teardown?.servers.map(({ name }) => name)).toEqual(["k1"]);
     const teardown = left.find((one) => one.urn.endsWith("fabric-teardown"));
     const stdin = JSON.stringify({
       spec: { servers: [server("k1", "10.0.0.1")], formerServers: [server("k0", "10.0.0.9")] },
@@ -145,7 +147,7 @@ test("forgetting an unknown server removes nothing", () => {
   expect(after.deployment?.resources?.map((one) => one.urn)).toEqual(
     state.deployment.resources.map((one) => one.urn),
   );
-  expect(serversIn(after).map(({ name }) => name)).toEqual(["k1", "k2"]);
+  expect(statusIn(after).teardown?.servers.map(({ name }) => name)).toEqual(["k1", "k2"]);
 });
 
 test("forgetting a prefix of a server name removes nothing", () => {
@@ -153,7 +155,7 @@ test("forgetting a prefix of a server name removes nothing", () => {
 });
 
 test("a former server stays in the teardown until it is forgotten itself", () => {
-  const former = (name: string) => teardownSpecIn(forgetServer(state, name).state).formerServers;
+  const former = (name: string) => statusIn(forgetServer(state, name).state).teardown?.formerServers;
   expect([former("k2"), former("k0")]).toEqual([[server("k0", "10.0.0.9")], []]);
 });
 
@@ -166,5 +168,5 @@ test("forgetting a server keeps the partner check, which depends on all containe
   };
   const resources = [...state.deployment.resources, check];
   const { state: after } = forgetServer({ ...state, deployment: { ...state.deployment, resources } }, "k2");
-  expect(after.deployment?.resources?.at(-1)).toEqual({ ...check, dependencies: [] });
+  expect(after.deployment?.resources).toContainEqual({ ...check, dependencies: [] });
 });

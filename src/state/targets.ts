@@ -1,0 +1,60 @@
+/** The URNs that Pulumi commands select. */
+
+import type { StateExport } from "./export.js";
+import { formatRecord } from "./records.js";
+import type { StateResource } from "./resources.js";
+import { inComponent, nameIn, resourcesOf } from "./resources.js";
+import { networkIdUrn } from "./stored-names.js";
+
+/** A step in the output of `pulumi preview --json`. */
+export interface PreviewStep {
+  readonly op: string;
+  readonly newState?: StateResource;
+}
+
+/** Matches the volumes, what a job in them needs, and the resources whose outputs the program cannot run without. */
+const prerequisite =
+  /(:Volume|:PersistentVolumeClaim|Preflight|index:\w*Revision|:RandomPassword|:RandomBytes)::|consortium:(signer:|server:Server|kubernetes:Namespace)|[$:]tls:index|:Build::.*-build$/;
+
+/** Returns the URNs to create or update so that the volumes exist. Nothing is deleted, and no node is among them. */
+export function volumeTargets(steps: readonly PreviewStep[]): string[] {
+  const changing = new Map(
+    steps.flatMap(({ op, newState }) =>
+      op !== "same" && newState ? [[newState.urn, newState] as const] : [],
+    ),
+  );
+  const targets = new Set([...changing.keys()].filter((urn) => prerequisite.test(urn)));
+  for (const urn of targets) {
+    const { dependencies = [], parent = "", provider = "" } = changing.get(urn) ?? {};
+    for (const needed of [...dependencies, parent, provider.replace(/::[^:]*$/, "")])
+      if (changing.has(needed)) targets.add(needed);
+  }
+  return [...targets];
+}
+
+/** Returns the resources of a stack without the `Consortium` component that its program has declared itself. */
+export function foreignResources(state: StateExport): string[] {
+  return resourcesOf(state)
+    .filter(({ urn, type, protect }) => {
+      const isOfComponent = /(::|\$)consortium:\w/.test(urn);
+      const isOfOwnProvider = /^(pulumi|command|docker|kubernetes|random|tls):/.test(type);
+      const isOwnRecord = networkIdUrn.test(urn) || nameIn(urn) === formatRecord.name;
+      return !isOfComponent && (!isOfOwnProvider || (protect === true && !isOwnRecord));
+    })
+    .map(({ urn }) => urn);
+}
+
+/** Returns the resources of a user's program that depend on the network. */
+export function dependentResources(state: StateExport): string[] {
+  const own = new Set(resourcesOf(state).map(({ urn }) => urn));
+  return (state.deployment?.resources ?? [])
+    .filter(({ urn, dependencies = [] }) => !own.has(urn) && dependencies.some((one) => own.has(one)))
+    .map(({ urn }) => urn);
+}
+
+/** Returns the protected resources of the `Consortium` component. */
+export function protectedInComponent(state: StateExport): string[] {
+  return resourcesOf(state)
+    .filter((one) => one.protect && inComponent(one))
+    .map(({ urn }) => urn);
+}
