@@ -177,7 +177,7 @@ export function readWaiting(state: State): { readonly step: string; readonly lin
 }
 
 /** A network's genesis settings, and the results of the steps that changed them, in order. */
-interface StoredGenesis {
+export interface StoredGenesis {
   readonly initialValues: unknown;
   readonly transitions: readonly unknown[];
 }

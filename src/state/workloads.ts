@@ -82,7 +82,7 @@ export function readWorkloads(state: State): ReadonlyMap<string, StoredWorkload>
 }
 
 /** A Docker volume, a Docker network or an image on a server, or a PersistentVolumeClaim. */
-interface StoredObject {
+export interface StoredObject {
   /** The name of its resource. */
   readonly resource: string;
   /** Its physical name, or an image's reference. */

@@ -78,7 +78,7 @@ interface ChainStepSpec {
   readonly nodes: readonly DesiredMember[];
 }
 
-interface CompletedMembership extends ChainStepSpec, Pick<FiscoPlan, "caRotation" | "rotatedKeys"> {
+export interface CompletedMembership extends ChainStepSpec, Pick<FiscoPlan, "caRotation" | "rotatedKeys"> {
   readonly revision: number;
 }
 
