@@ -42,6 +42,7 @@ function stateWith(started?: CaRotation, applied?: CaRotation, tls = oldTls, dep
     storedRecord("fabric-ca-database", { certificates: [], revoked: [], caRotations: entries(started) }),
     storedAction("fabric:Revocations", { serials: [], caRotations: entries(applied) }),
     storedAction("fabric:ChannelConfig", {
+      channel: "ch0",
       orderers: deployed.map((name) => ({ name })),
       desired: { ordering: { consensus: { type: "etcdraft", consenters: [] } } },
     }),

@@ -28,16 +28,22 @@ interface OperationParts<Kind extends OperationKind, Args, Facts, Observed> {
   ): NoInfer<Procedure<Facts, Kind>> | NothingToDo;
 }
 
+/** An operation with its decision, which can be tested without a network. */
+export interface DefinedOperation<Args, Facts, Observed> extends Operation<Args, Facts> {
+  refusals(observed: Observed): readonly Refusal[];
+}
+
 export function operation<Kind extends OperationKind, Args, Observed, Facts = never>(
   kind: Kind,
-  { observe, refusals, procedure }: OperationParts<Kind, Args, Facts, Observed>,
-): Operation<Args, Facts> {
+  { observe, refusals = () => [], procedure }: OperationParts<Kind, Args, Facts, Observed>,
+): DefinedOperation<Args, Facts, Observed> {
   return {
     kind,
+    refusals,
     async plan(request, args) {
       try {
         const observed = await observe(request, args);
-        return { ...procedure(observed, request), refusals: refusals?.(observed) ?? [] };
+        return { ...procedure(observed, request), refusals: refusals(observed) };
       } catch (error) {
         if (error instanceof Refused) return error.assessment;
         throw error;
@@ -168,12 +174,12 @@ export function abandonment(kind: OperationKind, { phase }: JournalEntry, stackR
 }
 
 /** Adds `--abandon` to an operation that needs no clean-up. */
-export function abandonable<Args, Facts>(
-  main: Operation<Args, Facts>,
-): Operation<Args & { readonly abandon?: true }, Facts> {
+export function abandonable<Args, Facts, Observed>(
+  main: DefinedOperation<Args, Facts, Observed>,
+): DefinedOperation<Args & { readonly abandon?: true }, Facts, Observed> {
   const abandon = operation(main.kind, {
     observe: async ({ earlier }: OperationRequest<Facts>) => requireUnfinished(earlier),
     procedure: (earlier, { stackRef }) => abandonment(main.kind, earlier, stackRef),
   });
-  return { kind: main.kind, plan: (request, args) => (args.abandon ? abandon : main).plan(request, args) };
+  return { ...main, plan: (request, args) => (args.abandon ? abandon : main).plan(request, args) };
 }

@@ -8,6 +8,7 @@ import { describe, expect, test } from "vitest";
 import { byName } from "../../src/config/order.js";
 import { desiredFromState } from "../../src/operations/inspect/drift-desired.js";
 import { uncopiedLedgers } from "../../src/operations/inspect/unfinished.js";
+import { forgetRefusals, observeLostServer } from "../../src/operations/recovery/forget.js";
 import { forgetAllServers, forgetServer } from "../../src/state/edits.js";
 import type { StateExport } from "../../src/state/export.js";
 import { forgottenType } from "../../src/state/forgotten.js";
@@ -176,4 +177,16 @@ describe("a chain whose node0 has its second key", () => {
       'the record fisco-membership in the state is invalid at "keyGenerations"',
     );
   });
+});
+
+test("recover server refuses to give up the only replica, also after another server was forgotten", async () => {
+  // Nothing listens on this port of the loopback addresses.
+  const text = JSON.stringify(stateOf("raft"))
+    .replaceAll("198.51.100.", "127.0.0.")
+    .replace(/(port\\*":)22\b/g, (_, key) => `${key}9`);
+  for (const state of [JSON.parse(text), forget(JSON.parse(text), "s0")])
+    expect(forgetRefusals(await observeLostServer(state, "s3", []))).toContainEqual({
+      message: expect.stringContaining("no other server has a replica of peers-Org0"),
+      accept: "data-loss",
+    });
 });

@@ -59,7 +59,7 @@ type ServiceArgs = Pick<RestoreArgs, "id" | "abandon"> & { readonly pattern: str
 type ServiceRequest = OperationRequest<ServiceFacts>;
 
 /** Fills the empty volumes of a service, and of those whose data must be of the same moment, and starts them. */
-const restoreServices = operation("restore-service", {
+export const restoreServices = operation("restore-service", {
   observe: observeServices,
   refusals: ({ dataRefusals, pending }) => [...dataRefusals, ...pending],
   procedure({ run, service, services, from, updated, resumeAt }, { stackRef, context }) {
@@ -100,7 +100,7 @@ const restoreServices = operation("restore-service", {
 });
 
 /** Deletes what the restore has downloaded. A node with empty volumes then starts without its data. */
-const abandonServices = operation("restore-service", {
+export const abandonServices = operation("restore-service", {
   async observe(request: ServiceRequest, { pattern }: ServiceArgs) {
     const { plan } = request.context;
     const selected = selectServices(request, pattern);
