@@ -56,13 +56,13 @@ test.each([
       ssh: target,
     }));
     const dials = [{ name: "k1", address: "127.0.0.1", ports: [] }];
-    const services = [{ ports: [{ address: "0.0.0.0", port: listener.target.port }] }];
+    const services = [{ name: "kafka0", ports: [{ address: "0.0.0.0", port: listener.target.port }] }];
     const resources = [
       storedCommand("teardown", { servers }),
       storedAction("gate:Preflight", {
         servers: [
           { server: servers[0], services, dials: [] },
-          { server: servers[1], dials },
+          { server: servers[1], services: [], dials },
         ],
       }),
     ];
