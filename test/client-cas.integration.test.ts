@@ -115,7 +115,9 @@ test.each([
 async function update(entries: readonly object[], before: Partial<CaDatabase>) {
   const written = (await check(entries)).valid?.plan;
   assert(written && hasFabric(written));
-  const issued = issuedIn(storedStatus([storedRecord("fabric-ca-database", { certificates: [], revoked: [], ...before })]));
+  const issued = issuedIn(
+    storedStatus([storedRecord("fabric-ca-database", { certificates: [], revoked: [], ...before })]),
+  );
   const { plan, findings } = reconcileRevocations(written, issued);
   return {
     crls: plan.networks.fabric.organizations.flatMap(({ clientCas }) => clientCas?.crls ?? []),
