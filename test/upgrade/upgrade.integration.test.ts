@@ -47,13 +47,8 @@ async function imported(name: string) {
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
 
-/** The containers that the changelog says are replaced. The exporters have no data, and their script has changed. */
-const announced: Readonly<Record<string, readonly string[]>> = {
-  "0.2.0/monitoring": ["sim-exporter-s0", "sim-exporter-s1", "sim-exporter-s2", "sim-exporter-s3"],
-};
-
 test.each(names.filter((name) => !unfinished.includes(name)))(
-  "an update from %s keeps every volume and key, and replaces only the announced containers",
+  "an update from %s keeps every volume, container and key",
   { timeout },
   async (name) => {
     const { stack, lost } = await imported(name);
@@ -63,9 +58,8 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
       expect(code, stdout + stderr).toBe(0);
     }
     const { text } = await stack.up();
-    const replaced = announced[name] ?? [];
-    expect((await lost()).map((one) => JSON.parse(one).name).sort(), text).toEqual(replaced);
-    expect(Number(/(\d+) replaced/.exec(text)?.[1] ?? 0), text).toBe(replaced.length);
+    expect(await lost(), text).toEqual([]);
+    expect(text).not.toMatch(/\d+ replaced/);
   },
 );
 

@@ -1,5 +1,6 @@
 import { Option } from "commander";
-import { newestTested, supportedVersions } from "../../topology/fisco/release.js";
+import { newestTested } from "../../topology/fisco/release.js";
+import { acceptedVersions } from "../../topology/fisco/rules/release.js";
 import { canTolerateFault, fiscoStarter } from "../../topology/fisco/starter.js";
 import { AnswerError, oneOf, parseNames } from "../../topology/starter/answers.js";
 import type { Initializer } from "../command-extension.js";
@@ -27,17 +28,17 @@ export const fiscoInitializer: Initializer<FiscoInitOptions> = {
   ],
   options: [
     // `--version` belongs to the program.
-    new Option("--fisco-version <version>", `${supportedVersions.text} [${defaults.version}]`),
+    new Option("--fisco-version <version>", `${acceptedVersions.text} [${defaults.version}]`),
     new Option("--agencies <list>", `comma-separated names [${defaults.agencies}]`),
     new Option("--accept-no-fault-tolerance", "in the trial tier, allow fewer than 4 servers or zones"),
   ],
   async prepare(options, ask) {
     const version = await ask("--fisco-version", options.fiscoVersion, {
-      text: `Version (${supportedVersions.text})`,
+      text: `Version (${acceptedVersions.text})`,
       assumed: defaults.version,
       read(response) {
-        if (supportedVersions.includes(response)) return response;
-        throw new AnswerError(`${response}: choose from ${supportedVersions.text}`);
+        if (acceptedVersions.includes(response)) return response;
+        throw new AnswerError(`${response}: choose from ${acceptedVersions.text}`);
       },
     });
     const agencies = await ask("--agencies", options.agencies, {

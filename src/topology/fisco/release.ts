@@ -1,15 +1,12 @@
 /** The newest release that this project has run, and the default of `init`. */
 export const newestTested = "3.16.4";
 
-/** The first release of its series. The series is accepted, so that a missing archive has a near alternative. */
-export const currentSeries = "3.16.0";
-
 /** The accepted versions. 3.2 and 3.7 are upstream's earlier production series. */
 export const supportedVersions = {
   includes: (version: string) =>
     /^(2\.9\.[01]|3\.2\.[0-7]|3\.7\.3)$/.test(version) ||
-    (/^3\.[1-9]\d*\.(0|[1-9]\d*)$/.test(version) && !isOlder(version, currentSeries)),
-  text: `2.9.0, 2.9.1, 3.2.0 to 3.2.7, 3.7.3, or ${currentSeries} or a later 3.x`,
+    (/^3\.[1-9]\d*\.(0|[1-9]\d*)$/.test(version) && !isOlder(version, newestTested)),
+  text: `2.9.0, 2.9.1, 3.2.0 to 3.2.7, 3.7.3, or ${newestTested} or a later 3.x`,
 } as const;
 
 /** Upstream's security fixes in 3.x, each with the first release that has it and its number in FISCO-BCOS/FISCO-BCOS. */

@@ -2,7 +2,6 @@ import type { Path } from "../../../config/findings.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
 import {
-  currentSeries,
   highestCompatibility,
   isAir,
   isOlder,
@@ -13,19 +12,28 @@ import {
 import { nodeKind } from "../roles.js";
 import type { FiscoStack } from "./subject.js";
 
+/** The first release of the series of `newestTested`. */
+const currentSeries = "3.16.0";
+
+/** The supported versions, and the earlier ones of the current series, so that a missing archive has a near alternative. */
+export const acceptedVersions = {
+  includes: (version: string) => supportedVersions.includes(version) || /^3\.16\.[0-3]$/.test(version),
+  text: `${supportedVersions.text} (3.16.0 to 3.16.3 with a warning)`,
+} as const;
+
 /** Rejects other versions, whose files differ or which have known defects. */
 export const supportedFiscoVersion: Rule<FiscoStack> = {
   id: "fisco-not-built",
   invalidates: true,
   severity: "error",
-  holds: `the chain's version must be ${supportedVersions.text}`,
+  holds: `the chain's version must be ${acceptedVersions.text}`,
   source: "project rule: the configuration files change between releases",
   check({ fisco: { version } }, at) {
-    if (supportedVersions.includes(version)) return [];
+    if (acceptedVersions.includes(version)) return [];
     return at(["fisco", "version"], {
       message: `FISCO BCOS ${version} is not supported`,
       found: version,
-      allowed: supportedVersions.text,
+      allowed: acceptedVersions.text,
       remedy: `use "${newestTested}", or "2.9.1" for a WeFe union`,
     });
   },
@@ -38,7 +46,7 @@ export const untestedVersion: Rule<FiscoStack> = {
   holds: `from ${currentSeries} on, the chain's version should be ${newestTested}`,
   source: "project rule: another release may change its configuration files or its RPC",
   check({ fisco: { version } }, at) {
-    if (!supportedVersions.includes(version) || isOlder(version, currentSeries) || version === newestTested)
+    if (!acceptedVersions.includes(version) || isOlder(version, currentSeries) || version === newestTested)
       return [];
     return at(["fisco", "version"], {
       message: `this tool was not tested with FISCO BCOS ${version}, and writes the files of ${newestTested}`,
@@ -57,7 +65,7 @@ export const missingFixes: Rule<FiscoStack> = {
   check({ tier, fisco }, at) {
     const { version } = fisco;
     const missing = securityFixes.filter(({ since }) => isOlder(version, since));
-    if (tier === "trial" || !isAir(fisco) || !supportedVersions.includes(version) || missing.length === 0)
+    if (tier === "trial" || !isAir(fisco) || !acceptedVersions.includes(version) || missing.length === 0)
       return [];
     return at(["fisco", "version"], {
       message: `this release lacks security fixes: ${missing.map(({ defect }) => defect).join("; ")}`,
