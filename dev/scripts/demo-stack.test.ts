@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { findStack } from "./demo-stack.js";
+import { findStack, requireInventory } from "./demo-stack.js";
 
 const edited = "# a note of the user's\nconfig:\n  consortium:tier: trial\n";
 const salt = "encryptionsalt: v1:abc=:v1:def:ghi=\n";
@@ -39,4 +39,15 @@ test("a stack that is in the state keeps its salt", async () => {
     found: true,
     file: edited + salt,
   });
+});
+
+test("a demo does not deploy to the hosts of another lab, and the remedy works", async () => {
+  const checkWith = async (inventory: string) => {
+    await writeFile(join(checkout, "Pulumi.dev.yaml"), `${edited}  consortium:inventory: ${inventory}\n`);
+    return requireInventory("dev", checkout, join(checkout, ".cache/lab-two/inventory.yaml"));
+  };
+  await expect(checkWith(".cache/lab/inventory.yaml")).rejects.toThrow(
+    "Set it to .cache/lab-two/inventory.yaml",
+  );
+  await expect(checkWith(".cache/lab-two/inventory.yaml")).resolves.toBeUndefined();
 });

@@ -1,5 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { join, relative, resolve } from "node:path";
+import { parse } from "yaml";
 import { run } from "../../src/runtime/process.js";
 
 /** The context for running `pulumi` in a demo: the checkout with the stack files, and environment overrides. */
@@ -24,4 +25,14 @@ export async function removeSalt(stack: string, { checkout }: DemoContext): Prom
   const file = join(checkout, `Pulumi.${stack}.yaml`);
   const text = await readFile(file, "utf8");
   await writeFile(file, text.replace(/^encryptionsalt:.*\n?/m, ""));
+}
+
+/** @throws if a stack file names another inventory than the selected lab's, because the demo would deploy to other hosts */
+export async function requireInventory(stack: string, checkout: string, inventory: string): Promise<void> {
+  const file = join(checkout, `Pulumi.${stack}.yaml`);
+  const named = parse(await readFile(file, "utf8")).config["consortium:inventory"];
+  if (named !== undefined && resolve(checkout, named) !== inventory)
+    throw new Error(
+      `${file} has consortium:inventory ${named}, which is not the selected lab's. Set it to ${relative(checkout, inventory)}, or select the other lab with CONSORTIUM_LAB`,
+    );
 }

@@ -14,11 +14,11 @@ import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { labEnvironment } from "../lab/environment.js";
 import { presentHosts } from "../lab/hosts.js";
 import { kubeconfigFile } from "../lab/kubernetes/folder.js";
-import { currentLab } from "../lab/lab.js";
+import { currentLab, inventoryFile } from "../lab/lab.js";
 import { stateFolder } from "../tools/environment.js";
 import { DemoLog } from "./demo-log.js";
 import { inspectPartners, partnersDown, partnersUp } from "./demo-partners.js";
-import { type DemoContext, findStack, removeSalt } from "./demo-stack.js";
+import { type DemoContext, findStack, removeSalt, requireInventory } from "./demo-stack.js";
 import { type Demo, demos, projectOf } from "./demos.js";
 import { type Reporter, textReporter } from "./setup/run-steps.js";
 import { describeMachine } from "./setup/self-check.js";
@@ -65,6 +65,7 @@ async function up(name: string, options: SourceOptions): Promise<void> {
   const demo = demoByName(name);
   if (existsSync(destroyMarker(demo.stack)))
     throw new Error(`the teardown of this demo is unfinished. Run it again: npm run demo -- down ${name}`);
+  if (demo.proof) await requireInventory(demo.stack, projectOf(demo.stack), inventoryFile);
   const setUp = await SetUp.decide(options);
   selfCheck = () => setUp.selfCheck();
   log.print(await selfCheck());
