@@ -73,7 +73,8 @@ const inspection: Inspectable = {
 const backup: Backupable = {
   blockIn: (stackRef, _ledger, number) => readChainBlock(stackRef, number, headerOnly),
   removedCas(saved, current) {
-    const [then, now] = [saved, current].map((state) => deployedChain(statusIn(state)).completed?.caRotation);
+    const then = deployedChain(statusIn(saved)).completed?.caRotation;
+    const now = deployedChain(statusIn(current)).completed?.caRotation;
     return now === undefined || isDeepStrictEqual(then, now) ? [] : ["the CAs of the chain"];
   },
   undoneByRestore: ({ networks: { fisco } }, current) =>

@@ -24,9 +24,8 @@ import { deployedFabric } from "./status.js";
  * revoked, and certificates that were issued after the backup can still be revoked.
  */
 export function mergeCaDatabases(saved: StateExport, current: StateExport): StateExport {
-  const [old, now] = [saved, current].map((state) =>
-    resourcesOf(state).find(({ urn }) => nameIn(urn) === caDatabaseName),
-  );
+  const old = resourcesOf(saved).find(({ urn }) => nameIn(urn) === caDatabaseName);
+  const now = resourcesOf(current).find(({ urn }) => nameIn(urn) === caDatabaseName);
   if (!old || !now) return saved;
   const both = [old, now].map(({ outputs }) => outputs?.input as CaDatabase);
   const clientCrls = [...new Set(both.flatMap((one) => one.clientCrls ?? []))];
