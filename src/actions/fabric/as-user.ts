@@ -1,3 +1,4 @@
+import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { OperatedOrganization, Operations } from "./specs.js";
 
@@ -9,14 +10,15 @@ export interface Session {
   readonly user?: string | undefined;
 }
 
-/** Runs `work` as one of an organisation's users, connecting through that organisation's server. */
+/** Runs `work` as one of an organisation's users, connecting through the server of the first peer that it lists. */
 export function asUser<T>(
   { operations, deadlineSeconds, user }: Session,
   organization: OperatedOrganization,
   work: (client: OrganizationClient) => Promise<T>,
 ): Promise<T> {
   const { stack, orderers, channels } = operations;
-  const { name, server, identities, peers } = organization;
+  const { name, identities, peers } = organization;
+  const server = operations.servers?.[peers[0]?.server ?? ""] ?? organization.server;
   const relays = Object.fromEntries(
     channels
       .filter((channel) => channel.relays)
@@ -40,5 +42,6 @@ export function asUser<T>(
     adminContext,
     { adminCert: identity.certificate, adminKey: identity.key },
     work,
+    interactiveDialPolicy,
   );
 }

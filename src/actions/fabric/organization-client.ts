@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { type common, gateway, peer } from "@hyperledger/fabric-protos";
+import type { PoolPolicy } from "../../runtime/connection-pool.js";
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
@@ -83,6 +84,7 @@ export class OrganizationClient {
     adminContext: AdminContext,
     identity: Secrets,
     work: (client: OrganizationClient) => Promise<T>,
+    policy?: PoolPolicy,
   ): Promise<T> {
     return withRuntime(async (runtime) => {
       const client = new OrganizationClient(adminContext, identity, runtime);
@@ -91,7 +93,7 @@ export class OrganizationClient {
       } catch (error) {
         throw error instanceof TimeoutError ? client.error(error.message) : error;
       }
-    });
+    }, policy);
   }
 
   /** Creates an error that names the organisation and the server. */

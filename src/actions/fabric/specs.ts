@@ -123,6 +123,8 @@ export interface Operations {
     readonly client?: TlsClient;
   })[];
   readonly channels: readonly OperatedChannel[];
+  /** The deployed servers or pods, by name. They come from the status, not from the output. */
+  readonly servers?: Readonly<Record<string, HostOrPod>>;
 }
 
 /** A channel, with the data that day-2 commands need. */

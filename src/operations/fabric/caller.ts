@@ -129,7 +129,7 @@ export function selectCaller(
   return { operations, channel, organization: { ...member, peers }, user };
 }
 
-/** Runs `work` as a caller, with the first of its peers that responds. @throws UsageError */
+/** Runs `work` as a caller, with the first of its peers that responds through its own server. @throws UsageError */
 export async function asCaller<T>(
   { operations, channel, organization, user }: Caller,
   work: (client: OrganizationClient, target: Target) => Promise<T>,
@@ -137,14 +137,29 @@ export async function asCaller<T>(
   // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
   const { asUser } = await import("../../actions/fabric/as-user.js");
   const probe = { channel: channel.name, chaincode: "qscc", function: "GetChainInfo", args: [channel.name] };
-  return asUser({ operations, user, deadlineSeconds: scaled(60) }, organization, async (client) => {
-    const problems: string[] = [];
-    for (const target of targetsIn(organization)) {
-      const response = await client.query(target, probe, scaled(10));
-      // A peer that denies the query is still able to explain why it denies the call.
-      if ("payload" in response || response.failure === "other") return work(client, target);
-      problems.push(`${target.node.name}: ${response.reason}`);
-    }
-    throw client.error(`no peer responds on ${channel.name}`, ...problems, "Run npx consortium status");
-  }).catch((error: unknown) => Promise.reject(new UsageError(messageOf(error))));
+  const session = { operations, user, deadlineSeconds: scaled(60) };
+  const problems: string[] = [];
+  for (const target of targetsIn(organization)) {
+    const others = organization.peers.filter((peer) => peer !== target.node);
+    const done = await asUser(
+      session,
+      { ...organization, peers: [target.node, ...others] },
+      async (client) => {
+        const response = await client.query(target, probe, scaled(10));
+        // A peer that denies the query is still able to explain why it denies the call.
+        if ("payload" in response || response.failure === "other")
+          return { result: await work(client, target) };
+        problems.push(`${target.node.name}: ${response.reason}`);
+        return undefined;
+      },
+    ).catch((error: unknown) => Promise.reject(new UsageError(messageOf(error))));
+    if (done) return done.result;
+  }
+  throw new UsageError(
+    [
+      `${organization.name}: no peer responds on ${channel.name}`,
+      ...problems,
+      "Run npx consortium status",
+    ].join("\n  "),
+  );
 }

@@ -34,7 +34,13 @@ import type {
 import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
 import { blockIn } from "./blocks.js";
-import { hasFabricOperations, readOperations, type StackOperations, withCurrentKeys } from "./operations.js";
+import {
+  hasFabricOperations,
+  readOperations,
+  type StackOperations,
+  withCurrentKeys,
+  withServers,
+} from "./operations.js";
 
 const inspection: Inspectable = {
   rotations: ({ networks: { fabric } }, status) => (fabric ? pendingRotations(fabric, status) : []),
@@ -71,7 +77,7 @@ const inspection: Inspectable = {
     // Loaded on demand, so that a stack without channels does not load Fabric's protobuf modules.
     const { detectChannelDrift } = await import("./drift.js");
     const current = withCurrentKeys(operations, status, fabric ? organizationsOf(fabric) : []);
-    return detectChannelDrift(current, status, running);
+    return detectChannelDrift(withServers(current, status), status, running);
   },
 };
 

@@ -62,14 +62,13 @@ async function chainDrift(
   await Promise.all(
     operations.organizations.map(async (organization) => {
       const own = channels.filter(({ members }) => members[organization.name]);
-      const peers = organization.peers.filter(({ name }) => running.includes(name)).map(({ name }) => name);
-      if (own.length === 0) return;
+      const peers = organization.peers.filter(({ name }) => running.includes(name));
+      if (own.length === 0 || peers.length === 0) return;
       try {
         byOrganization[organization.name] = await readChannels(
           operations,
-          organization,
+          { ...organization, peers },
           own.map(({ name, chaincodes }) => ({ name, chaincodes: chaincodes.map((one) => one.name) })),
-          peers,
         );
       } catch (error) {
         failedQueries.push({ what: `organisation ${organization.name}`, reason: firstLine(error) });

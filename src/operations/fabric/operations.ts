@@ -1,4 +1,5 @@
 import type { Operations } from "../../actions/fabric/specs.js";
+import { serverOf } from "../../actions/gates/member.js";
 import { emptyStatus, type Status, statusIn } from "../../state/status.js";
 import { caLabel } from "../../topology/ca-rotation.js";
 import { everyOrganization, type WrittenOrganization } from "../../topology/fabric/organizations.js";
@@ -7,6 +8,7 @@ import { latestKey, pendingRevocations } from "../../topology/fabric/pki/issued.
 import type { PrivateKey } from "../../topology/fabric/pki/private-key.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { summarize } from "../../topology/formats/certificate-summary.js";
+import { appliedPlan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import { UsageError } from "../errors.js";
 import { readSettings } from "../stack/project.js";
@@ -27,11 +29,15 @@ export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): 
   const { fabric } = loadWithLogins(stackRef, readSettings(stackRef.file).raw).loaded.settings ?? {};
   const shared = stackRef.state ? stackRef : withSharedState(stackRef);
   const operations = requireFabricOperations(await readOutput(shared, "operations", timeoutSeconds));
-  return withCurrentKeys(
-    operations,
-    await exportState(shared).then(statusIn, () => emptyStatus),
-    fabric ? everyOrganization(fabric) : [],
-  );
+  const status = await exportState(shared).then(statusIn, () => emptyStatus);
+  return withServers(withCurrentKeys(operations, status, fabric ? everyOrganization(fabric) : []), status);
+}
+
+/** Adds the deployed servers, so that a command can connect through any peer's own. */
+export function withServers(operations: Operations, status: Status): Operations {
+  const plan = appliedPlan(status);
+  const servers = plan?.services.map((service) => [service.server, serverOf(plan, service)] as const);
+  return { ...operations, servers: Object.fromEntries(servers ?? []) };
 }
 
 /**

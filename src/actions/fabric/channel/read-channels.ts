@@ -19,16 +19,15 @@ export type ObservedByOrganization = Readonly<Record<string, ObservedChannel>>;
 
 /**
  * Queries one organisation's peers and the orderers about its channels, as the organisation's admin. Read-only.
- * @param peers names of the peers to query. Omit stopped peers, because the call would wait for them.
+ * @param organization without its stopped peers, because the call would wait for them
  * @throws Error or SshError if the peers or orderers do not respond within a minute.
  */
 export function readChannels(
   operations: Operations,
   organization: OperatedOrganization,
   channels: readonly ChannelQuery[],
-  peers: readonly string[],
 ): Promise<ObservedByOrganization> {
-  const targets = targetsIn(organization).filter(({ node }) => peers.includes(node.name));
+  const targets = targetsIn(organization);
   return asUser({ operations, deadlineSeconds: 60, user: "Admin" }, organization, async (client) => {
     const facts = await queryEachPeer(targets, async (target) => ({
       joined: await joinedChannels(client, target),
