@@ -114,7 +114,7 @@ async function measureDemo(checkout: string): Promise<Figures> {
 
 async function measureFloor(resources: number): Promise<Figures> {
   // The state also has the stack and the provider.
-  const project = await createProject(root, "dev/bench/floor.cjs", {
+  const project = await createProject(root, "dev/bench/floor.mjs", {
     FLOOR_RESOURCES: String(resources - 2),
   });
   return {
