@@ -34,10 +34,10 @@ export interface ActionArgs<Name extends ActionName> {
 /** Any of these actions with its input. */
 export type ActionCall<Names extends ActionName = ActionName> = { [Name in Names]: ActionArgs<Name> }[Names];
 
-/** The check for a stale state. One is enough for all resources, because a program deploys only one consortium. */
+/** The check for a stale state and a wrong clock. One is enough for all resources, because a program deploys only one consortium. */
 let stateCheck: { readonly run: () => Promise<void>; readonly hook: pulumi.ResourceHook } | undefined;
 
-/** Sets the check that rejects a stale state. It runs at most once, before the first change. */
+/** Sets that check. It runs at most once, before the first change. */
 export function setStateCheck(check: () => Promise<void>): void {
   let checked: Promise<void> | undefined;
   const run = () => (checked ??= check());

@@ -75,7 +75,7 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
    * Gates that must pass before a member starts. Volumes do not depend on them, because volumes that hold data must not
    * depend on containers.
    */
-  readonly after: readonly pulumi.Resource[];
+  readonly after: readonly pulumi.Input<pulumi.Resource>[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient> | undefined;
   /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */

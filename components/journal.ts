@@ -5,7 +5,7 @@ import { acceptedIn, acceptVariable } from "../src/actions/risks.js";
 import { hasRunner, publishUpdate } from "../src/actions/running-update.js";
 import { blockingUpdate } from "../src/state/in-progress.js";
 import type { Journal, UpdateMode } from "../src/state/journal.js";
-import { journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
+import { abandonCommand, journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
 import { conflictsOf } from "../src/state/phases.js";
 import type { Status } from "../src/state/status.js";
 import { runError } from "./run-error.js";
@@ -38,7 +38,8 @@ export function obeyJournal(
   if (!mode && accepted.length > 0) void pulumi.log.warn(`${acceptVariable} accepts ${accepted.join(", ")}`);
   const blocking = blockingUpdate(journal, accepted);
   if (mode || !blocking[0]) return undefined;
-  const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}`;
+  const abandon = abandonCommand(blocking[0]);
+  const text = `pulumi up changes no service, because ${unfinishedText(blocking[0])}${abandon ? `\nIf that needs this update, first run: ${abandon}` : ""}`;
   if (pulumi.runtime.isDryRun()) return void pulumi.log.warn(text);
   if (conflictsOf("revocation", blocking).length === 0) return runError(text);
   throw runError(text);

@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { NetworkKey } from "../src/config/networks.js";
 import type { Status } from "../src/state/status.js";
 import type { Plan } from "../src/topology/model/plan.js";
+import type { EnforcedTrust, TrustByLedger } from "../src/topology/monitoring/trust.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import type { UpdateConditions } from "../src/topology/update-conditions.js";
 import type { DeploymentTarget } from "./deployment-target.js";
@@ -16,6 +17,8 @@ export interface NetworkTypeOutputs {}
 
 /** The outputs of a network that was created. */
 export interface DeployedNetwork {
+  /** What monitoring expects of its ledgers once the update is complete. */
+  readonly trust?: TrustByLedger<EnforcedTrust>;
   readonly version?: string;
   /** `name → address` of the services that external clients connect to. */
   readonly endpoints: Readonly<Record<string, string>>;

@@ -12,6 +12,7 @@ import { JournalRecord } from "./journal.js";
 import { Monitoring } from "./monitoring/monitoring.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
 import { partnerCheck } from "./partner-check.js";
+import { refusePrematureCertificates } from "./pki/certificate-authority.js";
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
@@ -80,8 +81,9 @@ export function createNetworks(
           (known, { network }) => network.afterGenesisCheck?.(known) ?? known,
           format.urn.apply(() => id),
         )
-        .apply((known) => {
+        .apply(async (known) => {
           if (refusal) throw refusal;
+          await refusePrematureCertificates();
           return known;
         }),
     revision: (network, checked) => {
@@ -120,6 +122,7 @@ export function createNetworks(
       "monitoring",
       {
         ...{ plan, target, certificates: ofNetworks, alertmanagerConfig: stack.alertmanagerConfig },
+        trust: Object.assign({}, ...all.map(({ trust }) => trust)),
         material: new Map(all.flatMap(({ offers }) => [...(offers?.material ?? [])])),
         after: networks.map(({ network }) => network),
       },

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { stepServer } from "../src/actions/gates/member.js";
+import { stepServer, watchedQuorum } from "../src/actions/gates/member.js";
 import { replicaLocation } from "../src/actions/records/journal.js";
+import { messageOf } from "../src/runtime/ssh/errors.js";
 import type { DeploymentRecord } from "../src/state/deployment.js";
 import type { Status } from "../src/state/status.js";
 import { containerSpecV1 } from "../src/topology/container-spec.js";
@@ -8,9 +9,9 @@ import { sha256 } from "../src/topology/formats/sha256.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { ActionResource, runCheck, setStateCheck } from "./action.js";
-import { skipsNodes } from "./journal.js";
+import { currentMode, skipsNodes } from "./journal.js";
 import { withoutDependency } from "./outputs.js";
-import { earlierStepError, failRun } from "./run-error.js";
+import { earlierStepError, failRun, runError } from "./run-error.js";
 
 /** Returns a digest of the plan and the resolved images. */
 export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string {
@@ -34,21 +35,46 @@ function defersCheck(plan: Plan, digest: string, { revision }: Status): boolean 
   return !plan.cluster && revision?.spec.digest === digest;
 }
 
-async function checkRevision(plan: Plan, { networkId: network, revision, journal }: Status): Promise<void> {
-  if (network === undefined) return;
-  await runCheck({
-    action: "check-revision",
-    spec: { ...replicaLocation(plan), network, revision: revision?.result, journalSerial: journal.serial },
-  });
+/** Fails if the state is stale, or if this machine's clock would misdate certificates. */
+async function checkOperator(plan: Plan, { networkId: network, revision, journal }: Status): Promise<void> {
+  const location = replicaLocation(plan);
+  await Promise.all([
+    network !== undefined &&
+      runCheck({
+        action: "check-revision",
+        spec: { ...location, network, revision: revision?.result, journalSerial: journal.serial },
+      }),
+    pulumi.runtime.hasEngine() && runCheck({ action: "check-clock", spec: location }),
+  ]);
+}
+
+/** Fails if a command, such as a backup, holds a lease. */
+async function checkLease(plan: Plan, { networkId: network }: Status): Promise<void> {
+  if (network === undefined || currentMode() || !pulumi.runtime.hasEngine()) return;
+  const quorums = plan.quorums.map((quorum) => watchedQuorum(plan, quorum));
+  await runCheck({ action: "check-lease", spec: { stack: plan.stack, network, quorums } });
 }
 
 /**
- * Rejects a stale state before the first resource is registered. Previews skip this check, so they open no connection.
+ * Rejects a stale state and a wrong clock, before the first resource changes. Previews open no connection.
+ * @returns the refusal if a command holds a lease. A revocation does not wait for it
  * @throws pulumi.RunError
  */
-export async function refuseStaleState(plan: Plan, digest: string, previous: Status): Promise<void> {
-  if (pulumi.runtime.isDryRun() || defersCheck(plan, digest, previous)) return;
-  await checkRevision(plan, previous).catch(failRun);
+export async function checkBeforeChanges(
+  plan: Plan,
+  digest: string,
+  previous: Status,
+): Promise<pulumi.RunError | undefined> {
+  const isDeferred = defersCheck(plan, digest, previous);
+  setStateCheck(async () => {
+    if (isDeferred) await checkOperator(plan, previous);
+  });
+  if (pulumi.runtime.isDryRun() || isDeferred) return undefined;
+  const [, held] = await Promise.all([
+    checkOperator(plan, previous).catch(failRun),
+    checkLease(plan, previous).then(() => undefined, messageOf),
+  ]);
+  return held === undefined ? undefined : runError(held);
 }
 
 export interface RevisionArgs {
@@ -67,17 +93,18 @@ export function revision(
   { plan, record, previous, network, checked, certificates }: RevisionArgs,
   opts: pulumi.CustomResourceOptions,
 ): { readonly published: pulumi.Resource; readonly isRecorded: pulumi.Output<boolean> } {
-  // The two steps below also run this check in a hook, so it finishes before this update writes its own revision.
-  setStateCheck(async () => {
-    if (defersCheck(plan, record.digest, previous)) await checkRevision(plan, previous);
-  });
   const stores = { ...replicaLocation(plan), network };
   const digest = certificates.apply((dates) => sha256(JSON.stringify(dates)).slice(0, 16));
   const issued = pulumi.output(withoutDependency(digest)).apply((known) => pulumi.output(known ?? digest));
   const next = new ActionResource(
     "revision",
     { action: "index:Revision", spec: { ...stores, ...record, issued } },
-    { ...opts, dependsOn: onlyAfter(checked) },
+    // A command may have taken a lease since the update started. A new revision would void a running backup.
+    {
+      ...opts,
+      dependsOn: onlyAfter(checked),
+      hooks: { beforeUpdate: [new pulumi.ResourceHook("lease", () => checkLease(plan, previous))] },
+    },
   );
   const spec = { ...stores, revision: next.result };
   return {

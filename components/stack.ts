@@ -6,7 +6,12 @@ import { checkSigners } from "../src/actions/networks.js";
 import { recordLocationOf } from "../src/actions/records/record-store.js";
 import { acceptedIn } from "../src/actions/risks.js";
 import { refuseUnfinishedDestroy } from "../src/actions/teardown/unfinished.js";
-import { planUpdate, planWithoutArtifacts, revocationObstacles } from "../src/artifacts/plan-update.js";
+import {
+  hasPendingRevocations,
+  planUpdate,
+  planWithoutArtifacts,
+  revocationObstacles,
+} from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import {
@@ -20,11 +25,12 @@ import { readYaml } from "../src/config/yaml/yaml-file.js";
 import type { DeploymentRecord } from "../src/state/deployment.js";
 import { StatusError } from "../src/state/records.js";
 import type { Digests } from "../src/state/settings.js";
-import type { Status } from "../src/state/status.js";
+import { emptyStatus, type Status } from "../src/state/status.js";
 import type { MirrorCa } from "../src/topology/context.js";
 import { checkChanges, plannedIdentities } from "../src/topology/deployed.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
+import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { comparableSettings } from "../src/topology/summary/settings.js";
 import type { UpdateConditions } from "../src/topology/update-conditions.js";
@@ -32,7 +38,7 @@ import { runCheck } from "./action.js";
 import { untrackedRefusal } from "./docker/untracked.js";
 import { currentMode, heldMembers, obeyJournal } from "./journal.js";
 import { readPreviousStatus } from "./previous-state.js";
-import { planDigest, refuseStaleState } from "./revision.js";
+import { checkBeforeChanges, planDigest } from "./revision.js";
 import { runError } from "./run-error.js";
 import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
@@ -146,8 +152,9 @@ function requirePackage(): void {
  */
 export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise<CheckedStack> {
   const { stack } = loaded;
+  let previous = emptyStatus;
   try {
-    const previous = await readPreviousStatus(stack);
+    previous = await readPreviousStatus(stack);
     refuseUnfinishedDestroy(previous, pulumi.getStack(), stack);
     if (pulumi.runtime.hasEngine()) requirePackage();
     const unfinished = obeyJournal(stack, previous);
@@ -159,7 +166,8 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const identities = plannedIdentities(settings, plan);
     const digest = planDigest(plan, images);
     // Check for a stale state first, because findings based on a stale state would be misleading.
-    await refuseStaleState(plan, digest, previous);
+    const leased = await checkBeforeChanges(plan, digest, previous);
+    if (leased && !hasPendingRevocations(plan, previous)) throw leased;
     const now = new Date();
     const reconciled = checkChanges(settings, plan, previous, now);
     throwOnErrors(stack, reconciled.findings);
@@ -169,7 +177,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
-      refusal: refusal ?? (await untrackedRefusal(reconciled.plan, previous)),
+      refusal: refusal ?? leased ?? (await untrackedRefusal(reconciled.plan, previous)),
       ...signers,
       conditions: {
         now,
@@ -195,6 +203,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     };
   } catch (error) {
     if (error instanceof StatusError) throw runError(error.message);
+    await nameUnenforcedRevocations(shown, previous);
     throw error instanceof ConfigurationError ? new SettingsError(error) : error;
   }
 }
@@ -244,6 +253,17 @@ async function requireSigners(
       `the signer cannot use the key of ${name}, so that CA renews no certificate. See docs/guides/signer.md#replace-a-lost-key`,
     );
   return { unavailable };
+}
+
+/** Precedes the error of an update that has published nothing, because that error does not say that a key still works. */
+async function nameUnenforcedRevocations(raw: unknown, previous: Status): Promise<void> {
+  const identities = networkTypes.flatMap(
+    ({ certificates }) => certificates?.unenforcedRevocations?.(Object(raw), previous) ?? [],
+  );
+  if (identities.length > 0)
+    await pulumi.log.warn(
+      `the revocation of ${identities.join(", ")} is not complete, and the error below keeps this update from publishing it. To see where the key still works, run npx consortium status`,
+    );
 }
 
 /** Records the IDs that this update accepts. An operation that runs an update has recorded its own. */

@@ -43,7 +43,7 @@ describe.each(["zookeeper", "kafka", "orderer", "etcdraft", "BFT", "peer", seale
       { hours: 0, up: false },
       { hours: 1, up: true },
     ])(
-      "isUp returns $up for a serving member whose certificate expires in $hours hours",
+      "isUp returns $up for serving members whose certificates expire in $hours hours",
       async ({ hours, up }) => {
         const { certificate, key } = await ca.issue("node.example.com", hours);
         const server = createServer({ cert: certificate, key }).listen(0, "127.0.0.1");
@@ -60,7 +60,7 @@ describe.each(["zookeeper", "kafka", "orderer", "etcdraft", "BFT", "peer", seale
           query: async () => probe.silent,
           rules: { ...probe.rules, serves: () => true },
         };
-        const members = quorum.members.slice(0, 1).map((member) => ({ ...member, authority: kind }));
+        const members = quorum.members.slice(0, 2).map((member) => ({ ...member, authority: kind }));
         expect(
           isUp({ name: "kafka1" }, await observeMembers(serving, members, { to: async () => service })),
         ).toBe(up);
@@ -70,7 +70,16 @@ describe.each(["zookeeper", "kafka", "orderer", "etcdraft", "BFT", "peer", seale
 );
 
 test.each([
-  { next: "has expired", health: withMember(ensemble("sFL"), "2", expired), goesOn: true },
+  {
+    next: "has expired, as have the others",
+    health: withMember(withMember(ensemble("sFL"), "2", expired), "3", expired),
+    goesOn: true,
+  },
+  {
+    next: "alone has expired, and its vote keeps the quorum",
+    health: withMember(ensemble("sFL"), "2", expired),
+    goesOn: false,
+  },
   { next: "is in a crash loop", health: withMember(ensemble("sss"), "2", crashLoop), goesOn: true },
   { next: "is only electing", health: ensemble("sss"), goesOn: false },
   { next: "is unreachable", health: ensemble("s?s"), goesOn: false },
@@ -139,3 +148,7 @@ test.each([
     expect(refused.length === 0).toBe(allowed);
   },
 );
+
+test("a member with an expired certificate does not stop while the quorum needs its vote", () => {
+  expect(mayRestart(quorumOf(3), withMember(ensemble("xFL"), "2", expired), ["2"]).ok).toBe(false);
+});

@@ -48,6 +48,7 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
   });
   const planned = { 'consortium_service_maintenance{service="b"}': "1x130" };
   const down = { 'consortium_service_up{service="b"}': "0x130" };
+  const missingRevocation = { 'consortium_ledger_revocations_missing{ledger="l",service="b"}': "1x130" };
   const lost = { consortium_quorum_tolerance: "-1x130" };
   const scraped = { 'up{service="b"}': "1x130" };
 
@@ -92,6 +93,13 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
     { series: { ...down, ...planned }, fires: [] },
     { series: heights("100x130"), fires: ["ledger-behind warning"] },
     { series: { ...heights("100x130"), ...planned }, fires: [] },
+    { series: missingRevocation, fires: ["revocation-not-in-force critical"] },
+    // That node has yet to reach the block with the CRL.
+    { series: { ...missingRevocation, ...heights("100x130") }, fires: ["ledger-behind warning"] },
+    {
+      series: { 'consortium_ledger_trust_returned{ledger="l",service="b"}': "1x130" },
+      fires: ["trust-returned warning"],
+    },
     { series: disk("4x130"), fires: ["disk-full critical"] },
     { series: disk("10x130"), fires: ["disk-full warning"] },
     { series: disk("49-0.1x130"), minute: 70, fires: ["disk-full warning"] },

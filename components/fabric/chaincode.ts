@@ -1,12 +1,15 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { ChaincodeServer } from "../../src/actions/fabric/specs.js";
 import type { Status } from "../../src/state/status.js";
 import { initCommand } from "../../src/topology/fabric/chaincode/definition.js";
 import type { SharedDefinition } from "../../src/topology/fabric/state/specs.js";
 import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { Inputs } from "../action.js";
-import { type ActionResource, reportWaiting } from "../action.js";
+import { ActionResource, reportWaiting } from "../action.js";
+import { defined } from "../outputs.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
+import { adminOf } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
 import type { FabricRecords } from "./records.js";
 
@@ -15,11 +18,11 @@ export interface JoinedOrganization extends ChannelOrganization {
   readonly joined: pulumi.Resource;
 }
 
-/** The readiness gate and owner of one chaincode server (a chaincode-as-a-service container). */
+/** A chaincode server (a chaincode-as-a-service container), with its readiness gate. */
 export interface ChaincodeServerGate {
   /** The organisation of the peer that calls this chaincode. */
   readonly owner: string | undefined;
-  /** The chaincode server's readiness gate. */
+  readonly server: ChaincodeServer;
   readonly ready: ActionResource;
 }
 
@@ -30,28 +33,29 @@ interface ChaincodeDeployment {
   /** Other resources that must complete first. */
   readonly after: readonly pulumi.Resource[];
   readonly records: FabricRecords;
-  /** Set in a channel with other owners. `committer` is the organisation that commits the definition. */
+  /** The organisation that tries a new build first. Default: the first one. */
+  readonly spare: string | undefined;
+  /** The organisation that commits the definition, and calls `check`. */
+  readonly committer: ChannelOrganization;
+  readonly parent: pulumi.Resource;
+  /** Set in a channel with other owners. */
   readonly shared:
-    | {
-        readonly role: SharedDefinition;
-        readonly genesisHash: pulumi.Output<string>;
-        readonly committer: ChannelOrganization;
-      }
+    | { readonly role: SharedDefinition; readonly genesisHash: pulumi.Output<string> }
     | undefined;
 }
 
 /**
- * Deploys a chaincode on a channel: every organisation installs and approves it, then the first organisation commits it.
- * During an upgrade, both the old and the new chaincode servers run until the end of the update.
+ * Deploys a chaincode on a channel:
  *
- * An organisation approves only after its chaincode servers are listening. If the definition is already committed, the
- * organisation's peers switch to the new package as soon as it approves.
+ * installations → release → approvals → commit
+ *
+ * During an upgrade, both the old and the new chaincode servers run until the end of the update.
  * @returns the resources that approve and commit the definition, and the definition's sequence
  */
 export function commitChaincode(
-  { channel, ...chaincode }: PlannedChaincode,
+  planned: PlannedChaincode,
   organizations: readonly JoinedOrganization[],
-  { served, after, shared, records }: ChaincodeDeployment,
+  deployment: ChaincodeDeployment,
   asAdmin: ChannelOperation,
   previous: Status,
 ): {
@@ -59,58 +63,34 @@ export function commitChaincode(
   readonly committed: ActionResource<"fabric:ChaincodeDefinition">;
   readonly sequence: Inputs<number>;
 } {
-  const { name, version, sequence: written, policy, init, collections } = chaincode;
-  const definition = {
-    name,
-    version,
-    ...(written === undefined ? {} : { sequence: written }),
-    policy,
-    collections,
-    ...(init ? { init } : {}),
-  };
-  const firstOrganization = shared?.committer ?? organizations[0];
-  const id = `${channel}-${name}${chaincode.isNext ? ".next" : ""}`;
-  if (!firstOrganization) throw new Error(`channel ${channel} has no organisation`);
-  const approvals = organizations.map((member) => {
-    const peers = member.peers.map(fabricNode);
-    const [peer] = peers;
-    if (!peer) throw new Error(`${member.organization.name} has no peer in channel ${channel}`);
-    const installed = asAdmin(
-      `${id}-install-${member.organization.name}`,
-      "fabric:ChaincodePackage",
-      member,
-      {
-        peers,
-        packageId: chaincode.packageId,
-        packageBase64: chaincode.packageBase64,
-        rebuiltAt: member.running.rebuiltAt,
-      },
-      [member.running.healthGate],
-    );
-    const approval = `${id}-approve-${member.organization.name}`;
-    return asAdmin(
-      approval,
-      "fabric:ChaincodeApproval",
-      member,
-      {
-        chaincode: definition,
-        packageId: chaincode.packageId,
-        peer,
-        port: chaincode.port,
-        build: chaincode.build,
-        imageIds: chaincode.imageIds,
-        shared: shared?.role,
-        // An interrupted approval may be in the ledger but not in the state. After a rollback, this is the only input
-        // that changes, so it makes the approval run again.
-        installedAt: installed.result.apply((result) => result?.at),
-      },
-      [
-        installed,
-        member.joined,
-        ...after,
-        ...served.filter(({ owner }) => owner === member.organization.name).map(({ ready }) => ready),
-      ],
-    );
+  const { channel, name, version, sequence: written, policy, init, collections, packageId } = planned;
+  const { shared, records, committer } = deployment;
+  const id = stepPrefix(planned);
+  const members = organizations.map((member) => {
+    const { packageBase64 } = planned;
+    const { rebuiltAt, healthGate } = member.running;
+    const spec = { peers: member.peers.map(fabricNode), packageId, packageBase64, rebuiltAt };
+    const step = `${id}-install-${member.organization.name}`;
+    return { ...member, installed: asAdmin(step, "fabric:ChaincodePackage", member, spec, [healthGate]) };
+  });
+  const released = release(planned, members, deployment);
+  const approvals = members.map((member) => {
+    const { port, build, imageIds } = planned;
+    const peer = fabricNode(defined(member.peers[0], `a peer of ${member.organization.name} in ${channel}`));
+    const spec = {
+      chaincode: writtenDefinition(planned),
+      packageId,
+      peer,
+      port,
+      build,
+      imageIds,
+      shared: shared?.role,
+      // An interrupted approval may be in the ledger but not in the state. After a rollback, this is the only input
+      // that changes, so it makes the approval run again.
+      installedAt: member.installed.result.apply((result) => result?.at),
+    };
+    const step = `${id}-approve-${member.organization.name}`;
+    return asAdmin(step, "fabric:ChaincodeApproval", member, spec, [released]);
   });
   // An interrupted commit may be in the ledger but not in the state. After a rollback, the approvals then derive a new
   // sequence, which makes the commit run again.
@@ -127,16 +107,64 @@ export function commitChaincode(
   const committed = asAdmin(
     `${id}-commit`,
     "fabric:ChaincodeDefinition",
-    firstOrganization,
+    committer,
     {
       chaincode: { name, version, sequence, policy, collections, ...(init ? { init } : {}) },
-      organizations: (shared ? [shared.committer] : organizations).map(peersOf),
+      organizations: (shared ? [committer] : organizations).map(peersOf),
       ...(shared && { shared: shared.role, genesisHash: shared.genesisHash }),
     },
-    shared ? approvals : [...approvals, records.sequence({ channel, ...chaincode }, approvals)],
+    shared ? approvals : [...approvals, records.sequence(planned, approvals)],
   );
   if (shared) reportWaiting(`channel ${channel}`, committed.result);
   return { approvals, committed, sequence };
+}
+
+const stepPrefix = ({ channel, name, isNext }: PlannedChaincode) =>
+  `${channel}-${name}${isNext ? ".next" : ""}`;
+
+function writtenDefinition({ name, version, sequence, policy, collections, init }: PlannedChaincode) {
+  return {
+    name,
+    version,
+    ...(sequence !== undefined && { sequence }),
+    policy,
+    collections,
+    ...(init && { init }),
+  };
+}
+
+/** Registers the step that tries the package, once every peer has it and every chaincode server listens. */
+function release(
+  planned: PlannedChaincode,
+  members: readonly (JoinedOrganization & {
+    readonly installed: ActionResource<"fabric:ChaincodePackage">;
+  })[],
+  { served, after, spare, committer, parent }: ChaincodeDeployment,
+): pulumi.Resource {
+  const { channel, packageId, check } = planned;
+  const isSpare = ({ organization }: ChannelOrganization) => Number(organization.name === spare);
+  const organizations = members
+    .toSorted((a, b) => isSpare(b) - isSpare(a))
+    .map(({ organization, adminContext, peers, installed, isAbsent }) => ({
+      adminContext,
+      peers: peers.map(fabricNode),
+      servers: served.filter(({ owner }) => owner === organization.name).map(({ server }) => server),
+      installedAt: installed.result.apply((result) => result?.at),
+      isAbsent,
+    }));
+  const chaincode = writtenDefinition(planned);
+  const spec = { channel, chaincode, packageId, check, caller: committer.organization.name, organizations };
+  const secrets = Object.fromEntries(members.map(({ pki }) => [pki.mspId, adminOf(pki)]));
+  const dependsOn = [
+    ...members.flatMap(({ installed, joined }) => [installed, joined]),
+    ...served.map(({ ready }) => ready),
+    ...after,
+  ];
+  return new ActionResource(
+    `${stepPrefix(planned)}-release`,
+    { action: "fabric:ChaincodeRelease", spec, secrets },
+    { parent, dependsOn },
+  );
 }
 
 /** Returns the connection details of an organisation's peers. */

@@ -6,14 +6,16 @@ import { recordedGenesisHash } from "../../src/topology/fabric/history/known-cha
 import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
-import type { ChannelOrderer } from "../../src/topology/fabric/state/specs.js";
+import type { ChannelOrderer, ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
 import { deployedFabric } from "../../src/topology/fabric/state/status.js";
 import { channelHistory } from "../../src/topology/fabric/summary/transactions.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import type { Inputs } from "../action.js";
+import type { ActionArgs, Inputs } from "../action.js";
 import { ActionResource, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { defined } from "../outputs.js";
+import { currentMode, skipsNodes } from "../journal.js";
+import { defined, resolvedValue } from "../outputs.js";
+import { failRun } from "../run-error.js";
 import { keptRecords } from "../teardown.js";
 import { channelPreview } from "./channel-preview.js";
 import { genesisOf, withoutPartners } from "./genesis.js";
@@ -104,34 +106,52 @@ export function channelConfiguration(
     },
     { parent },
   );
-  const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.healthGate, ...done]);
+  const spec = {
+    channel,
+    genesisHash,
+    kind,
+    desired,
+    managed: requiredResult(managed),
+    orderers,
+    ...(siblings.length > 0 && { siblings }),
+    relays: invitation && relaysOf(plan, signers, planned),
+    deadlineSeconds: adminDeadlineSeconds,
+  };
+  const secrets = {
+    ...(first ? { firstBlock: first.block } : {}),
+    ...administrators(plan, owner, signers),
+    nodes: signers.flatMap(nodeIdentities),
+    clients: ordererAdmins(ordering.organizations),
+  };
+  const restored = restoreConsenters(args, { spec, secrets }, orderers);
+  const dependsOn: Promise<pulumi.Resource[]> = Promise.all([after, restored]).then(([done]) => [
+    ordering.healthGate,
+    ...done,
+  ]);
   const configured = new ActionResource(
     `${channel}-config`,
-    {
-      action: "fabric:ChannelConfig",
-      spec: {
-        channel,
-        genesisHash,
-        kind,
-        desired,
-        managed: requiredResult(managed),
-        orderers,
-        ...(siblings.length > 0 && { siblings }),
-        relays: invitation && relaysOf(plan, signers, planned),
-        deadlineSeconds: adminDeadlineSeconds,
-      },
-      secrets: {
-        ...(first ? { firstBlock: first.block } : {}),
-        ...administrators(plan, owner, signers),
-        nodes: signers.flatMap(nodeIdentities),
-        clients: ordererAdmins(ordering.organizations),
-      },
-    },
+    { action: "fabric:ChannelConfig", spec, secrets },
     // It is unknown in a preview, which would list all its entries as deleted.
     { parent, dependsOn, hooks, hideDiffs: ["spec.managed"] },
   );
   reportWaiting(`channel ${channel}`, configured.result);
   return { configured, genesisHash };
+}
+
+/** Returns the orderers that this update rebuilds to a deployed channel as soon as they run. That waits for no peer. */
+async function restoreConsenters(
+  { plan, channel, ordering }: ChannelConfigurationArgs,
+  { spec, secrets }: Omit<ActionArgs<"fabric:ChannelConfig">, "action">,
+  orderers: readonly OrdererInput[],
+): Promise<void> {
+  const rebuilt = orderers.map(({ name }) => name).filter((name) => currentMode()?.rebuilt?.includes(name));
+  const isDeployed = recordedGenesisHash(ordering.previous, channel) !== undefined;
+  if (rebuilt.length === 0 || !isDeployed || hasSystemChannel(plan.networks.fabric.ordering.consensus))
+    return;
+  if (skipsNodes() || !pulumi.runtime.hasEngine()) return;
+  await resolvedValue(ordering.healthGate.urn);
+  const withRebuilt = pulumi.output(spec).apply((known) => ({ ...(known as ConfigureChannelSpec), rebuilt }));
+  await runCheck({ action: "restore-consenters", spec: withRebuilt, secrets }).catch(failRun);
 }
 
 /** Creates or fetches the genesis block of a channel that the stack creates, and pins its hash. */

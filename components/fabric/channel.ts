@@ -1,4 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
+import { chaincodeServer } from "../../src/actions/fabric/chaincode/servers.js";
+import { emptyStatus } from "../../src/state/status.js";
+import { fabricAvailability } from "../../src/topology/fabric/availability.js";
+import { spareOrganization } from "../../src/topology/fabric/chaincode/release.js";
 import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { isShared, sharesOrdering } from "../../src/topology/fabric/partners.js";
@@ -174,21 +178,23 @@ export class Channel extends pulumi.ComponentResource {
 
   /** Starts each chaincode's containers, and installs, approves and commits its definition. */
   #chaincodes(members: readonly JoinedOrganization[], anchored: pulumi.Resource): DeployedChaincode[] {
-    const { previous, channel, records } = this.#args;
+    const { plan, previous, channel, records } = this.#args;
+    const policies = fabricAvailability
+      .channels(plan, emptyStatus)
+      .filter(({ name }) => name === channel.name);
     const commits = new Map<string, pulumi.Resource>();
     return channel.chaincodes.map((chaincode) => {
       const served = chaincodeContainers(chaincode, this.#args, this);
       const hasNext = channel.chaincodes.some((one) => one.name === chaincode.name && one.isNext);
       const role = chaincode.isNext ? "next" : hasNext ? "current" : "only";
-      const shared = isShared(channel)
-        ? ({ role, genesisHash: this.genesisHash, committer: this.#first } as const)
-        : undefined;
+      const shared = isShared(channel) ? ({ role, genesisHash: this.genesisHash } as const) : undefined;
+      const spare = spareOrganization(chaincode, policies, plan.services);
       // Another owner's endorsers are found through the anchor peers, and `next` follows the current definition.
       const after = shared ? [anchored, commits.get(chaincode.name) ?? anchored] : [];
       const deployed = commitChaincode(
         chaincode,
         members,
-        { served, shared, after, records },
+        { served, shared, after, records, spare, committer: this.#first, parent: this },
         this.#asAdmin,
         previous,
       );
@@ -306,6 +312,6 @@ function chaincodeContainers(
         deployed.push(ready);
         target.recordGate?.(service, ready);
       }
-      return { owner, ready };
+      return { owner, server: chaincodeServer(plan, service), ready };
     });
 }

@@ -10,6 +10,7 @@ import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
+import { enforcedTrust } from "../../src/topology/fabric/pki/enforced.js";
 import { type CaDatabase, caDatabaseName } from "../../src/topology/fabric/pki/issued.js";
 import type { PkiPlan } from "../../src/topology/fabric/pki/plan.js";
 import { planPki } from "../../src/topology/fabric/pki/plan.js";
@@ -40,6 +41,7 @@ import { MessagingPki } from "./pki/messaging-pki.js";
 import type { SignerContext } from "./pki/signer-issuer.js";
 import { FabricRecords } from "./records.js";
 import { CrlPublisher } from "./revocations.js";
+import { trustRequests } from "./trust-requests.js";
 
 /**
  * A Fabric network. The constructor creates its keys and genesis record. `deployTo` creates all other resources on a
@@ -97,6 +99,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       { parent: this, protect, dependsOn: onlyAfterAll(signing.steps) },
     );
     this.#crls = new CrlPublisher(plan, previous, pki.publication, organizations);
+    this.#crls.record({ parent: this });
     this.#messaging =
       pki.messaging &&
       new MessagingPki("messaging", { ...pki.messaging, protect, lifetime }, { parent: this });
@@ -141,9 +144,10 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
     const rollout = peerRollout(this.#of(organizations), deployment);
+    const after = orderers ? [this.#crls.afterOrderers(orderers.healthGate)] : [];
     const peers = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
-      .map((one) => new Peers(one, deployment, { after: orderers ? [orderers.healthGate] : [], rollout }));
+      .map((one) => new Peers(one, deployment, { after, rollout }));
     const members = peers.map((one) => channelOrganization(plan, one, ordering.tlsCa));
 
     // A new channel inherits its ordering service and organisation definitions from the system channel.
@@ -180,7 +184,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       },
       members,
     );
-    return { ...outputs, offers: { ready: [], material: deployment.material } };
+    const trust = enforcedTrust(plan.networks.fabric, this.#pki, this.#previous);
+    return { ...outputs, trust, offers: { ready: [], material: deployment.material } };
   }
 
   #deploymentOn(target: DeploymentTarget): FabricDeployment {
@@ -190,6 +195,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       ...[...this.#organizations.values()].flatMap(({ pki }) => [...pki.material]),
       ...(this.#messaging?.material ?? []),
       ...couchdbMaterial(plan, this),
+      ...trustRequests(plan, [...this.#organizations.values()]),
     ]);
     if (hasSystemChannel(plan.networks.fabric.ordering.consensus))
       files.set(

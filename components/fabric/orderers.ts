@@ -4,6 +4,7 @@ import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { nextEndpointRecord } from "../../src/topology/fabric/history/endpoint-history.js";
 import { endpointRecordName } from "../../src/topology/fabric/history/records.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
+import { revokedIn } from "../../src/topology/fabric/pki/trust.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import { ActionResource, runsOnce } from "../action.js";
 import type { QuorumOptions } from "../deployment-target.js";
@@ -21,11 +22,13 @@ export class Orderers extends Quorum {
     options: PartOptions & Pick<QuorumOptions, "newKeys">,
   ) {
     const ledgers = ledgerVolumes(plan, (service) => target.templateOf?.(service));
+    const hasPartners = plan.partners !== undefined;
+    const enforced = revokedIn(plan.networks.fabric, previous).filter(({ wasEnforced }) => wasEnforced);
     super("consortium:fabric:Orderers", quorum, target, {
       ...options,
       material,
       ...dataDirectories(plan, quorum, target, { previous }),
-      startCheck: { action: "start-check", spec: { ...ledgers, hasPartners: plan.partners !== undefined } },
+      startCheck: { action: "start-check", spec: { ...ledgers, hasPartners, enforced } },
       record: records.version(quorum, target),
     });
   }

@@ -8,13 +8,13 @@ import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { sidecarsOf } from "../../src/topology/sidecars.js";
 import { ActionResource, runAction } from "../action.js";
-import type { PreparedServer } from "../deployment-target.js";
+import type { PreparedServer, QuorumOptions } from "../deployment-target.js";
 import { defined } from "../outputs.js";
 import { ChannelRollout } from "../quorum/channel-rollout.js";
 import type { Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import { dataDirectories } from "./data-directories.js";
-import type { FabricDeployment, PartOptions } from "./deployment.js";
+import type { FabricDeployment } from "./deployment.js";
 import type { Organization } from "./organization.js";
 import { adminOf } from "./pki/organization-pki.js";
 
@@ -25,7 +25,7 @@ export class Peers extends Quorum {
   constructor(
     organization: Organization,
     { plan, previous, target, material, records }: FabricDeployment,
-    { after, rollout }: Pick<PartOptions, "after"> & { readonly rollout: ChannelRollout },
+    { after, rollout }: Pick<QuorumOptions, "after"> & { readonly rollout: ChannelRollout },
   ) {
     const { name, peers } = organization.planned;
     const quorum = defined(

@@ -1,19 +1,25 @@
 import * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
+import { acceptance, acceptedIn } from "../../src/actions/risks.js";
 import type { Revocation } from "../../src/config/fabric/certificates.js";
+import { scaled } from "../../src/runtime/limits.js";
 import { sanitizeLines } from "../../src/runtime/sanitize.js";
 import type { Status } from "../../src/state/status.js";
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
-import { domainOf } from "../../src/topology/fabric/pki/issued.js";
+import { crlRecordName, domainOf } from "../../src/topology/fabric/pki/issued.js";
 import type { Publication } from "../../src/topology/fabric/pki/publication.js";
-import { beforePreflight } from "../../src/topology/fabric/pki/publication.js";
+import { beforeNodes } from "../../src/topology/fabric/pki/publication.js";
+import { organizationsOf } from "../../src/topology/fabric/pki/rotation.js";
+import { holdersText, revokedCertificates } from "../../src/topology/fabric/pki/trust.js";
+import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { channelBeingDeleted } from "../../src/topology/fabric/state/status.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, requireCurrentState, runAction } from "../action.js";
-import { currentMode } from "../journal.js";
-import { defined } from "../outputs.js";
+import { currentMode, skipsNodes } from "../journal.js";
+import { defined, withoutDependency } from "../outputs.js";
+import { failRun } from "../run-error.js";
 import { administrators, ordererInputs } from "./channel-configuration.js";
 import { adminDeadlineSeconds, allRelays } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -22,12 +28,17 @@ import { bundleSpec } from "./pki/public-bundle.js";
 /** A channel that cannot order delays the update by this long. */
 const firstAttemptSeconds = 45;
 
+/** The same for revocations that it has had before. The update may be the repair of that channel. */
+const recheckSeconds = scaled(15);
+
 /** Publishes CRLs and rotated CAs in the stack's channels, including those that the stack file no longer has. */
 export class CrlPublisher {
   readonly #plan: PlanWithFabric;
   readonly #previous: Status;
   readonly #publication: Publication;
   readonly #organizations: readonly Organization[];
+  /** Whether this update has seen that every channel has what can be published. */
+  #isVerified = false;
 
   constructor(
     plan: PlanWithFabric,
@@ -41,37 +52,109 @@ export class CrlPublisher {
     this.#organizations = organizations;
   }
 
-  /** Publishes new revocations now, so that a server that fails the preflight does not keep a stolen key valid. */
+  /**
+   * Publishes what the channels lack now, so that a server that fails the preflight does not keep a stolen key valid.
+   * Every update does this, because a ledger may have returned to older data.
+   */
   async publishBeforePreflight(): Promise<void> {
-    const plan = this.#plan;
-    if (currentMode() || pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return;
-    if (!beforePreflight(this.#publication, []).isDue) return;
-    const genesisHashes = this.#recordedHashes();
-    if (Object.keys(genesisHashes).length === 0) return;
+    if (currentMode() || !this.#hasWork()) return;
+    const { failures } = await this.#publishMissing(this.#recordedHashes());
+    this.#isVerified = failures.length === 0;
+    for (const { text } of failures) await pulumi.log.warn(sanitizeLines(text));
+  }
+
+  /**
+   * Returns the orderers' health gate, delayed until their channels have the revocations. Only then may peers start,
+   * because this update may have started the orderers on older ledgers.
+   */
+  afterOrderers(healthGate: ActionResource<"gate:Healthy">): pulumi.Input<pulumi.Resource> {
+    if (!this.#hasWork() || skipsNodes()) return healthGate;
+    const published = withoutDependency(healthGate.result).then(async (result) => {
+      if (result !== undefined && !this.#isVerified) await this.#requirePublished().catch(failRun);
+      return healthGate;
+    });
+    return pulumi.output(published);
+  }
+
+  async #requirePublished(): Promise<void> {
+    const { stack, networks } = this.#plan;
+    // Other owners' channels are reached through the peers.
+    const relayed = this.#access().channels.relays ?? {};
+    const own = Object.entries(this.#recordedHashes()).filter(([name]) => !Object.hasOwn(relayed, name));
+    const { failures } = await this.#publishMissing(Object.fromEntries(own));
+    // The last step of an ordinary update reports a new revocation. A recovery cannot tell a new one from a lost one.
+    const isPending = !currentMode() && this.#publication.unpublished.revocations.length > 0;
+    const isFatal = ({ channel, isAccepting }: (typeof failures)[number]) =>
+      isAccepting
+        ? !isPending
+        : currentMode() && networks.fabric.channels.some(({ name }) => name === channel);
+    const text = sanitizeLines(failures.map((one) => one.text).join("\n"));
+    if (failures.some(isFatal) && !acceptedIn(stack).includes("revoked-keys"))
+      throw new Error(
+        `${text}\nNo peer was started. To continue although these keys can commit, set ${acceptance(stack, "revoked-keys")}`,
+      );
+    if (failures.length > 0 && currentMode()) await pulumi.log.warn(text);
+  }
+
+  #hasWork(): boolean {
+    if (pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return false;
+    return (
+      this.#revoked(this.#publication.signed).length > 0 && Object.keys(this.#recordedHashes()).length > 0
+    );
+  }
+
+  #revoked(entries: readonly Revocation[]) {
+    const { fabric } = this.#plan.networks;
+    const failed = organizationsOf(fabric).filter(({ name }) => fabric.failedSigners?.includes(name));
+    return revokedCertificates(fabric, issuedIn(this.#previous), entries).filter((one) =>
+      failed.every(({ mspId }) => mspId !== one.mspId),
+    );
+  }
+
+  /** Publishes the revocations that need not wait for a node, in the channels that lack them. */
+  async #publishMissing(genesisHashes: Readonly<Record<string, string | undefined>>) {
     await requireCurrentState();
-    const quorums = plan.quorums
-      .filter(({ members }) => members.some(({ role }) => role === "peer" || role === "orderer"))
-      .map((one) => watchedQuorum(plan, one));
-    const inUse = await runAction({ action: "nodes-in-use", spec: { quorums } });
-    if (inUse.length === 0) return;
-    const { listed, added, waiting, isDue } = beforePreflight(this.#publication, inUse);
+    const { listed, waiting } = beforeNodes(this.#publication, await this.#nodesInUse());
     for (const { identity } of waiting)
       await pulumi.log.info(
-        `the revocation of ${identity} waits for its next key. If this update fails, stop the node and run the update again`,
+        `the revocation of ${identity} is not complete until that node has its next key. If this update fails, stop the node and run the update again`,
       );
-    if (!isDue) return;
+    const revoked = this.#revoked(listed);
+    if (revoked.length === 0) return { failures: [] };
     const { channels, secrets } = this.#access();
     const organizations = this.#organizations.map((one) => withCrlsOf(listed, one));
-    const spec = { ...channels, genesisHashes, organizations, deadlineSeconds: firstAttemptSeconds };
-    const errors = await runAction({ action: "publish-crls-first", spec, secrets });
-    const identities =
-      [...new Set(added.map(({ identity }) => identity))].join(", ") || "the client CAs' CRLs";
-    for (const channel of Object.keys(genesisHashes))
-      await (Object.hasOwn(errors, channel)
-        ? pulumi.log.warn(
-            sanitizeLines(`${channel} did not get the revocations before the preflight: ${errors[channel]}`),
-          )
-        : pulumi.log.info(`${channel} has the revocations of ${identities}`));
+    const deadlineSeconds =
+      currentMode() || revoked.some((one) => !one.wasEnforced) ? firstAttemptSeconds : recheckSeconds;
+    const spec = { ...channels, genesisHashes, organizations, revoked, deadlineSeconds };
+    const results = Object.entries(await runAction({ action: "publish-crls-first", spec, secrets }));
+    for (const [channel, { published, error }] of results)
+      if (published && error === undefined)
+        await pulumi.log.info(`${channel} has the revocations of ${published}`);
+    const failures = results.flatMap(([channel, { published, error }]) => {
+      if (error === undefined) return [];
+      const state = published ? "is not in force" : "cannot be confirmed";
+      const text = `the revocation of ${published ?? holdersText(revoked)} ${state} in ${channel}: ${error}`;
+      return { channel, isAccepting: published !== undefined, text };
+    });
+    return { failures };
+  }
+
+  async #nodesInUse(): Promise<readonly string[]> {
+    const plan = this.#plan;
+    const pending = this.#publication.unpublished.revocations.map(({ identity }) => identity);
+    const quorums = plan.quorums
+      .filter(({ members }) => members.some(({ name }) => pending.includes(name)))
+      .map((one) => watchedQuorum(plan, one));
+    return quorums.length > 0 ? runAction({ action: "nodes-in-use", spec: { quorums } }) : [];
+  }
+
+  /** Stores the newest CRLs, so that commands can publish them without the CAs' keys. */
+  record(opts: pulumi.CustomResourceOptions): void {
+    const { signed } = this.#publication;
+    const organizations = this.#organizations
+      .map((one) => withCrlsOf(signed, one))
+      .filter(({ crls }) => crls.length > 0);
+    if (organizations.length > 0) new pulumi.Stash(crlRecordName, { input: organizations }, opts);
   }
 
   /**

@@ -18,6 +18,8 @@ import { deployedChain } from "../../src/topology/fisco/state.js";
 import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
+import type { EnforcedTrust, TrustByLedger } from "../../src/topology/monitoring/trust.js";
+import { trustId } from "../../src/topology/monitoring/trust.js";
 import { externalEndpoint } from "../../src/topology/placement/addresses.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
@@ -152,6 +154,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     this.registerOutputs({ certificates: this.#certificates(), ...this.#exchanged() });
     return {
       version: plan.networks.fisco.version,
+      trust: removedNodes(plan.networks.fisco, this.#keys.formerIds),
       offers: { ready: [healthGate, membership, ...consoles], material: this.#material },
       endpoints: Object.fromEntries(
         plan.networks.fisco.nodes.map(({ name, address, channelPort }) => [
@@ -236,4 +239,14 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       key: this.#content(material.key),
     };
   }
+}
+
+/** Returns the node IDs that the chain must no longer have, as monitoring compares them. */
+function removedNodes(
+  { groupId }: FiscoPlan,
+  formerIds: ChainKeys["formerIds"],
+): TrustByLedger<EnforcedTrust> {
+  if (formerIds.length === 0) return {};
+  const removed = formerIds.map(([, id]) => trustId(id));
+  return { [`group ${groupId}`]: { revocations: {}, removed, remedy: "npx consortium status" } };
 }

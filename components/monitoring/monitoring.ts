@@ -10,6 +10,7 @@ import type { Plan } from "../../src/topology/model/plan.js";
 import { withAlertmanagerDefaults } from "../../src/topology/monitoring/alertmanager.js";
 import { monitoringMaterial } from "../../src/topology/monitoring/plan.js";
 import { monitoringPhase } from "../../src/topology/monitoring/roles.js";
+import type { EnforcedTrust, TrustByLedger } from "../../src/topology/monitoring/trust.js";
 import type { MonitoredCertificate, TlsFiles } from "../../src/topology/monitoring/types.js";
 import { leafLifetime } from "../../src/topology/networks.js";
 import { ActionResource } from "../action.js";
@@ -25,6 +26,7 @@ export interface MonitoringArgs {
   readonly material: Material;
   /** The networks' certificates: expiry by name, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
+  readonly trust: TrustByLedger<EnforcedTrust>;
   /** The user's `alertmanager.yml`. Secret. */
   readonly alertmanagerConfig: string | undefined;
   /** The networks. Monitoring changes after them, so it never expects a node that does not run yet. */
@@ -89,6 +91,7 @@ export class Monitoring extends pulumi.ComponentResource {
       monitoringMaterial.certificates,
       this.certificates.apply((known) => JSON.stringify(Object.entries(known).sort().map(monitored))),
     );
+    material.set(monitoringMaterial.trust, pulumi.output(JSON.stringify(args.trust)));
     // The container's public hash covers the file. The comment salts it, because a password may be guessable.
     const config = pulumi.secret(
       client.keyPem.apply((key) =>

@@ -1,14 +1,47 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
+import { clockFailSeconds } from "../../src/runtime/clock.js";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import { keyResource } from "../../src/topology/model/material.js";
-import { defined } from "../outputs.js";
-import { runError } from "../run-error.js";
+import { requireCurrentState, withStateCheck } from "../action.js";
+import { defined, withoutDependency } from "../outputs.js";
+import { failRun, runError } from "../run-error.js";
 import { trackedKey } from "../summary.js";
 
 const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };
+
+/** The leaf certificates that have been registered, PEM, by resource name. */
+const leafCertificates = new Map<string, pulumi.Output<string>>();
+
+/**
+ * Refuses to deploy a certificate that a machine whose clock was ahead has issued. No node or client would accept it.
+ * @throws pulumi.RunError with the command that issues it again
+ */
+export async function refusePrematureCertificates(): Promise<void> {
+  if (pulumi.runtime.isDryRun() || !pulumi.runtime.hasEngine()) return;
+  const dates = await Promise.all(
+    [...leafCertificates].map(async ([resource, output]) => {
+      const pem = await withoutDependency(output);
+      return { resource, notBefore: pem ? new X509Certificate(pem).validFrom : "" };
+    }),
+  );
+  const premature = dates.filter(
+    ({ notBefore }) => Date.parse(notBefore) > Date.now() + clockFailSeconds * 1000,
+  );
+  if (premature.length === 0) return;
+  await requireCurrentState().catch(failRun);
+  throw runError(
+    [
+      "these certificates are not valid yet, because the clock of the machine that issued them was ahead. No node was changed",
+      ...premature.map(
+        ({ resource, notBefore }) => `  ${resource}: valid from ${new Date(notBefore).toISOString()}`,
+      ),
+      `Next: pulumi up ${premature.map(({ resource }) => `--replace '**::${resource}'`).join(" ")} --stack ${pulumi.getStack()}`,
+    ].join("\n"),
+  );
+}
 
 /** The subject and settings of a CA. */
 export interface CertificateAuthorityArgs {
@@ -134,7 +167,9 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     const { suffix = "", generation: _generation, disposable: _disposable, ...subject } = args;
     const request = { ...subject, ...this.#lifetime, publicKey, issuer: this.certificatePem };
     const issuer = defined(this.#external, `a signer for ${name}`);
-    return this.#rejectLate(args, issuer.certify(`${name}-cert${suffix}`, request, { parent: this }));
+    const certificate = issuer.certify(`${name}-cert${suffix}`, request, { parent: this });
+    leafCertificates.set(`${name}-cert${suffix}`, certificate.certificatePem);
+    return this.#rejectLate(args, certificate);
   }
 
   #signLocally(
@@ -168,8 +203,9 @@ export class CertificateAuthority extends pulumi.ComponentResource {
         validityPeriodHours: this.#lifetime.durationHours,
         earlyRenewalHours: this.#lifetime.renewBeforeHours,
       },
-      { parent: this },
+      { parent: this, hooks: withStateCheck() },
     );
+    leafCertificates.set(`${name}-cert${suffix}`, certificate.certPem);
     const certificatePem = Number.isInteger(this.#lifetime.durationHours)
       ? certificate.certPem
       : rejectZeroValidity(certificate);

@@ -32,7 +32,7 @@ interface Participant {
   /** The spec hash of each member, by name. */
   readonly specs: ReadonlyMap<string, pulumi.Output<string>>;
   /** The gates that precede its update. */
-  readonly after: readonly pulumi.Resource[];
+  readonly after: readonly pulumi.Input<pulumi.Resource>[];
   readonly healthGate: () => ActionResource;
 }
 
@@ -148,7 +148,8 @@ export class ChannelRollout {
       });
     // An update without changes contacts no server.
     if (!isLive() || (await Promise.all(current)).every(Boolean)) return planned;
-    await Promise.all(participants.flatMap(({ after }) => after).map(({ urn }) => withoutDependency(urn)));
+    const gates = participants.flatMap(({ after }) => after);
+    await Promise.all(gates.map((gate) => withoutDependency(pulumi.output(gate).apply(({ urn }) => urn))));
     return (await this.#observe()).batches ?? planned;
   }
 

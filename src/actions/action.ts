@@ -11,6 +11,8 @@ export interface Action<Spec, Secrets = Record<string, never>, Result = unknown>
   run(spec: Spec, secrets: Secrets, previous?: Result): Promise<Result>;
   /** Returns the settings that differ from the spec on the network, with the values found. Called by `pulumi refresh`. */
   observe?(spec: Spec, secrets: Secrets): Promise<Readonly<Record<string, string>>>;
+  /** Checks whether what it has created is gone. A refresh then drops the resource, and the next update creates it. */
+  isGone?(spec: Spec): Promise<boolean>;
 }
 
 /** Actions by name, loaded on demand. One named `module:Type` is the resource type `consortium:module:Type`. */

@@ -2,6 +2,7 @@ import type { Host } from "../runtime/host.js";
 import type { HostOrPod } from "../runtime/pod.js";
 import type { StoredMember } from "../state/quorums.js";
 import type { EngineRange } from "../topology/engine-range.js";
+import type { PlannedService } from "../topology/model/service.js";
 /**
  * The inputs of actions (see action.ts). An action connects to servers only over SSH with pinned host keys, and to
  * pods through the Kubernetes API.
@@ -19,6 +20,7 @@ export interface GateMember extends StoredMember {
   readonly id?: number;
   /** Set if a key of the member was revoked. Members that have the CRL may reject it until it is replaced. */
   readonly rekeyed?: true;
+  readonly revocation?: PlannedService["revocation"];
   /** The CA of the certificates that the client port requires. Undefined: the port uses plain text. */
   readonly authority?: string;
   /** The client certificate for that port. It is never part of a spec; the step adds it from its secrets. */

@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import type { Duplex } from "node:stream";
 import { connect, type TLSSocket } from "node:tls";
 import { limits } from "../runtime/limits.js";
@@ -48,11 +49,14 @@ export async function probeTls(socket: Duplex, protocol: string): Promise<void> 
 }
 
 /**
- * Returns the expiry of the certificate that a server presents, without verifying it, and closes the connection.
+ * Returns the certificate that a server presents, without verifying it, and closes the connection.
  * @param client for a server that requires a client certificate
  * @throws Error when the handshake fails or times out
  */
-export async function presentedExpiry(socket: Duplex, client: TlsClient | undefined): Promise<Date> {
+export async function presentedCertificate(
+  socket: Duplex,
+  client: TlsClient | undefined,
+): Promise<X509Certificate> {
   const secure = connect({
     socket,
     rejectUnauthorized: false,
@@ -60,7 +64,7 @@ export async function presentedExpiry(socket: Duplex, client: TlsClient | undefi
   });
   const certificate = (await waitForHandshake(socket, secure, limits.answerSeconds)).getPeerCertificate();
   secure.on("error", () => {}).destroy();
-  return new Date(certificate.valid_to);
+  return new X509Certificate(certificate.raw);
 }
 
 /** Waits for the handshake on `socket` to complete. Destroys the stream on failure. */

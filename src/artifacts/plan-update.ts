@@ -111,7 +111,8 @@ export async function planWithoutArtifacts(
   return { ...valid, ...unread, written: valid.settings, images, imageIds };
 }
 
-function hasPendingRevocations(plan: Plan, previous: Status): boolean {
+/** Checks whether an update would publish revocations before its preflight. */
+export function hasPendingRevocations(plan: Plan, previous: Status): boolean {
   return networkTypes.some((kind) => kind.certificates?.hasPendingRevocations?.(plan, previous));
 }
 

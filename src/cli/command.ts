@@ -16,7 +16,7 @@ export type CliCommand<Options = object> = Declaration &
     | Handler<"nothing", Invocation<Options>>
     | Handler<"stack", Invocation<Options> & { readonly stackRef: StackRef }>
     | Handler<
-        "connections" | "plan",
+        "connections" | "deployed plan" | "plan",
         Invocation<Options> & { readonly stackRef: StackRef; readonly context: CommandContext }
       >
   );

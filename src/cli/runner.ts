@@ -127,9 +127,10 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
   if (!stackRef.component) requireReadable(stackRef.file);
   if (declared.needs === "stack")
     return complete(await declared.run({ ...invocation, stackRef }, ...args), { stackRef });
-  return (declared.needs === "plan" ? withPlanContext : withCommandContext)(stackRef, async (context) =>
-    complete(await declared.run({ ...invocation, stackRef, context }, ...args), { stackRef, context }),
-  );
+  const work = async (context: CommandContext) =>
+    complete(await declared.run({ ...invocation, stackRef, context }, ...args), { stackRef, context });
+  if (declared.needs === "plan") return withPlanContext(stackRef, work);
+  return withCommandContext(stackRef, work, declared.needs === "connections" ? loadPlan : loadDeployedPlan);
 }
 
 /** Fails early, because an unreadable file would otherwise get the exit status of an invalid one. */
@@ -214,8 +215,9 @@ async function confirm({
 export async function withCommandContext<T>(
   stackRef: StackRef,
   work: (context: CommandContext) => Promise<T>,
+  load: typeof loadPlan = loadPlan,
 ): Promise<T> {
-  const plan = await loadPlan(stackRef);
+  const plan = await load(stackRef);
   await operationsOf(plan).requireOwnership();
   const clients = await readQuorumClients(plan, stackRef);
   return ConnectionPool.during((connections) => {

@@ -1,4 +1,5 @@
 import type { TlsClient } from "../actions/tls-over.js";
+import type { ConnectionPool } from "../runtime/connection-pool.js";
 import type { Runtime } from "../runtime/runtime.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import type { StateExport } from "../state/export.js";
@@ -90,15 +91,38 @@ export interface CommandHooks {
   readonly members?: MemberLifecycle;
 }
 
+/** What `status` inspects. */
+export interface Examined {
+  readonly stackRef: StackRef;
+  readonly plan: Plan;
+  /** The selected services. */
+  readonly services: readonly PlannedService[];
+  /** Empty if the state cannot be read. */
+  readonly status: Promise<Status>;
+  readonly runtime: Runtime;
+  readonly open: OpenVolume;
+}
+
+/** The part of a command's context that a {@link StartGuard} needs. */
+export interface StartContext {
+  readonly plan: Plan;
+  readonly connections: ConnectionPool;
+  readonly runtime: Runtime;
+  readonly clients: QuorumClients;
+}
+
+/** Runs around each wave of a command that starts services, whose data may be older than when they stopped. */
+export interface StartGuard {
+  /** @throws Error if they must not start */
+  before(starting: readonly PlannedService[]): Promise<void>;
+  /** @throws Error if they must stop again */
+  after(started: readonly PlannedService[]): Promise<void>;
+}
+
 /** For `status` and `drift`. */
 export interface Inspectable {
   /** Inspects services for problems that their gates do not detect. */
-  examine(
-    plan: Plan,
-    services: readonly PlannedService[],
-    runtime: Runtime,
-    open: OpenVolume,
-  ): Promise<StatusFinding[]>;
+  examine(examined: Examined): Promise<StatusFinding[]>;
   /** Returns the rotations and revocations that an update has started and not completed. */
   rotations(plan: Plan, status: Status): PendingRotation[];
   /** Names what {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
@@ -132,6 +156,8 @@ export interface Backupable {
   ): Promise<DescribedBlock | "unmanaged" | undefined>;
   /** Returns the hash of a block in a node's saved volume, or undefined if it is missing. Omit it for other formats. */
   savedBlockHash?(files: SavedFiles, ledger: string, number: number): Promise<string | undefined>;
+  /** Checks the hash chain of each ledger in a node's saved volume. Returns a line for each that is broken. */
+  verifySavedChains?(files: SavedFiles): Promise<string[]>;
   /** Names the CAs that a backup trusts, and that were removed or rotated afterwards. */
   removedCas(saved: StateExport, current: StateExport): string[];
   /** Returns a refusal for each rotation in the current status that a restore with this plan would undo. */
@@ -174,10 +200,23 @@ export interface MemberLifecycle {
     stack: StackRef,
     runtime: Runtime,
   ): Promise<(() => Promise<void>) | undefined>;
+  /** Returns undefined if any data is safe to start. */
+  guardStart(stackRef: StackRef, context: StartContext): Promise<StartGuard | undefined>;
   /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
   dropDerived(stack: string, service: PlannedService): DropOperation | undefined;
-  /** Describes the data of a service that no `running` service has a copy of, e.g. `collection prices of mycc`. */
-  unreplicated(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
+  /**
+   * Describes the data in a volume that no other node has, e.g. `private data collection prices of mycc`.
+   * @param volume also that of a service that was removed or moved
+   * @param running heights of the nodes that are up
+   */
+  unreplicated(
+    plan: Plan,
+    status: Status,
+    volume: Readonly<Record<"server" | "name", string>>,
+    running: HeightsByService,
+  ): readonly string[];
+  /** Returns the names of the steps that need other nodes than these. `*` stands for any text. */
+  networkWideSteps(plan: Plan, repaired: readonly PlannedService[]): readonly string[];
   /** Removes a member from the network before it is rebuilt with new keys. */
   remove(leaving: LeavingMember): Promise<void>;
 }

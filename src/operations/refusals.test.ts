@@ -12,6 +12,7 @@ import { restartOperation } from "./power/restart.js";
 import { startOperation } from "./power/start.js";
 import { stopOperation } from "./power/stop.js";
 import { deleteVolumesOperation } from "./recovery/delete-volumes.js";
+import { lastCopyRefusal } from "./recovery/last-copies.js";
 import { replaceOperation } from "./recovery/replace.js";
 
 /** The fields of an observation that a decision reads. */
@@ -41,6 +42,7 @@ function decides<Observed>(
 }
 
 const node = { name: "node0" };
+const lastCopies = lastCopyRefusal("node0", ["prices"]);
 
 decides("backup restore --abandon", rollBack, { obstacles: [] }, [
   [{ obstacles: ["no source"] }, "no source"],
@@ -68,12 +70,14 @@ decides(
     found: { refused: [], joining: [] },
     isVoter: true,
     unplanned: [],
+    lastCopies: [],
     missing: [],
     pending: [],
   },
   [
     [{ found: { refused: ["last copy"], joining: [] } }, "last copy"],
     [{ unplanned: ["node1 would be deleted"] }, "node1 would be deleted", "outage"],
+    [{ lastCopies }, "last copy of prices", "data-loss"],
     [{ missing: ["no image"] }, "no image"],
     [{ pending: [{ message: "edited", accept: "pending-changes" }] }, "edited", "pending-changes"],
   ],
@@ -85,18 +89,22 @@ decides("recover quorum", recoverQuorumOperation, { sharedChannels: [], heights:
   [{ pending: [{ message: "edited", accept: "pending-changes" }] }, "edited", "pending-changes"],
 ]);
 
-decides("volumes delete", deleteVolumesOperation, { reasons: [] }, [[{ reasons: ["in use"] }, "in use"]]);
+decides("volumes delete", deleteVolumesOperation, { reasons: [], lastCopies: [] }, [
+  [{ reasons: ["in use"] }, "in use"],
+  [{ lastCopies }, "last copy of prices", "data-loss"],
+]);
 
-decides("channel unjoin", unjoinOperation, { service: node, ledger: { hasCopy: true, refused: [] } }, [
-  [{ ledger: { hasCopy: false, refused: [] } }, "only copy of their private data", "data-loss"],
-  [{ ledger: { hasCopy: true, refused: ["last endorser"] } }, "last endorser"],
+decides("channel unjoin", unjoinOperation, { service: node, ledger: { lastCopies: [], refused: [] } }, [
+  [{ ledger: { lastCopies: ["prices"], refused: [] } }, "last copy of prices", "data-loss"],
+  [{ ledger: { lastCopies: [], refused: ["last endorser"] } }, "last endorser"],
 ]);
 
 decides(
   "channel delete",
   deleteChannelOperation,
-  { channel: "ch", restart: { refused: [] }, unread: new Map(), edits: [], otherOwners: [] },
+  { channel: "ch", restart: { refused: [] }, unread: new Map(), edits: [], otherOwners: [], lastCopies: [] },
   [
+    [{ lastCopies: ["prices"] }, "last copy of prices", "data-loss"],
     [{ restart: { refused: ["no quorum"] } }, "no quorum"],
     [{ unread: new Map([["node0", "cannot be read"]]) }, "cannot be read"],
     [{ edits: ["a peer"] }, "a change that is not deployed (a peer)"],

@@ -1,10 +1,11 @@
 /** Runs an operation: plan, confirm, take the lease, plan again, and journal each phase before it starts. */
 
 import { isDeepStrictEqual } from "node:util";
+import { observeClock } from "../actions/clock.js";
 import { checkSigners } from "../actions/networks.js";
 import { readJournal, replicaLocation, writeReplicas } from "../actions/records/journal.js";
 import { requireLease } from "../actions/records/lease.js";
-import { LeaseError } from "../actions/records/record-store.js";
+import { LeaseError, recordLocationOf } from "../actions/records/record-store.js";
 import { acceptedIn, withAccepted } from "../actions/risks.js";
 import { caller } from "../runtime/caller.js";
 import { ConnectionPool, failFast } from "../runtime/connection-pool.js";
@@ -14,7 +15,7 @@ import { logProgress } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { StateExport } from "../state/export.js";
 import { hasPendingOperations } from "../state/export.js";
-import { emptyJournal, entryOf, withJournal } from "../state/journal.js";
+import { abandonCommand, emptyJournal, entryOf, withJournal } from "../state/journal.js";
 import { conflictsOf, type OperationKind, phaseOf } from "../state/phases.js";
 import { StatusError } from "../state/records.js";
 import { statusIn } from "../state/status.js";
@@ -91,7 +92,7 @@ export async function planOperation<Args, Facts>(
 
   const { audit, lease, confirm, auditName, alternative: lastResort } = planned;
   const leased = new AbortController();
-  const progress: { next?: string | undefined } = {};
+  const progress: Execution["progress"] = {};
   const underLease = async (): Promise<() => Promise<Outcome>> => {
     const current = await plan();
     const procedure = current.planned;
@@ -126,6 +127,7 @@ export async function planOperation<Args, Facts>(
         quotedText(failed),
         progress.next !== undefined &&
           `${operation.kind} is not finished. Fix the cause, then run: ${progress.next}`,
+        progress.abandon !== undefined && `If the fix needs pulumi up, first run: ${progress.abandon}`,
         alternative !== undefined && `If the cause cannot be fixed, run: ${alternative}`,
       ),
       status: 1,
@@ -190,6 +192,15 @@ async function assess<Args, Facts>(
   if (keys)
     for (const { path, message, remedy } of (await checkSigners(context.plan, statusIn(keys))).findings)
       refusals.push({ message: `${path}: ${message}; ${remedy}` });
+  if (keys) {
+    const clock = await given.once("clock", () =>
+      ConnectionPool.during(
+        (connections) => observeClock(recordLocationOf(context.plan), connections),
+        failFast,
+      ),
+    );
+    if (clock) refusals.push({ message: clock });
+  }
   const open = refusals.filter((one) => !isAccepted(one));
   return {
     request,
@@ -207,8 +218,8 @@ async function assess<Args, Facts>(
 interface Execution {
   /** For the journal's replicas. */
   readonly connections: ConnectionPool;
-  /** Receives the command that continues the operation. */
-  readonly progress: { next?: string | undefined };
+  /** Receives the command that continues the operation, and the one that gives it up if that is safe. */
+  readonly progress: { next?: string | undefined; abandon?: string | undefined };
   readonly signal: AbortSignal;
 }
 
@@ -252,6 +263,7 @@ async function runPhases<Facts>(
     await editState(stackRef, edit, own && journal === initial ? await observed.state : undefined);
     journal = written;
     progress.next = entry && !phaseOf(entry).isFinished ? entry.next : undefined;
+    progress.abandon = entry && abandonCommand(entry);
     await writeReplicas(replicaLocation(context.plan), connections, written);
   };
   const first = resumeAt === undefined ? 0 : phases.findIndex(({ name }) => name === resumeAt);

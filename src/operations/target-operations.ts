@@ -30,6 +30,8 @@ export interface TargetOperations {
   requireOwnership(): Promise<void>;
   /** @throws ClusterError with the remedy if stopping one of these services would delete its data */
   requireDurableVolumes(services: Services): Promise<void>;
+  /** The warnings for a command that leaves services stopped. */
+  readonly stopWarnings: readonly string[];
   /** Returns the errors of `requireOwnership` and `requireDurableVolumes` as findings for `status`. */
   findings(services: Services): Promise<StatusFinding[]>;
   /** Lists and inspects the containers. If one server is unreachable, the other servers are still inspected. */

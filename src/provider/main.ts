@@ -98,6 +98,7 @@ export function serve(engineAddress: string, parent: number): void {
         decode(request.getInputs()),
         decode(request.getProperties()),
       );
+      if (!outputs) return new proto.ReadResponse();
       return new proto.ReadResponse()
         .setId(request.getId())
         .setInputs(request.getInputs())

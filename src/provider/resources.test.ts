@@ -46,7 +46,7 @@ test("a preview knows the applied spec only if no part of it is unknown", () => 
 
 test("a manual change differs in the refresh, but not in the update that follows it", async () => {
   const { resources } = providerOf({ observe: async () => ({ batch: "99\u001b" }) });
-  const refreshed = await resources.read(urn, inputs, outputs);
+  const refreshed = (await resources.read(urn, inputs, outputs)) ?? {};
   expect(refreshed).toEqual({ ...outputs, observed: { batch: "99\\u001b" } });
   expect(resources.differs(urn, refreshed)).toBe(true);
   resources.check(urn, inputs);
@@ -55,7 +55,7 @@ test("a manual change differs in the refresh, but not in the update that follows
 
 test("a resource that waits for other owners differs in an update, but not in a refresh", async () => {
   const { resources } = providerOf({ observe: async () => ({}) });
-  const waiting = await resources.read(urn, inputs, { ...outputs, result: { waiting: [] } });
+  const waiting = (await resources.read(urn, inputs, { ...outputs, result: { waiting: [] } })) ?? {};
   expect(resources.differs(urn, waiting)).toBe(false);
   resources.check(urn, inputs);
   expect(resources.differs(urn, waiting)).toBe(true);
@@ -97,4 +97,12 @@ test("every type that is read from a state exists, because a misspelt one would 
     .trim()
     .split("\n");
   expect(found.filter((quoted) => !(JSON.parse(quoted) in actions))).toEqual([]);
+});
+
+test.each([
+  { given: "is gone", isGone: async () => true, read: undefined },
+  { given: "exists", isGone: async () => false, read: outputs },
+  { given: "cannot be observed", isGone: () => Promise.reject(new Error("unreachable")), read: outputs },
+])("a refresh forgets a step only if its result is known to be gone: it $given", async ({ isGone, read }) => {
+  expect(await providerOf({ isGone }).resources.read(urn, inputs, outputs)).toEqual(read);
 });

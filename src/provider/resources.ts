@@ -76,15 +76,21 @@ export class Resources {
     return { applied, result: JSON.parse(JSON.stringify(result ?? {})) };
   }
 
-  /** Returns the outputs with a new `observed`. If the network cannot be read, warns and returns them unchanged. */
-  async read(urn: string, inputs: Properties, outputs: Properties): Promise<Properties> {
+  /**
+   * Returns the outputs with a new `observed`, or undefined if the resource is gone. If the network cannot be read, warns
+   * and returns them unchanged.
+   */
+  async read(urn: string, inputs: Properties, outputs: Properties): Promise<Properties | undefined> {
     const { observed: before = {}, ...rest } = outputs;
     const timeout = AbortSignal.timeout(readSeconds * 1000);
     this.#refreshed.set(urn, false);
     try {
-      const { observe } = await actionOf(urn);
+      const { observe, isGone } = await actionOf(urn);
+      const signal = AbortSignal.any([this.#cancelled.signal, timeout]);
+      if (isGone && (await this.#inScope(urn, signal, () => isGone(JSON.parse(specJson(inputs))))))
+        return undefined;
       if (!observe) return outputs;
-      const found = await this.#inScope(urn, AbortSignal.any([this.#cancelled.signal, timeout]), () =>
+      const found = await this.#inScope(urn, signal, () =>
         observe(JSON.parse(specJson(inputs)), secretsIn(inputs)),
       );
       const observed = Object.fromEntries(Object.entries(found).map((entry) => entry.map(sanitize)));

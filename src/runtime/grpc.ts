@@ -25,12 +25,14 @@ export class GrpcError extends Error {
 /** A gRPC server, by the name and the CA (PEM) of its TLS certificate. */
 export interface GrpcServer {
   readonly name: string;
-  readonly ca: string;
+  /** Absent if the server does not use TLS. */
+  readonly ca?: string;
 }
 
 /**
  * Sends one message to a gRPC method through a TCP tunnel, returns the first response, and closes the tunnel.
  * @param path the method's path, e.g. `/orderer.AtomicBroadcast/Deliver`
+ * @param message undefined if the server sends the first message
  * @param seconds timeout after the TLS handshake, extended by the transfer time of the sent and received bytes
  * @throws GrpcError, or Error if the connection fails or the call times out
  */
@@ -38,14 +40,14 @@ export async function grpcCall(
   tunnel: Duplex,
   { name, ca }: GrpcServer,
   path: string,
-  message: Uint8Array,
+  message: Uint8Array | undefined,
   seconds: number = limits.answerSeconds,
 ): Promise<Uint8Array> {
   let [isConnected, received] = [false, 0];
   let timer: NodeJS.Timeout | undefined;
   tunnel.on("error", () => {});
   const { Client, credentials, connectivityState, status } = await import("./grpc-library.js");
-  // The library cannot use an open stream. The socket is in a directory with mode 0700, and carries only TLS.
+  // The library cannot use an open stream. The socket is in a directory with mode 0700.
   const directory = mkdtempSync(join(socketDirectory(), "grpc-"));
   const relay = createServer((socket) => {
     relay.close();
@@ -59,8 +61,9 @@ export async function grpcCall(
     });
     finished(tunnel, () => socket.destroySoon());
   });
-  const client = new Client(`unix:${directory}/s`, credentials.createSsl(Buffer.from(ca)), {
-    "grpc.ssl_target_name_override": name,
+  const security = ca === undefined ? credentials.createInsecure() : credentials.createSsl(Buffer.from(ca));
+  const client = new Client(`unix:${directory}/s`, security, {
+    ...(ca !== undefined && { "grpc.ssl_target_name_override": name }),
     "grpc.default_authority": name,
     "grpc.max_receive_message_length": limits.grpcBytes,
     // With the default of 64 KiB, a block of 49 MiB takes 800 round trips.
@@ -76,7 +79,12 @@ export async function grpcCall(
         timer = setTimeout(expire, ((total - credited) / limits.grpcBytesPerSecond) * 1000, total);
       };
       timer = setTimeout(
-        () => reject(new Error(`no TLS handshake within ${limits.handshakeSeconds} s`)),
+        () =>
+          reject(
+            new Error(
+              `no ${ca === undefined ? "HTTP/2" : "TLS"} handshake within ${limits.handshakeSeconds} s`,
+            ),
+          ),
         limits.handshakeSeconds * 1000,
       );
       // `waitForReady` would reconnect the channel for ever after it is closed.
@@ -87,11 +95,11 @@ export async function grpcCall(
           return client.getChannel().watchConnectivityState(state, Infinity, watch);
         isConnected = true;
         clearTimeout(timer);
-        timer = setTimeout(expire, (seconds + message.length / limits.grpcBytesPerSecond) * 1000, 0);
+        timer = setTimeout(expire, (seconds + (message?.length ?? 0) / limits.grpcBytesPerSecond) * 1000, 0);
       };
       watch();
       const raw = (bytes: Buffer) => bytes;
-      client
+      const call = client
         .makeBidiStreamRequest(path, raw, raw)
         .on("data", resolve)
         .on("end", () => reject(new Error("empty response")))
@@ -114,9 +122,9 @@ export async function grpcCall(
                   metadata.get("grpc-status-details-bin")[0] as Buffer | undefined,
                 ),
           );
-        })
-        // The request stays open, because a server may end its response when the client ends the request.
-        .write(Buffer.from(message));
+        });
+      // The request stays open, because a server may end its response when the client ends the request.
+      if (message) call.write(Buffer.from(message));
     });
   } finally {
     clearTimeout(timer);

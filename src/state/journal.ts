@@ -19,8 +19,10 @@ const updateMode = z.object({
   scope: z.enum(["volumes", "recovery", "all"]),
   /** The members that the update leaves unchanged. */
   held: z.array(z.string()).readonly().optional(),
-  /** An unreachable monitoring server, which the update excludes. */
-  lostServer: z.string().optional(),
+  /** The members that start with empty volumes. */
+  rebuilt: z.array(z.string()).readonly().optional(),
+  /** The unreachable servers, which the update excludes. */
+  unreachable: z.array(z.string()).readonly().optional(),
   /** The runner's machine (`pidScope`) and process. The mode and the lease apply only to updates there, while it runs. */
   host: z.string(),
   pid: z.int().min(1),
@@ -87,6 +89,11 @@ export function entryOf<Facts>({ entries }: Journal, kind: OperationKind): Journ
 /** Returns the unfinished entries, latest first. An earlier one may be waiting for a later one. */
 export function unfinishedIn({ entries }: Pick<Journal, "entries">): StoredEntry[] {
   return entries.filter((one) => !phaseOf(one).isFinished).toReversed();
+}
+
+/** Returns the command that gives up an unfinished entry, if that is safe in its phase. */
+export function abandonCommand(entry: Pick<StoredEntry, "kind" | "phase" | "next">): string | undefined {
+  return phaseOf(entry).canAbandon && `${entry.next.replace(/ --accept \S+/g, "")} --abandon`;
 }
 
 /** Describes an unfinished entry, with the command that continues it. */

@@ -47,6 +47,8 @@ interface PhaseRow {
   /** What may run during this phase, in addition to what its operation allows. */
   readonly allows?: readonly OperationKind[];
   readonly restoreStage?: RestoreStage;
+  /** Set if `--abandon` loses nothing here: `status` then names the commands that remain. */
+  readonly canAbandon?: true;
   /** Set if the entry only records a completed operation, and blocks nothing. */
   readonly isFinished?: true;
   /** Replaces "KIND is not finished" in messages. */
@@ -72,6 +74,8 @@ interface OperationRow {
 
 /** The network may serve, so its nodes can be started, stopped and rebuilt, and it must get its revocations. */
 const whileServing = ["start", "stop", "restart", "recover node", "recover quorum", "revocation"] as const;
+
+const canAbandon = true;
 
 const operations = {
   "pulumi up": { phases: {} },
@@ -133,12 +137,12 @@ const operations = {
   "restore-service": {
     allows: ["revocation", "backup create"],
     phases: {
-      reset: {},
+      reset: { canAbandon },
       // A service that is being restored has no container, so `start` cannot affect it.
-      volumes: { allows: ["start"] },
-      download: { allows: ["start"] },
+      volumes: { allows: ["start"], canAbandon },
+      download: { allows: ["start"], canAbandon },
       move: { allows: ["start"] },
-      start: { allows: whileServing },
+      start: { allows: whileServing, canAbandon },
       "delete-download": {},
     },
   },
@@ -146,11 +150,20 @@ const operations = {
   "recover node": {
     // Its update stops at a service that has lost its data, as do those of `recover quorum` and `channel delete`.
     allows: [...whileServing, "restore-service", "backup create", "backup prune"],
-    phases: { prepare: {}, waiting: {}, rebuild: {}, "release-voters": {} },
+    phases: {
+      prepare: { canAbandon },
+      waiting: { canAbandon },
+      rebuild: { canAbandon },
+      "release-voters": { canAbandon },
+    },
   },
   "recover quorum": {
     allows: ["backup prune"],
-    phases: { volumes: {}, copy: {}, start: { allows: [...whileServing, "restore-service"] } },
+    phases: {
+      volumes: { canAbandon },
+      copy: {},
+      start: { allows: [...whileServing, "restore-service"], canAbandon },
+    },
   },
   "recover server": { runsDuringAny: true, phases: { "edit-state": {} } },
   "recover update": {

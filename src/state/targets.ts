@@ -1,9 +1,11 @@
 /** The URNs that Pulumi commands select. */
 
+import { monitoringType } from "./component.js";
+import { partnerCheckName } from "./deployment.js";
 import type { StateExport } from "./export.js";
 import { formatRecord } from "./records.js";
 import type { StateResource } from "./resources.js";
-import { inComponent, nameIn, resourcesOf } from "./resources.js";
+import { inComponent, nameIn, resourcesOf, serverOf } from "./resources.js";
 import { networkIdUrn } from "./stored-names.js";
 
 /** A step in the output of `pulumi preview --json`. */
@@ -58,3 +60,35 @@ export function protectedInComponent(state: StateExport): string[] {
     .filter((one) => one.protect && inComponent(one))
     .map(({ urn }) => urn);
 }
+
+/** What an update must leave as it is. */
+interface Omission {
+  readonly servers: readonly string[];
+  /** The names of components, whose children are left too. */
+  readonly components: readonly string[];
+  /** Resource names, in which `*` stands for any text. */
+  readonly names: readonly string[];
+}
+
+/** Returns the values of `--exclude`. They always have the monitoring, which depends on all networks. */
+export function excludedUrns(state: StateExport, { servers, components, names }: Omission): string[] {
+  const urns = new Set<string>();
+  for (const resource of resourcesOf(state)) {
+    const { urn, type, parent = "" } = resource;
+    const isComponent = type.startsWith("consortium:") && resource.id === undefined;
+    const isNamed = type === serverType ? servers.includes(nameIn(urn)) : components.includes(nameIn(urn));
+    // A provider must be loaded for its resources, even if they are skipped.
+    if (type.startsWith("pulumi:providers:")) continue;
+    if ((isComponent && isNamed) || urns.has(parent) || servers.includes(serverOf(resource) ?? ""))
+      urns.add(urn);
+  }
+  // The checks of a teardown depend on the monitoring. Pulumi writes an invalid state if it skips such a dependency.
+  const patterns = [
+    ...names,
+    partnerCheckName,
+    ...servers.flatMap((one) => [`${one}-load-images`, `${one}-build-*`]),
+  ];
+  return [`**${monitoringType}**`, ...patterns.map((name) => `**::${name}`), ...urns];
+}
+
+const serverType = "consortium:server:Server";

@@ -209,6 +209,14 @@ export function ignoringLedger<Planned extends Plan>(
   return { ...plan, services, quorums: withMembers(plan.quorums, services) };
 }
 
+/** Returns a plan whose probes recognise the certificates that the state revokes. */
+export function withRevokedCertificates(plan: Plan, status: Status): Plan {
+  const services = plan.services.map((service) =>
+    Object.assign({}, service, ...histories.map((one) => one.revocationOf?.(service, status))),
+  );
+  return { ...plan, services, quorums: withMembers(plan.quorums, services) };
+}
+
 /** Commands compare services by identity, which neither JSON nor a copy keeps. */
 function withMembers(quorums: Plan["quorums"], services: Plan["services"]): Plan["quorums"] {
   return quorums.map((one) => ({

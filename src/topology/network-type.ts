@@ -121,6 +121,8 @@ export interface HistoryRules {
   servingBuilds?(status: Status): Readonly<Record<string, string>>;
   /** Returns the ledger that an unfinished operation deletes. No gate waits for it. */
   ignoredLedger?(status: Status): string | undefined;
+  /** Returns what probes need to recognise a revoked certificate of a service. */
+  revocationOf?(service: PlannedService, status: Status): Pick<PlannedService, "revocation">;
   /** Validates a plan whose identities are unchanged, and adds the network's history to it. */
   checkUpdate(plan: Plan, status: Status, now: Date): CheckedUpdate;
   /** Returns its part of the summary of `consortium plan`. The status has no secrets. */
@@ -141,6 +143,10 @@ export interface CertificateRules {
   lifetime?(plan: Plan): Lifetime | undefined;
   /** Returns checksums of the files whose change no other line of the summary would show, by subject. */
   checksums?(plan: Plan): Readonly<Record<string, string>>;
+  /** Names the holders of the keys whose revocation no update has completed. @param raw settings that may be invalid */
+  unenforcedRevocations?(raw: Readonly<Record<string, unknown>>, status: Status): readonly string[];
+  /** Returns the material of the requests with which monitoring reads what a member's ledgers trust, if it needs any. */
+  trustRequests?(member: PlannedService): string | undefined;
   /** Checks whether a deployed network lacks revocations that an update publishes before its preflight. */
   hasPendingRevocations?(plan: Plan, status: Status): boolean;
 }
@@ -210,8 +216,8 @@ export interface Prediction {
 /** What the applications of one network type depend on. An empty status selects the planned policies. */
 export interface AvailabilityRules {
   channels(plan: Pick<Plan, "networks" | "services">, status: Status): readonly Channel[];
-  /** Describes the outages that a plan causes by removing what applications use. */
-  removals?(plan: Plan, status: Status): readonly string[];
+  /** Describes the outages that a plan causes other than by restarts, e.g. by removing what applications use. */
+  otherOutages?(plan: Plan, status: Status): readonly string[];
 }
 
 /** A known reason why a process exits, with an explanation that is clearer than the process's own log message. */

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { formatRecord } from "../../src/state/records.js";
 import { FakeStack, type Situation, stackWithBackup } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 
@@ -128,7 +129,14 @@ test.each<Situation>([
     "started while it was saved",
     ({ nodes }) => Object.assign(nodes.get("peer1"), { status: "running" }),
   ],
-  ["the stack is updated", "updated during the backup", (stack) => stack.store("new", "any", {})],
+  [
+    "the stack is updated",
+    "updated during the backup",
+    (stack) => {
+      stack.store(formatRecord.name, "pulumi:index:Stash", formatRecord);
+      stack.storeStep("index:Revision", { identities: [], imageIds: {} }, { serial: 2 });
+    },
+  ],
   ["a snapshot is deleted", "lacks the data of peer0", ({ storage }) => storage.snapshots.pop()],
   ["the operator interrupts it", "was interrupted", () => process.listeners("SIGINT").at(-1)?.("SIGINT")],
 ])("no backup exists if %s while a node is saved", async (_, reason, arrange) => {
@@ -136,6 +144,12 @@ test.each<Situation>([
   stack.effects.before("save stopped peer1", () => arrange(stack));
   await stack.expectFailure(create, reason);
   expectNoBackup(stack);
+});
+
+test("a backup is complete although the state changes without a new revision, as in a revocation", async () => {
+  const stack = new FakeStack();
+  stack.effects.before("save stopped peer1", () => stack.store("new", "any", {}));
+  expect(await stack.expectSuccess(create)).toContain("is complete");
 });
 
 test("no other node stops after one has failed to recover", async () => {

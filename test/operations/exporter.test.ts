@@ -62,6 +62,7 @@ function startEvaluator(port = portOf(remote)): Promise<Server> {
     quorums: [],
     channels: [],
     certificates: write("certificates", "[]"),
+    trust: write("trust", "{}"),
   };
   return start({ server: "monitor", services: [], network });
 }

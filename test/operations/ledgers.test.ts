@@ -11,7 +11,7 @@ const [peer0, peer1] = ["peer0.org1.example.com", "peer1.org1.example.com"];
 
 test.each([
   { node: "peer1", heights: { trade: 10, audit: 5 }, reason: "audit is not paused on peer1" },
-  { node: "peer0", heights: { trade: 10, audit: 4 }, reason: "may hold the only copy" },
+  { node: "peer0", heights: { trade: 10, audit: 4 }, reason: "may hold the last copy" },
 ])("an unjoin is refused if $node has $heights", async ({ node, heights, reason }) => {
   const stack = new FakeStack(unjoinExample.input);
   unjoinExample.given(stack);

@@ -270,7 +270,11 @@ test("an import warns that the admission is final until the channel's Admins pol
   );
   const command = `org import ${sent("first.json", signedBundle(partner, partner))} --channel sole --dry-run`;
   expect(await stack.expectSuccess(command)).toContain("cannot be withdrawn");
-  stack.storeStep("fabric:ChannelConfig", { channel: "sole", desired: { agreement } });
+  stack.storeStep("fabric:ChannelConfig", {
+    channel: "sole",
+    orderers: [],
+    desired: { agreement },
+  });
   expect(await stack.expectSuccess(command)).not.toContain("cannot be withdrawn");
 });
 

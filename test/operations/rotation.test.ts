@@ -69,7 +69,7 @@ describe("in the channels", () => {
     channels = new FakeChannels(stack.effects);
     inUse = newCertificate;
     vi.spyOn(ordererProbe, "query").mockResolvedValue({ serves: true, heights: { trade: 1, unlisted: 1 } });
-    vi.spyOn(ordererProbe, "expiry").mockResolvedValue(undefined);
+    vi.spyOn(ordererProbe, "certificate").mockResolvedValue(undefined);
     vi.spyOn(Participation.prototype, "channels").mockResolvedValue({ system: undefined, others: names });
     vi.spyOn(Participation.prototype, "channel").mockImplementation(async (name) => ({
       name,

@@ -41,14 +41,14 @@ test.each(plan.services.map((service) => [service.name, service] as const))(
 );
 
 // Re-approving a committed definition takes effect immediately, so the new chaincode server must be listening.
-test("an organisation approves a chaincode once its own chaincode servers are listening", () => {
-  const waits = (organization: string) =>
-    findResource(`mychannel-mycc-approve-${organization}`).dependsOn.filter((name) =>
-      name.endsWith("-ready"),
+test("a chaincode is approved after its release, which waits for all of its chaincode servers", () => {
+  for (const organization of ["Org1", "Org5"])
+    expect(findResource(`mychannel-mycc-approve-${organization}`).dependsOn).toContain(
+      "mychannel-mycc-release",
     );
-  expect(waits("Org1")).toEqual(["mycc-mychannel-peer0.org1.example.com-ready"]);
-  expect(waits("Org5")).toEqual([
+  expect(findResource("mychannel-mycc-release").dependsOn.filter((name) => name.endsWith("-ready"))).toEqual([
     "mycc-mychannel-bar.org5.example.com-ready",
     "mycc-mychannel-foo27.org5.example.com-ready",
+    "mycc-mychannel-peer0.org1.example.com-ready",
   ]);
 });

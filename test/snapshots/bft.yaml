@@ -24,6 +24,8 @@ consortium:fabric:ChaincodeDefinition:
 consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 5570e4e7ed0e8cb2
   mychannel-mycc-install-Org5: c223db2ad31d5428
+consortium:fabric:ChaincodeRelease:
+  mychannel-mycc-release: dc6e307a426aab7a
 consortium:fabric:ChannelConfig:
   mychannel-config: 22d9a14c5518eddc
 consortium:fabric:ChannelMembership:

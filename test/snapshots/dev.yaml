@@ -23,6 +23,8 @@ consortium:fabric:ChaincodeDefinition:
 consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 57c446f899b7d852
   mychannel-mycc-install-Org5: a7d1ae9d3daf1596
+consortium:fabric:ChaincodeRelease:
+  mychannel-mycc-release: a31ae05d588ac38c
 consortium:fabric:ChannelConfig:
   mychannel-config: 23eb3de5531148d4
 consortium:fabric:ChannelMembership:

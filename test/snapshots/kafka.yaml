@@ -30,6 +30,8 @@ consortium:fabric:ChaincodeDefinition:
 consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 9ce11c3df43c9b4b
   mychannel-mycc-install-Org5: e8d3e3889d53bd27
+consortium:fabric:ChaincodeRelease:
+  mychannel-mycc-release: bd5d2d0c6e6dce4c
 consortium:fabric:ChannelConfig:
   mychannel-config: 9dd1a43118b031cf
   system-channel-config: d829d9aa3e434b76

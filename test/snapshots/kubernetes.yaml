@@ -19,6 +19,8 @@ consortium:fabric:ChaincodeDefinition:
 consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 1f9e082a0c59a95c
   mychannel-mycc-install-Org5: 68c22d55183bb770
+consortium:fabric:ChaincodeRelease:
+  mychannel-mycc-release: 7bc56e1f977b716d
 consortium:fabric:ChannelConfig:
   mychannel-config: e01bf39b3ac0c91e
 consortium:fabric:ChannelMembership:

@@ -39,6 +39,8 @@ consortium:fabric:ChaincodeDefinition:
 consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 2e4574303d9c7c4b
   mychannel-mycc-install-Org5: d2987c732dde0129
+consortium:fabric:ChaincodeRelease:
+  mychannel-mycc-release: 9004cebcb413412c
 consortium:fabric:ChannelConfig:
   mychannel-config: e1641f49cbc1f196
   system-channel-config: 656cc9f1e5323e40

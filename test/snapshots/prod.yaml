@@ -37,6 +37,8 @@ consortium:fabric:ChaincodeDefinition:
 consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 16728e74eedb6cc6
   mychannel-mycc-install-Org5: 0761ca53abd37954
+consortium:fabric:ChaincodeRelease:
+  mychannel-mycc-release: 013044c0420e43c6
 consortium:fabric:ChannelConfig:
   mychannel-config: 7e8f41608939a828
   system-channel-config: d42b95b69880457d

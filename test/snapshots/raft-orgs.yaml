@@ -23,6 +23,8 @@ consortium:fabric:ChaincodeDefinition:
 consortium:fabric:ChaincodePackage:
   mychannel-mycc-install-Org1: 8baf5e98487e1cd5
   mychannel-mycc-install-Org5: 8b46eddbd4d8e630
+consortium:fabric:ChaincodeRelease:
+  mychannel-mycc-release: 504a3a3cd245ad46
 consortium:fabric:ChannelConfig:
   mychannel-config: 0192b45d57292dbf
 consortium:fabric:ChannelMembership:

@@ -44,11 +44,14 @@ async function imported(name: string) {
   return { stack, lost };
 }
 
+/** The containers whose replacement the changelog announces. */
+const announced = /^sim-(exporter-s\d|prometheus)$/;
+
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
 
 test.each(names.filter((name) => !unfinished.includes(name)))(
-  "an update from %s keeps every volume, container and key",
+  "an update from %s keeps every volume and key, and replaces only the announced containers",
   { timeout },
   async (name) => {
     const { stack, lost } = await imported(name);
@@ -58,8 +61,14 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
       expect(code, stdout + stderr).toBe(0);
     }
     const { text } = await stack.up();
-    expect(await lost(), text).toEqual([]);
-    expect(text).not.toMatch(/\d+ replaced/);
+    const gone = (await lost()).map((one): Record<"type" | "name", string> => JSON.parse(one));
+    const isAnnounced = (one: (typeof gone)[number]) =>
+      one.type.endsWith(":Container") && announced.test(one.name);
+    expect(
+      gone.filter((one) => !isAnnounced(one)),
+      text,
+    ).toEqual([]);
+    expect(Number(/(\d+) replaced$/m.exec(text)?.[1] ?? 0), text).toBe(gone.length);
   },
 );
 

@@ -1,4 +1,5 @@
 /** Probes one server's services and serves their metrics under mutual TLS. It has no access to Docker and changes nothing. */
+
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
@@ -18,6 +19,8 @@ import type {
   ProbedService,
   TlsFiles,
 } from "../../topology/monitoring/types.js";
+import type { MemberProbeResult } from "../../topology/quorum/rules.js";
+import type { MemberResponse } from "../gates/observe-members.js";
 import { runReadyCheck } from "../gates/ready-check.js";
 import { loadQuorumProbe } from "../probes.js";
 import type { GateMember } from "../specs.js";
@@ -110,27 +113,57 @@ const direct = {
   auxiliaryContainers: async () => [],
 } satisfies Partial<ServiceHandle> as unknown as ServiceHandle;
 
+/** A ledger's configuration rarely changes, and can be large. */
+const trustIntervalMs = 20_000;
+
 /** Returns the function that probes a service at each interval. */
 export function proberOf(service: ProbedService, server: string) {
   let { whileWaiting } = service;
+  let trust = { observed: {}, atMs: 0 };
   return async () => {
     const result = await probe(service, server);
     if (result.passes) whileWaiting = undefined;
-    return whileWaiting ? probe({ ...service, checks: [whileWaiting] }, server) : result;
+    if (whileWaiting) return probe({ ...service, checks: [whileWaiting] }, server);
+    if (!result.member) return result;
+    if (Date.now() - trust.atMs >= trustIntervalMs)
+      trust = { observed: await readTrust(service, server, result.member), atMs: Date.now() };
+    return { ...result, trust: trust.observed };
   };
 }
 
-async function probe({ name, checks, member }: ProbedService, server: string) {
+async function probe(service: ProbedService, server: string): Promise<ExporterReport["services"][string]> {
+  const { name, checks, member } = service;
   const failures = await Promise.all(checks.map((check) => runReadyCheck(direct, check)));
   const passes = failures.every((failure) => failure === undefined);
   if (!member) return { passes };
-  const { kind, address, client, ...ports } = member;
-  const probed: GateMember = {
+  return {
+    passes,
+    member: await (await loadQuorumProbe(member.kind)).query(direct, gateMemberOf(name, member, server)),
+  };
+}
+
+async function readTrust(
+  { name, member }: ProbedService,
+  server: string,
+  response: MemberResponse<MemberProbeResult>,
+) {
+  if (!member) return {};
+  const requests = member.trustRequests ? JSON.parse(readFileSync(member.trustRequests, "utf8")) : {};
+  const { trust } = await loadQuorumProbe(member.kind);
+  return (await trust?.(direct, gateMemberOf(name, member, server), response, requests)) ?? {};
+}
+
+function gateMemberOf(
+  name: string,
+  member: NonNullable<ProbedService["member"]>,
+  server: string,
+): GateMember {
+  const { kind: _kind, trustRequests: _requests, address, client, ...ports } = member;
+  return {
     ...{ ...ports, name, host: name, container: name, volumes: [], quiet: true },
     server: { name: server, address } as GateMember["server"],
     ...(client && { client: readTls(client) }),
   };
-  return { passes, member: await (await loadQuorumProbe(kind)).query(direct, probed) };
 }
 
 async function readSignals(directory: string): Promise<Record<string, number>> {
@@ -152,11 +185,12 @@ async function evaluator(
   const startedMs = Date.now();
   const client = network.client && readTls(network.client);
   const certificates = JSON.parse(readFileSync(network.certificates, "utf8"));
+  const trust = JSON.parse(readFileSync(network.trust, "utf8"));
   const kinds = new Map(
     await Promise.all(network.quorums.map(async ({ kind }) => [kind, await loadQuorumProbe(kind)] as const)),
   );
   const render = (reports: ReadonlyMap<string, ExporterReport>) =>
-    networkMetrics(network, { reports, kinds, certificates, startedMs, nowMs: Date.now() });
+    networkMetrics(network, { reports, kinds, certificates, trust, startedMs, nowMs: Date.now() });
   const latest = new Map<string, { readonly report: ExporterReport; readonly atMs: number }>();
   const problems = new Map<string, string>();
   for (const { server, host, port } of network.exporters) {

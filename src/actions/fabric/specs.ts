@@ -4,12 +4,14 @@
  */
 
 import type { HostOrPod } from "../../runtime/pod.js";
+import type { ServiceLocation } from "../../runtime/runtime.js";
 import type {
   FabricVersion,
   Genesis,
   Identity,
   SigningIdentity,
 } from "../../topology/fabric/blocks/index.js";
+import type { WrittenDefinition } from "../../topology/fabric/chaincode/definition.js";
 import type { FabricGenesisSettings } from "../../topology/fabric/history/genesis-record.js";
 import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
@@ -107,6 +109,37 @@ export interface InstallSpec {
   readonly packageId: string;
   readonly packageBase64: string;
   readonly rebuiltAt?: RebuiltPeers;
+}
+
+/** The chaincode server of one peer, with the address at which that peer connects. */
+export interface ChaincodeServer extends ServiceLocation {
+  readonly name: string;
+  readonly host: string;
+  readonly port: number;
+}
+
+/** An organisation that runs a chaincode. */
+export interface ReleasingOrganization {
+  readonly adminContext: AdminContext;
+  /** Its peers in the channel, and their chaincode servers. */
+  readonly peers: readonly FabricNode[];
+  readonly servers: readonly ChaincodeServer[];
+  /** The step ignores this input. It changes with each installation, and so after an interrupted release is reverted. */
+  readonly installedAt?: string | undefined;
+  /** Set while it waits for admission to the channel. */
+  readonly isAbsent?: true | undefined;
+}
+
+/** `fabric:ChaincodeRelease`: tries a package before the approvals. Secrets: each organisation's admin, by MSP ID. */
+export interface ReleaseSpec {
+  readonly channel: string;
+  readonly chaincode: WrittenDefinition;
+  readonly packageId: string;
+  readonly check?: Call | undefined;
+  /** The organisation whose admin calls `check`, as in the smoke test. */
+  readonly caller: string;
+  /** In the order in which they switch. */
+  readonly organizations: readonly ReleasingOrganization[];
 }
 
 /** The stack's secret output `operations`: the data that day-2 commands need to operate the network. */

@@ -8,6 +8,7 @@ import { type NodeRpc, rpc29, rpcAir } from "../../topology/fisco/health/rpc.js"
 import type { SealerResponse } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import { nodeDirectory } from "../../topology/fisco/release.js";
+import { trustId } from "../../topology/monitoring/trust.js";
 import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 import { type TlsClient, tlsOver } from "../tls-over.js";
@@ -106,13 +107,18 @@ export const sealerProbe: QuorumProbe<SealerResponse> = {
   rules: sealerRules,
   silent: { heights: {} },
   query: querySealer,
+  async trust(_service, _member, { heights, readings }) {
+    const { sealers = {}, observers = [] } = readings?.last ?? {};
+    const trusted = [...Object.keys(sealers), ...observers].map(trustId);
+    return Object.fromEntries(Object.keys(heights).map((group) => [group, { revocations: {}, trusted }]));
+  },
   // The certificate is read from its file, because a TLS handshake fails once it has expired.
-  async expiry(service, member) {
+  async certificate(service, member) {
     const pem =
       member.id === undefined
         ? (await credentialsOf(service, member)).certificate
         : (await service.run(["cat", `${nodeDirectory}/conf/node.crt`])).stdout;
-    return new Date(new X509Certificate(pem).validTo);
+    return new X509Certificate(pem);
   },
   stopped: forgetSealer,
 };

@@ -11,7 +11,7 @@ import {
   quorumBatches,
 } from "../../topology/availability/evaluate.js";
 import type { Channel } from "../../topology/model/channel.js";
-import { isUp } from "../../topology/quorum/health.js";
+import { isLockedOut, isUp } from "../../topology/quorum/health.js";
 import type { Action } from "../action.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
@@ -52,8 +52,8 @@ export async function observeOutages(
   const isUnconfirmed = (observed: ChannelObservation) => {
     const repaired = stopping.filter((name) =>
       observed.quorums.some(({ health }) => {
-        const { container, expired } = health.members[name] ?? {};
-        return container?.status === "running" && !expired && !isUp({ name }, health);
+        const isRunning = health.members[name]?.container.status === "running";
+        return isRunning && !isLockedOut(name, health) && !isUp({ name }, health);
       }),
     );
     return (

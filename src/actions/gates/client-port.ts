@@ -1,7 +1,8 @@
+import type { X509Certificate } from "node:crypto";
 import type { Duplex } from "node:stream";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
-import { presentedExpiry, type TlsClient, tlsOver } from "../tls-over.js";
+import { presentedCertificate, type TlsClient, tlsOver } from "../tls-over.js";
 
 /** The secrets that a gate reads from stdin. */
 export interface GateSecrets {
@@ -30,12 +31,12 @@ export async function openClientPort(service: ServiceHandle, member: GateMember)
   return tlsOver(await service.dial(member.server.address, member.port), member.host, client);
 }
 
-/** Returns the expiry of the TLS certificate on a member's client port. @throws Error when the handshake fails */
-export async function tlsExpiry(service: ServiceHandle, member: GateMember): Promise<Date> {
-  return presentedExpiry(await service.dial(member.server.address, member.port), member.client);
+/** Returns the TLS certificate on a member's client port. @throws Error when the handshake fails */
+export async function tlsCertificate(service: ServiceHandle, member: GateMember): Promise<X509Certificate> {
+  return presentedCertificate(await service.dial(member.server.address, member.port), member.client);
 }
 
-/** Returns the certificate expiry of a port that uses mutual TLS, or undefined if the port uses plain text. */
-export async function mutualTlsExpiry(service: ServiceHandle, member: GateMember): Promise<Date | undefined> {
-  return member.authority === undefined ? undefined : tlsExpiry(service, member);
+/** Returns the certificate of a port that uses mutual TLS, or undefined if the port uses plain text. */
+export async function mutualTlsCertificate(service: ServiceHandle, member: GateMember) {
+  return member.authority === undefined ? undefined : tlsCertificate(service, member);
 }

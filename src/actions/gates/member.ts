@@ -23,6 +23,7 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
     ...(operations ? { operations: { host: operations.address, port: operations.port } } : {}),
     ...(service.memberId === undefined ? {} : { id: service.memberId }),
     ...(service.rekeyed ? { rekeyed: true } : {}),
+    ...(service.revocation && { revocation: service.revocation }),
     ...(service.ignoredLedger && { ignoredLedger: service.ignoredLedger }),
     volumes: persistentVolumes(service).map(({ name }) => name),
   };

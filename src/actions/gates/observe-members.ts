@@ -1,12 +1,14 @@
+import type { X509Certificate } from "node:crypto";
 import { isUnreachable } from "../../runtime/connection-pool.js";
 import { platformOf } from "../../runtime/create-runtime.js";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
-import { scopedCache } from "../../runtime/scope.js";
 import { SshError } from "../../runtime/ssh/errors.js";
+import type { ObservedTrust, TrustByLedger } from "../../topology/monitoring/trust.js";
 import type { Health, MemberProbeResult, QuorumRules } from "../../topology/quorum/rules.js";
 import type { GateMember } from "../specs.js";
+import { certificateFaults } from "./certificate-faults.js";
 
 /** How long a member must fail its probes before it counts as down. This is four times the timeout of one probe. */
 export const confirmationMs = 20_000;
@@ -21,8 +23,18 @@ export interface QuorumProbe<A extends MemberProbeResult = MemberProbeResult> {
   readonly silent: MemberResponse<A>;
   /** Queries one member whose container is running. Never throws: an unresponsive member is reported in `problem`. */
   query(service: ServiceHandle, member: GateMember): Promise<MemberResponse<A>>;
-  /** Returns the expiry of a running member's certificate, if it has one. @throws Error when it cannot be read */
-  expiry?(service: ServiceHandle, member: GateMember): Promise<Date | undefined>;
+  /** Returns a running member's TLS certificate, if it has one. @throws Error when it cannot be read */
+  certificate?(service: ServiceHandle, member: GateMember): Promise<X509Certificate | undefined>;
+  /**
+   * Reads what a responding member's ledgers trust, for monitoring. Omits a ledger that it cannot read.
+   * @param requests signed requests by ledger, in base64
+   */
+  trust?(
+    service: ServiceHandle,
+    member: GateMember,
+    response: MemberResponse<A>,
+    requests: Readonly<Record<string, string>>,
+  ): Promise<TrustByLedger<ObservedTrust>>;
   /** Called when a member's container is not running, so that the probe can discard its earlier responses. */
   stopped?(member: GateMember): void;
 }
@@ -47,7 +59,7 @@ const unknown: ContainerState = { status: "unknown", restarts: 0 };
 async function observeOne(
   runtime: Runtime,
   member: GateMember,
-  { silent, query, expiry, stopped }: QuorumProbe,
+  { silent, query, certificate, stopped }: QuorumProbe,
 ): Promise<MemberProbeResult> {
   let service: ServiceHandle;
   try {
@@ -66,15 +78,15 @@ async function observeOne(
           unprobed ||= isTunnelFailure(error);
           throw error;
         });
-      const [response, expires] = await Promise.all([
+      const [response, faults] = await Promise.all([
         query({ ...service, dial }, member),
-        cachedExpiry(member, container, async () => expiry?.(service, member)),
+        certificateFaults(service, member, container, async () => certificate?.(service, member)),
       ]);
       return {
         ...response,
         container,
         ...(unprobed && { unprobed }),
-        ...(expires && expires < new Date() ? { expired: expires.toISOString() } : {}),
+        ...faults,
       };
     }
     stopped?.(member);
@@ -92,19 +104,4 @@ async function observeOne(
 /** Checks whether a connection failed before the member could accept or refuse it. A pod refuses it only later. */
 function isTunnelFailure(error: unknown): boolean {
   return !(error instanceof SshError && ["channel", "timeout"].includes(error.failure));
-}
-
-/** Certificate expiry dates by container and spec hash. They are cached because gates poll several times a second. */
-const expiries = scopedCache<Date>();
-
-/** Returns undefined if the certificate cannot be read. Treating it as expired would allow the member to be stopped. */
-async function cachedExpiry(
-  member: GateMember,
-  { spec }: ContainerState,
-  read: () => Promise<Date | undefined>,
-): Promise<Date | undefined> {
-  const key = `${member.server.name} ${member.container} ${spec}`;
-  const expires = expiries().get(key) ?? (await read().catch(() => undefined));
-  if (expires && spec !== undefined) expiries().set(key, expires);
-  return expires;
 }

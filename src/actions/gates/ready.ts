@@ -1,7 +1,7 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
+import { downMembers, isBroken, isLockedOut, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder, startingLast } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
 import type { Action } from "../action.js";
@@ -160,7 +160,7 @@ function allUp(quorum: GateQuorum, health: Health): boolean {
  */
 function startingMembers(quorum: GateQuorum, health: Health) {
   const isStarting = (name: string) => {
-    if (health.members[name]?.expired) return false;
+    if (isLockedOut(name, health)) return false;
     const { status, obstacle } = health.members[name]?.container ?? {};
     return status === "running" || (status === "waiting" && (!obstacle || obstacle.kind === "scheduling"));
   };

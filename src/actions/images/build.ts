@@ -20,7 +20,7 @@ import type { BaseImage } from "../../topology/images/build.js";
 import { type ReleaseArchive, releaseFileName } from "../../topology/images/build.js";
 import type { Action } from "../action.js";
 import { type DockerCli, localDocker, remoteDocker } from "./docker-cli.js";
-import { loadImages } from "./load.js";
+import { lacksImage, loadImages } from "./load.js";
 import { readRelease } from "./release.js";
 import { loadStream, readPlannedImage } from "./source.js";
 import type { BuildImageSpec } from "./specs.js";
@@ -65,6 +65,7 @@ export const buildImage: Action<BuildImageSpec> = {
       if (lacking.length > 0 && !build.releases) await deliver(builder, spec, lacking, pool);
       return { reference };
     }),
+  isGone: ({ servers, reference }) => lacksImage(servers, [reference]),
 };
 
 async function hasImage(docker: DockerCli, reference: string): Promise<boolean> {

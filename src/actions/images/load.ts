@@ -1,6 +1,7 @@
 import type { Readable } from "node:stream";
 import { isDeepStrictEqual } from "node:util";
-import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { logProgress } from "../../runtime/scope.js";
 import { type Connection, commandLine } from "../../runtime/ssh/index.js";
@@ -13,7 +14,31 @@ import type { DeliveryResult, LoadImageSpec } from "./specs.js";
 /** Loads images from archives into one server's Docker Engine. An image whose ID is already present is not sent. */
 export const loadImage: Action<LoadImageSpec> = {
   run: (spec) => ConnectionPool.during(async (pool) => loadImages(await pool.to(spec.server), spec)),
+  isGone: ({ server, images }) =>
+    lacksImage(
+      [server],
+      images.map(({ reference }) => reference),
+    ),
 };
+
+/** Checks whether a server has lost one of these images, e.g. to a cleanup job. @throws Error if that is unknown */
+export function lacksImage(servers: readonly Host[], references: readonly string[]): Promise<boolean> {
+  const words = ["image", "inspect", "--format", "{{.Id}}", ...references];
+  return ConnectionPool.during(async (pool) => {
+    const lacking = servers.map(async (server) => {
+      const { code, stderr } = await (await pool.to(server)).exec(commandLine(["docker", ...words]));
+      if (code !== 0 && !/no such image/i.test(stderr))
+        throw new Error(failure(server.name, words, code, stderr));
+      return code !== 0;
+    });
+    // One server that has lost it suffices, even if another is unreachable.
+    const results = await Promise.allSettled(lacking);
+    return (
+      results.some((one) => one.status === "fulfilled" && one.value) ||
+      (await Promise.all(lacking)).includes(true)
+    );
+  }, failFast);
+}
 
 /** Runs the step over an open connection. @throws Error with the server, the image and the engine's last output */
 export async function loadImages(

@@ -1,4 +1,6 @@
 import type { KubernetesObject } from "@kubernetes/client-node";
+import type { ClockSkew } from "../../runtime/clock.js";
+import { skewOf } from "../../runtime/clock.js";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { ignoring } from "../../runtime/kubernetes/errors.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
@@ -47,6 +49,7 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
       provisional: true,
     }),
     writeBootstrapMarker: (quorum, marker) => writeMarkerInCluster(quorum, marker, cluster),
+    sampleClocks: () => [sampleApiClock(cluster).then((skew) => ["the cluster", skew])],
     async signal(values) {
       const api = await connectApi(cluster);
       const exporters = await api.list<KubernetesObject>(pathOf(cluster.namespace, "Pod"), {
@@ -142,4 +145,14 @@ export function planAcquire(
 export function planRelease(records: Records, quorums: readonly string[], { id }: Holder): Records {
   const own = quorums.filter((quorum) => leaseIn(records, quorum)?.holder.id === id).map(keyOf);
   return Object.fromEntries(own.map((key) => [key, undefined]));
+}
+
+/** An HTTP date is rounded down to seconds. */
+async function sampleApiClock(cluster: ClusterTarget): Promise<ClockSkew> {
+  const api = await connectApi(cluster);
+  const sent = Date.now();
+  const response = await api.open("/version", { signal: AbortSignal.timeout(10_000) });
+  response.resume();
+  const skew = skewOf(Date.parse(response.headers.date ?? "") / 1000 + 0.5, sent);
+  return { ...skew, uncertainSeconds: skew.uncertainSeconds + 0.5 };
 }

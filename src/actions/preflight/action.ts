@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { logProgress, logWarning } from "../../runtime/scope.js";
+import type { Waiting } from "../../state/steps.js";
 import type { Action } from "../action.js";
 import { runningUpdate } from "../running-update.js";
 import type { PreflightSpec } from "../specs.js";
@@ -8,7 +9,7 @@ import { countReports, openReports, renderReports, worst } from "./report.js";
 import { runPreflight } from "./run.js";
 
 /** The servers that passed, each with the digest of its spec. The next run checks only specs that differ. */
-export interface PreflightResult {
+export interface PreflightResult extends Waiting {
   readonly passed: Readonly<Record<string, string>>;
 }
 
@@ -22,9 +23,10 @@ export const preflight: Action<
   PreflightResult
 > = {
   async run({ servers: all }, { login }, previous) {
-    const servers = all.filter(
-      ({ server, network = "" }) => server.name !== runningUpdate(network).mode?.lostServer,
-    );
+    const isExcluded = ({ server, network = "" }: PreflightSpec) =>
+      runningUpdate(network).mode?.unreachable?.includes(server.name) === true;
+    const postponed = dueServers(all, previous).filter(isExcluded);
+    const servers = all.filter((one) => !postponed.includes(one));
     const due = dueServers(servers, previous);
     const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));
     const open = openReports(reports);
@@ -35,6 +37,8 @@ export const preflight: Action<
     else if (due.length > 0) logProgress(countReports(reports));
     return {
       passed: Object.fromEntries(servers.map((spec) => [spec.server.name, digestOf(spec)])),
+      // This makes the next update run the step again.
+      ...(postponed.length > 0 && { waiting: [] }),
     } satisfies PreflightResult;
   },
 };

@@ -1,4 +1,5 @@
 import type { ArmLevel } from "../../config/cpu-type.js";
+import { clockFailSeconds } from "../../runtime/clock.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { runNetworkPreflights } from "../networks.js";
 import type { PreflightSpec } from "../specs.js";
@@ -9,9 +10,7 @@ import { fail, type PreflightRow, pass, passIf, warn } from "./report.js";
 /** Allowance for firmware and metadata, which make reported memory and disk sizes smaller than nominal. */
 export const tolerance = 0.07;
 
-/** Certificates are valid from their creation, so a server whose clock is behind rejects them. */
 const clockWarnSeconds = 1;
-const clockFailSeconds = 5;
 
 /** Warning and failure thresholds for the free fraction of a disk that already holds the stack's data. */
 const freeWarn = 0.15;

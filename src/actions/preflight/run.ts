@@ -1,4 +1,5 @@
 import { access, constants } from "node:fs/promises";
+import { measureClockSkew } from "../../runtime/clock.js";
 import { dockerSocket } from "../../runtime/docker/container.js";
 import { httpGet, shortReason } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
@@ -14,9 +15,6 @@ import { checkMachine } from "./check-machine.js";
 import { type ConnectionFacts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
 import { fail, type PreflightReport, type PreflightRow, pass } from "./report.js";
-
-/** Number of clock samples. The fastest response is used, because the first is often slow. */
-const clockSamples = 3;
 
 /** Checks one server, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
 export async function runPreflight(spec: PreflightSpec, login?: PullLogin): Promise<PreflightReport> {
@@ -120,17 +118,4 @@ async function readConnectionFacts(connection: Connection, sshPort: number): Pro
     ...(tcp === undefined ? {} : { tcpForwarding: tcp }),
     ...(docker === undefined ? {} : { dockerApi: docker }),
   };
-}
-
-async function measureClockSkew(connection: Connection): Promise<ConnectionFacts["clock"]> {
-  let best = { aheadSeconds: 0, uncertainSeconds: Number.POSITIVE_INFINITY };
-  for (let sample = 0; sample < clockSamples; sample++) {
-    const sent = Date.now();
-    const { stdout } = await connection.exec("date +%s.%N");
-    const received = Date.now();
-    const uncertainSeconds = (received - sent) / 2000;
-    if (uncertainSeconds < best.uncertainSeconds)
-      best = { aheadSeconds: Number.parseFloat(stdout) - (sent + received) / 2000, uncertainSeconds };
-  }
-  return best;
 }

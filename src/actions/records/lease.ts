@@ -1,10 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { randomUUID } from "node:crypto";
 import { caller } from "../../runtime/caller.js";
-import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { currentProcessId, hasExited } from "../../runtime/process-id.js";
 import { currentScope, logProgress } from "../../runtime/scope.js";
 import { unlessAborted } from "../../runtime/ssh/on-abort.js";
+import type { Action } from "../action.js";
 import { hasRunner, runningUpdate } from "../running-update.js";
 import type { GateQuorum } from "../specs.js";
 import type { Holder } from "./lease-scripts.js";
@@ -41,11 +42,27 @@ export function createCommandLease(command: string, { stack, quorums }: Omit<Lea
 }
 
 /** Creates the lease of `pulumi up`, shared by its gates. Pulumi's own lock allows only one `up` per stack. */
-export function createUpLease(quorum: GateQuorum): Lease {
+export function createUpLease(quorum: Pick<GateQuorum, "stack" | "network" | "name" | "members">): Lease {
   const { process: program, mode } = runningUpdate(quorum.network);
   const holder = { ...holderOf("pulumi up", "pulumi-up"), ...(program ? { process: program } : {}) };
   return { stack: quorum.stack, quorums: [quorum], holder, ...(mode && { inherited: mode }) };
 }
+
+/** Fails if a command holds the lease of one of these quorums, before an update has written anything. */
+export const checkLease: Action<Pick<Lease, "stack" | "quorums"> & { readonly network: string }> = {
+  run({ stack, network, quorums: [first, ...others] }) {
+    if (!first) return Promise.resolve();
+    const quorums = [first, ...others].map((quorum) => ({ ...quorum, isOptional: true }));
+    const lease = { ...createUpLease({ ...first, stack, network }), quorums };
+    // The preflight and the gates report any other failure.
+    return ConnectionPool.during(
+      (connections) => withLease(lease, connections, "give back", async () => {}),
+      failFast,
+    ).catch((error: unknown) => {
+      if (error instanceof LeaseHeld) throw error;
+    });
+  },
+};
 
 function holderOf(command: string, id: string): Holder {
   return { id, command, ...caller(), time: new Date().toISOString() };

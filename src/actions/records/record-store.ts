@@ -1,3 +1,4 @@
+import type { ClockSkew } from "../../runtime/clock.js";
 import type { ServerOutput } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
@@ -30,6 +31,8 @@ export interface RecordStore {
   writeBootstrapMarker(quorum: GateQuorum, marker: BootstrapMarker): Promise<void>;
   /** Writes signals for monitoring, on each server that has an exporter. @throws Error if a server is unreachable */
   signal(values: Readonly<Record<string, number>>): Promise<unknown>;
+  /** Compares the clock of each server, or that of the API server, with this machine's. */
+  sampleClocks(): Promise<readonly [name: string, skew: ClockSkew]>[];
   /** Returns the replicas of a network-wide record: one for each server, in order, or one for the namespace. */
   replicas<Value>(record: RecordType): RecordReplica<Value>[];
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { sampleClock } from "../../runtime/clock.js";
 import { type ConnectionPool, distinctServers, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits, scaled } from "../../runtime/limits.js";
@@ -43,6 +44,8 @@ export function serverRecordStore(
         releaseScript(lease, names, lease.holder),
       );
     },
+    sampleClocks: () =>
+      servers.map(async (server) => [server.name, await sampleClock(await connections.to(server))] as const),
     signal(values) {
       const writes = Object.entries(values).map(
         ([name, value]) => `echo ${value} >.$$ && mv .$$ ${quote(name)}`,

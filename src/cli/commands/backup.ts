@@ -1,4 +1,4 @@
-import { listBackups, readBackup, verifyBackup } from "../../operations/backup/catalog.js";
+import { brokenChains, listBackups, readBackup, verifyBackup } from "../../operations/backup/catalog.js";
 import { backupOperation } from "../../operations/backup/create.js";
 import { backupTable, pruneOperation } from "../../operations/backup/prune.js";
 import { openStore } from "../../operations/backup/restic.js";
@@ -16,8 +16,8 @@ npx consortium service restart, and uploads what has changed. Services that must
 
 This machine then checks that each saved ledger has the expected blocks.
 
-If a service is down, the network cannot spare it, or the project lacks a deployed source, the backup is partial and
-names its gaps. After Ctrl-C, the command starts the services that it stopped. If it is killed, they start by themselves.
+If a service is down, the network cannot spare it, or the project is not the deployed one, the backup is partial and
+names its gaps. It always saves the deployed nodes, whatever the stack file lists. After Ctrl-C, the command starts the services that it stopped. If it is killed, they start by themselves.
 
 Examples:
   npx consortium backup create --stack prod --dry-run
@@ -28,7 +28,7 @@ Exit status:
   1  a precondition or the backup failed
   2  the repository or the state could not be queried
   3  the backup is partial`,
-  needs: "connections",
+  needs: "deployed plan",
   dryRun: "show the order and any outage without creating a backup",
   json: "print the result as JSON {stack, stages, warnings, gaps, refused, backup, failed}; progress goes to stderr",
   accepts: ["outage", "partner-fork"],
@@ -60,16 +60,20 @@ ${repositoryExits}`,
   },
 };
 
-const verify: CliCommand<{ readonly quick?: true }> = {
+const verify: CliCommand<{ readonly quick?: true; readonly chain?: true }> = {
   name: "verify",
   summary: "Check that a backup is complete and undamaged",
   details: `
 Checks that all snapshots of the backup exist and have its blocks, and runs restic check on its repositories. Without --quick, this machine
 downloads and decrypts all of their data.
 
+With --chain, it also reads every block of every saved ledger, and checks its data hash and its link to the previous
+block. That finds damage that a node's disk had before the backup. It holds one block file at a time.
+
 Examples:
   npx consortium backup verify --stack prod
   npx consortium backup verify 20261227T020000Z --stack prod --quick
+  npx consortium backup verify --stack prod --chain
 
 Exit status:
   0  the backup is undamaged
@@ -79,20 +83,27 @@ ${repositoryExits}`,
   configure: (command) =>
     command
       .argument("[backup]", "backup ID", "latest")
-      .option("--quick", "check only the structure of the repositories"),
+      .option("--quick", "check only the structure of the repositories")
+      .option("--chain", "also check the whole hash chain of each ledger"),
   json: "print the result as JSON {backup, problems}",
   async run({ stackRef, options }, id: string) {
     const store = await openStore(stackRef);
     const { manifest } = await readBackup(store, stackRef.label, id);
     const problems = await verifyBackup(store, manifest, options.quick ? "structure" : "data");
+    const broken = options.chain && problems.length === 0 ? await brokenChains(store, manifest) : [];
     const text =
       problems.length > 0
         ? listText(`backup ${manifest.id} is damaged; create a new one in another repository`, problems)
-        : `backup ${manifest.id} is undamaged`;
+        : broken.length > 0
+          ? listText(
+              `backup ${manifest.id} has damaged ledgers; rebuild these nodes, and create a new one`,
+              broken,
+            )
+          : `backup ${manifest.id} is undamaged`;
     return {
-      report: { backup: manifest.id, problems },
+      report: { backup: manifest.id, problems: [...problems, ...broken] },
       text: `${text}\n`,
-      status: problems.length > 0 ? 1 : 0,
+      status: problems.length + broken.length > 0 ? 1 : 0,
     };
   },
 };

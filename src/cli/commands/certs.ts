@@ -9,14 +9,16 @@ import { certificateCommands, certificateExtensions } from "../networks.js";
 import { writeSetting } from "../stack-file/edit-stack-file.js";
 
 const listDetails = `
-Reads the certificates from the Pulumi state, without contacting any server. Each has one of these statuses:
+Reads the certificates from the Pulumi state, and compares the revoked ones with the ledgers. Each has one of these statuses:
 
-  valid        in use
-  superseded   renewed or removed from the stack, but still accepted by the network
-  expired      past its expiry date
-  pending      revoked in the stack file, but the network might still accept the certificate until you run pulumi up
-  revoked      listed in the certificate revocation list (CRL) of every channel and local MSP
-  retired      replaced by a rotation, on the date that --json gives; the network accepts it for as long as it trusts the issuer
+  valid          in use
+  superseded     renewed or removed from the stack, but still accepted by the network
+  expired        past its expiry date
+  pending        revoked in the stack file, but the network might still accept the certificate until you run pulumi up
+  revoked        listed in the certificate revocation list (CRL) of every channel and local MSP
+  not-in-force   revoked, but accepted by a channel whose ledger has returned to older data; run pulumi up
+  unconfirmed    revoked, but too few nodes could be read to confirm that
+  retired        replaced by a rotation, on the date that --json gives; the network accepts it for as long as it trusts the issuer
 
 Examples:
   npx consortium certs list --stack prod

@@ -9,6 +9,9 @@ the heights, run npx consortium network wake.
 
 While the network is hibernated, pulumi up and start are refused.
 
+A cleanup job that prunes Docker deletes stopped containers, and then their images and ledgers. To protect them, give each
+prune command --filter 'label!=consortium.stack'. See docs/guides/servers.md#cleanup-jobs.
+
 The --json output has these fields:
 
   stack      the stack name

@@ -14,8 +14,11 @@ replicates its data from the other members. This command does the following:
   5. Runs pulumi up --refresh, which recreates the volume and container and adds the member back to the quorum.
   6. Waits until the member is in sync.
 
+The servers of the member's quorum must be reachable. If others are not, only that quorum is updated; run pulumi up when they
+are back.
+
 The stack file must have no changes that are not deployed. Existing data is
-deleted only if you pass --with-data.
+deleted only if you pass --with-data. If the member may hold the last copy of private data, that also needs --accept data-loss.
 
 If the command is interrupted, run it again. If it was killed, run npx consortium recover update first.
 
@@ -42,7 +45,7 @@ export const replace: CliCommand<Omit<ReplaceArgs, "pattern">> = {
       .option("--abandon", "give up an unfinished rebuild, so that pulumi up can run again"),
   dryRun: "show the planned changes without applying them",
   json: "print the result as JSON; progress goes to stderr",
-  accepts: ["outage", "pending-changes", "partner-fork"],
+  accepts: ["outage", "data-loss", "pending-changes", "partner-fork"],
   run: (invocation, pattern: string) =>
     planOperation(replaceOperation, { ...invocation.options, pattern }, invocation),
 };

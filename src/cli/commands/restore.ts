@@ -57,6 +57,7 @@ export const restore: CliCommand<RestoreOptions> = {
       .addOption(partnerHeightOption())
       .option("--state", "restore only the Pulumi state, into an empty stack"),
   accepts: [
+    "revoked-keys",
     "data-loss",
     "unreachable-servers",
     "unread-ledger",

@@ -7,6 +7,8 @@ const details = `
 Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
 skipped. To start a hibernated network, use npx consortium network wake, which also verifies block heights.
 
+If the ledgers have returned to data from before a revocation, the command publishes it again before it starts the peers.
+
 The command does not apply configuration changes. To apply them, run pulumi up. To recreate a missing container, run
 pulumi up --refresh.
 ${selectionHelp}
@@ -31,6 +33,6 @@ export const start: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   dryRun: "show the services to start without starting them",
   json: "print the result as JSON; progress goes to stderr",
-  accepts: ["partner-fork", "unfinished-operation"],
+  accepts: ["partner-fork", "revoked-keys", "unfinished-operation"],
   run: (invocation, patterns: readonly string[]) => planOperation(startOperation, patterns, invocation),
 };

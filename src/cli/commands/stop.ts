@@ -7,6 +7,9 @@ const details = `
 Stops containers in reverse start order, using each service's stop timeout. A sidecar stops together with its service.
 Containers and data are retained. The containers stay stopped until you run npx consortium service start, even after a reboot.
 
+A cleanup job that prunes Docker deletes stopped containers, and then their images and ledgers. To protect them, give each
+prune command --filter 'label!=consortium.stack'. See docs/guides/servers.md#cleanup-jobs.
+
 Unless you pass --accept outage, the command fails if stopping the services would leave:
 
   - a quorum in which too few members are running or in sync

@@ -75,6 +75,7 @@ const remove: CliCommand = {
   needs: "plan",
   requiresStackName: true,
   configure: (command) => command.argument("<volumes...>", "NAME or SERVER/NAME"),
+  accepts: ["data-loss"],
   dryRun: "check the preconditions without deleting anything",
   json: "print the result as JSON {stack, removed, refused, done}; progress goes to stderr",
   run: (invocation, names: readonly string[]) => planOperation(deleteVolumesOperation, names, invocation),

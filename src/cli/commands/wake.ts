@@ -38,6 +38,6 @@ export const wake: CliCommand = {
   needs: "connections",
   dryRun: "show the services to start without starting them",
   json: "print the result as JSON; progress goes to stderr",
-  accepts: ["lower-heights", "partner-fork"],
+  accepts: ["lower-heights", "partner-fork", "revoked-keys"],
   run: (invocation) => planOperation(wakeOperation, {}, invocation),
 };

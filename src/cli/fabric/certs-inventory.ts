@@ -13,6 +13,7 @@ import { organizationOf } from "../../topology/fabric/pki/revocation.js";
 import { certificatesInUse, issuedIn } from "../../topology/fabric/state/pki.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";
 import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
+import type { Plan } from "../../topology/model/plan.js";
 
 /** The certificates of a stack. */
 export interface CertificateInventory {
@@ -30,13 +31,15 @@ export interface CertificateInventory {
  * Reads a stack's certificates. Also searches the update history of a local backend, because a restored or stale
  * state lacks the certificates that were issued later.
  * @param from additional files or directories to search
+ * @param plan default: that of the stack file
  * @throws UsageError when the state or a path cannot be read, or the stack has no Fabric network
  */
 export async function readInventory(
   stackRef: StackRef,
   from: readonly string[],
+  plan?: Plan,
 ): Promise<CertificateInventory> {
-  const { fabric } = (await loadPlan(stackRef)).networks;
+  const { fabric } = (plan ?? (await loadPlan(stackRef))).networks;
   if (!fabric)
     throw new UsageError(
       `stack ${stackRef.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/certificates.md`,

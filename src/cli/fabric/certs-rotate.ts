@@ -1,10 +1,13 @@
 import type { CaRotation } from "../../config/ca-rotation.js";
 import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
-import { loadPlan } from "../../operations/stack/stack-ref.js";
+import { readSettings } from "../../operations/stack/project.js";
+import { loadDeployedPlan, loadPlan } from "../../operations/stack/stack-ref.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
 import { identitiesOf, mergeRevocations, organizationOf } from "../../topology/fabric/pki/revocation.js";
 import { cannotRekeyOrderer, cannotRotateCa, rotationOf } from "../../topology/fabric/pki/rotation.js";
+import { writtenRevocations } from "../../topology/fabric/pki/trust.js";
+import { hasFabric } from "../../topology/fabric/types.js";
 import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
 import { byName } from "../../topology/names.js";
 import type { CertificateExtension } from "../command-extension.js";
@@ -56,7 +59,15 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
       "certs rotate Admin@org1.example.com --stack prod --dry-run",
     ],
   },
-  list: async (stackRef, from) => listCertificates(await readInventory(stackRef, from), new Date()),
+  async list(stackRef, from) {
+    // The stack file may be invalid, and have revocations for just that reason.
+    const plan = await loadDeployedPlan(stackRef, () => {});
+    const { fabric, ...inventory } = await readInventory(stackRef, from, plan);
+    const revoked = writtenRevocations(readSettings(stackRef.file).raw);
+    const { acceptedSerials } = await import("../../operations/fabric/examine-trust.js");
+    const accepted = hasFabric(plan) ? await acceptedSerials(plan, inventory.issued) : [];
+    return listCertificates({ ...inventory, fabric: { ...fabric, revoked } }, new Date(), accepted);
+  },
   async rotate(stackRef, identity) {
     const inventory = await readInventory(stackRef, []);
     return revokeIdentity(stackRef, inventory, identity, planRotation(inventory, identity, new Date()));
@@ -95,8 +106,12 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
   },
 };
 
-/** Returns every certificate with its status, sorted by issuer and name. */
-export function listCertificates({ fabric, issued, current, identities }: CertificateInventory, now: Date) {
+/** Returns every certificate with its status, sorted by issuer and name. @param accepted see `acceptedSerials` */
+export function listCertificates(
+  { fabric, issued, current, identities }: CertificateInventory,
+  now: Date,
+  accepted: readonly string[] | "unknown" = [],
+) {
   const pending = mergeRevocations(
     [...issued.revoked, ...fabric.revoked],
     issued.certificates.map(summarize),
@@ -105,7 +120,8 @@ export function listCertificates({ fabric, issued, current, identities }: Certif
   const isRetired = (serial: string) => retired.some((one) => one.serial === serial);
   const isCurrent = (serial: string) => current.some((one) => one.serial === serial);
   const statusOf = ({ serial, notAfter }: CertificateSummary) => {
-    if (issued.enforced.includes(serial)) return "revoked";
+    if (issued.enforced.includes(serial))
+      return accepted === "unknown" ? "unconfirmed" : accepted.includes(serial) ? "not-in-force" : "revoked";
     if (pending.some(({ serials }) => serials.includes(serial))) return "pending";
     if (isRetired(serial) && !isCurrent(serial)) return "retired";
     if (new Date(notAfter) < now) return "expired";

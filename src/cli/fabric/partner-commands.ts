@@ -126,10 +126,11 @@ const deleteChannel: CliCommand = {
   details: `
 Remove the channel from the stack file and run pulumi up first, which keeps its ledgers. This command restarts the nodes
 that have it, one at a time, and deletes its blocks, state and private data. Other owners' nodes and earlier backups keep
-them. If it is interrupted, run it again.
+them. If the channel has had a chaincode, its peers may hold private data, so the command needs --accept data-loss. If it is
+interrupted, run it again.
 
 Examples:
-  npx consortium channel delete trade --stack prod
+  npx consortium channel delete trade --accept data-loss --stack prod
 
 Exit status:
   0  no node of the stack has the channel
@@ -137,7 +138,7 @@ Exit status:
   2  the name is invalid, or the state could not be read`,
   needs: "connections",
   configure: (command) => command.argument("<channel>"),
-  accepts: ["partner-outage"],
+  accepts: ["data-loss", "partner-outage"],
   dryRun: "show what would be deleted",
   json: "print the result as JSON {stack, refused, done, next}",
   run: async (invocation, channel: string) =>

@@ -39,7 +39,7 @@ export const recoverQuorum: CliCommand<RecoveryArgs> = {
       .addOption(partnerHeightOption()),
   dryRun: "compare the ledgers and show the steps without changing anything",
   json: "print the result as JSON; progress goes to stderr",
-  accepts: ["unread-ledger", "pending-changes"],
+  accepts: ["unread-ledger", "pending-changes", "revoked-keys"],
   async run(invocation) {
     // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const { recoverQuorumOperation } = await import("../../operations/fabric/recovery/run.js");

@@ -3,12 +3,17 @@
  * Each server gets back only its own copy, because servers may belong to different organisations.
  */
 
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { loadImages } from "../../actions/images/load.js";
+import { readArchive } from "../../artifacts/images/archive.js";
 import { limits } from "../../runtime/limits.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
-import { statusIn } from "../../state/status.js";
+import { type Status, statusIn } from "../../state/status.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Manifest } from "./catalog.js";
@@ -20,15 +25,13 @@ type Snapshot = Manifest["snapshots"][number];
 export async function saveBuiltImages(site: JobSite, options: readonly string[], signal: AbortSignal) {
   const saved: (Snapshot & { readonly addedBytes: number })[] = [];
   const status = statusIn(site.state);
-  const serving = servingBuilds({}, status);
   for (const { spec } of status.builds)
     for (const { name: server } of spec.servers) {
       const service = site.plan.services.find((one) => one.server === server && one.image === spec.name);
       if (!service) continue;
-      // After a failed upgrade, the last build is not the one that serves.
-      const reference = spec.reference.replace(spec.build.id, serving[spec.name] ?? spec.build.id);
+      const reference = servingReference(spec, status);
       logProgress(`${service.name}: saving its image`);
-      const snapshot = await withArchive(service, "running", site, async (job, shell) => {
+      const snapshot = await withArchive(service, site, async (job, shell) => {
         await shell(saveScript(reference));
         return { repository: job.repository.name, ...(await job.save(options, { signal })) };
       });
@@ -47,30 +50,48 @@ function saveScript(reference: string): string {
   ].join("\n");
 }
 
-/** Loads the saved images of these servers' services. The next update builds an image that cannot be loaded. */
+/**
+ * Loads the saved images of these servers' services. A server chooses what it saves, so this machine repacks each archive
+ * with only the planned tag. The next update builds an image that cannot be loaded.
+ */
 export async function restoreBuiltImages(
-  site: JobSite,
+  { plan, connections, store }: JobSite,
   { snapshots }: Manifest,
+  saved: Status,
   servers: ReadonlySet<string>,
 ): Promise<void> {
-  for (const { id, imageOf } of snapshots) {
-    const service = site.plan.services.find(({ name }) => name === imageOf);
-    if (!service || !servers.has(service.server)) continue;
+  for (const { id, repository, imageOf } of snapshots) {
+    const service = plan.services.find(({ name }) => name === imageOf);
+    const server = plan.servers.find(({ name }) => name === service?.server && servers.has(name));
+    const build = saved.builds.find(({ spec }) => spec.name === service?.image)?.spec;
+    if (!service || !server || !build) continue;
     logProgress(`${service.name}: loading its image`);
-    await withArchive(service, "restore", site, async (job, shell) => {
-      await job.restore({ id });
-      await job.complete();
-      await shell('docker load --quiet --input "$at/image.tar"');
-    }).catch((error: unknown) =>
-      logWarning(`the image of ${service.name} must be built again: ${messageOf(error)}`),
-    );
+    const directory = await mkdtemp(join(tmpdir(), "consortium-image-"));
+    const archive = join(directory, "image.tar");
+    try {
+      await store.repository(repository).run(["dump", "--no-lock", id, "/0/image.tar", "--target", archive]);
+      const image = { name: build.name, id: (await readArchive(archive)).id, archive };
+      const reference = servingReference(build, saved);
+      await loadImages(await connections.to(server), { server, images: [{ ...image, reference }] });
+    } catch (error) {
+      logWarning(`the image of ${service.name} must be built again: ${messageOf(error)}`);
+    } finally {
+      await rm(directory, { recursive: true, force: true });
+    }
   }
+}
+
+/** After a failed upgrade, the last build is not the one that serves. */
+function servingReference(
+  { name, reference, build }: Status["builds"][number]["spec"],
+  status: Status,
+): string {
+  return reference.replace(build.id, servingBuilds({}, status)[name] ?? build.id);
 }
 
 /** Runs `work` with a temporary volume. `shell` runs a script on the server, with its directory in `$at`. */
 async function withArchive<T>(
   service: PlannedService,
-  pass: "running" | "restore",
   site: JobSite,
   work: (job: VolumeJob, shell: (script: string) => Promise<unknown>) => Promise<T>,
 ): Promise<T> {
@@ -88,7 +109,7 @@ async function withArchive<T>(
   );
   try {
     const withVolume = { ...service, volumes: [{ name, path: "/", frozen: {} }] };
-    return await VolumeJob.during([withVolume], pass, site, ([job]) => work(job as VolumeJob, shell));
+    return await VolumeJob.during([withVolume], "running", site, ([job]) => work(job as VolumeJob, shell));
   } finally {
     await run(removal).catch(() => {});
   }

@@ -176,6 +176,27 @@ export async function missingBlocks(
   return lines;
 }
 
+/** Checks the hash chains in each snapshot that has ledgers, and returns a line for each that is broken. */
+export async function brokenChains(store: BackupStore, { snapshots, blocks }: Manifest): Promise<string[]> {
+  const lines: string[] = [];
+  for (const type of new Set(blocks.map((one) => one.type))) {
+    const verify = commandHooks.find(({ key }) => key === type)?.backup.verifySavedChains;
+    if (!verify) {
+      logWarning(
+        `the hash chain of the ${type} network is not checked, because only a node can read its format`,
+      );
+      continue;
+    }
+    for (const { repository, id, services } of snapshots.filter(({ imageOf }) => !imageOf)) {
+      const names = services.map(({ name }) => name).join(", ");
+      logProgress(`checking the ledgers of ${names}`);
+      const problems = await verify(await savedFiles(store.repository(repository), id));
+      lines.push(...problems.map((problem) => `the snapshot of ${names}: ${problem}`));
+    }
+  }
+  return lines;
+}
+
 /** Lists the files of a snapshot. */
 export async function savedFiles(repository: Repository, snapshot: string): Promise<SavedFiles> {
   const entries = (await repository.run(["ls", "--json", "--no-lock", snapshot]))

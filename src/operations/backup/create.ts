@@ -1,13 +1,16 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { requireLease } from "../../actions/records/lease.js";
 import { openRecordStore } from "../../actions/records/open.js";
 import { recordLocationOf } from "../../actions/records/record-store.js";
+import { ConfigurationError } from "../../config/load.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { hasPendingOperations, versionOf } from "../../state/export.js";
+import type { StateExport } from "../../state/export.js";
+import { hasPendingOperations } from "../../state/export.js";
+import { statusIn } from "../../state/status.js";
 import { stackRepository } from "../../topology/backup.js";
 import { signalName } from "../../topology/monitoring/signals.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -15,9 +18,12 @@ import type { CommandContext } from "../command-context.js";
 import { StateLockedError } from "../errors.js";
 import { cliCommand, type OperationRequest, operation, Refused } from "../operation.js";
 import { startWaves } from "../power/power.js";
+import { undeployedSettings } from "../recovery/update.js";
 import { readDeployedState } from "../stack/current-state.js";
 import { undeployedSources } from "../stack/pending-builds.js";
-import { exportState, loadPlanAndSettings } from "../stack/stack-ref.js";
+import { readSettings } from "../stack/project.js";
+import type { StackRef } from "../stack/stack-ref.js";
+import { exportState, loadPlanAndSettings, loadWithLogins } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { sizeText } from "../text/size.js";
@@ -29,6 +35,7 @@ import type { BackupPlan } from "./plan.js";
 import { namesOf, planBackup } from "./plan.js";
 import { copyProjectFiles } from "./project-files.js";
 import { openStore } from "./restic.js";
+import { withRevocationsOf } from "./restore-state.js";
 import type { BackupSource } from "./save-volumes.js";
 import { again, concurrentJobs, saveVolumes } from "./save-volumes.js";
 
@@ -162,23 +169,17 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
   const about = { id: backupIdAt(started), stack: plan.stack, network };
   const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
   try {
-    const { settings } = await loadPlanAndSettings(stackRef);
-    const project = await copyProjectFiles(stackRef, settings, join(staging, "files"));
-    for (const name of await undeployedSources(stackRef, state))
-      if (project.missingFiles.every((one) => one.name !== name))
-        project.missingFiles.push({
-          name,
-          reason:
-            "it is not the deployed version. Check out that version, or deploy a valid one with pulumi up",
-        });
+    const project = await saveProject(stackRef, state, join(staging, "files"));
     await store.repository(stackRepository).prepare();
     const { addedBytes, ...saved } = await saveVolumes(source, planned, snapshotOptions(about));
     const manifest: Manifest = { format: 1, ...about, ...project, ...saved };
     const [missing] = await missingSnapshots(store, manifest);
     if (missing) throw new Error(missing);
-    if (versionOf(await exportState(stackRef)) !== versionOf(state))
+    const later = await exportState(stackRef);
+    if (statusIn(later).revision?.result.serial !== statusIn(state).revision?.result.serial)
       throw new Error(`the stack was updated during the backup; ${again}`);
-    await writeFile(join(staging, "state.json"), JSON.stringify(state));
+    // A revocation does not wait for the lease, so the saved ledgers may have it.
+    await writeFile(join(staging, "state.json"), JSON.stringify(withRevocationsOf([later], state)));
     await writeFile(join(staging, "manifest.json"), JSON.stringify(manifest, null, 2));
     const isComplete = omissionsOf(manifest).length === 0;
     const tags = `bytes:${saved.snapshots.reduce((sum, one) => sum + one.bytes, 0)},${isComplete ? "complete" : "partial"}`;
@@ -206,4 +207,31 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
   } finally {
     await rm(staging, { recursive: true, force: true });
   }
+}
+
+/** Copies the project, and lists what a restore would refuse about it. No fault of the project prevents the backup. */
+async function saveProject(stackRef: StackRef, state: StateExport, target: string) {
+  const { raw } = readSettings(stackRef.file);
+  const loaded = await loadPlanAndSettings(stackRef).catch((error: unknown) =>
+    error instanceof ConfigurationError ? error : Promise.reject(error),
+  );
+  const isValid = !(loaded instanceof ConfigurationError);
+  const settings = isValid ? loaded.settings : loadWithLogins(stackRef, raw).loaded.settings;
+  if (!settings) throw loaded;
+  const { project, missingFiles } = await copyProjectFiles(stackRef, settings, target);
+  const checkOut = "Check out the deployed version, or deploy a valid one with pulumi up";
+  const differences = isValid
+    ? undeployedSettings(stackRef, loaded.plan, state)
+    : loaded.findings
+        .filter(({ severity }) => severity === "error")
+        .map(({ path, message }) => `${path}: ${message}`);
+  if (differences.length > 0)
+    missingFiles.push({
+      name: `the deployed ${basename(stackRef.file)}`,
+      reason: `this checkout differs (${differences.join("; ")}). ${checkOut}`,
+    });
+  for (const name of await undeployedSources(stackRef, state))
+    if (missingFiles.every((one) => one.name !== name))
+      missingFiles.push({ name, reason: `it is not the deployed version. ${checkOut}` });
+  return { project, missingFiles };
 }

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type Files, minimal, sourceProject } from "../../artifacts/fabric/testing/project.js";
@@ -24,4 +25,15 @@ test("a saved workspace gives the same build", async () => {
 
 test("a missing source is reported, and does not prevent a backup", async () => {
   expect((await backUp({})).saved).toMatchObject({ project: "", missingFiles: [{ name: "cc" }] });
+});
+
+test("the modules that the program imports are saved, and a missing one is reported", async () => {
+  const program = {
+    "index.js": 'import "./lib/a.js";',
+    "lib/a.js": 'require("./b"); import("./gone.js");',
+    "lib/b.js": "",
+  };
+  const { copy, saved } = await backUp({ ...minimal.go, ...program });
+  expect(existsSync(join(copy.directory, "lib/b.js"))).toBe(true);
+  expect(saved.missingFiles).toMatchObject([{ name: "./gone.js" }]);
 });

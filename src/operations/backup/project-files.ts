@@ -7,12 +7,13 @@ import type { LoadedSettings } from "../../config/load.js";
 import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
 import { commonAncestor } from "../../config/source-files.js";
+import { readYaml } from "../../config/yaml/yaml-file.js";
 import { requiredImages } from "../../topology/images/sources.js";
 import { programFolderOf } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import type { Manifest } from "./catalog.js";
 
-/** The files that `init` creates. The whole directory is not saved, because it may hold SSH keys or the passphrase. */
+/** The files that `init` creates, and those of a TypeScript program. The whole directory is not saved, because it may hold SSH keys or the passphrase. */
 const scaffolded = [
   "Pulumi.yaml",
   "Pulumi.yml",
@@ -22,6 +23,8 @@ const scaffolded = [
   "yarn.lock",
   "index.js",
   "network.js",
+  "index.ts",
+  "tsconfig.json",
 ];
 
 /**
@@ -48,6 +51,15 @@ export async function copyProjectFiles(
       name: relative(stackRef.folder, path),
       reason: "the project depends on this package, which does not exist",
     }));
+  const program = programModules([
+    ...scaffolded.filter((name) => modulePattern.test(name)).map((name) => join(stackRef.folder, name)),
+    ...entryPoints(stackRef.folder),
+  ]);
+  for (const { specifier, importer } of program.unresolved)
+    missingFiles.push({
+      name: specifier,
+      reason: `${relative(stackRef.folder, importer)} imports it, and it does not exist`,
+    });
   const readSource = (context: (typeof contexts)[number]) =>
     readBuildContext(directory, context).catch(({ message }: Error) => {
       missingFiles.push({ name: context.directory, reason: message });
@@ -57,10 +69,11 @@ export async function copyProjectFiles(
     stackRef.file,
     ...scaffolded.map((name) => join(stackRef.folder, name)),
     ...packages,
+    ...program.files,
     ...[...referencedFiles(settings), ...ownFiles, settings.imageLock?.file ?? ""].map((path) =>
       resolve(directory, path),
     ),
-  ].filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
+  ].filter(isFile);
   const sources = contexts.map((context) => contextRoot(directory, context));
   const root = commonAncestor(resolve(stackRef.folder), [...files, ...sources]);
   const copyOf = (path: string) => join(target, relative(root, path));
@@ -77,6 +90,45 @@ export async function copyProjectFiles(
   await mkdir(copyOf(stackRef.folder), { recursive: true });
   await writeFile(copyOf(join(stackRef.folder, ".npmrc")), npmSettings(stackRef.folder));
   return { project: relative(root, stackRef.folder), missingFiles };
+}
+
+const modulePattern = /\.[cm]?[jt]s$/;
+const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+
+/** Returns the files that `main` names in Pulumi.yaml and in package.json. */
+function entryPoints(folder: string): string[] {
+  const projects = ["Pulumi.yaml", "Pulumi.yml", "package.json"].map((name) =>
+    readYaml(join(folder, name), name),
+  );
+  const mains = projects.flatMap((one) => (one.ok ? (Object(one.value).main ?? []) : []));
+  return mains.flatMap((main) => resolveModule(folder, String(main)) ?? []);
+}
+
+/** Resolves a relative specifier as Node and TypeScript do. */
+function resolveModule(directory: string, specifier: string): string | undefined {
+  const path = resolve(directory, specifier);
+  const extensions = [".js", ".ts", ".json", "/index.js", "/index.ts"];
+  return [path, path.replace(/js$/, "ts"), ...extensions.map((one) => path + one)].find(isFile);
+}
+
+/** Matches `from "./a"`, `import "./a"`, `import("./a")` and `require("./a")`. */
+const relativeImport = /\b(?:from|import|require)\s*\(?\s*["'`](\.{1,2}\/[^"'`$\n]*)["'`]/g;
+const commentLine = /^\s*(?:\/\/|\/?\*).*$/gm;
+
+/** Follows the relative imports of a program. Packages come from the lock file. */
+function programModules(entries: readonly string[]) {
+  const files = new Set(entries.filter(isFile));
+  const unresolved: { readonly specifier: string; readonly importer: string }[] = [];
+  for (const importer of files) {
+    if (!modulePattern.test(importer) || importer.includes("/node_modules/")) continue;
+    const code = readFileSync(importer, "utf8").replace(commentLine, "");
+    for (const [, specifier = ""] of code.matchAll(relativeImport)) {
+      const found = resolveModule(dirname(importer), specifier);
+      if (found) files.add(found);
+      else unresolved.push({ specifier, importer });
+    }
+  }
+  return { files: [...files].filter((path) => !path.includes("/node_modules/")), unresolved };
 }
 
 const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : "");

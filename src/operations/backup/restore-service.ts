@@ -177,7 +177,7 @@ async function observeServices(request: ServiceRequest, { id, pattern, from }: S
     service,
     services,
     from,
-    updated: await stackToRepair(request),
+    updated: await stackToRepair(request, services),
     dataRefusals: isDownloaded ? [] : await dataRefusals(run, services, resumed),
     pending: pendingChanges(stackRef, plan, current),
     resumeAt: await phaseToResume(resumed, services, context),

@@ -6,7 +6,7 @@ import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
 import { requireFormat } from "../../state/format.js";
-import { networkOf } from "../../state/status.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { groupedBy } from "../../topology/services-on.js";
@@ -149,7 +149,7 @@ export const snapshotOf = ({ snapshots }: Manifest, service: PlannedService) =>
 
 /** Returns the phases that create the volumes of these services and fill them. @param startOver how to repeat them all */
 export function fillingPhases(
-  { stackRef, store, manifest }: Restore,
+  { stackRef, store, manifest, saved }: Restore,
   all: readonly PlannedService[],
   startOver: string,
 ): OperationPhase<"volumes" | "download" | "move">[] {
@@ -181,7 +181,12 @@ export function fillingPhases(
     {
       name: "download",
       run: withSite(async (site) => {
-        await restoreBuiltImages(site, manifest, new Set(services.map(({ server }) => server)));
+        await restoreBuiltImages(
+          site,
+          manifest,
+          statusIn(saved),
+          new Set(services.map(({ server }) => server)),
+        );
         logProgress("opening the repository from the volumes' machines");
         await VolumeJob.during(services, "restore", site, download);
       }),

@@ -92,6 +92,8 @@ describe("call chaincodes", () => {
     expect(chaincodesToCall(plan)).toEqual(
       ["bar.org5.example.com", "foo27.org5.example.com", "peer0.org1.example.com"].map((peer) => ({
         ...{ service: `mycc-mychannel-${peer}`, peer, channel: "mychannel", name: "mycc", check },
+        packageId: expect.stringMatching(/^mycc_/),
+        server: expect.objectContaining({ name: `mycc-mychannel-${peer}` }),
       })),
     );
   });
@@ -105,7 +107,7 @@ describe("call chaincodes", () => {
   ])(
     "without the stack outputs, the skipped checks are reported as $skippedChecks",
     async ({ running, skippedChecks }) => {
-      const called = await probeChaincodes(plan, stackRef, chaincodesToCall(plan), Promise.resolve(running));
+      const called = await probeChaincodes(stackRef, chaincodesToCall(plan), Promise.resolve(running));
       expect(called).toEqual({ answered: [], unanswered: {}, skippedChecks });
     },
   );

@@ -1,4 +1,5 @@
 import type { CalledChaincode } from "../../actions/fabric/chaincode/chaincode-probe.js";
+import { chaincodeServer } from "../../actions/fabric/chaincode/servers.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { httpGet } from "../../runtime/exchange.js";
@@ -10,12 +11,14 @@ import { labelKey } from "../../runtime/stored-names.js";
 import { emptyStatus } from "../../state/status.js";
 import { parseEndpoint } from "../../topology/fabric/endpoints.js";
 import { sharedOrdering } from "../../topology/fabric/history/known-channels.js";
+import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
 import { pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import { organizationsOf, pendingRotations } from "../../topology/fabric/pki/rotation.js";
-import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
+import { writtenRevocations } from "../../topology/fabric/pki/trust.js";
+import { unreplicatedInVolume } from "../../topology/fabric/quorums/unreplicated.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "../../topology/fabric/state/edits.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
@@ -31,6 +34,7 @@ import type {
   MemberLifecycle,
   SharedWithPartners,
 } from "../command-hooks.js";
+import { readSettings } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
 import { blockIn } from "./blocks.js";
@@ -51,17 +55,28 @@ const inspection: Inspectable = {
   },
   call(plan, stackRef, running) {
     const chaincodes = chaincodesToCall(plan);
-    return chaincodes.length === 0 ? undefined : probeChaincodes(plan, stackRef, chaincodes, running);
+    return chaincodes.length === 0 ? undefined : probeChaincodes(stackRef, chaincodes, running);
   },
-  async examine(plan, services, runtime, open) {
+  async examine({ stackRef, plan, services, status, runtime, open }) {
     if (!hasFabric(plan)) return [];
     const { examineLedgers } = await import("./examine-ledgers.js");
-    const peers = services.filter(({ role }) => role === "peer");
-    const selected = services.map(({ name }) => name);
+    const { examineTrust } = await import("./examine-trust.js");
+    const { readAllNodes } = await import("../../actions/fabric/ledger/stored-configs.js");
+    const volumes = ledgerVolumes(plan);
+    const selected = (all: typeof volumes.peers) =>
+      all.filter((one) => services.some(({ name }) => name === one.name));
+    const reading = readAllNodes(
+      { orderers: selected(volumes.orderers), peers: selected(volumes.peers) },
+      open,
+    );
+    const written = writtenRevocations(readSettings(stackRef.file).raw);
     const found = [
+      reading.then(async (nodes) => examineTrust(plan, await status, written, nodes)),
       // An unreachable peer already has a finding.
-      ...peers.map((peer) => examinePeer(plan, peer, runtime).catch(() => [])),
-      examineLedgers(ledgerVolumes(plan), selected, { runtime, open }, plan.networks.fabric),
+      ...services
+        .filter(({ role }) => role === "peer")
+        .map((peer) => examinePeer(plan, peer, runtime).catch(() => [])),
+      reading.then((nodes) => examineLedgers(volumes, nodes, runtime, plan.networks.fabric)),
     ];
     return (await Promise.all(found)).flat();
   },
@@ -84,7 +99,9 @@ const inspection: Inspectable = {
 const backup: Backupable = {
   blockIn,
   savedBlockHash: async (...args) =>
-    (await import("../../actions/fabric/ledger/stored-ledger.js")).savedBlockHash(...args),
+    (await import("../../actions/fabric/ledger/saved-ledger.js")).savedBlockHash(...args),
+  verifySavedChains: async (files) =>
+    (await import("../../actions/fabric/ledger/saved-ledger.js")).verifySavedChains(files),
   removedCas,
   revocations: {
     list(status) {
@@ -120,10 +137,14 @@ const members: MemberLifecycle = {
       `${name} may not discover the other peers again until pulumi up has completed the revocation of ${revoked.identity}`
     );
   },
+  async guardStart(stackRef, { plan, ...context }) {
+    if (!hasFabric(plan)) return undefined;
+    return (await import("./start-guard.js")).revocationGuard(stackRef, { ...context, plan });
+  },
   dropDerived: (stack, service) =>
     service.role === "peer" ? offlineCommand(stack, service, "rebuild-dbs") : undefined,
-  unreplicated: ({ networks: { fabric } }, { name }, running) =>
-    fabric ? unreplicatedData(fabric, name, running) : [],
+  unreplicated: (plan, status, volume, running) =>
+    hasFabric(plan) ? unreplicatedInVolume(plan, status, volume, running) : [],
   async watchDiscovery({ name, role }, plan, stack, runtime) {
     if (role !== "peer" || !hasFabric(plan)) return undefined;
     const { discoverySpec, readListings, waitForDiscovery } = await import(
@@ -141,6 +162,20 @@ const members: MemberLifecycle = {
     const spec = discoverySpec(plan, name);
     const before = await readListings(spec, { admins }, runtime);
     return () => waitForDiscovery({ ...spec, before }, { admins }, runtime);
+  },
+  // A rebuilt peer needs only its own organisation's joins and installations. A consenter has a step of its own.
+  networkWideSteps({ networks: { fabric } }, repaired) {
+    const others = (fabric?.organizations ?? []).filter(({ peers }) =>
+      repaired.every(({ name }) => !peers.includes(name)),
+    );
+    const ofChannel = [
+      ...["config", "anchors-*", "*-release", "*-approve-*", "*-commit", "smoke"],
+      ...others.flatMap(({ name }) => [`join-${name}`, `*-install-${name}`]),
+    ];
+    return [
+      ...["fabric-revocations", "consenter-key-proposal", `${ordererQuorum}-reconnect`],
+      ...(fabric?.channels ?? []).flatMap(({ name }) => ofChannel.map((step) => `${name}-${step}`)),
+    ];
   },
   async remove(leaving) {
     if (leaving.service.role !== "orderer") return;
@@ -213,30 +248,27 @@ async function couchdbFailure(
 const outputSeconds = 60;
 
 /** Returns the planned chaincodes per peer, each with its health check call. */
-export function chaincodesToCall({ networks: { fabric }, services }: Plan): CalledChaincode[] {
-  return (fabric?.channels ?? []).flatMap((planned) =>
-    planned.chaincodes.flatMap(({ name, check, services: own }) =>
-      services.flatMap(({ name: service, belongsTo: peer }) =>
-        peer !== undefined && own.includes(service)
-          ? [
-              {
-                service,
-                peer,
-                channel: planned.name,
-                name,
-                ...(check ? { check } : {}),
-                ...(isShared(planned) && { mayWait: true }),
-              },
-            ]
-          : [],
-      ),
+export function chaincodesToCall(plan: Plan): CalledChaincode[] {
+  return (plan.networks.fabric?.channels ?? []).flatMap((planned) =>
+    planned.chaincodes.flatMap(({ name, check, packageId, services }) =>
+      plan.services
+        .filter((service) => services.includes(service.name))
+        .map((service) => ({
+          service: service.name,
+          server: chaincodeServer(plan, service),
+          packageId,
+          peer: service.belongsTo ?? "",
+          channel: planned.name,
+          name,
+          ...(check && { check }),
+          ...(isShared(planned) && { mayWait: true }),
+        })),
     ),
   );
 }
 
 /** Calls the running chaincodes in parallel, as a user of each organisation. */
 export async function probeChaincodes(
-  plan: Plan,
   stackRef: StackRef,
   chaincodes: readonly CalledChaincode[],
   running: Promise<readonly PlannedService[]>,
@@ -259,9 +291,8 @@ export async function probeChaincodes(
     };
   const calls = reported.organizations.map(async (organization) => {
     const own = requested.filter(({ peer }) => organization.peers.some(({ name }) => name === peer));
-    const server = services.find(({ name }) => name === own[0]?.service);
     try {
-      return server ? await callChaincodes(reported, organization, serverOf(plan, server), own) : [];
+      return own.length > 0 ? await callChaincodes(reported, organization, own) : [];
     } catch (error) {
       return `chaincode health of ${organization.name}: ${onOneLine(messageOf(error))}`;
     }

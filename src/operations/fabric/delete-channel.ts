@@ -8,6 +8,7 @@ import { ignoringLedger } from "../../topology/deployed.js";
 import { configOf, mspsOf } from "../../topology/fabric/blocks/index.js";
 import { participantsIn } from "../../topology/fabric/history/known-channels.js";
 import { hasSystemChannel } from "../../topology/fabric/ordering/traits.js";
+import { chaincodesOf, lastPrivateCopies } from "../../topology/fabric/quorums/unreplicated.js";
 import { withoutChannel } from "../../topology/fabric/state/edits.js";
 import { deployedFabric } from "../../topology/fabric/state/status.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
@@ -17,6 +18,7 @@ import { type CommandContext, queryContainerStates } from "../command-context.js
 import { UsageError } from "../errors.js";
 import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
+import { lastCopyRefusal } from "../recovery/last-copies.js";
 import { readCurrentState } from "../stack/current-state.js";
 import { pendingSettings } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
@@ -28,8 +30,9 @@ type DeleteRequest = OperationRequest<{ readonly channel: string; readonly nodes
 /** Deletes a channel that the stack file no longer has from the stack's peers and orderers, in a rolling restart. */
 export const deleteChannelOperation = operation("channel delete", {
   observe: observeChannel,
-  refusals: ({ channel, restart, unread, edits, otherOwners }) => [
+  refusals: ({ channel, restart, unread, edits, otherOwners, lastCopies }) => [
     ...restart.refused,
+    ...lastCopyRefusal("the stack", lastCopies),
     ...unread.values(),
     // The stack file could omit a node that has the channel.
     ...edits.map(
@@ -137,7 +140,23 @@ async function observeChannel(request: DeleteRequest, channel: string) {
   );
   const services = plan.services.filter((one) => holders.has(one.name) || stopped.includes(one));
   const restart = await planRestart(wavesOf(plan, services), context);
-  return { channel, context, holders, unread, edits, otherOwners: [...otherOwners], services, restart };
+  const lost = services
+    .filter(({ name, role }) => role === "peer" && holders.has(name))
+    .flatMap(({ name }) => lastPrivateCopies(plan.networks.fabric, status, { peer: name, channel }, {}));
+  // An earlier run has accepted the loss.
+  const lastCopies =
+    earlier || chaincodesOf(plan.networks.fabric, status, channel).length === 0 ? [] : [...new Set(lost)];
+  return {
+    channel,
+    context,
+    holders,
+    unread,
+    edits,
+    otherOwners: [...otherOwners],
+    lastCopies,
+    services,
+    restart,
+  };
 }
 
 /** Returns the heights of the nodes that have data of a channel, the problems of unreadable nodes, and the members' MSP IDs. */

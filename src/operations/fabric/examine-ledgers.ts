@@ -1,4 +1,5 @@
 import { type LedgerVolumes, ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import type { StoredNodes } from "../../actions/fabric/ledger/stored-configs.js";
 import { readNodes, type StoredNode } from "../../actions/fabric/ledger/stored-nodes.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
@@ -21,13 +22,10 @@ import { findForks } from "../inspect/forks.js";
  */
 export async function examineLedgers(
   volumes: LedgerVolumes,
-  selected: readonly string[],
-  { runtime, open }: { readonly runtime: Runtime; readonly open: OpenVolume },
+  { orderers, peers }: StoredNodes,
+  runtime: Runtime,
   fabric?: FabricPlan,
 ): Promise<StatusFinding[]> {
-  const chosen = (all: readonly ServiceVolume[]) => all.filter(({ name }) => selected.includes(name));
-  const peers = await readNodes("peer", chosen(volumes.peers), open);
-  const orderers = await readNodes("orderer", chosen(volumes.orderers), open);
   const nodes = [...orderers, ...peers];
   const channels = new Set(nodes.flatMap(({ ledgers }) => [...ledgers.keys()]));
   const forks = [...channels].map((channel) =>

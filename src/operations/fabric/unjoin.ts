@@ -1,19 +1,23 @@
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
 import { withVolumes } from "../../runtime/volume.js";
+import { statusIn } from "../../state/status.js";
+import { lastPrivateCopies } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import { wavesOf } from "../../topology/waves.js";
 import { queryHeights } from "../inspect/heights.js";
 import { type OperationRequest, operation, Refused } from "../operation.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
+import { lastCopyRefusal } from "../recovery/last-copies.js";
 import { selectService } from "../selection.js";
+import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { offlineCommand } from "./command-hooks.js";
 
 /** Deletes the ledger of a channel from a peer that `pulumi up` has taken off it. */
 export const unjoinOperation = operation("channel unjoin", {
   async observe(
-    { context }: OperationRequest,
+    { context, observed }: OperationRequest,
     { channel, peer }: { readonly channel: string; readonly peer: string },
   ) {
     const { plan, connections } = context;
@@ -35,20 +39,21 @@ export const unjoinOperation = operation("channel unjoin", {
     if (stored?.problem)
       throw new Refused(`the ledgers of ${name} cannot be read: ${stored.problem}. Run npx consortium check`);
     const height = stored?.ledgers.get(channel)?.height;
-    const hasCopy = plan.services.some(
-      (one) =>
-        one.role === "peer" && one.owner === owner && (heights[one.name]?.[channel] ?? 0) >= (height ?? 0),
+    const status = statusIn(await exportState(observed));
+    const complete = Object.entries(heights).filter(([, one]) => (one[channel] ?? 0) >= (height ?? 0));
+    const lastCopies = lastPrivateCopies(
+      plan.networks.fabric,
+      status,
+      { peer: name, channel },
+      Object.fromEntries(complete),
     );
     const waves = wavesOf(plan, [service]);
     const ledger =
-      height === undefined ? undefined : { height, hasCopy, ...(await planRestart(waves, context)) };
+      height === undefined ? undefined : { height, lastCopies, ...(await planRestart(waves, context)) };
     return { channel, service, waves, ledger };
   },
-  refusals({ service: { name, owner }, ledger }) {
-    if (!ledger) return [];
-    const message = `no running peer of ${owner} has these blocks, so ${name} may hold the only copy of their private data`;
-    return ledger.hasCopy ? ledger.refused : [...ledger.refused, { message, accept: "data-loss" }];
-  },
+  refusals: ({ service, ledger }) =>
+    ledger ? [...ledger.refused, ...lastCopyRefusal(service.name, ledger.lastCopies)] : [],
   procedure({ channel, service, waves, ledger }, { stackRef: { stack }, context }) {
     const { plan, connections } = context;
     const { name } = service;

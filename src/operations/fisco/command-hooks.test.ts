@@ -1,11 +1,12 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
-import { statusIn } from "../../state/status.js";
+import { emptyStatus, statusIn } from "../../state/status.js";
 import { storedAction } from "../../state/testing.js";
 import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { planNetwork } from "../../topology/plan.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import { fiscoCommandHooks } from "./command-hooks.js";
 
 /** A fake JSON-RPC connection to a node. @param chain one hex digit per block; the hash repeats that digit */
@@ -42,7 +43,14 @@ test("status reports a node with a different block hash, but not a lagging node"
     },
   };
   expect(
-    await fiscoCommandHooks.inspection.examine(plan, plan.services, runtime, async () => undefined),
+    await fiscoCommandHooks.inspection.examine({
+      stackRef: {} as StackRef,
+      plan,
+      services: plan.services,
+      status: Promise.resolve(emptyStatus),
+      runtime,
+      open: async () => undefined,
+    }),
   ).toMatchObject([
     {
       alarm: "ledger-fork",

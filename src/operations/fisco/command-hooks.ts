@@ -8,6 +8,7 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { type Status, statusIn } from "../../state/status.js";
 import { pendingCaRotation } from "../../topology/ca-rotation.js";
+import type { ChainMembers } from "../../topology/fisco/health/readings.js";
 import { rekeyedNodes } from "../../topology/fisco/history.js";
 import { standingOf, standingText } from "../../topology/fisco/membership.js";
 import { restoreRefusal } from "../../topology/fisco/partners/changes.js";
@@ -29,6 +30,7 @@ import type {
 } from "../command-hooks.js";
 import { findForks, type Replica } from "../inspect/forks.js";
 import { readChainBlock } from "./blocks.js";
+import { replaceCommand, returnedCas, returnedMembers } from "./examine-trust.js";
 
 declare module "../../topology/drift/types.js" {
   interface DriftKinds {
@@ -37,23 +39,26 @@ declare module "../../topology/drift/types.js" {
 }
 
 const inspection: Inspectable = {
-  async examine(plan, services, runtime) {
+  async examine({ plan, services, status, runtime }) {
     const members = plan.quorums
       .filter(({ kind }) => kind === sealerRules.kind)
       .flatMap((quorum) => watchedQuorum(plan, quorum).members)
       .filter((member) => services.some(({ name }) => name === member.name));
     const replicas = await Promise.allSettled(
-      members.map(async (member): Promise<Replica[]> => {
+      members.map(async (member): Promise<(Replica & ChainMembers)[]> => {
         const node = rpcOf(await runtime.to(member), member);
-        const { height, genesisHash } = await node.state();
-        return genesisHash === undefined ? [] : [{ name: member.name, last: height, hashAt: node.blockHash }];
+        const { height, genesisHash, sealers, observers } = await node.state();
+        if (genesisHash === undefined) return [];
+        return [{ name: member.name, last: height, hashAt: node.blockHash, sealers, observers }];
       }),
     );
     // An unreachable node already has a finding.
-    return findForks(
-      `group ${plan.networks.fisco?.groupId}`,
-      replicas.flatMap((one) => (one.status === "fulfilled" ? one.value : [])),
-    );
+    const responding = replicas.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
+    return [
+      ...returnedMembers(await status, responding, members.length),
+      ...(await returnedCas(await status, members, runtime)),
+      ...(await findForks(`group ${plan.networks.fisco?.groupId}`, responding)),
+    ];
   },
   rotations({ networks: { fisco } }, status) {
     if (!fisco) return [];
@@ -154,7 +159,4 @@ async function settingsDrift(status: Status): Promise<Partial<NetworkDrift>> {
   }
 }
 
-function undoRemedy({ resources }: Status, step: string): string {
-  const { urn, protect } = resources.get(step) ?? {};
-  return `, or undo the change: ${protect ? `pulumi state unprotect '${urn}' && ` : ""}pulumi up --replace '${urn}'`;
-}
+const undoRemedy = (status: Status, step: string) => `, or undo the change: ${replaceCommand(status, step)}`;

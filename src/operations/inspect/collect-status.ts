@@ -11,7 +11,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { outputsOf, type StateExport } from "../../state/export.js";
 import { isDeclarative } from "../../state/phases.js";
-import { statusIn } from "../../state/status.js";
+import { emptyStatus, statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -44,10 +44,11 @@ export function collectStatus(
     const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
     const examine = (hooks: CommandHooks) =>
       withVolumes(connections, "inspect", async (open) =>
-        hooks.inspection.examine(plan, services, runtime, open),
+        hooks.inspection.examine({ stackRef, plan, services, status, runtime, open }),
       );
     // If Pulumi or its state is unavailable, the report lists the skipped checks.
     const state = exportState(stackRef, outputSeconds).catch(() => undefined);
+    const status = state.then((known) => (known ? statusIn(known) : emptyStatus));
     const published = state.then(publicOutputs);
     const [journal, servers, exitReasons, quorums, standalone, outputs, called, examined] = await Promise.all(
       [

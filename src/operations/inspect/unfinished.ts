@@ -115,18 +115,28 @@ export async function recommendedCommands(
     state !== undefined &&
     (hasPendingOperations(state) ||
       (network !== undefined && (journal?.serial ?? 0) > statusIn(state).journal.serial));
+  // A backup repairs nothing, so it must not look like the next step during a fault.
+  const isOnlyBackupDue =
+    findings.some(({ alarm }) => alarm === "backup-overdue") &&
+    findings.every(({ alarm, level }) => alarm === "backup-overdue" || level !== "bad");
+  const isAccepting =
+    findings.some(({ alarm }) => alarm === "revocation-not-in-force") &&
+    rebuilds.length + missing.length === 0;
   const all = [
     ...on([needsRepair && "npx consortium recover update"]),
     ...continuing(false),
+    // `service start` publishes lost revocations too, and an update does not start stopped nodes.
+    ...on([isAccepting && stopped.length === 0 && "pulumi up"]),
     ...on([
       stopped.length > 0 && `npx consortium service start ${stopped.join(" ")}`,
       ...rebuilds,
       missing.length > 0 && "pulumi up --refresh",
       ...findings.flatMap(({ next }) => next ?? []),
+      having("certificate-rejected").length > 0 && "pulumi up",
       state !== undefined && isUpdateUnfinished(statusIn(state)) && "pulumi up",
     ]),
     ...continuing(true),
-    ...on([findings.some(({ alarm }) => alarm === "backup-overdue") && "npx consortium backup create"]),
+    ...on([isOnlyBackupDue && "npx consortium backup create"]),
   ];
   return [...new Set(all)];
 }

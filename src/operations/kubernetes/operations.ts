@@ -53,6 +53,7 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
       const reason = await checkNamespaceOwner(plan);
       if (reason !== undefined) throw new UsageError(reason);
     },
+    stopWarnings: [],
     requireDurableVolumes: (services) => refuseTerminatingClaims(plan.cluster.target, podNames(services)),
     findings: async (services) =>
       (await Promise.all([claimFindings(plan, services), namespaceFindings(plan)])).flat(),

@@ -25,7 +25,7 @@ import { operationsOf } from "../target.js";
 import { joinLines, listText } from "../text/lines.js";
 import { table } from "../text/table.js";
 import type { ServiceResult } from "./power.js";
-import { startWaves, stopWaves } from "./power.js";
+import { startGuards, startWaves, stopWaves } from "./power.js";
 
 /** Records the heights of all ledgers in the journal, and stops all services. */
 export const hibernateOperation = operation("hibernate", {
@@ -79,19 +79,20 @@ export const hibernateOperation = operation("hibernate", {
       channel,
       String(before),
     ]);
+    const summary =
+      rows.length === 0
+        ? [`stack ${stack}: stop ${running.length} containers; there are no heights to record`]
+        : [
+            `stack ${stack}: record these heights and stop ${running.length} containers`,
+            ...table([["LEDGER", "CHANNEL", "HEIGHT"], ...rows], { indent: "  " }),
+          ];
     const run = async () => {
       await cancelRestarts(context, plan.services);
       await stopWaves(wavesOf(plan, plan.services), context, (done) => stopped.push(done));
     };
     return {
       report,
-      intent:
-        rows.length === 0
-          ? [`stack ${stack}: stop ${running.length} containers; there are no heights to record`]
-          : [
-              `stack ${stack}: record these heights and stop ${running.length} containers`,
-              ...table([["LEDGER", "CHANNEL", "HEIGHT"], ...rows], { indent: "  " }),
-            ],
+      intent: [...summary, ...operationsOf(plan).stopWarnings],
       audit: { services: plan.services.length },
       lease: { services: plan.services, others: "none" },
       journal: {
@@ -136,8 +137,9 @@ export const wakeOperation = operation("wake", {
     absent.length === 0 ? [] : [{ message: reasons.join(". "), accept: "lower-heights", next }],
   procedure(
     { entry: { since, facts: recorded }, lost, services, reasons, next },
-    { stackRef: { stack }, context, accepted },
+    { stackRef, context, accepted },
   ) {
+    const { stack } = stackRef;
     const report: WakeReport = { started: [], heights: [], awake: false };
     const names = services.map(({ name }) => name);
     const isLenient = accepted.includes("lower-heights");
@@ -146,6 +148,7 @@ export const wakeOperation = operation("wake", {
         const options = {
           heights: isLenient ? {} : recorded,
           again: "run npx consortium network wake again to resume",
+          guards: await startGuards(stackRef, context),
         };
         await startWaves(
           wavesOf(context.plan, services),

@@ -7,6 +7,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import type { Wave } from "../../topology/waves.js";
+import { wavesOf } from "../../topology/waves.js";
 import {
   type CommandContext,
   queryContainerStates,
@@ -14,6 +15,9 @@ import {
   runServiceAction,
   secondsSince,
 } from "../command-context.js";
+import type { StartGuard } from "../command-hooks.js";
+import { commandHooks } from "../networks.js";
+import type { StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 
 /** Exit status of a container that was killed after its stop timeout. */
@@ -71,6 +75,14 @@ export interface StartOptions {
   readonly heights?: Readonly<Record<string, Heights>>;
   /** The retry instruction shown after a failure. */
   readonly again: string;
+  /** Needed unless this command has stopped the services itself. Default: none. */
+  readonly guards?: readonly StartGuard[];
+}
+
+/** Returns the guards of all network types. */
+export async function startGuards(stackRef: StackRef, context: CommandContext): Promise<StartGuard[]> {
+  const guards = await Promise.all(commandHooks.map((hooks) => hooks.members?.guardStart(stackRef, context)));
+  return guards.filter((one) => one !== undefined);
 }
 
 /**
@@ -82,13 +94,14 @@ export async function startWaves(
   waves: readonly Wave[],
   context: CommandContext,
   reported: (done: ServiceResult) => void,
-  { heights = {}, again }: StartOptions,
+  { heights = {}, again, guards = [] }: StartOptions,
 ): Promise<void> {
   for (const wave of waves) {
     const running = new Set((await queryContainerStates(wave.services, context)).running);
     const stopped = wave.services.filter((service) => !running.has(service));
     context.silences?.adopt(stopped);
     await checkStart(context.plan, stopped, heights);
+    for (const guard of guards) await guard.before(stopped);
     await prepareStart(context.plan, stopped, heights);
     const begun = Date.now();
     await awaitAll(stopped.map((service) => runServiceAction("start", service, context)));
@@ -112,6 +125,11 @@ export async function startWaves(
         ready([service], waitUntilServing(service, serverOf(context.plan, service), again, context.runtime)),
       ),
     ]);
+    for (const guard of guards)
+      await guard.after(stopped).catch(async (error: unknown) => {
+        await stopWaves(wavesOf(context.plan, stopped), context);
+        throw error;
+      });
   }
 }
 

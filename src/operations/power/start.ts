@@ -6,7 +6,7 @@ import { type OperationRequest, operation } from "../operation.js";
 import { selectServices } from "../selection.js";
 import { joinLines } from "../text/lines.js";
 import type { ServiceResult } from "./power.js";
-import { startWaves } from "./power.js";
+import { startGuards, startWaves } from "./power.js";
 
 /** Starts the stopped services that match these patterns. */
 export const startOperation = operation("start", {
@@ -24,7 +24,7 @@ export const startOperation = operation("start", {
     stopped.length === 0 && absent.length > 0
       ? [{ message: missingText(absent), next: `pulumi up --refresh --stack ${stack}` }]
       : [],
-  procedure({ stack, stopped, paused, absent }, { context }) {
+  procedure({ stack, stopped, paused, absent }, { stackRef, context }) {
     const names = stopped.map(({ name }) => name);
     const started: ServiceResult[] = [];
     const report = { stopped: names, absent, started };
@@ -41,8 +41,11 @@ export const startOperation = operation("start", {
         { name: "end-pauses", run: () => cancelRestarts(context, paused) },
         {
           name: "start",
-          run: () =>
-            startWaves(wavesOf(context.plan, stopped), context, (done) => started.push(done), { again }),
+          run: async () =>
+            startWaves(wavesOf(context.plan, stopped), context, (done) => started.push(done), {
+              again,
+              guards: await startGuards(stackRef, context),
+            }),
         },
       ],
       finish: async () => ({

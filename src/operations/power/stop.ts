@@ -40,6 +40,7 @@ export const stopOperation = operation("stop", {
       report,
       intent: [
         `stack ${stack}: ${running.length > 0 ? `stop ${names.join(", ")}` : "keep the selected services stopped"}`,
+        ...operationsOf(context.plan).stopWarnings,
       ],
       audit: { services: names },
       lease: { services: running, others: "same channels" },

@@ -1,4 +1,4 @@
-import { networkOf } from "../../state/status.js";
+import { networkOf, statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { collectStatus } from "../inspect/collect-status.js";
 import { qualifiedName, reasonsToKeepVolumes, selectUnused } from "../inspect/volume-use.js";
@@ -7,30 +7,34 @@ import { readCurrentState } from "../stack/current-state.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
+import { lastCopyRefusals } from "./last-copies.js";
 
 /** Lists the volumes of a stack whose state is current. */
 export async function readVolumes(stackRef: StackRef, plan: Plan) {
   const state = await readCurrentState(stackRef, plan);
-  return { network: networkOf(state), ...(await operationsOf(plan).findVolumes(stackRef, state)) };
+  return { state, network: networkOf(state), ...(await operationsOf(plan).findVolumes(stackRef, state)) };
 }
 
 /** Deletes unused volumes. An unfinished operation may need them for its rollback. */
 export const deleteVolumesOperation = operation("volumes delete", {
-  async observe({ stackRef, context: { plan, connections } }: OperationRequest, names: readonly string[]) {
+  async observe({ stackRef, context }: OperationRequest, names: readonly string[]) {
+    const { plan, connections } = context;
     const found = await readVolumes(stackRef, plan);
     const { selected, refused } = selectUnused(names, found.volumes, found.network);
     const stateful = plan.services.filter((service) => service.volumes.length > 0);
-    const [observed, status] = await Promise.all([
+    const [observed, status, lastCopies] = await Promise.all([
       operationsOf(plan).inspect(connections, stateful, []),
       collectStatus(stackRef, plan, stateful),
+      lastCopyRefusals(selected, statusIn(found.state), context),
     ]);
     return {
       selected,
       remove: found.remove,
+      lastCopies,
       reasons: [...refused, ...reasonsToKeepVolumes(stateful, observed, status)],
     };
   },
-  refusals: ({ reasons }) => reasons,
+  refusals: ({ reasons, lastCopies }) => [...reasons, ...lastCopies],
   procedure({ selected, remove, reasons }, { stackRef }) {
     if (reasons.length > 0) return { report: { removed: [] } };
     const removed = selected.map(qualifiedName);

@@ -9,13 +9,11 @@ import { backupMethodOf } from "../../topology/backup.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { quorumRulesOf } from "../../topology/networks.js";
-import { isBroken, isUp } from "../../topology/quorum/health.js";
-import { heightsOf } from "../../topology/quorum/heights.js";
+import { isBroken } from "../../topology/quorum/health.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { uncopiedLedgers } from "../inspect/unfinished.js";
-import { commandHooks } from "../networks.js";
 import {
   abandonable,
   cliCommand,
@@ -30,9 +28,11 @@ import { selectService } from "../selection.js";
 import { readDeployedState } from "../stack/current-state.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
+import { lastCopyRefusals } from "./last-copies.js";
 import { prepareRebuild, unplannedLedgers, waitUntilRebuilt } from "./rebuild-member.js";
 import type { Replacement } from "./replacement.js";
 import { failedAdditions, planReplacement } from "./replacement.js";
+import type { RepairUpdate } from "./update.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "./update.js";
 
 /** The result of `recover node`. */
@@ -60,8 +60,9 @@ type ReplaceRequest = OperationRequest<readonly string[]>;
 export const replaceOperation = abandonable(
   operation("recover node", {
     observe: observeMember,
-    refusals: ({ service, quorum, found, health, isVoter, unplanned, missing, pending }) => [
+    refusals: ({ service, quorum, found, health, isVoter, unplanned, lastCopies, missing, pending }) => [
       ...found.refused,
+      ...lastCopies,
       ...(isVoter ? unplanned : []).map((message): Refusal => ({ message, accept: "outage" })),
       ...missing,
       ...failedAdditions(
@@ -117,7 +118,8 @@ async function observeMember(request: ReplaceRequest, { pattern, withData }: Rep
   const service = selectService(plan, pattern);
   const quorum = quorumOf(service, context);
   await operationsOf(plan).requireDurableVolumes([service]);
-  const updated = await stackToRepair(request);
+  const rebuilt = plan.services.filter((one) => one === service || earlier?.facts.includes(one.name));
+  const updated = await stackToRepair(request, rebuilt);
   const { state, network } = await readDeployedState(observed, plan);
   const isResumed = !withData && earlier?.facts.includes(service.name) === true;
   const found = await assessMember(service, quorum, context, {
@@ -142,11 +144,19 @@ async function observeMember(request: ReplaceRequest, { pattern, withData }: Rep
     updated,
     withData,
     isVoter: health.rules.afterLoss === "rejoin",
-    rebuilt: plan.services.filter((one) => one === service || earlier?.facts.includes(one.name)),
+    rebuilt,
     unplanned: unplannedLedgers(plan, health, service.name).map(
       (ledger) =>
         `${service.name} would not rejoin ${ledger}, which is not in the stack file. Delete that channel first, or add it back and pass --accept pending-changes`,
     ),
+    lastCopies:
+      found.strategy === "delete and begin"
+        ? await lastCopyRefusals(
+            service.volumes.map(({ name }) => ({ name, server: service.server })),
+            statusIn(state),
+            context,
+          )
+        : [],
     missing: earlier && found.refused.length > 0 ? await missingContainers(request, service) : [],
     pending: pendingChanges(stackRef, plan, state),
   };
@@ -189,8 +199,12 @@ function rebuildPhase(
       const voters = await Promise.all(
         rebuilt.map((one) => otherVoters(one, quorumOf(one, context), context)),
       );
-      const held = voters.flat().filter((name) => rebuilt.every((one) => one.name !== name));
-      return { scope: "recovery", lostServer: updated.lostServer, held };
+      const names = rebuilt.map(({ name }) => name);
+      const held = [
+        ...voters.flat().filter((name) => !names.includes(name)),
+        ...(updated.omitted?.held ?? []),
+      ];
+      return { scope: "recovery", ...updated.omitted, held, rebuilt: names };
     },
     async run(signal) {
       await runUpdate(updated, signal, "--refresh");
@@ -203,7 +217,7 @@ function rebuildPhase(
 }
 
 /** The channels now expect the held members to have what an interrupted update was giving them, such as a new key. */
-function releasePhase(updated: StackRef): OperationPhase<"release-voters"> {
+function releasePhase(updated: RepairUpdate): OperationPhase<"release-voters"> {
   return {
     name: "release-voters",
     update: inMode(updated, "all"),
@@ -279,7 +293,6 @@ async function assessMember(
     withData,
     lost: membersWithDataLoss(quorum, kept),
     joining,
-    unreplicated: withData ? await unreplicated(service, context) : [],
   });
   // Evaluate the gates as if every loss were already accepted.
   const othersOnServer = Object.entries(own.volumes).filter(([volume]) => !volumes.includes(volume));
@@ -306,21 +319,6 @@ async function assessMember(
     refill: health.rules.refill,
     alsoLost: lost.filter((name) => name !== service.name && !known.includes(name)),
   };
-}
-
-async function unreplicated(service: PlannedService, context: CommandContext): Promise<string[]> {
-  const up = await Promise.all(
-    context.plan.quorums.map(async (planned) => {
-      const quorum = quorumWithClient(planned, context);
-      const health = await observe(quorum, context.runtime);
-      return quorum.members
-        .filter((member) => isUp(member, health))
-        .map(({ name }) => [name, heightsOf(health, name)] as const);
-    }),
-  );
-  return commandHooks.flatMap(
-    (hooks) => hooks.members?.unreplicated(context.plan, service, Object.fromEntries(up.flat())) ?? [],
-  );
 }
 
 /** Returns the members that must not be updated yet, because their votes are needed until `service` can vote. */

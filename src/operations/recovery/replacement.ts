@@ -19,8 +19,6 @@ export interface FoundMember {
   readonly lost?: readonly string[];
   /** Members that an unfinished update is adding. Default: none. */
   readonly joining?: readonly string[];
-  /** Data that no other running node has, as reported by the network type. Default: none. */
-  readonly unreplicated?: readonly string[];
 }
 
 /** The rebuild decision, with its refusals and warnings. */
@@ -57,7 +55,7 @@ export function planReplacement(planned: FoundMember): Replacement {
     return { strategy: "continue", refused: refusals, warnings };
   if (data === "gone") return { strategy: "begin", refused: refusals, warnings };
   if (withData) {
-    const last = [...lastCopies(found), ...(found.unreplicated ?? [])].map(
+    const last = lastCopies(found).map(
       (what) =>
         `${name} may hold the last copy of ${what}; first make sure that another running member has this data`,
     );

@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import type { StateResource } from "../../state/resources.js";
 import { volumeTargets } from "../../state/targets.js";
+import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
+import { withQuorums } from "./prerequisites.js";
+import { unreachableRefusals } from "./update.js";
 
 test("the update for the volumes targets their prerequisites, and neither a node nor a deletion", () => {
   const urn = (name: string) => `urn:pulumi:dev::p::${name}`;
@@ -25,3 +28,40 @@ test("the update for the volumes targets their prerequisites, and neither a node
   ]);
   expect(targets).toEqual([volume, teardown, provider].map(urn));
 });
+
+const plan = fabricPlanOf(referenceStack(), "dev");
+const orderers = plan.services.filter(({ role }) => role === "orderer");
+const needed = withQuorums(plan, orderers.slice(0, 1));
+const unrelated = plan.services.find(({ role }) => role === "peer")?.server;
+
+test.each([
+  { given: "a peer's", server: unrelated, refusals: [] },
+  {
+    given: "another orderer's",
+    server: orderers[1]?.server,
+    refusals: [`the repair needs ${orderers[1]?.name}`],
+  },
+  {
+    given: "a peer's, in a component",
+    server: unrelated,
+    component: true as const,
+    refusals: ["cannot exclude it"],
+  },
+  {
+    given: "a peer's, after recover server",
+    server: unrelated,
+    forgotten: ["s9"],
+    refusals: ["needs every server"],
+  },
+])(
+  "an orderer's repair while $given server is off has the refusals $refusals",
+  ({ server = "", component, forgotten = [], refusals }) => {
+    const found = unreachableRefusals(
+      { ...(component && { component }) },
+      plan,
+      { forgottenServers: forgotten },
+      { needed, unreachable: [server] },
+    );
+    expect(found).toEqual(refusals.map((words) => expect.stringContaining(words)));
+  },
+);

@@ -6,19 +6,21 @@ import { logProgress, logWarning } from "../../runtime/scope.js";
 import type { StateExport } from "../../state/export.js";
 import { limitedTo, versionOf } from "../../state/export.js";
 import type { UpdateMode } from "../../state/journal.js";
-import { statusIn } from "../../state/status.js";
+import { type Status, statusIn } from "../../state/status.js";
 import type { PreviewStep } from "../../state/targets.js";
-import { volumeTargets } from "../../state/targets.js";
+import { excludedUrns, volumeTargets } from "../../state/targets.js";
 import { genesisConflicts } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { lostMonitoring } from "../command-context.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
-import type { OperationPhase, OperationRequest, Refusal } from "../operation.js";
+import { type OperationPhase, type OperationRequest, type Refusal, Refused } from "../operation.js";
 import { undeployedSources } from "../stack/pending-builds.js";
 import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState, pendingSettings, updateErrors } from "../stack/stack-ref.js";
+import { imageRefusals, unreachableServers, withQuorums } from "./prerequisites.js";
 
 /** The settings that say how the network is reached, and those that must never be undone. */
 const appliedInRecovery = /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))$/;
@@ -26,6 +28,13 @@ const withCaRotations = new RegExp(`${appliedInRecovery.source}|^\\w+\\.caRotati
 
 /** Refuses a stack file whose update would change more than the recovery needs. */
 export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExport): Refusal[] {
+  const lines = undeployedSettings(stackRef, plan, state);
+  const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete, unless they remove a lost server or correct a failed update`;
+  return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
+}
+
+/** Returns a line for each setting that differs from the state's, unless a recovery must apply it. */
+export function undeployedSettings(stackRef: StackRef, plan: Plan, state: StateExport): string[] {
   // An update records a phase of a CA rotation before its preflight, and it cannot be reverted then.
   const isRotating = commandHooks.some((hooks) =>
     hooks.inspection
@@ -34,23 +43,25 @@ export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExpor
         ({ phase, command }) => ["trust", "reissue", "complete"].includes(phase) && command === "pulumi up",
       ),
   );
-  const lines = pendingSettings(stackRef, statusIn(state), isRotating ? withCaRotations : appliedInRecovery);
-  const message = `the stack file has changes that are not deployed (${lines.join("; ")}). Revert them until the recovery is complete, unless they remove a lost server or correct a failed update`;
-  return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
+  return pendingSettings(stackRef, statusIn(state), isRotating ? withCaRotations : appliedInRecovery);
+}
+
+/** The update of a repair. */
+export interface RepairUpdate extends StackRef {
+  /** What it leaves alone, because other servers are unreachable. */
+  readonly omitted?: Pick<UpdateMode, "unreachable" | "held">;
 }
 
 /**
- * Returns the stack as a repair updates it: only the network's component, and without an unreachable monitoring server.
- * @throws UsageError if both apply, because Pulumi cannot combine `--target` and `--exclude`
+ * Checks what a repair's update needs, before the repair changes anything. The update is limited to the network's
+ * component. While unrelated servers are unreachable, it changes only the quorums of the repaired services.
+ * @throws UsageError or Refused if a server, an image or a source is missing
  * @throws ConfigurationError if the update would refuse the stack file
  */
-export async function stackToRepair({
-  stackRef: given,
-  observed,
-  context,
-  once,
-  accepted,
-}: OperationRequest<unknown>): Promise<StackRef> {
+export async function stackToRepair(
+  { stackRef: given, observed, context: { plan }, once, accepted }: OperationRequest<unknown>,
+  repaired: readonly PlannedService[],
+): Promise<RepairUpdate> {
   const state = await exportState(observed);
   return once(`update ${versionOf(state)}`, async () => {
     // The update has no preview and follows the destructive step, so a compile error would stop the repair halfway.
@@ -60,19 +71,71 @@ export async function stackToRepair({
         `this command runs pulumi up, but the source in ${sources.join(", ")} is missing or not the deployed one; nothing was changed.\n` +
           "Check out the source that serves. To build and deploy this one, pass --accept pending-changes",
       );
-    if (accepted.includes("pending-changes"))
-      throwOnErrors(given.label, genesisConflicts(context.plan, statusIn(state)));
+    const status = statusIn(state);
+    if (accepted.includes("pending-changes")) throwOnErrors(given.label, genesisConflicts(plan, status));
     throwOnErrors(given.label, await updateErrors(given, state));
     const stackRef = limitedTo(state, given);
-    const [lost] = await lostMonitoring(context);
-    if (!lost) return stackRef;
-    if (stackRef.component)
-      throw new UsageError(
-        `the monitoring server ${lost.server} is unreachable, so nothing was changed. Run npx consortium check. If the server is permanently lost, see docs/guides/monitoring.md`,
-      );
-    logWarning(`the monitoring server ${lost.server} is unreachable, so monitoring is not updated`);
-    return { ...stackRef, lostServer: lost.server };
+    const needed = withQuorums(plan, repaired);
+    const unreachable = await unreachableServers(plan, needed);
+    const refusals = unreachableRefusals(stackRef, plan, status, { needed, unreachable });
+    if (refusals.length === 0)
+      refusals.push(...(await imageRefusals(given, plan, status, { repaired, unreachable })));
+    if (refusals.length > 0) throw new Refused(refusals);
+    return unreachable.length > 0 ? { ...stackRef, ...omitting(plan, state, needed, unreachable) } : stackRef;
   });
+}
+
+/** Returns why a repair cannot run without these servers. */
+export function unreachableRefusals(
+  { component }: Pick<StackRef, "component">,
+  plan: Plan,
+  { forgottenServers }: Pick<Status, "forgottenServers">,
+  {
+    needed,
+    unreachable,
+  }: { readonly needed: readonly PlannedService[]; readonly unreachable: readonly string[] },
+): string[] {
+  const remedy =
+    "Restore access to it (npx consortium check), or give it up with npx consortium recover server";
+  return unreachable.flatMap((server) => {
+    const members = needed.filter((one) => one.server === server).map(({ name }) => name);
+    if (members.length > 0)
+      return `${server} is unreachable, and the repair needs ${members.join(", ")}. ${remedy}`;
+    if (component)
+      return `${server} is unreachable, and Pulumi cannot exclude it from an update that targets a component. ${remedy}`;
+    if (forgottenServers.length > 0 && !isMonitoringOnly(plan, server))
+      return `${server} is unreachable, and the update after recover server needs every server. ${remedy}`;
+    return [];
+  });
+}
+
+/** Leaves out the monitoring. If nodes are unreachable, also the other quorums and the steps that need them. */
+function omitting(
+  plan: Plan,
+  state: StateExport,
+  needed: readonly PlannedService[],
+  unreachable: readonly string[],
+): Pick<RepairUpdate, "excluded" | "omitted"> {
+  const hasNodes = unreachable.some((server) => !isMonitoringOnly(plan, server));
+  const quorums = plan.quorums.filter(
+    ({ members }) => hasNodes && members.every((one) => !needed.includes(one)),
+  );
+  const held = quorums.flatMap(({ members }) => members.map(({ name }) => name));
+  const services = plan.services.filter(
+    ({ server, belongsTo = "" }) => unreachable.includes(server) || held.includes(belongsTo),
+  );
+  const steps = hasNodes
+    ? commandHooks.flatMap((hooks) => hooks.members?.networkWideSteps(plan, needed) ?? [])
+    : [];
+  logWarning(
+    `${unreachable.join(", ")} is unreachable, so ${hasNodes ? "only the repaired services are" : "monitoring is not"} updated. When it is back, run pulumi up`,
+  );
+  const excluded = excludedUrns(state, {
+    servers: unreachable,
+    components: quorums.map(({ name }) => name),
+    names: [...steps, ...services.flatMap(({ name, container }) => [container, `${name}-ready`])],
+  });
+  return { excluded, omitted: { unreachable, held } };
 }
 
 /** Runs `pulumi up`. Call it in a phase that has a mode. */
@@ -82,11 +145,11 @@ export function runUpdate(stackRef: StackRef, signal: AbortSignal, ...options: s
 
 /** Returns the `update` of a phase. */
 export const inMode =
-  ({ lostServer }: StackRef, scope: UpdateMode["scope"]) =>
-  async () => ({ scope, lostServer });
+  ({ omitted }: RepairUpdate, scope: UpdateMode["scope"]) =>
+  async () => ({ scope, ...omitted });
 
 /** Returns the phase that prepares the servers, and creates the missing volumes. */
-export function volumesPhase(stackRef: StackRef): OperationPhase<"volumes"> {
+export function volumesPhase(stackRef: RepairUpdate): OperationPhase<"volumes"> {
   return {
     name: "volumes",
     update: inMode(stackRef, "volumes"),

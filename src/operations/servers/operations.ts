@@ -6,6 +6,7 @@ import { limits, noLimit } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
 import { resolveImages } from "../../topology/images/catalogue.js";
 import { neededImages } from "../../topology/images/needed.js";
@@ -60,6 +61,9 @@ export function serverOperations(plan: Plan): TargetOperations {
     // Servers need no such checks: container names include the stack name, and a volume outlives its container.
     requireOwnership: async () => {},
     requireDurableVolumes: async () => {},
+    stopWarnings: [
+      `warning: docker prune commands delete stopped containers, and then their images and ledgers. Cleanup jobs on these servers need --filter 'label!=${labelKey.stack}'`,
+    ],
     findings: async () => [],
     async inspect(connections, services, subjects) {
       const { found, unreachable, slow } = await queryEach(serversOf(plan, services), async (server) => {

@@ -2,8 +2,7 @@ import { readdir, rm, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
-import { componentType, monitoringType } from "../../state/component.js";
-import { partnerCheckName } from "../../state/deployment.js";
+import { componentType } from "../../state/component.js";
 import { UsageError } from "../errors.js";
 import { withPassphrase } from "./passphrase.js";
 
@@ -15,8 +14,8 @@ export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
   readonly stack?: string | undefined;
   /** Limits updates to the `Consortium` component, so that the program's other resources are not changed. */
   readonly component?: true;
-  /** An unreachable monitoring server. Updates then leave it and all monitoring unchanged. */
-  readonly lostServer?: string;
+  /** The URNs that updates and refreshes skip. */
+  readonly excluded?: readonly string[];
 }
 
 /** The error for a missing Pulumi CLI. */
@@ -25,7 +24,7 @@ export const pulumiMissing = "pulumi is not on the PATH. Install it: https://www
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export async function attemptPulumi(
   args: readonly string[],
-  { folder, stack, component, lostServer, ...options }: PulumiOptions,
+  { folder, stack, component, excluded = [], ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
   const updates =
     ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "") && !args.includes("--target");
@@ -33,12 +32,7 @@ export async function attemptPulumi(
     "pulumi",
     ...args,
     ...(component && updates ? ["--target", `**${componentType}**`] : []),
-    // The partner check depends on the monitoring. Pulumi writes an invalid state if it skips such a dependency.
-    ...(lostServer && updates
-      ? [`**${monitoringType}**`, `**RemoteImage::*-on-${lostServer}`, `**::${partnerCheckName}`].flatMap(
-          (urn) => ["--exclude", urn],
-        )
-      : []),
+    ...(updates ? excluded.flatMap((urn) => ["--exclude", urn]) : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;
   const attempt = () =>

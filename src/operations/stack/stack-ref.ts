@@ -33,6 +33,7 @@ import {
   servingBuilds,
   unplannedWorkloads,
   withLocalAccess,
+  withRevokedCertificates,
 } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { appliedPlan } from "../../topology/model/plan.js";
@@ -58,8 +59,8 @@ export interface StackRef {
   readonly folder: string;
   /** Set if the network is a component of the user's own program. `file` then has no settings and might not exist. */
   readonly component?: true;
-  /** An unreachable monitoring server, which updates exclude. */
-  readonly lostServer?: string;
+  /** The URNs that updates skip, because they need an unreachable server. */
+  readonly excluded?: readonly string[];
   /** The state that all reads share; see {@link withSharedState}. */
   readonly state?: Promise<StateExport>;
 }
@@ -149,7 +150,10 @@ export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: R
 /** Adds what the gates of a command need from the state. */
 function asDeployed(plan: Plan, status: Status): Plan {
   return {
-    ...ignoringLedger(withDeployedPartners(plan, status), ignoredLedger(status)),
+    ...ignoringLedger(
+      withRevokedCertificates(withDeployedPartners(plan, status), status),
+      ignoredLedger(status),
+    ),
     deployedChannels: channelsOf(plan, status),
   };
 }

@@ -1,7 +1,14 @@
 /** Evaluates whether applications can commit in a channel, now or after some services have stopped. */
 
 import type { Channel, ChannelNode, Fault, Requirement } from "../model/channel.js";
-import { isUnconfirmed, isUnobserved, isUp, whyDown } from "../quorum/health.js";
+import {
+  certificateFault,
+  isLockedOut,
+  isUnconfirmed,
+  isUnobserved,
+  isUp,
+  whyDown,
+} from "../quorum/health.js";
 import { heightsOf, toleratedLag } from "../quorum/heights.js";
 import type { Health, Quorum } from "../quorum/rules.js";
 import { isNamedIn, type Signer, sufficientSigners } from "./policy.js";
@@ -243,12 +250,12 @@ export function quorumBatches(channels: readonly Channel[], observed: ChannelObs
   const faulty = new Set(faultyNodes(channels, observed).map(({ name }) => name));
   const ranked = observed.quorums.map(({ name, quorum: { members }, health }) => {
     const down = members.filter((one) => !isUp(one, health) && !isUnobserved(one, health));
-    const stopped = down
-      .map((one) => health.members[one.name])
-      .filter((one) => one?.expired || one?.container.status !== "running");
+    const stopped = down.filter(
+      ({ name }) => isLockedOut(name, health) || health.members[name]?.container.status !== "running",
+    );
     const conditions = [
       stopped.length === members.length,
-      down.length > 0,
+      down.length > 0 || members.some(({ name }) => certificateFault(name, health)),
       members.some((one) => faulty.has(one.name)),
       true,
     ];

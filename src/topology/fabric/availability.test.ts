@@ -7,6 +7,7 @@ import type { Channel } from "../model/channel.js";
 import { runRules } from "../rules/rule.js";
 import { summaryText } from "../summary/text.js";
 import { fabricPlanOf, referenceStack } from "../testing/stack.js";
+import { spareOrganization } from "./chaincode/release.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
 import { unpublishedIn } from "./pki/publication.js";
 import { type PeerResponse, peerRules } from "./quorums/ledgers.js";
@@ -247,4 +248,14 @@ test.each([
   const revoked = [{ serials: ["01", "02"] }] as unknown as typeof fabric.revoked;
   const issued = issuedIn(storedStatus([stored("fabric:Revocations", { serials })]));
   expect(unpublishedIn({ ...fabric, revoked }, issued).revocations.length > 0).toBe(expected);
+});
+
+test.each([
+  { policy: "OR('a.peer','b.peer')", spare: "a" },
+  { policy: "AND('a.peer',OR('b.peer','c.peer'))", spare: "b" },
+  { policy: "AND('a.peer','b.peer','c.peer')", spare: undefined },
+])("with $policy, the organisation that tries a new build first is $spare", ({ policy, spare }) => {
+  const plan = planOf({ policy });
+  const chaincodes = plan.networks.fabric.channels.flatMap((one) => one.chaincodes);
+  expect(chaincodes.map((one) => spareOrganization(one, channelsOf(plan), plan.services))).toEqual([spare]);
 });

@@ -8,6 +8,8 @@ import type { AvailabilityRules } from "../network-type.js";
 import { sidecarsOf } from "../sidecars.js";
 import { parseImplicitMeta, parseSignaturePolicy } from "./blocks/policy/policy-text.js";
 import { implicitGate, signerInRole } from "./blocks/policy/satisfied.js";
+import { holdersOf, mspIdOfPrincipal } from "./chaincode/collections.js";
+import { releaseOutage } from "./chaincode/release.js";
 import { kafkaQuorum } from "./ordering/kafka/brokers.js";
 import { ordererQuorum } from "./ordering/orderer.js";
 import { foreignMembers, isShared } from "./partners.js";
@@ -31,18 +33,21 @@ export const fabricAvailability: AvailabilityRules = {
       const endorsement = asDeployed(channel.name, asPlanned(fabric, channel), status);
       return endorsement ? channelOf(fabric, channel, endorsement, services) : [];
     }) ?? [],
-  removals: ({ networks: { fabric } }, status) =>
-    commitsIn(status)
-      .filter(
-        ({ channel, chaincode }) =>
-          !fabric?.channels.some(
-            (one) => one.name === channel && one.chaincodes.some(({ name }) => name === chaincode.name),
-          ),
-      )
-      .map(
+  otherOutages(plan, status) {
+    const chaincodes = plan.networks.fabric?.channels.flatMap((one) => one.chaincodes) ?? [];
+    const channels = fabricAvailability.channels(plan, status);
+    const removed = commitsIn(status).filter(
+      ({ channel, chaincode }) =>
+        !chaincodes.some((one) => one.channel === channel && one.name === chaincode.name),
+    );
+    return [
+      ...removed.map(
         ({ channel, chaincode }) =>
           `channel ${channel} is unavailable for chaincode ${chaincode.name}, which is removed`,
       ),
+      ...chaincodes.flatMap((one) => releaseOutage(one, channels, plan.services, status)),
+    ];
+  },
 };
 
 /** Checks whether the peers of a channel can find each other. Other owners are assumed to have anchor peers. */
@@ -127,7 +132,7 @@ function channelOf(
   });
   const foreign = foreignMembers(fabric, channel).flatMap((one) => one.peers.map(() => one.mspId));
   const known = [...foreign, ...peers.map(({ mspId }) => mspId)];
-  const named = ofChaincodes.flatMap(({ policy }) => principalsOf(policy).map(mspIdOf));
+  const named = ofChaincodes.flatMap(({ policy }) => principalsOf(policy).map(mspIdOfPrincipal));
   const external = [
     ...foreign,
     ...new Set(named.filter((mspId) => !known.includes(mspId))),
@@ -149,7 +154,6 @@ function channelOf(
   };
 }
 
-const mspIdOf = (principal: string) => principal.slice(0, principal.lastIndexOf("."));
 const anyPeerOf = (mspIds: readonly string[]) => ({
   outOf: 1,
   of: [...new Set(mspIds)].map((one) => `${one}.peer`),
@@ -163,12 +167,12 @@ function requirementsOf(
 ): Requirement[] {
   const ofCollections = collections.flatMap(
     ({ requiredPeerCount = 0, endorsementPolicy = {}, ...collection }) => {
-      const members = [...new Set(principalsOf(resolve(collection.policy)).map(mspIdOf))];
+      const { members } = holdersOf(resolve(collection.policy), []);
       const subject = `collection ${collection.name} of ${name}`;
       // The gateway sends private data only to the collection's members (internal/pkg/gateway, planFromFirstEndorser).
       const amongMembers = (tree: SignatureTree): SignatureTree => {
         if (typeof tree !== "string") return { ...tree, of: tree.of.map(amongMembers) };
-        return members.includes(mspIdOf(tree)) ? tree : unsatisfiable;
+        return members.includes(mspIdOfPrincipal(tree)) ? tree : unsatisfiable;
       };
       const [own = policy] = Object.values<string>(endorsementPolicy);
       const title = `the endorsement policy of ${subject}`;

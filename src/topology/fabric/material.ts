@@ -19,6 +19,8 @@ export const material = {
   tlsCa: (organization: string) => `${organization}/tlsca`,
   /** Certificates of the CAs whose clients may use the admin port of an organisation's orderers. */
   adminCa: (organization: string) => `${organization}/adminca`,
+  /** Signed requests for the configurations of an organisation's channels, as JSON. Only with monitoring. */
+  trustRequests: (organization: string) => `${organization}/trust-requests`,
   /** Enrollment certificate of an identity, e.g. `peer0.org1.example.com` or `Admin@org1.example.com`. */
   certificate: (identity: string) => `${identity}/msp/cert`,
   key: (identity: string) => `${identity}/msp/key`,

@@ -20,6 +20,7 @@ import { fabricIdentities } from "./history/identities.js";
 import { channelIdentityErrors, checkFormerChannels, droppedPartners } from "./history/known-channels.js";
 import { unsupportedMoves } from "./history/moves.js";
 import { fabricRefusals } from "./history/refusals.js";
+import { material } from "./material.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { brokerRules } from "./ordering/kafka/broker-rules.js";
@@ -29,7 +30,8 @@ import { raftRules } from "./ordering/raft/quorum-rules.js";
 import { everyOrderer, everyOrganization, monitorUser } from "./organizations.js";
 import { planPki } from "./pki/plan.js";
 import { unpublishedIn } from "./pki/publication.js";
-import { checkIntermediateCas, reconcileRevocations, requestsOf } from "./pki/revocation.js";
+import { checkIntermediateCas, reconcileRevocations, requestsOf, revocationOf } from "./pki/revocation.js";
+import { unenforcedIdentities, writtenRevocations } from "./pki/trust.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
 import { ordererRules, peerRules } from "./quorums/ledgers.js";
@@ -83,6 +85,7 @@ const fabricHistory: HistoryRules = {
   storedIdentities: storedOrganizations,
   servingBuilds: approvedBuilds,
   ignoredLedger: channelBeingDeleted,
+  revocationOf: (service, status) => revocationOf(service, issuedIn(status).revoked),
   planningInputs: (status) => ({
     fabric: endpointHistory(status),
     channelPeers: channelPeersIn(status),
@@ -124,10 +127,10 @@ const purposes: Readonly<Record<string, string>> = { "msp/cert": "identity", "tl
 const fabricCertificates: CertificateRules = {
   sources: (plan, status, conditions) =>
     hasFabric(plan)
-      ? fabricSources(planPki(plan, status, conditions), plan.networks.fabric.certificates)
+      ? fabricSources(plan.networks.fabric, planPki(plan, status, conditions), status)
       : undefined,
-  outputName(material) {
-    const [, owner, file = ""] = /^(.+?)\/(.+)$/.exec(material) ?? [];
+  outputName(name) {
+    const [, owner, file = ""] = /^(.+?)\/(.+)$/.exec(name) ?? [];
     return Object.hasOwn(purposes, file) ? `${owner} ${purposes[file]}` : undefined;
   },
   renewal: (certificate) =>
@@ -140,6 +143,9 @@ const fabricCertificates: CertificateRules = {
     Object.fromEntries(
       (fabric ? requestsOf(fabric) : []).map(({ identity, key }) => [`key in the CSR of ${identity}`, key]),
     ),
+  unenforcedRevocations: (raw, status) =>
+    issuedIn(status).keys.length > 0 ? unenforcedIdentities(writtenRevocations(raw), issuedIn(status)) : [],
+  trustRequests: ({ role, owner = "" }) => (role === "peer" ? material.trustRequests(owner) : undefined),
   hasPendingRevocations(plan, status) {
     const issued = issuedIn(status);
     if (!hasFabric(plan) || issued.keys.length === 0) return false;

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Status } from "../../state/status.js";
 import type { MaterialSources } from "../model/material.js";
 import type { Prediction } from "../network-type.js";
-import { keyResources } from "./certificates/planned.js";
+import { certificateId, keyResources } from "./certificates/planned.js";
 import { nextRecord } from "./history.js";
 import { certificateIdIn, planMaterial } from "./material.js";
 import { invitationOf } from "./partners/plan.js";
@@ -11,7 +11,7 @@ import type { FiscoPlan } from "./types.js";
 
 /** Describes the keys and the material of a chain after an update. Its certificates are derived from its keys. */
 export function fiscoSources(fisco: FiscoPlan, status: Status): MaterialSources {
-  const { all, current } = keyResources("fisco-keys", fisco, status);
+  const { all, current, planned, stored } = keyResources("fisco-keys", fisco, status);
   const resourceOf = (id: string) => all.find((one) => one.id === current(id))?.resource;
   const invitation = invitationOf(fisco);
   const term = [fisco.validityDays, invitation?.ca, invitation?.certificate];
@@ -23,6 +23,10 @@ export function fiscoSources(fisco: FiscoPlan, status: Status): MaterialSources 
     keys: all.map(({ resource }) => resource),
     certificates: [],
     material: Object.fromEntries(material),
+    trust: stored
+      .filter(({ id, owner }) => id === certificateId.node(owner) && !planned.some((one) => one.id === id))
+      .map(({ id }) => id)
+      .sort(),
     expiry: [term, fisco.certificates.map(({ id }) => id)],
   };
 }

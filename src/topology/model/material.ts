@@ -29,6 +29,8 @@ export interface MaterialSources {
   readonly material: Readonly<Record<string, MaterialSource>>;
   /** What determines the expiry of the certificates that are not resources. */
   readonly expiry?: unknown;
+  /** What determines the revocations, CAs and members that monitoring expects. */
+  readonly trust?: unknown;
 }
 
 /** Returns the resource name of a leaf certificate's key. */
@@ -55,5 +57,6 @@ export function mergeSources(parts: readonly MaterialSources[]): MaterialSources
     certificates: parts.flatMap(({ certificates }) => certificates),
     material: Object.assign({}, ...parts.map(({ material }) => material)),
     expiry: parts.flatMap(({ expiry }) => expiry ?? []),
+    trust: parts.flatMap(({ trust }) => trust ?? []),
   };
 }

@@ -203,6 +203,8 @@ export interface PlannedService {
   readonly memberId?: number;
   /** Set if one of the service's keys was revoked. Members with the new CRL may reject it until it is replaced. */
   readonly rekeyed?: true;
+  /** Set with `rekeyed`: the path of its identity's certificate, and the serial numbers that were revoked. */
+  readonly revocation?: { readonly certificate: string; readonly serials: readonly string[] };
   /** A ledger that its gates ignore. Set only while that is being deleted. */
   readonly ignoredLedger?: string;
   /** Quorums, services or network steps that must be ready before it starts, by name. */

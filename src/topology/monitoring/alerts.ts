@@ -79,7 +79,25 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
   const [tolerance, height] = [`consortium_quorum_tolerance${health}`, `consortium_ledger_height${health}`];
   const unknown = `consortium_quorum_unknown${health} == 1`;
   const expiry = `consortium_certificate_expiry_timestamp_seconds${health}`;
+  const lagging = `(${height} < on (stack, ledger) group_left max by (stack, ledger) (${height} offset 1m))`;
+  // A node that is catching up has yet to reach the block with the change.
+  const distrusted = (metric: string, labels: string) =>
+    `max by (${labels}) (consortium_ledger_${metric}${health} > 0 unless on (stack, service, ledger) ${lagging})`;
   return [
+    rule(
+      "revocation-not-in-force",
+      "critical",
+      "30s",
+      "{{ $labels.ledger }} accepts {{ $value }} revoked certificates",
+      distrusted("revocations_missing", "stack, ledger"),
+    ),
+    rule(
+      "trust-returned",
+      "warning",
+      "1m",
+      "{{ $labels.ledger }} has a CA or a member that the stack has removed; run {{ $labels.remedy }}",
+      distrusted("trust_returned", "stack, ledger, remedy"),
+    ),
     // A leader election takes up to 10 s with Raft's defaults. Planned work silences neither alert of a channel.
     rule(
       "channel-unavailable",
@@ -136,7 +154,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       "warning",
       "2m",
       "{{ $labels.service }} lags in {{ $labels.ledger }}, at height {{ $value }}",
-      `(${height} < on (stack, ledger) group_left max by (stack, ledger) (${height} offset 1m)) ${unlessPlanned}`,
+      `${lagging} ${unlessPlanned}`,
     ),
     rule(
       "disk-full",

@@ -14,6 +14,7 @@ const network = {
   quorums: [{ name: "orderers", kind: "etcdraft", members: names.map((name) => ({ name })) }],
   channels: [],
   certificates: "",
+  trust: "",
 };
 const silent = { serves: false, heights: {} };
 const kinds = new Map([["etcdraft", { rules: raftRules, silent }]]);
@@ -39,7 +40,14 @@ function metricsOf(
       { services: { [name]: { passes: up.includes(name), member } }, signals: signals[name] ?? {} },
     ] as const;
   });
-  return networkMetrics(network, { reports: new Map(reports), kinds, certificates: [], startedMs: 0, nowMs });
+  return networkMetrics(network, {
+    reports: new Map(reports),
+    kinds,
+    certificates: [],
+    trust: {},
+    startedMs: 0,
+    nowMs,
+  });
 }
 
 const signal = (work: "maintenance" | "outage", name: string, inMs = 1000) =>
@@ -112,9 +120,9 @@ test.each([
 ])("the last orderer cannot hide the lost quorum with $given", ({ consents }) => {
   const member = { serves: true, heights: {}, consents };
   const reports = new Map([["a", { services: { a: { passes: true, member } }, signals: {} }]]);
-  expect(networkMetrics(network, { reports, kinds, certificates: [], startedMs: 0, nowMs })).toMatch(
-    /^consortium_quorum_tolerance\{quorum="orderers"\} -1$/m,
-  );
+  expect(
+    networkMetrics(network, { reports, kinds, certificates: [], trust: {}, startedMs: 0, nowMs }),
+  ).toMatch(/^consortium_quorum_tolerance\{quorum="orderers"\} -1$/m);
 });
 
 const object = { toString: 1 };
@@ -151,13 +159,13 @@ test.each([
   ]);
   // As for peers, every reported ledger counts.
   const kinds = new Map([["etcdraft", { rules: { ...raftRules, receivesBlocks: () => true }, silent }]]);
-  expect(networkMetrics(network, { reports, kinds, certificates: [], startedMs: 0, nowMs })).toMatch(
-    expected,
-  );
+  expect(
+    networkMetrics(network, { reports, kinds, certificates: [], trust: {}, startedMs: 0, nowMs }),
+  ).toMatch(expected);
 });
 
 test("a quorum is unknown if its exporters do not report, but not if they report its members as down", () => {
-  const readings = { reports: new Map(), kinds, certificates: [], startedMs: 0, nowMs };
+  const readings = { reports: new Map(), kinds, certificates: [], trust: {}, startedMs: 0, nowMs };
   expect(networkMetrics(network, readings)).toContain('consortium_quorum_unknown{quorum="orderers"} 1');
   expect(metricsOf("")).toContain('consortium_quorum_unknown{quorum="orderers"} 0');
 });

@@ -6,7 +6,9 @@ import { isBroken, isUnconfirmed, isUp } from "../quorum/health.js";
 import { unmetQuorumConditions } from "../quorum/in-sync.js";
 import type { Health, MemberProbeResult, Quorum, QuorumRules } from "../quorum/rules.js";
 import { maintenanceMs, signalName } from "./signals.js";
-import type { ExporterReport, MonitoredCertificate, MonitoredNetwork } from "./types.js";
+import type { EnforcedTrust, TrustByLedger } from "./trust.js";
+import { compareTrust } from "./trust.js";
+import type { ExporterReport, MonitoredCertificate, MonitoredNetwork, ServiceLabels } from "./types.js";
 
 /** The metrics of the evaluating exporter, with their help texts. Each has the prefix `consortium_`. */
 const help = {
@@ -20,6 +22,8 @@ const help = {
   quorum_unknown: "Whether the quorum depends on members whose exporters do not report",
   quorum_unplanned_faults: "Members that are down or out of sync without an announcement",
   quorum_planned_outage: "Whether a command has stopped the quorum on purpose",
+  ledger_revocations_missing: "Revoked certificates that the node's ledger accepts",
+  ledger_trust_returned: "CAs and members that the stack has removed, and that the node's ledger has",
   certificate_expiry_timestamp_seconds: "When the certificate expires",
   certificate_warning_timestamp_seconds: "When the certificate should have been renewed",
   backup_timestamp_seconds: "The start of the latest backup; if there is none, of the exporter",
@@ -38,6 +42,7 @@ export interface Readings {
   /** The rules of each quorum type, and the result for a member that does not respond. */
   readonly kinds: ReadonlyMap<string, { readonly rules: QuorumRules; readonly silent: object }>;
   readonly certificates: readonly MonitoredCertificate[];
+  readonly trust: TrustByLedger<EnforcedTrust>;
   readonly startedMs: number;
   readonly nowMs: number;
 }
@@ -141,6 +146,8 @@ export function networkMetrics(
         ["service_up", labels, report.services[name].passes === true && !broken.has(name)],
         ["service_maintenance", labels, isPlanned(name)],
       );
+  for (const [name, { labels, report }] of services)
+    samples.push(...trustSamples(labels, readings.trust, report?.services[name]?.trust));
   for (const { name: certificate, expiresMs, warnsMs } of certificates)
     samples.push(
       ["certificate_expiry_timestamp_seconds", { certificate }, expiresMs / 1000],
@@ -153,6 +160,17 @@ export function networkMetrics(
   // The lower median, so that one server cannot claim a backup.
   samples.push(["backup_timestamp_seconds", {}, (backups[(backups.length - 1) >> 1] ?? startedMs) / 1000]);
   return exposition(samples);
+}
+
+function trustSamples(labels: ServiceLabels, enforced: Readings["trust"], reported: unknown): Sample[] {
+  return Object.entries(enforced).flatMap(([ledger, trust]): Sample[] => {
+    if (!Object.hasOwn(Object(reported), ledger)) return [];
+    const { missingRevocations, returned } = compareTrust(trust, Object(Object(reported)[ledger]));
+    return [
+      ["ledger_revocations_missing", { ...labels, ledger }, missingRevocations],
+      ["ledger_trust_returned", { ...labels, ledger, remedy: trust.remedy }, returned],
+    ];
+  });
 }
 
 function heightsIn(quorum: Quorum, health: Health) {

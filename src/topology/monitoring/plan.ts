@@ -34,6 +34,7 @@ import type {
 export const monitoringMaterial = {
   script: "monitoring/exporter",
   certificates: "monitoring/certificates",
+  trust: "monitoring/trust",
   alertmanager: "monitoring/alertmanager",
   /** The files of `client`, or of an exporter by its service name. */
   tls: (holder: string): TlsFiles => ({
@@ -94,6 +95,7 @@ export function planMonitoring(
     })),
     channels: channelsOf({ networks: networks.own, services: networks.services }),
     certificates: `${directory}/certificates.json`,
+    trust: `${directory}/trust.json`,
   };
   const exporters = sites.map(({ server, probed }): PlannedService => {
     const name = onServers ? `exporter-${server}` : exporterPod;
@@ -112,7 +114,10 @@ export function planMonitoring(
       ...tls.files,
       ...probed.flatMap((one) => one.files),
       ...(server === central
-        ? [materialFile("certificates.json", "0644", monitoringMaterial.certificates)]
+        ? [
+            materialFile("certificates.json", "0644", monitoringMaterial.certificates),
+            materialFile("trust.json", "0644", monitoringMaterial.trust),
+          ]
         : []),
       ...(server === central && onServers ? client.files : []),
     ];
@@ -224,15 +229,18 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
   const { client: clientPort, operations } = memberPortsOf(service);
   const [material] = networkTypes.flatMap((kind) => kind.certificates?.probeClient(own, service) ?? []);
   const tls = material && tlsFiles(material.key.replace(/\W+/g, "-"), material);
+  const [requested] = networkTypes.flatMap((kind) => kind.certificates?.trustRequests?.(service) ?? []);
+  const requests = requested && materialFile(`${requested.replace(/\W+/g, "-")}.json`, "0600", requested);
   const member = {
     ...{ kind: quorum.kind, address, port: clientPort.port },
     ...(memberId === undefined ? {} : { id: memberId }),
     ...(clientPort.authority === undefined ? {} : { authority: clientPort.authority }),
     ...(operations && { operations: at(operations) }),
     ...(tls && { client: tls.paths }),
+    ...(requests && { trustRequests: requests.path }),
   };
   const probed: ProbedService = { name, checks, member, ...(metrics && { metrics }) };
-  return { service: probed, files: tls?.files ?? [] };
+  return { service: probed, files: [...(tls?.files ?? []), ...(requests ? [requests] : [])] };
 }
 
 function baseService(context: StackBase, role: MonitoringRole, name: string, server: string): PlannedService {

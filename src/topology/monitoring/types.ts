@@ -1,6 +1,7 @@
 import type { Channel } from "../model/channel.js";
 import type { ReadyCheck } from "../model/service.js";
 import type { MemberProbeResult, Quorum } from "../quorum/rules.js";
+import type { ObservedTrust, TrustByLedger } from "./trust.js";
 
 /** The monitoring part of a plan. */
 export interface PlannedMonitoring {
@@ -52,6 +53,8 @@ export interface ProbedService {
     readonly authority?: string;
     readonly operations?: { readonly host: string; readonly port: number };
     readonly client?: TlsFiles;
+    /** The path of a JSON file with a signed request for each ledger, in base64. */
+    readonly trustRequests?: string;
   };
   /** The endpoint that the exporter serves as `/metrics/NAME`. */
   readonly metrics?: { readonly host: string; readonly port: number; readonly path: string };
@@ -72,6 +75,8 @@ export interface MonitoredNetwork {
   readonly channels: readonly Channel[];
   /** The path of a JSON file with a {@link MonitoredCertificate} for each certificate. */
   readonly certificates: string;
+  /** The path of a JSON file with the `EnforcedTrust` of each ledger. */
+  readonly trust: string;
 }
 
 export type ServiceLabels = Readonly<Record<"service" | "role" | "server" | "organization", string>>;
@@ -86,7 +91,14 @@ export interface MonitoredCertificate {
 /** What an exporter reports about its own server. It is untrusted input for the evaluating exporter. */
 export interface ExporterReport {
   readonly services: Readonly<
-    Record<string, { readonly passes: boolean; readonly member?: Omit<MemberProbeResult, "container"> }>
+    Record<
+      string,
+      {
+        readonly passes: boolean;
+        readonly member?: Omit<MemberProbeResult, "container">;
+        readonly trust?: TrustByLedger<ObservedTrust>;
+      }
+    >
   >;
   /** Times in ms since 1970, by the names in `signalName`. */
   readonly signals: Readonly<Record<string, number>>;

@@ -3,13 +3,37 @@ import type { Health, Member, Quorum, Tolerance, UnmetCondition } from "./rules.
 /** Checks whether a member currently participates in its quorum. */
 export function isUp(member: Member, health: Health): boolean {
   const response = health.members[member.name];
-  return response?.container.status === "running" && !response.expired && health.rules.serves(member, health);
+  if (response?.container.status !== "running" || isLockedOut(member.name, health)) return false;
+  return health.rules.serves(member, health);
+}
+
+/** Describes why the network rejects the certificate with which a member runs. Such a member is replaced first. */
+export function certificateFault(name: string, { members }: Health): string | undefined {
+  const { expired, validFrom, isRevoked } = members[name] ?? {};
+  if (expired) return `its certificate expired at ${expired}`;
+  if (validFrom) return `its certificate is not valid before ${validFrom}`;
+  return isRevoked ? "it runs with a revoked certificate" : undefined;
+}
+
+/**
+ * Checks whether a member counts as down because its certificate is not valid now. Clients cannot connect to it, but a
+ * voter keeps its connections and its vote. If several voters are affected, none can return before the others are
+ * replaced, so the quorum cannot be kept.
+ */
+export function isLockedOut(name: string, health: Health): boolean {
+  const invalid = Object.keys(health.members).filter((one) => hasInvalidCertificate(one, health));
+  return invalid.includes(name) && (health.rules.refillsExternally === true || invalid.length > 1);
+}
+
+/** Checks whether a member's certificate is expired or not yet valid. */
+export function hasInvalidCertificate(name: string, { members }: Health): boolean {
+  return (members[name]?.expired ?? members[name]?.validFrom) !== undefined;
 }
 
 /** Checks whether a member's state is unknown. Gates do not count on such a member, and reports do not call it down. */
 export function isUnobserved(member: Member, health: Health): boolean {
   const response = health.members[member.name];
-  if (isUp(member, health) || response?.expired) return false;
+  if (isUp(member, health) || isLockedOut(member.name, health)) return false;
   return !response || response.container.status === "unknown" || response.unprobed === true;
 }
 
@@ -51,7 +75,8 @@ export function whyDown(member: Member, health: Health): string {
   if (status === "unknown") return `its server does not respond${problem}`;
   if (status !== "running")
     return `its container is ${status}${exitCode === undefined ? "" : `, exit code ${exitCode}`}${memory}`;
-  if (response.expired) return `its certificate expired at ${response.expired}`;
+  const fault = certificateFault(member.name, health);
+  if (fault) return fault;
   if (response.replay) return response.replay;
   if (response.unprobed) return `could not be probed${problem}`;
   return health.rules.notReadyReason?.(member, health) ?? `is running but not ready${problem}${memory}`;

@@ -1,4 +1,12 @@
-import { degradedMembers, downMembers, isUp, whyDown } from "./health.js";
+import {
+  certificateFault,
+  degradedMembers,
+  downMembers,
+  hasInvalidCertificate,
+  isLockedOut,
+  isUp,
+  whyDown,
+} from "./health.js";
 import {
   type Health,
   interruption,
@@ -23,11 +31,12 @@ export type RestartVerdict =
  * without fault tolerance (one or two ZooKeeper servers, a single broker) may restart, with an outage warning.
  */
 export function mayRestart(quorum: Quorum, health: Health, order: readonly string[]): RestartVerdict {
-  const up = upMembers(quorum, health);
+  const up = upMembers(quorum, health, []);
   const idle = new Map(idleMembers(quorum, health));
   const degraded = degradedMembers(quorum, health);
   const warnings = new Set<string>();
   for (const name of order) {
+    if (upMembers(quorum, health, [name]).has(name)) up.add(name);
     if (up.has(name) && !idle.has(name)) {
       const loss = health.rules.lossWithout([name], { quorum, health, up, idle });
       if (loss.refused !== undefined) {
@@ -51,8 +60,9 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
       }
       for (const warning of loss.warnings) warnings.add(warning);
     }
-    // The simulation cannot predict whether a degraded member recovers. The next member's quorum check decides that.
-    if (degraded.includes(name)) break;
+    // The simulation cannot predict whether a degraded member recovers, or what a rejected one will serve. The next
+    // member's quorum check decides that.
+    if (degraded.includes(name) || certificateFault(name, health)) break;
     // A member on an unreachable server does not recover.
     if (health.members[name]?.container.status === "unknown") continue;
     up.add(name);
@@ -70,7 +80,7 @@ export function lossOfStopping(
   health: Health,
   stopping: readonly string[],
 ): readonly string[] {
-  const up = upMembers(quorum, health);
+  const up = upMembers(quorum, health, stopping);
   const idle = idleMembers(quorum, health);
   const stoppingLive = stopping.filter((name) => up.has(name));
   if (stoppingLive.every((name) => idle.has(name))) return [];
@@ -80,15 +90,15 @@ export function lossOfStopping(
 
 /** Returns the impact of this member being down, regardless of its current state. */
 export function lossWithout(quorum: Quorum, health: Health, name: string): Loss {
-  const up = upMembers(quorum, health).add(name);
+  const up = upMembers(quorum, health, [name]).add(name);
   return health.rules.lossWithout([name], { quorum, health, up, idle: idleMembers(quorum, health) });
 }
 
 /** Checks whether a member that the quorum needs is running but failed this probe. The member might only be slow. */
 export function unconfirmedFailure(quorum: Quorum, health: Health, name: string): boolean {
   const member = quorum.members.find((one) => one.name === name);
-  const { container, expired } = health.members[name] ?? {};
-  if (!member || container?.status !== "running" || expired || isUp(member, health)) return false;
+  const isRunning = health.members[name]?.container.status === "running";
+  if (!member || !isRunning || isLockedOut(name, health) || isUp(member, health)) return false;
   return lossWithout(quorum, health, name).refused !== undefined;
 }
 
@@ -122,8 +132,13 @@ export function unavoidableOutage(quorum: Quorum, rules: QuorumRules): string | 
   ).warnings[0];
 }
 
-function upMembers(quorum: Quorum, health: Health): Set<string> {
-  return new Set(quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name));
+/**
+ * Returns the members that count while these stop. A voter whose certificate is not valid loses its vote with its
+ * connections, so the quorum may need it, but no other member may stop in reliance on it.
+ */
+function upMembers(quorum: Quorum, health: Health, stopping: readonly string[]): Set<string> {
+  const up = quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
+  return new Set(up.filter((name) => stopping.includes(name) || !hasInvalidCertificate(name, health)));
 }
 
 function idleMembers(quorum: Quorum, health: Health): ReadonlyMap<string, string> {

@@ -1,4 +1,4 @@
-import { awaitsNewKey, degradedMembers, isBroken, leaderOf, whyDown } from "./health.js";
+import { awaitsNewKey, certificateFault, degradedMembers, isBroken, leaderOf, whyDown } from "./health.js";
 import type { Health, Quorum } from "./rules.js";
 
 /** A member's position in the restart order, with the reason. */
@@ -18,15 +18,22 @@ export function restartOrder(quorum: Quorum, health: Health, chosen: readonly st
   const unready = members.filter((member) => isBroken(quorum, member.name, health));
   const degraded = degradedMembers(quorum, health).filter((name) => chosen.includes(name));
   const healthy = members.filter((member) => !unready.includes(member) && !degraded.includes(member.name));
+  const rejected = healthy.filter(({ name }) => certificateFault(name, health));
   // The others may already reject its key, so it cannot serve in their place.
-  const revoked = healthy.filter((member) => health.rules.refillsExternally && awaitsNewKey(member, health));
-  const ready = healthy.filter((member) => !revoked.includes(member));
+  const revoked = healthy.filter(
+    (member) => !rejected.includes(member) && health.rules.refillsExternally && awaitsNewKey(member, health),
+  );
+  const ready = healthy.filter((member) => !rejected.includes(member) && !revoked.includes(member));
   return [
     ...unready.map((member) => ({
       member: member.name,
       reason: `first (not ready): ${health.rules.idle?.(quorum, health).get(member.name) ?? whyDown(member, health)}`,
     })),
     ...degraded.map((member) => ({ member, reason: "before healthy members (partly out of sync)" })),
+    ...rejected.map(({ name }) => ({
+      member: name,
+      reason: `before healthy members (${certificateFault(name, health)})`,
+    })),
     ...revoked.map(({ name }) => ({
       member: name,
       reason: "before healthy members (its key may be revoked)",

@@ -1,4 +1,4 @@
-import { awaitsNewKey, degradedMembers, isBroken } from "./health.js";
+import { awaitsNewKey, certificateFault, degradedMembers, isBroken } from "./health.js";
 import { mayRestart, type RestartVerdict } from "./may-restart.js";
 import { restartOrder } from "./restart-order.js";
 import type { Health, Member, Quorum } from "./rules.js";
@@ -31,7 +31,8 @@ export function rolloutOrder(
   const last = startingLast(health, joining);
   const all = quorum.members.map(({ name }) => name).filter((name) => !last.includes(name));
   const healthy =
-    !all.some((name) => isBroken(quorum, name, health)) && degradedMembers(quorum, health).length === 0;
+    !all.some((name) => isBroken(quorum, name, health) || certificateFault(name, health)) &&
+    degradedMembers(quorum, health).length === 0;
   if (healthy && !health.rules.leaderLast && !quorum.members.some((one) => awaitsNewKey(one, health)))
     return undefined;
   return [...restartOrder(quorum, health, all).map(({ member }) => member), ...last];

@@ -34,8 +34,12 @@ export interface MemberProbeResult {
   readonly replay?: string;
   /** Set if the member runs, but the probe failed before it reached the member, e.g. without a client certificate. */
   readonly unprobed?: true;
-  /** Set if the member's certificate has expired (ISO 8601). The member counts as down, as new connections fail. */
+  /** When its certificate expired (ISO 8601), if it has by its server's clock. New connections fail. */
   readonly expired?: string;
+  /** When its certificate becomes valid (ISO 8601), if its server's clock is earlier. New connections fail. */
+  readonly validFrom?: string;
+  /** Whether it runs with a revoked certificate. Absent if it never had one, or if that is unknown. */
+  readonly isRevoked?: boolean;
   /** Heights of its ledgers. Absent if it has none. */
   readonly heights?: Heights;
 }

@@ -22,6 +22,7 @@ test("exactly these warnings can be accepted", () => {
     "accept-unused",
     "anchor-missing",
     "channel-redundancy",
+    "collection-without-peer",
     "compose-data-nested",
     "compose-file-twice",
     "compose-file-unread",

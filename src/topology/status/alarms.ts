@@ -134,6 +134,22 @@ export const commonAlarms = {
     cause: "a certificate expires soon, or has expired; nodes and clients then refuse the connection",
     action: "run pulumi up. If that does not renew it, follow docs/guides/certificates.md",
   },
+  "certificate-rejected": {
+    cause:
+      "the node runs with a certificate that is revoked, or that is expired or not yet valid by its server's clock",
+    action:
+      "if the server's clock is wrong, correct it. Otherwise run pulumi up, which replaces this node first, or names the command that does",
+  },
+  "revocation-not-in-force": {
+    cause:
+      "a revoked key is accepted: no update has published its revocation yet, or the ledger has returned to older data",
+    action: "run pulumi up, which publishes revocations before it changes anything else",
+  },
+  "trust-returned": {
+    cause:
+      "the network has a CA or a member that the stack has removed, or lacks one; usually it has returned to older data",
+    action: "run npx consortium status, and then the command that it names",
+  },
   "ledger-behind": {
     cause: "the node is catching up, or is not receiving blocks",
     action:

@@ -45,7 +45,9 @@ export function statusOf(
   // Suppress `ledger-behind` after a fork, because a forked node cannot catch up.
   const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
   const channels = hibernated ? [] : channelStatuses(plan, quorums, statuses);
+  const isUrgent = ({ alarm }: StatusFinding) => alarm === "revocation-not-in-force";
   const findings = [
+    ...examined.filter(isUrgent),
     ...Object.entries(observed.unreachable).map(([server, reason]) =>
       finding("unknown", server, reason, observed.slow?.includes(server) ? "server-slow" : "unreachable"),
     ),
@@ -62,7 +64,7 @@ export function statusOf(
     ...networkStatusRules
       .flatMap((kind) => kind.findings(plan, confirmed, reportedServices(statuses)))
       .filter(({ alarm }) => !forked || alarm !== "ledger-behind"),
-    ...examined,
+    ...examined.filter((one) => !isUrgent(one)),
     ...machinesAtRisk(plan, observed),
     ...disksFull(disks),
     ...expiryFindings(certificates),

@@ -2,7 +2,7 @@ import type { ObservedContainer } from "../../runtime/docker/container-state.js"
 import { shortId } from "../images/catalogue.js";
 import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
-import { downMembers, isUnobserved } from "../quorum/health.js";
+import { certificateFault, downMembers, isUnobserved } from "../quorum/health.js";
 import type { CommonAlarm } from "./alarms.js";
 import { hibernationOf, type Observation } from "./observed.js";
 import type { ServiceStatus } from "./report.js";
@@ -77,6 +77,8 @@ function evaluateService(
   const runner = observed.servers[service.server]?.node === undefined ? "Docker" : "the kubelet";
   const [replay] = observed.quorums.flatMap(({ health }) => health.members[service.name]?.replay ?? []);
   if (replay) return { level: "bad", message: replay, alarm: "replaying" };
+  const [fault] = observed.quorums.flatMap(({ health }) => certificateFault(service.name, health) ?? []);
+  if (fault) return { level: "bad", message: fault, alarm: "certificate-rejected" };
   const waiting = observed.waiting?.[service.name];
   if (waiting) return { level: "warn", message: waiting };
   const notReadyReason = notReadyReasonOf(service, observed);

@@ -44,6 +44,7 @@ export function materialSources(
   );
   const material = {
     [monitoringMaterial.script]: { from: exporter },
+    [monitoringMaterial.trust]: { from: networks.trust },
     [monitoringMaterial.certificates]: {
       from: [networks.expiry, lifetime],
       certificates: [...networks.certificates, ...leaves.certificates].sort((a, b) =>

@@ -57,7 +57,7 @@ test.each([
   { before: many, after: [...many.slice(2), "New"], line: "key: added New; removed Org0, Org1" },
   { before: many, after: many.with(3, "New"), line: "key[3]: Org3 → New" },
   { before: undefined, after: { many }, line: "key: added" },
-  { before: { port: 1 }, after: undefined, line: "key: removed" },
+  { before: { port: 1 }, after: undefined, line: "key: removed (it was {port: 1})" },
   { before: "hunter2", after: "[secret]", line: "key: changed" },
   { before: 1, after: undefined, line: "key: 1 → unset" },
 ])("a change is shown as $line", ({ before, after, line }) => {

@@ -84,7 +84,8 @@ export function changedSettingLines(before: unknown, after: unknown, path: Path 
   if (before === secretPlaceholder || after === secretPlaceholder) return [`${name}: changed`];
   if (before === undefined && isMap(after) && is.length > shownCharacters)
     return [`${name}: added`, ...commandLines(after, path)];
-  if (after === undefined && isMap(before)) return [`${name}: removed`];
+  if (after === undefined && isMap(before))
+    return [`${name}: removed${was.length > shownCharacters ? "" : ` (it was ${was})`}`];
   return [`${name}: ${was} → ${is}`];
 }
 

@@ -214,7 +214,9 @@ function outageLines(plan: Plan, { restarted, previous = emptyStatus }: Changes)
       : [];
   });
   return [
-    ...new Set(networkTypes.flatMap(({ availability }) => availability?.removals?.(plan, previous) ?? [])),
+    ...new Set(
+      networkTypes.flatMap(({ availability }) => availability?.otherOutages?.(plan, previous) ?? []),
+    ),
     ...ofChannels,
     [...named, ...(elects ? ["a short pause if the leader restarts"] : [])].join("; "),
   ].filter(Boolean);

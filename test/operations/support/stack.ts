@@ -136,8 +136,8 @@ export class FakeStack {
   }
 
   /** Stores a step that an update has completed. */
-  storeStep(step: string, spec: object): void {
-    const { type, outputs } = storedAction(step, spec);
+  storeStep(step: string, spec: object, result?: object): void {
+    const { type, outputs } = storedAction(step, spec, result);
     this.store(step, type, outputs);
   }
 
@@ -229,6 +229,7 @@ export class FakeStack {
         this.events.push(event);
       },
       signal: async () => {},
+      sampleClocks: () => [],
       readQuorumState: async () => ({
         kept: new Map(servers.map((server) => [server, { volumes: {}, accepted: [], ...this.quorumState }])),
         unreachable: new Map(),

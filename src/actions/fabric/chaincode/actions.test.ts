@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Definition } from "../../../topology/fabric/chaincode/definition.js";
 import { desiredDefinition } from "../../../topology/fabric/chaincode/definition.js";
-import { approveAction, commitAction, joinAction, sharedStage } from "./actions.js";
+import { approveAction, commitAction, joinAction, releaseAction, sharedStage } from "./actions.js";
 
 test.each([
   { ledger: undefined, action: "join" },
@@ -135,3 +135,45 @@ test.each([
     expect(stage.action === "wait" ? stage.reason : stage.action).toContain(is);
   },
 );
+
+test.each([
+  { given: "a new definition", isUnchanged: false, approved: undefined, served: "old", action: "register" },
+  {
+    given: "a new definition, approved",
+    isUnchanged: false,
+    approved: "new",
+    served: "old",
+    action: "nothing",
+  },
+  {
+    given: "a rebuilt peer without approvals",
+    isUnchanged: true,
+    approved: undefined,
+    served: "old",
+    action: "register",
+  },
+  { given: "a new build", isUnchanged: true, approved: "old", served: "old", action: "switch", from: "old" },
+  {
+    given: "a new build after an upgrade from 0.2.0",
+    isUnchanged: true,
+    approved: "old",
+    served: undefined,
+    action: "switch",
+    from: "old",
+  },
+  {
+    given: "an interrupted switch",
+    isUnchanged: true,
+    approved: "new",
+    served: "old",
+    action: "switch",
+    from: "old",
+  },
+  { given: "the build that serves", isUnchanged: true, approved: "new", served: "new", action: "nothing" },
+])("a release with $given does: $action", ({ given: _, action, from, ...observed }) => {
+  expect(releaseAction({ ...observed, packageId: "new" })).toEqual({
+    action,
+    from,
+    isUnchanged: observed.isUnchanged,
+  });
+});

@@ -108,3 +108,26 @@ export function sharedStage(
     reason: `other owners committed sequence ${now}, which differs from the stack file in ${fields}. The stack's peers endorse again when the stack file has that definition; see npx consortium chaincode list`,
   };
 }
+
+/** What an organisation has approved when a package is released. */
+export interface ObservedRelease {
+  /** The package to release. */
+  readonly packageId: string;
+  /** Whether the desired definition is the committed one. */
+  readonly isUnchanged: boolean;
+  /** The package that the organisation has approved for that definition, if its peer has the approval. */
+  readonly approved: string | undefined;
+  /** The package of the last release that completed under the committed definition. */
+  readonly served: string | undefined;
+}
+
+/**
+ * Decides an organisation's part in a release. With `register`, its servers must register, and the approval step does
+ * the rest. With `switch`, the release also approves and checks the package, and can return to `from`.
+ */
+export function releaseAction({ packageId, isUnchanged, approved, served }: ObservedRelease) {
+  // An interrupted release has approved a package that no check has confirmed.
+  const from = isUnchanged && approved ? (served ?? approved) : packageId;
+  if (from !== packageId) return { action: "switch", isUnchanged, from } as const;
+  return { action: approved === packageId ? "nothing" : "register", isUnchanged } as const;
+}

@@ -1,16 +1,20 @@
+import { failFast } from "../../../runtime/connection-pool.js";
+import { withRuntime } from "../../../runtime/create-runtime.js";
 import { scaled } from "../../../runtime/limits.js";
-import type { HostOrPod } from "../../../runtime/pod.js";
 import type { Call } from "../../../topology/fabric/state/specs.js";
 import { asUser } from "../as-user.js";
-import type { RequestFailure } from "../organization-client.js";
-import { callOf } from "../peers.js";
-import type { OperatedOrganization, Operations } from "../specs.js";
-import { targetsIn } from "../targets.js";
+import type { OrganizationClient, RequestFailure } from "../organization-client.js";
+import { callOf, systemCall } from "../peers.js";
+import type { ChaincodeServer, OperatedOrganization, Operations } from "../specs.js";
+import { type Target, targetsIn } from "../targets.js";
+import { registrationProblem } from "./registration.js";
 
 /** A chaincode service and the peer through which it is called. */
 export interface CalledChaincode {
   /** Name of the chaincode's service. */
   readonly service: string;
+  readonly server: ChaincodeServer;
+  readonly packageId: string;
   readonly peer: string;
   readonly channel: string;
   readonly name: string;
@@ -31,26 +35,27 @@ const defaultProbeCall: Call = { function: "isInitialized", args: [] };
 
 /**
  * Calls chaincodes concurrently on an organisation's peers as one of its users. Submits no transaction.
- * @param at one of the organisation's servers, through which its peers are reached
  * @returns the problem of each service; undefined for a service that responds
  */
 export async function callChaincodes(
   operations: Operations,
   organization: OperatedOrganization,
-  at: HostOrPod,
   chaincodes: readonly CalledChaincode[],
 ): Promise<ReadonlyMap<string, string | undefined>> {
   const targets = targetsIn(organization);
+  const peers = organization.peers.filter(({ name }) => chaincodes.some(({ peer }) => peer === name));
   const calls = { operations, deadlineSeconds: callSeconds };
   const callAs = (user?: string) =>
-    asUser({ ...calls, user }, { ...organization, server: at }, async (client) => {
+    asUser({ ...calls, user }, { ...organization, peers }, async (client) => {
       const observed = chaincodes.map(async (called) => {
         const { service, peer, channel, name, check = defaultProbeCall } = called;
         const target = targets.find(({ node }) => node.name === peer);
         if (!target) return [];
         const response = await client.query(target, callOf(channel, name, check), callSeconds);
         if (called.mayWait && "failure" in response && response.failure === "no-definition") return [];
-        return [[service, "failure" in response ? problemOf(called, response) : undefined] as const];
+        if ("payload" in response) return [[service, undefined] as const];
+        const isIgnored = response.failure === "unreachable" && (await ignoresProbe(client, target, called));
+        return [[service, isIgnored ? undefined : problemOf(called, response)] as const];
       });
       return new Map((await Promise.all(observed)).flat());
     });
@@ -59,6 +64,24 @@ export async function callChaincodes(
   return [...problems.values()].some((one) => one?.includes("access denied: channel"))
     ? callAs("Admin")
     : problems;
+}
+
+/** A chaincode need not respond to an unknown function. It works if its peer responds, and if it registers. */
+async function ignoresProbe(
+  client: OrganizationClient,
+  target: Target,
+  { channel, check, server, packageId }: CalledChaincode,
+): Promise<boolean> {
+  if (check) return false;
+  const height = await client.query(
+    target,
+    systemCall("qscc", "GetChainInfo", [channel], channel),
+    callSeconds,
+  );
+  if ("failure" in height && height.failure === "unreachable") return false;
+  return (
+    (await withRuntime((runtime) => registrationProblem(server, packageId, runtime), failFast)) === undefined
+  );
 }
 
 /** Returns the problem that a rejected call indicates, or undefined if the rejection shows a working chaincode. */

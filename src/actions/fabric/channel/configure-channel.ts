@@ -5,6 +5,7 @@ import { Deadline } from "../../../runtime/poll.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../../runtime/scope.js";
 import { nextChange, phasesBeforeRemovals } from "../../../topology/fabric/blocks/changes/next-change.js";
+import type { Genesis } from "../../../topology/fabric/blocks/channel-groups.js";
 import {
   type ChannelChange,
   changedSettings,
@@ -16,6 +17,7 @@ import {
   type Scope,
   settingsOf,
 } from "../../../topology/fabric/blocks/index.js";
+import type { PublicOrganization } from "../../../topology/fabric/blocks/msp.js";
 import {
   alignedWith,
   irremovableOwners,
@@ -23,6 +25,7 @@ import {
   withOpaquePartners,
 } from "../../../topology/fabric/blocks/partners.js";
 import { configDrift } from "../../../topology/fabric/drift/configuration.js";
+import { refersTo } from "../../../topology/fabric/endpoints.js";
 import { type Applied, updateScope } from "../../../topology/fabric/managed.js";
 import type { ConfigureChannelSpec } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
@@ -48,6 +51,46 @@ export const configureChannel: Action<ConfigureChannelSpec, ConfigureChannelSecr
     return Object.fromEntries(drift.map(({ name, found }) => [name.slice(spec.channel.length + 1), found]));
   },
 };
+
+/**
+ * Gives rebuilt orderers their votes back, and changes nothing else. The other changes of a channel, such as CRLs, must
+ * wait for its peers.
+ */
+export const restoreConsenters: Action<
+  ConfigureChannelSpec & { readonly rebuilt: readonly string[] },
+  ConfigureChannelSecrets
+> = {
+  run: (spec, secrets) =>
+    withRuntime(async (runtime) => {
+      const { channel, kind, desired, managed } = spec;
+      const orderers = new ChannelOrderers(spec, secrets, runtime);
+      await orderers.join(secrets.firstBlock, channelRoot(desired, kind), "existing", managed.consenters);
+      const rebuilt = spec.orderers.filter(({ name }) => spec.rebuilt.includes(name));
+      const wanted = channelRoot(withoutCrls(desired), kind);
+      const partners = desired.partners?.map(({ mspId }) => mspId) ?? [];
+      await submitChanges(channel, orderers, {
+        desiredFrom: (root) => alignedWith(root, wanted, partners),
+        inScope: (name) =>
+          ordererSetting.test(name) && rebuilt.some((one) => refersTo(name.split("/").at(-1) ?? "", one)),
+        own: secrets.admins.map(({ mspId }) => mspId),
+      });
+    }),
+};
+
+/** An update adds every CRL of its desired configuration, whatever its scope. */
+function withoutCrls(desired: Genesis): Genesis {
+  const strip = <One extends PublicOrganization>(one: One): One => ({
+    ...one,
+    crls: [],
+    ...(one.clientCas && { clientCas: { ...one.clientCas, crls: [] } }),
+  });
+  const { organizations, ordering } = desired;
+  return {
+    ...desired,
+    organizations: organizations.map(strip),
+    ordering: { ...ordering, organizations: ordering.organizations.map(strip) },
+  };
+}
 
 /** Compares a channel's verified configuration with a spec. Returns undefined if the channel does not exist. */
 export async function readConfigDrift(

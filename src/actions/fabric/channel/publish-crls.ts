@@ -1,4 +1,3 @@
-import type { common } from "@hyperledger/fabric-protos";
 import { failFast } from "../../../runtime/connection-pool.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import { inParallel } from "../../../runtime/in-parallel.js";
@@ -8,14 +7,10 @@ import { logProgress, logWarning } from "../../../runtime/scope.js";
 import { messageOf, SshError } from "../../../runtime/ssh/errors.js";
 import { openGroups } from "../../../topology/fabric/blocks/changes/partner-warnings.js";
 import { configOf } from "../../../topology/fabric/blocks/index.js";
-import {
-  mspValues,
-  type PublicOrganization,
-  readMsp,
-  withCrls,
-} from "../../../topology/fabric/blocks/msp.js";
-import { revokedSerials } from "../../../topology/fabric/blocks/policy/identity.js";
+import { type PublicOrganization, withCrls } from "../../../topology/fabric/blocks/msp.js";
 import type { CaDatabase } from "../../../topology/fabric/pki/issued.js";
+import type { RevokedCertificate } from "../../../topology/fabric/pki/trust.js";
+import { holdersText, notInForce } from "../../../topology/fabric/pki/trust.js";
 import type { ConfigureChannelSpec, Relays } from "../../../topology/fabric/state/specs.js";
 import { downMembers } from "../../../topology/quorum/health.js";
 import type { Action } from "../../action.js";
@@ -73,7 +68,7 @@ export const publishCrls: Action<PublishCrlsSpec, ConfigureChannelSecrets> = {
 };
 
 /**
- * Returns the nodes whose keys must stay valid until they have new ones: those that run, and unreachable members of a
+ * Returns the nodes whose keys must stay valid until they have new ones: those that run with them, and unreachable members of a
  * quorum that does not work without them. These may be unreachable only from this machine.
  */
 export const nodesInUse: Action<
@@ -93,51 +88,65 @@ export const nodesInUse: Action<
         const isLost =
           !health.rules.refillsExternally && (health.rules.tolerance?.(quorum, health).failures ?? 0) < 0;
         const inUse = isLost ? ["running", "unknown"] : ["running"];
-        return Object.entries(health.members).flatMap(([name, { container }]) =>
-          inUse.includes(container.status) ? name : [],
+        return Object.entries(health.members).flatMap(([name, { container, isRevoked = true }]) =>
+          inUse.includes(container.status) && isRevoked ? name : [],
         );
       });
       return (await Promise.all(names)).flat();
     }, failFast),
 };
 
-/** Adds CRLs to each channel that can order, whatever else is down. @returns the errors, by channel */
+/** What {@link publishCrlsFirst} has found and done in a channel. */
+export interface PublicationResult {
+  /** The holders of the certificates that the channel accepted, if it could be read and there were any. */
+  readonly published?: string;
+  /** Set if it may still accept them. */
+  readonly error?: string;
+}
+
+/**
+ * Adds CRLs to each channel that accepts one of these certificates and can order, whatever else is down. It adds nothing
+ * else, so it is safe after any return to older data.
+ */
 export const publishCrlsFirst: Action<
-  Omit<PublishCrlsSpec, "managed" | "serials">,
+  Omit<PublishCrlsSpec, "managed" | "serials"> & { readonly revoked: readonly RevokedCertificate[] },
   ConfigureChannelSecrets,
-  Record<string, string>
+  Record<string, PublicationResult>
 > = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
-      const errors: Record<string, string> = {};
-      const publish = async (channel: string, organizations: readonly PublicOrganization[]) => {
-        try {
-          const orderers = await orderersOf(channel, spec, secrets, runtime);
-          for (;;) {
-            const { config, root } = configOf(await orderers.configBlock());
-            const to = withCrls(root, organizations);
-            // The channel may have the same serial numbers in other CRLs.
-            if (!to || organizations.every(({ mspId }) => serialsIn(root, mspId) === serialsIn(to, mspId)))
-              return;
-            await orderers.change(config, { what: "CRLs change", to });
+      const channels = Object.keys(spec.genesisHashes);
+      const results = await inParallel(4, channels, async (channel) => {
+        const result: { published?: string; error?: string } = {};
+        const publish = async (revoked: readonly RevokedCertificate[]): Promise<void> => {
+          const mspIds = [...new Set(revoked.map(({ mspId }) => mspId))];
+          try {
+            const orderers = await orderersOf(channel, spec, secrets, runtime);
+            for (;;) {
+              const { config, root } = configOf(await orderers.configBlock());
+              const accepted = notInForce(revoked, root);
+              if (accepted.length === 0) return;
+              result.published ??= holdersText(accepted);
+              const lacking = spec.organizations.filter((one) =>
+                accepted.some(({ mspId }) => mspId === one.mspId),
+              );
+              const to = withCrls(root, lacking);
+              if (!to) throw new Error("it trusts an earlier CA, for which the stack can sign no CRL");
+              await orderers.change(config, { what: "CRLs change", to });
+            }
+          } catch (error) {
+            // The other organisations do not need the signer that failed.
+            if (error instanceof SignerError && mspIds.length > 1)
+              for (const one of mspIds) await publish(revoked.filter(({ mspId }) => mspId === one));
+            else result.error = messageOf(error);
           }
-        } catch (error) {
-          // The other organisations do not need the signer that failed.
-          if (error instanceof SignerError && organizations.length > 1)
-            for (const one of organizations) await publish(channel, [one]);
-          else errors[channel] = messageOf(error);
-        }
-      };
-      await inParallel(4, Object.keys(spec.genesisHashes), (channel) => publish(channel, spec.organizations));
-      return errors;
+        };
+        await publish(spec.revoked);
+        return [channel, result] as const;
+      });
+      return Object.fromEntries(results);
     }, failFast),
 };
-
-/** Counts the serial numbers that an organisation's CRLs in a channel list. */
-function serialsIn(root: common.ConfigGroup, mspId: string): number {
-  const value = mspValues(root).get(mspId);
-  return new Set(value ? revokedSerials(readMsp(value)) : []).size;
-}
 
 /** Adds the CRLs to each channel. @throws Error that lists the failed channels, after all channels have been tried */
 export async function publishTo(

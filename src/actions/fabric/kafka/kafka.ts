@@ -6,7 +6,7 @@ import {
   type KafkaResponse,
   type Partition,
 } from "../../../topology/fabric/ordering/kafka/broker-rules.js";
-import { mutualTlsExpiry, openClientPort } from "../../gates/client-port.js";
+import { mutualTlsCertificate, openClientPort } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
 import type { GateMember } from "../../specs.js";
 import { encodeArray, encodeRequest, encodeString, int32, responseLength, responseTo } from "./kafka-wire.js";
@@ -142,5 +142,5 @@ export const kafkaProbe: QuorumProbe<KafkaResponse> = {
   rules: brokerRules,
   silent: {},
   query: queryBroker,
-  expiry: mutualTlsExpiry,
+  certificate: mutualTlsCertificate,
 };

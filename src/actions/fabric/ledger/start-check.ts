@@ -9,11 +9,13 @@ import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
 import { isConsenter } from "../../../topology/fabric/endpoints.js";
 import { raftQuorum } from "../../../topology/fabric/ordering/quorum-size.js";
 import { hasRaftLog, quorumSize, usesBrokers } from "../../../topology/fabric/ordering/traits.js";
+import type { RevokedCertificate } from "../../../topology/fabric/pki/trust.js";
 import type { HeightsByService } from "../../../topology/heights.js";
 import { highest } from "../../../topology/quorum/heights.js";
 import type { Action } from "../../action.js";
 import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
+import { acceptedByOrderers, runningPeersRefusal } from "./revocation-check.js";
 import { isLogged } from "./stored-ledger.js";
 import { findGap, type Gap, hasEntry, readNodes, type StoredNode } from "./stored-nodes.js";
 
@@ -25,6 +27,8 @@ export interface StartCheckSpec extends LedgerVolumes {
   readonly recorded?: HeightsByService;
   /** Whether other owners may have ledgers, which cannot be read from here. Default: false. */
   readonly hasPartners?: boolean;
+  /** The revocations that have been in force. Default: none. */
+  readonly enforced?: readonly RevokedCertificate[];
 }
 
 /** Prevents a fork: fails if the orderers could reuse block numbers that a peer has already committed. */
@@ -43,11 +47,19 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
     const needsConfirmation =
       spec.hasPartners && running.length === 0 && !acceptedIn(spec.stack).includes("partner-fork");
+    const { enforced = [] } = spec;
+    const revocationRefusal = async (open: OpenVolume) => {
+      if (access === "inspect" || enforced.length === 0) return undefined;
+      const lost = await acceptedByOrderers(await readNodes("orderer", spec.orderers, open), enforced);
+      return runningPeersRefusal(spec, [...lost.values()].flat(), runtime);
+    };
     const refusal = await withVolumes(
       connections,
       access,
       async (open) =>
-        (await startRefusal(spec, open)) ?? (needsConfirmation ? partnerRefusal(spec, open) : undefined),
+        (await startRefusal(spec, open)) ??
+        (await revocationRefusal(open)) ??
+        (needsConfirmation ? partnerRefusal(spec, open) : undefined),
     );
     if (refusal !== undefined) throw new Error(refusal);
   }, interactiveDialPolicy);

@@ -103,23 +103,3 @@ done`,
   );
   return found.length > 0;
 }
-
-/** Returns the hash of a block in a copy of a node's volume. Reads the block files from the last one back to that block. */
-export async function savedBlockHash(
-  { paths, read }: { readonly paths: readonly string[]; read(path: string): Promise<Buffer> },
-  channel: string,
-  number: number,
-): Promise<string | undefined> {
-  const files = paths
-    .filter(
-      (path) => /^\/0\/(?:ledgersData\/chains\/)?chains\/([^/]+)\/blockfile_\d+$/.exec(path)?.[1] === channel,
-    )
-    .sort();
-  if (files.some((path, index) => Number(path.split("_").at(-1)) !== index))
-    throw new Error("a block file is missing");
-  for (const path of files.reverse()) {
-    const block = blocksInFile(await read(path)).findLast((one) => one.number <= number);
-    if (block) return block.number === number ? readBlock(block.bytes()).hash : undefined;
-  }
-  return undefined;
-}

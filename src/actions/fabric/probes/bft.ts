@@ -3,7 +3,7 @@ import {
   type BftView,
   bftRules,
 } from "../../../topology/fabric/ordering/bft/quorum-rules.js";
-import { tlsExpiry } from "../../gates/client-port.js";
+import { tlsCertificate } from "../../gates/client-port.js";
 import type { QuorumProbe } from "../../gates/observe-members.js";
 import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
 
@@ -36,5 +36,5 @@ export const bftProbe: QuorumProbe<BftResponse> = {
   silent: unreachableResponse,
   query: (service, member) =>
     queryFabricNode(service, member, (metrics) => ({ consents: readBftConsents(metrics) })),
-  expiry: tlsExpiry,
+  certificate: tlsCertificate,
 };

@@ -7,10 +7,12 @@ import {
   type PeerResponse,
   peerRules,
 } from "../../../topology/fabric/quorums/ledgers.js";
-import { tlsExpiry } from "../../gates/client-port.js";
+import type { ObservedTrust } from "../../../topology/monitoring/trust.js";
+import { tlsCertificate } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
 import type { GateMember } from "../../specs.js";
 import { probeTls } from "../../tls-over.js";
+import { queryTrust } from "./trust.js";
 
 /**
  * Returns an orderer's reachability, its block heights, and the channels that have not connected to Kafka yet. An
@@ -142,14 +144,29 @@ export const ordererProbe: QuorumProbe<OrdererResponse> = {
   rules: ordererRules,
   silent: unreachableResponse,
   query: queryOrderer,
-  expiry: tlsExpiry,
+  certificate: tlsCertificate,
 };
 
 /** Probes peers through their operations endpoint. */
 export const peerProbe: QuorumProbe<PeerResponse> = {
   rules: peerRules,
   silent: unreachableResponse,
-  expiry: tlsExpiry,
+  certificate: tlsCertificate,
+  async trust(service, { server, port }, { heights }, requests) {
+    const observed: Record<string, ObservedTrust> = {};
+    for (const [channel, request] of Object.entries(requests).filter(([name]) =>
+      Object.hasOwn(heights, name),
+    ))
+      try {
+        observed[channel] = await queryTrust(
+          await service.dial(server.address, port),
+          Buffer.from(request, "base64"),
+        );
+      } catch {
+        // The channel's policy may deny the request, and a peer that is down has its own alert.
+      }
+    return observed;
+  },
   // If the chaincodes cannot be listed, the peer's state is unknown. Throw instead of reporting the peer as down,
   // because the quorum check allows a member that is down to be stopped.
   async query(service, member) {

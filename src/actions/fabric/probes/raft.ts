@@ -3,7 +3,7 @@ import {
   type RaftResponse,
   raftRules,
 } from "../../../topology/fabric/ordering/raft/quorum-rules.js";
-import { tlsExpiry } from "../../gates/client-port.js";
+import { tlsCertificate } from "../../gates/client-port.js";
 import type { QuorumProbe } from "../../gates/observe-members.js";
 import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
 
@@ -37,5 +37,5 @@ export const raftProbe: QuorumProbe<RaftResponse> = {
   silent: unreachableResponse,
   query: (service, member) =>
     queryFabricNode(service, member, (metrics) => ({ consents: readConsents(metrics) })),
-  expiry: tlsExpiry,
+  certificate: tlsCertificate,
 };

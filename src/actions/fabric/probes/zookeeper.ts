@@ -4,7 +4,7 @@ import {
   type ZooKeeperResponse,
   zookeeperRules,
 } from "../../../topology/fabric/ordering/kafka/zookeeper-rules.js";
-import { mutualTlsExpiry, openClientPort } from "../../gates/client-port.js";
+import { mutualTlsCertificate, openClientPort } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
 import type { GateMember } from "../../specs.js";
 
@@ -55,5 +55,5 @@ export const zookeeperProbe: QuorumProbe<ZooKeeperResponse> = {
   rules: zookeeperRules,
   silent: {},
   query: queryZooKeeper,
-  expiry: mutualTlsExpiry,
+  certificate: mutualTlsCertificate,
 };

@@ -1,5 +1,5 @@
 import { copyVolume, dockerVolume } from "../../../actions/copy-volume.js";
-import { tlsExpiry } from "../../../actions/gates/client-port.js";
+import { tlsCertificate } from "../../../actions/gates/client-port.js";
 import { gateMember, serverOf } from "../../../actions/gates/member.js";
 import { inParallel } from "../../../runtime/in-parallel.js";
 import { noLimit } from "../../../runtime/limits.js";
@@ -235,7 +235,7 @@ export async function findMigrationObstacles(migration: Migration): Promise<stri
   const renewBeforeMs = target.networks.fabric.certificates.renewBeforeHours * 3_600_000;
   for (const orderer of context.plan.services.filter(({ role }) => role === "orderer")) {
     const member = gateMember(orderer, serverOf(context.plan, orderer));
-    const expires = await tlsExpiry(await context.runtime.to(member), member);
+    const expires = new Date((await tlsCertificate(await context.runtime.to(member), member)).validTo);
     if (expires.getTime() < Date.now() + renewBeforeMs)
       return [`the certificate of ${orderer.name} is due for renewal: run pulumi up first`];
   }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { startRefusal } from "../../../actions/fabric/ledger/start-check.js";
+import { readAllNodes } from "../../../actions/fabric/ledger/stored-configs.js";
 import {
   extended,
   newChain,
@@ -43,9 +44,6 @@ test.each<[string, Stored[], Stored, string[]]>([
   ["a peer ahead of all orderers", [old, old], current, ["p0 ledger-fork"]],
 ])("status raises the expected alarms for %s", async (_, orderers, peer, alarms) => {
   const { spec, open } = storedNetwork(orderers, [peer]);
-  const found = await examineLedgers(spec, ["o0", "o1", "p0"], {
-    runtime: {} as Runtime,
-    open,
-  });
+  const found = await examineLedgers(spec, await readAllNodes(spec, open), {} as Runtime);
   expect(found.map(({ subject, alarm }) => `${subject} ${alarm}`)).toEqual(alarms);
 });

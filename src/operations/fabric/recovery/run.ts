@@ -89,7 +89,7 @@ async function observeOrderers(request: OperationRequest<object>, { from, partne
   requireOneOf("--from", from, volumes.orderers);
   const ignored = unreadLedgers(accepted);
   for (const peer of ignored) requireOneOf("--accept unread-ledger:", peer, volumes.peers);
-  const updated = await stackToRepair(request);
+  const updated = await stackToRepair(request, quorum.members);
   const { state } = await readDeployedState(observed, plan);
   const channels = plan.networks.fabric.channels.map(({ name }) => name);
   const peers = volumes.peers.filter(({ name }) => !ignored.includes(name));

@@ -1,10 +1,15 @@
 import { common } from "@hyperledger/fabric-protos";
 import { sha256 } from "../../formats/sha256.js";
+import { headerBytes } from "./block.js";
 import { create, encode } from "./message.js";
 
 /** A block as a node stores it. */
 export interface StoredBlock {
   readonly number: number;
+  /** The hash of the previous block's header, in hex. Empty in block 0. */
+  readonly previousHash: string;
+  /** Returns the hash of its header, in hex. */
+  hash(): string;
   /** The block in its protobuf form. */
   bytes(): Uint8Array;
   readonly transactions: readonly Buffer[];
@@ -60,13 +65,15 @@ function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end:
     const [transactions, entries] = [cursor.fields(), cursor.fields()];
     if (cursor.offset !== next || sha256(Buffer.concat(transactions)) !== dataHash.toString("hex"))
       return { blocks, end };
+    const header = () => create(common.BlockHeader, { number, dataHash, previousHash });
     const bytes = () =>
       encode(common.Block, {
-        header: create(common.BlockHeader, { number, dataHash, previousHash }),
+        header: header(),
         data: create(common.BlockData, { dataList: transactions }),
         metadata: create(common.BlockMetadata, { metadataList: entries }),
       });
-    blocks.push({ number, transactions, bytes });
+    const hash = () => sha256(headerBytes(header()));
+    blocks.push({ number, previousHash: previousHash.toString("hex"), hash, transactions, bytes });
   }
 }
 

@@ -87,18 +87,12 @@ export function planPublication(
 }
 
 /**
- * Returns what can be published before the preflight. The key of a node that is in use waits, because the node must get
- * its next key first.
+ * Returns the entries of the CRLs that can be published before the nodes are updated. The key of a node that is in use
+ * waits, because the node must get its next key first.
  */
-export function beforePreflight({ unpublished, signed }: Publication, nodesInUse: readonly string[]) {
-  const pending = signed.filter((one) => unpublished.revocations.includes(one));
-  const waiting = pending.filter(({ identity }) => nodesInUse.includes(identity));
-  const added = pending.filter((one) => !waiting.includes(one));
-  return {
-    /** The entries of the CRLs. */
-    listed: signed.filter((one) => !waiting.includes(one)),
-    added,
-    waiting,
-    isDue: added.length > 0 || unpublished.hasClientCrl,
-  };
+export function beforeNodes({ unpublished, signed }: Publication, nodesInUse: readonly string[]) {
+  const waiting = signed.filter(
+    (one) => unpublished.revocations.includes(one) && nodesInUse.includes(one.identity),
+  );
+  return { listed: signed.filter((one) => !waiting.includes(one)), waiting };
 }

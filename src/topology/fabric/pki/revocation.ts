@@ -68,7 +68,7 @@ export function withLocalMsps<Part extends Pick<Plan, "services" | "quorums">>(
         ...(revoked.length > 0 ? { "crls/crl.pem": material.crl(name) } : {}),
         ...(revoked.length > 0 && isRotating ? { "crls/other.pem": material.otherCrl(name) } : {}),
       }),
-      ...(revoked.some(({ identity }) => identity === service.name) ? { rekeyed: true } : {}),
+      ...revocationOf(service, revoked),
     };
   };
   return {
@@ -76,6 +76,16 @@ export function withLocalMsps<Part extends Pick<Plan, "services" | "quorums">>(
     services: part.services.map(amend),
     quorums: part.quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(amend) })),
   };
+}
+
+/** Returns what probes need to recognise a node that still runs with a revoked certificate. */
+export function revocationOf(
+  { name, files }: PlannedService,
+  revoked: readonly Revocation[],
+): Pick<PlannedService, "rekeyed" | "revocation"> {
+  const serials = revoked.filter(({ identity }) => identity === name).flatMap((one) => one.serials);
+  const certificate = files.find(({ path }) => path.includes("/signcerts/"))?.path;
+  return certificate && serials.length > 0 ? { rekeyed: true, revocation: { certificate, serials } } : {};
 }
 
 /** Adds the revocations in the state to those of the stack file, so that no edit of the file undoes one. */

@@ -47,7 +47,7 @@ export const organizationsOf = ({ organizations, ordering }: FabricPlan) => [
 ];
 
 /** Returns the common names of an organisation's trusted identity CAs, the issuing one first. */
-function trustedCaNames(
+export function trustedCaNames(
   fabric: Pick<Issued, "caRotations">,
   { name, domain }: PlannedOrganization,
 ): string[] {

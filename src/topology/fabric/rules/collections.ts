@@ -1,13 +1,17 @@
-import type { FabricSettings } from "../../../config/fabric/schema.js";
+import type { CollectionSettings, FabricSettings } from "../../../config/fabric/schema.js";
+import type { SignatureTree } from "../../availability/policy.js";
 import type { Rule } from "../../rules/rule.js";
+import { PolicySyntaxError, parseSignaturePolicy } from "../blocks/policy/policy-text.js";
+import { holdersOf, isOrConcatenation } from "../chaincode/collections.js";
 import { everyChaincode } from "./stack.js";
 
-/** Private data collections have unique names and consistent peer counts, as the peer requires at commit. */
+/** Private data collections pass the checks that a peer makes when a definition is approved. */
 export const collectionShape: Rule<FabricSettings> = {
   id: "collection",
   severity: "error",
-  holds: "a chaincode's collections must have unique names and satisfy requiredPeerCount <= maxPeerCount",
-  source: "Fabric docs, private-data-arch.rst; Fabric source, core/chaincode/lifecycle",
+  holds:
+    "a chaincode's collections must have unique names and a member policy that is an OR of principals, and satisfy requiredPeerCount <= maxPeerCount",
+  source: "Fabric docs, private-data-arch.rst; Fabric source, core/chaincode/lifecycle/scc.go",
   check(fabric, at) {
     return everyChaincode(fabric).flatMap(({ collections, path: base }) =>
       collections.flatMap((collection, index) => {
@@ -33,8 +37,57 @@ export const collectionShape: Rule<FabricSettings> = {
               remedy: "lower requiredPeerCount, or raise maxPeerCount",
             }),
           );
+        const policy = memberPolicy(collection);
+        if (policy && !isOrConcatenation(policy))
+          findings.push(
+            at([...path, "policy"], {
+              message: "a collection's member policy must be an OR of its members",
+              found: collection.policy,
+              allowed: "OR, or OutOf(1, …)",
+              remedy: `use ${anyMember(policy)}. To require several endorsements for writes, set endorsementPolicy`,
+            }),
+          );
         return findings;
       }),
     );
   },
 };
+
+export const collectionReplicated: Rule<FabricSettings> = {
+  id: "collection-without-peer",
+  severity: "warning",
+  holds: "a collection's member policy should name the role peer or member",
+  source:
+    "Fabric source, gossip/privdata: a peer sends private data only to peers that satisfy the member policy",
+  check: (fabric, at) =>
+    everyChaincode(fabric).flatMap(({ collections, path }) =>
+      collections.flatMap((collection, index) => {
+        const policy = memberPolicy(collection);
+        if (!policy || !isOrConcatenation(policy)) return [];
+        const peers = holdersOf(policy, []).members.map((mspId) => ({ mspId }));
+        if (holdersOf(policy, peers).replicating.length > 0) return [];
+        return at([...path, "collections", index, "policy"], {
+          message:
+            "no peer satisfies this policy, so each value is stored only by the peers that endorsed it",
+          found: collection.policy,
+          allowed: "a policy with the role peer or member",
+          remedy: `use ${anyMember(policy)}`,
+        });
+      }),
+    ),
+};
+
+/** Returns undefined for a syntax error, which the rule `chaincode-policy` reports. */
+function memberPolicy({ policy }: CollectionSettings): SignatureTree | undefined {
+  try {
+    return parseSignaturePolicy(policy);
+  } catch (error) {
+    if (error instanceof PolicySyntaxError) return undefined;
+    throw error;
+  }
+}
+
+function anyMember(policy: SignatureTree): string {
+  const principals = holdersOf(policy, []).members.map((mspId) => `'${mspId}.member'`);
+  return `OR(${principals.join(",")})`;
+}

@@ -19,7 +19,7 @@ import { chaincodePolicy } from "./chaincode-policy.js";
 import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
-import { collectionShape } from "./collections.js";
+import { collectionReplicated, collectionShape } from "./collections.js";
 import { editionLimit } from "./edition.js";
 import { imageVersion } from "./image-version.js";
 import {
@@ -75,6 +75,7 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   chaincodePolicy,
   chaincodeIndex,
   collectionShape,
+  collectionReplicated,
   policySatisfiable,
   ...partnerRules,
 ];

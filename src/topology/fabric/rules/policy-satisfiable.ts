@@ -13,6 +13,7 @@ import {
   signerInRole,
 } from "../blocks/index.js";
 import { peerOrganizationPolicies } from "../blocks/policy/policies.js";
+import { holdersOf } from "../chaincode/collections.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
@@ -229,7 +230,7 @@ function tooFewPeers(
 ): Problem[] {
   const tree = attempt(() => parseSignaturePolicy(policy));
   if (!tree) return [];
-  const others = Math.max(0, peers.filter((peer) => isSatisfied(tree, [peer])).length - 1);
+  const others = Math.max(0, holdersOf(tree, peers).replicating.length - 1);
   if (requiredPeerCount <= others) return [];
   return [
     {

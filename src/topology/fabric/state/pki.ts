@@ -7,8 +7,9 @@ import { readStash, readStashes, readSteps } from "../../../state/read.js";
 import type { State, StateResource } from "../../../state/resources.js";
 import type { Status } from "../../../state/status.js";
 import { fingerprintOf } from "../../formats/certificate-summary.js";
+import type { PublicOrganization } from "../blocks/msp.js";
 import type { CaDatabase, IdentityKey, Issued, KeyRecord } from "../pki/issued.js";
-import { caDatabaseName, keyRecordSuffixes } from "../pki/issued.js";
+import { caDatabaseName, crlRecordName, keyRecordSuffixes } from "../pki/issued.js";
 import type { PlannedOrganization } from "../types.js";
 import type { CertificateSpec, ConfigureChannelSpec, KeyProposal, SignatureSpec } from "./specs.js";
 
@@ -97,6 +98,29 @@ function readPublished(state: State) {
     appliedRotations: caRotations,
     enforced: serials,
     publishedClientCrls: organizations.flatMap(({ clientCas }) => clientCas?.crls ?? []),
+  };
+}
+
+/** Returns the organisations with only their CRLs: the newest ones, and those that have reached every channel. */
+export const recordedCrls = (status: Status) => status.part(readCrls);
+
+function readCrls(state: State) {
+  type Spec = { readonly organizations?: readonly PublicOrganization[] };
+  const [published] = readSteps<Spec>(state, "fabric:Revocations", z.object({}));
+  return {
+    latest: readStash<readonly PublicOrganization[]>(
+      state,
+      crlRecordName,
+      z.array(z.object({ crls: strings })),
+    ),
+    enforced: (published?.spec.organizations ?? []).map(
+      ({ mspId, caCertificate, tlsCaCertificate, ...one }) => ({
+        mspId,
+        caCertificate,
+        tlsCaCertificate,
+        crls: [...(one.crls ?? []), ...(one.clientCas?.crls ?? [])],
+      }),
+    ),
   };
 }
 

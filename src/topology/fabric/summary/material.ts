@@ -1,15 +1,21 @@
+import type { Status } from "../../../state/status.js";
 import type { Lifetime } from "../../model/lifetime.js";
 import type { CertificateSource, MaterialSources } from "../../model/material.js";
 import { certificateSource, keyResource, mergeSources } from "../../model/material.js";
 import { material } from "../material.js";
+import { monitorUser } from "../organizations.js";
+import { enforcedTrust } from "../pki/enforced.js";
 import type { OrganizationPkiPlan, PlannedLeaf, TrustedCas } from "../pki/organization-plan.js";
 import type { MessagingPkiPlan, PkiPlan } from "../pki/plan.js";
+import type { FabricPlan } from "../types.js";
 
 /** Describes the planned keys, certificates and material as the summary compares them. */
-export function fabricSources({ organizations, messaging }: PkiPlan, lifetime: Lifetime): MaterialSources {
+export function fabricSources(fabric: FabricPlan, pki: PkiPlan, status: Status): MaterialSources {
+  const { organizations, messaging } = pki;
   return mergeSources([
-    ...organizations.map((one) => organizationSources(one, lifetime)),
-    ...(messaging ? messagingSources(messaging, lifetime) : []),
+    ...organizations.map((one) => organizationSources(one, fabric)),
+    ...(messaging ? messagingSources(messaging, fabric.certificates) : []),
+    { keys: [], certificates: [], material: {}, trust: enforcedTrust(fabric, pki, status) },
   ]);
 }
 
@@ -23,7 +29,10 @@ export function caSources({ issuing, other }: TrustedCas): CaSource[] {
     .map(({ name, given }) => given?.chain.join("") ?? certificateSource(name));
 }
 
-function organizationSources(pki: OrganizationPkiPlan, lifetime: Lifetime): MaterialSources {
+function organizationSources(
+  pki: OrganizationPkiPlan,
+  { certificates: lifetime, channels }: FabricPlan,
+): MaterialSources {
   const {
     organization: { name },
     ordererAdmin,
@@ -40,6 +49,7 @@ function organizationSources(pki: OrganizationPkiPlan, lifetime: Lifetime): Mate
     tls: sourceOf(node.tls, [tlsCas[0], node.tls.names]),
   }));
   const revoked = pki.crls.local.map(({ serials, date }) => [serials, date]);
+  const reader = pki.users.find(({ name: user }) => user === (pki.externalAdmin ? monitorUser : "Admin"));
   const ofNodes = nodes.flatMap(({ name: node, identity, tls }) => [
     [material.certificate(node), { certificates: [identity] }],
     [material.key(node), { from: identity.key }],
@@ -66,6 +76,10 @@ function organizationSources(pki: OrganizationPkiPlan, lifetime: Lifetime): Mate
       [material.otherCrl(name)]: { from: [cas[1], revoked] },
       [material.tlsCa(name)]: { from: tlsCas },
       [material.adminCa(name)]: { from: adminCas },
+      [material.trustRequests(name)]: {
+        from: channels.filter(({ organizations }) => organizations.includes(name)).map((one) => one.name),
+        certificates: reader ? [sourceOf(reader.leaf, cas[0])] : [],
+      },
       ...Object.fromEntries(ofNodes),
     },
     expiry: cas.filter((one) => typeof one === "string"),

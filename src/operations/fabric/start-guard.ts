@@ -1,0 +1,173 @@
+/** Publishes the revocations that ledgers have lost, between the start of the orderers and that of the peers. */
+
+import { publishCrlsFirst } from "../../actions/fabric/channel/publish-crls.js";
+import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import { acceptedByOrderers, runningPeersRefusal } from "../../actions/fabric/ledger/revocation-check.js";
+import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
+import { observe } from "../../actions/gates/observe.js";
+import { checkSigners } from "../../actions/networks.js";
+import { acceptedIn } from "../../actions/risks.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { withVolumes } from "../../runtime/volume.js";
+import { emptyStatus, type Status, statusIn } from "../../state/status.js";
+import { recordedGenesisHash } from "../../topology/fabric/history/known-channels.js";
+import { kafkaQuorum } from "../../topology/fabric/ordering/kafka/brokers.js";
+import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
+import { holdersText, type RevokedCertificate, revokedIn } from "../../topology/fabric/pki/trust.js";
+import { recordedCrls } from "../../topology/fabric/state/pki.js";
+import type { PlanWithFabric } from "../../topology/fabric/types.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { type CommandContext, queryContainerStates, quorumWithClient } from "../command-context.js";
+import type { StartGuard } from "../command-hooks.js";
+import { exportState, type StackRef } from "../stack/stack-ref.js";
+import { readOperations } from "./operations.js";
+import { ordererConnections } from "./orderer-connections.js";
+
+/** A leader exists by then, so this covers only the update itself. */
+const publicationSeconds = 45;
+
+const orderingRoles = ["zookeeper", "kafka", "orderer"];
+
+/** Returns undefined if nothing is revoked. */
+export async function revocationGuard(
+  stackRef: StackRef,
+  context: CommandContext & { readonly plan: PlanWithFabric },
+): Promise<StartGuard | undefined> {
+  const { plan } = context;
+  const status = await exportState(stackRef).then(statusIn, () => undefined);
+  // Without the state, any entry of the stack file may have been in force.
+  const revoked = status
+    ? revokedIn(plan.networks.fabric, status)
+    : revokedIn(plan.networks.fabric, emptyStatus, plan.networks.fabric.revoked).map((one) => ({
+        ...one,
+        wasEnforced: true,
+      }));
+  return revoked.length > 0
+    ? new RevocationGuard(stackRef, context, status ?? emptyStatus, revoked)
+    : undefined;
+}
+
+class RevocationGuard implements StartGuard {
+  readonly #stackRef: StackRef;
+  readonly #context: CommandContext & { readonly plan: PlanWithFabric };
+  readonly #status: Status;
+  readonly #revoked: readonly RevokedCertificate[];
+  /** What the orderers' ledgers accept, by channel. Emptied by the publication. */
+  #accepted: ReadonlyMap<string, readonly RevokedCertificate[]> | undefined;
+
+  constructor(
+    stackRef: StackRef,
+    context: CommandContext & { readonly plan: PlanWithFabric },
+    status: Status,
+    revoked: readonly RevokedCertificate[],
+  ) {
+    this.#stackRef = stackRef;
+    this.#context = context;
+    this.#status = status;
+    this.#revoked = revoked;
+  }
+
+  /** @throws Error if these services would let a revoked key commit */
+  async before(starting: readonly PlannedService[]): Promise<void> {
+    const isOrdering = starting.some(({ role }) => orderingRoles.includes(role));
+    if (!isOrdering && starting.every(({ role }) => role !== "peer")) return;
+    if ((await this.#readAccepted()).size === 0) return;
+    if (await this.#canOrder()) return this.#publish();
+    if (!isOrdering) return;
+    const { plan, runtime } = this.#context;
+    const refusal = await runningPeersRefusal(ledgerVolumes(plan), this.#lost(), runtime);
+    if (refusal) throw new Error(refusal);
+    await this.#unlessAccepted(() => this.#requireKeys());
+  }
+
+  /** @throws Error if the started services order, and the revocations could not be published */
+  async after(started: readonly PlannedService[]): Promise<void> {
+    if (!this.#accepted?.size || !started.some(({ role }) => orderingRoles.includes(role))) return;
+    if (await this.#canOrder()) await this.#publish();
+  }
+
+  async #readAccepted() {
+    const { plan, connections } = this.#context;
+    this.#accepted ??= await withVolumes(connections, "read", async (open) =>
+      acceptedByOrderers(await readNodes("orderer", ledgerVolumes(plan).orderers, open), this.#revoked),
+    );
+    return this.#accepted;
+  }
+
+  /** Returns the revocations that were in force, and no longer are. */
+  #lost(): RevokedCertificate[] {
+    return [...(this.#accepted?.values() ?? [])].flat().filter(({ wasEnforced }) => wasEnforced);
+  }
+
+  async #canOrder(): Promise<boolean> {
+    const context = this.#context;
+    const quorums = context.plan.quorums.filter(({ name }) => name === ordererQuorum || name === kafkaQuorum);
+    const working = quorums.map(async (planned) => {
+      const quorum = quorumWithClient(planned, context);
+      const health = await observe(quorum, context.runtime);
+      return (health.rules.tolerance?.(quorum, health).failures ?? 0) >= 0;
+    });
+    return (await Promise.all(working)).every(Boolean);
+  }
+
+  async #requireKeys() {
+    const [problem] = (await checkSigners(this.#context.plan, this.#status)).findings;
+    if (problem) throw new Error(`${problem.path}: ${problem.message}`);
+    return readOperations(this.#stackRef);
+  }
+
+  async #publish(): Promise<void> {
+    const { plan } = this.#context;
+    const channels = [...(this.#accepted?.keys() ?? [])];
+    await this.#unlessAccepted(async () => {
+      const { administrators, orderers, stack } = await this.#requireKeys();
+      const { enforced, latest } = recordedCrls(this.#status);
+      const isComplete = latest !== undefined && !(await this.#hasNodeInUse());
+      const spec = {
+        orderers: plan.quorums
+          .filter(({ name }) => name === ordererQuorum)
+          .flatMap((quorum) => ordererConnections(quorum, plan, orderers.tlsCaCertificate)),
+        genesisHashes: Object.fromEntries(
+          channels.map((name) => [name, recordedGenesisHash(this.#status, name)]),
+        ),
+        organizations: isComplete ? latest : enforced,
+        revoked: this.#revoked.filter(({ wasEnforced }) => wasEnforced || isComplete),
+        deadlineSeconds: publicationSeconds,
+      };
+      const results = await publishCrlsFirst.run(spec, { ...administrators, stack, clients: {} });
+      const errors = Object.entries(results).flatMap(([channel, { published, error }]) => {
+        if (published && error === undefined)
+          logProgress(`${channel} has the revocations of ${published} again`);
+        return error === undefined ? [] : `${channel}: ${error}`;
+      });
+      if (errors.length > 0) throw new Error(errors.join("\n"));
+    });
+    this.#accepted = new Map();
+  }
+
+  /** A node's pending revocation must wait for its next key if the network depends on that node. */
+  async #hasNodeInUse(): Promise<boolean> {
+    const pending = this.#revoked.filter(({ wasEnforced }) => !wasEnforced).map(({ identity }) => identity);
+    const nodes = this.#context.plan.services.filter(({ name }) => pending.includes(name));
+    if (nodes.some(({ role }) => role === "orderer")) return true;
+    return queryContainerStates(nodes, this.#context).then(
+      ({ running }) => running.length > 0,
+      () => false,
+    );
+  }
+
+  /** Runs a part of the publication. Its failure stops the start only if a revocation that was in force is lost. */
+  async #unlessAccepted(work: () => Promise<unknown>): Promise<void> {
+    await work().catch((error: unknown) => {
+      const channels = [...(this.#accepted?.keys() ?? [])].join(", ");
+      const accepted = holdersText([...(this.#accepted?.values() ?? [])].flat());
+      const text = `the revocation of ${accepted} is not in force in ${channels}, and cannot be published: ${messageOf(error)}`;
+      if (this.#lost().length === 0 || acceptedIn(this.#context.plan.stack).includes("revoked-keys"))
+        return logWarning(`${text}\nRun pulumi up as soon as possible`);
+      throw new Error(
+        `${text}\nTo start the nodes although these keys can commit, pass --accept revoked-keys. Then run pulumi up`,
+      );
+    });
+  }
+}
