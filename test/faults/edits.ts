@@ -21,6 +21,13 @@ export function redefineChaincode(config: Configuration, changes: Partial<Return
   Object.assign(chaincode, { sequence, version: `${sequence}.0` }, changes);
 }
 
+/** Edits the entry of `mycc`, and lets the stack derive its sequence. */
+export const withMycc =
+  (changes: object): Edit =>
+  (config) => {
+    Object.assign(myccOf(config), { sequence: undefined }, changes);
+  };
+
 /** Makes the stack load its image archives from another directory. */
 export function useArchives(config: Configuration, archives: string): void {
   config["consortium:images"] = { ...config["consortium:images"], archives };

@@ -93,6 +93,15 @@ const fisco: EnvironmentSpec = {
 export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
   raft: { ...onRaft, stack: "faults-raft" },
+  drills: {
+    ...onRaft,
+    stack: "faults-drills",
+    prepare: async () => (config) => {
+      delete config["consortium:images"]?.registry;
+      config["consortium:data"] = "keep";
+      organizationOf(config, "Org5").users = ["User1", "Eve"];
+    },
+  },
   small: { ...onRaft, stack: "faults-small", hosts: ["s1", "s2"], prepare: async () => minimal },
   onePeer: {
     ...onRaft,

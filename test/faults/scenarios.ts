@@ -24,6 +24,7 @@ import { raftChanged } from "./scenarios/changed.js";
 import { couchdbChanged } from "./scenarios/couchdb.js";
 import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved } from "./scenarios/disk-lost.js";
+import { localRepairs, releaseFailed } from "./scenarios/drills.js";
 import { expiredWithLostDisk, kafkaExpired, podsExpired } from "./scenarios/expired.js";
 import { killFirstUp } from "./scenarios/kill-first-up.js";
 import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
@@ -34,6 +35,7 @@ import { longLedger } from "./scenarios/long-ledger.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
 import { monitoringScenarios } from "./scenarios/monitoring.js";
 import { kubernetesMonitored } from "./scenarios/monitoring-kubernetes.js";
+import { ledgersReturned, restoreRevoked } from "./scenarios/older-ledgers.js";
 import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
@@ -64,6 +66,10 @@ export const scenarios: readonly Scenario[] = [
   raftRestored,
   diskLostInRotation,
   badDay,
+  localRepairs,
+  releaseFailed,
+  ledgersReturned,
+  restoreRevoked,
   longLedger,
   totalLoss,
   couchdbChanged,

@@ -19,3 +19,11 @@ export function pickRandom<T>(chance: Random, list: readonly T[]): T {
   if (chosen === undefined) throw new Error("cannot pick from an empty list");
   return chosen;
 }
+
+/** Returns the elements in a random order. */
+export function shuffle<T>(chance: Random, list: readonly T[]): T[] {
+  return list
+    .map((one) => ({ one, rank: chance() }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ one }) => one);
+}

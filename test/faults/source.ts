@@ -1,5 +1,6 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { goBuild } from "../../dev/tools/go-tools.js";
 import { cachePath } from "../../src/cli/checkout.js";
 import { artifactDirectory } from "./test-environment.js";
 
@@ -16,4 +17,12 @@ export function fromBinary(variant: string, build: object = {}) {
     `FROM scratch\nCOPY chaincode /\nENV VARIANT=${variant}\nENTRYPOINT ["/chaincode"]\n`,
   );
   return { image: undefined, path, build: { dockerfile: "Dockerfile", ...build } };
+}
+
+/** Like {@link fromBinary}, for a chaincode server that listens but never registers. */
+export async function neverRegistering(build: object = {}) {
+  const settings = fromBinary("listener", build);
+  const program = join(settings.path, "chaincode");
+  await goBuild(join(import.meta.dirname, "listener"), ["-o", program, "."], () => {});
+  return settings;
 }

@@ -2,7 +2,7 @@ import type { Stage } from "./stage.js";
 import { alert } from "./stages/alert.js";
 import { backup, restore } from "./stages/backups.js";
 import { caRotation, keyRotation, revocation } from "./stages/certificates.js";
-import { chaincodeFromSource, chaincodeUpgrade } from "./stages/chaincodes.js";
+import { chaincodeFromSource, chaincodeUpgrade, failedRelease } from "./stages/chaincodes.js";
 import { deployment } from "./stages/deployment.js";
 import { leaderRemoved, serverLost } from "./stages/failures.js";
 import { partnerAdmission } from "./stages/partner.js";
@@ -12,6 +12,7 @@ import { rollingUpdate } from "./stages/updates.js";
 export const stages: readonly Stage[] = [
   deployment,
   chaincodeUpgrade,
+  failedRelease,
   rollingUpdate,
   leaderRemoved,
   partnerAdmission,

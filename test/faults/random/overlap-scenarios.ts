@@ -1,14 +1,19 @@
 import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parse, stringify } from "yaml";
+import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import { objectName } from "../../../src/runtime/kubernetes/names.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { configOf } from "../../../src/topology/fabric/blocks/block.js";
 import { settingsOf } from "../../../src/topology/fabric/blocks/settings.js";
 import type { PlannedService } from "../../../src/topology/model/service.js";
 import { onHost } from "../../e2e/support/hosts.js";
+import { defaultTiming } from "../../support/load/client.js";
 import { FabricTarget } from "../../support/load/fabric.js";
-import { retryUntil } from "../../support/load/load.js";
+import { type Load, retryUntil } from "../../support/load/load.js";
 import { kubectlInNamespace } from "../cluster.js";
-import { mychannelOf, organizationOf } from "../edits.js";
+import { mychannelOf, organizationOf, withMycc } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { initialNodes, labNode } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
@@ -18,6 +23,8 @@ import { orderTogether, signAndReturn } from "../partners/rotation.js";
 import { expectNoChanges, logOf, mergedOperations } from "../partners/steps.js";
 import type { Scenario } from "../scenario.js";
 import { withBackups } from "../scenarios/backup-steps.js";
+import { returnToSnapshot, takeSnapshot } from "../snapshots.js";
+import { neverRegistering } from "../source.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { requireRevoked, userOf } from "./invariants.js";
@@ -44,6 +51,7 @@ function dockerFaults(
   return {
     stop: fault((container) => `docker kill ${container}`),
     "remove container": fault((container) => `docker rm -fv ${container}`),
+    prune: fault((container) => `docker kill ${container}; docker system prune -af --volumes`),
     "lose disk": fault(
       (container) =>
         `docker rm -fv ${container}; docker volume rm $(docker volume ls -q -f name=${container}-)`,
@@ -71,9 +79,44 @@ const described = {
   title:
     "faults and a second operation arrive inside restarts, rebuilds, rotations and other operations, under load",
   holds:
-    "the recommended commands heal the network without a loop; no transaction is lost; revoked keys stay revoked",
+    "the recommended commands heal the network without a loop; no transaction or private data is lost; revoked keys stay revoked",
   starts: "nothing",
 } as const;
+
+/** Faults of servers that last a whole round. @param server the one that is switched off */
+function serverConditions({ lab, hosts }: TestEnvironment, server: string): OperatedStack["conditions"] & {} {
+  return {
+    [`${server} off`]: () =>
+      injectFault(lab, "stop", [server], {}).then(() => () => healFaults(lab, [server])),
+    "a wrong clock": () =>
+      injectFault(lab, "clock", hosts, { offsetSeconds: -3600 }).then(() => () => healFaults(lab, hosts)),
+  };
+}
+
+/** Every value is private. Its endorser has given another peer a copy before it is acknowledged. */
+const collection = {
+  name: "accounts",
+  policy: "OR('Org1MSP.member','Org5MSP.member')",
+  requiredPeerCount: 1,
+  maxPeerCount: 2,
+};
+
+const privateWorkload = {
+  destination: { channel: "mychannel", chaincode: "mycc", collection: collection.name },
+  clients: ["Org1", "Org5"],
+};
+
+const revokeEve = "certs revoke Eve@org5.example.com";
+
+/** The applications pause meanwhile, so that the snapshot has everything that was acknowledged. */
+async function revokeAndReturnToSnapshot(testEnv: TestEnvironment): Promise<void> {
+  const nodes = (await testEnv.plan()).quorums.flatMap(({ members }) => members);
+  await sleep(defaultTiming.laneWaitMs * 2);
+  await takeSnapshot(nodes);
+  await testEnv.stack.consortium(...revokeEve.split(" "), "--yes");
+  await testEnv.up();
+  await returnToSnapshot(nodes);
+}
 
 function overlapping(on: EnvironmentName): Scenario {
   const name = `overlap-${on}`;
@@ -85,40 +128,69 @@ function overlapping(on: EnvironmentName): Scenario {
       const { testEnv, findings } = stage;
       await testEnv.configurePermanently((config) => {
         organizationOf(config, "Org5").users = ["User1", "Eve"];
+        withMycc({ collections: [collection] })(config);
       });
       await testEnv.up();
-      const members = (await testEnv.plan()).quorums
-        .filter((one) => one.members.length > 1)
-        .flatMap((one) => one.members);
-      const operated: OperatedStack = {
-        ...commandsOf(testEnv),
-        // With one peer per organisation, no combination deletes the last copy of its private data.
-        members: members.map((one) => one.name).filter((one) => !one.startsWith("bar.")),
-        faults: testEnv.onCluster
-          ? podFaults(testEnv)
-          : dockerFaults(
-              async (member) => members.find((one) => one.name === member) ?? testEnv.service(member),
-            ),
-        operations: [
-          ...common,
-          [cli("backup create")],
-          [cli("network hibernate")],
-          applied("certs rotate-ca OrdererOrg"),
-          applied("certs revoke Eve@org5.example.com"),
-        ],
-      };
-      const eve = userOf(await testEnv.operations(), "Org5", "Eve");
+      const keys = [userOf(await testEnv.operations(), "Org5", "Eve")];
+      const loadTarget = () => new FabricTarget(() => testEnv.operations(), privateWorkload);
       await withBackups(stage, async () => {
-        await underLoad(name, stage, (load) =>
-          runOverlapping(operated, stage, async () => {
+        await underLoad(name, { findings, testEnv: { loadTarget } }, async (load) =>
+          runOverlapping(await operatedFabric(testEnv, load), stage, async () => {
             await load.waitForCommits(5, 180);
             const operations = await testEnv.operations();
-            if (userOf(operations, "Org5", "Eve").key !== eve.key) await requireRevoked(operations, [eve]);
+            const current = userOf(operations, "Org5", "Eve");
+            if (keys.at(-1)?.key !== current.key) keys.push(current);
+            await requireRevoked(operations, keys.slice(0, -1));
           }),
         );
       });
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
     },
+  };
+}
+
+async function operatedFabric(testEnv: TestEnvironment, load: Load): Promise<OperatedStack> {
+  const { onCluster, stack } = testEnv;
+  const members = (await testEnv.plan()).quorums
+    .filter((one) => one.members.length > 1)
+    .flatMap((one) => one.members);
+  const find = async (member: string) =>
+    members.find((one) => one.name === member) ?? testEnv.service(member);
+  const spared = await find("bar.org5.example.com");
+  let deployed: string | undefined;
+  const onServers = [
+    ["revoke and return to a snapshot", cli("service start")],
+    ["break the chaincode", "pulumi up"],
+  ];
+  return {
+    ...commandsOf(testEnv),
+    // With one peer per organisation, no combination deletes the last copy of its private data.
+    members: members.filter((one) => one !== spared).map((one) => one.name),
+    faults: onCluster ? podFaults(testEnv) : dockerFaults(find),
+    conditions: onCluster ? {} : serverConditions(testEnv, spared.server),
+    edits: {
+      "revoke and return to a snapshot": () => load.interrupt(() => revokeAndReturnToSnapshot(testEnv)),
+      async "break the chaincode"() {
+        deployed = await readFile(stack.file, "utf8");
+        const document = parse(deployed);
+        withMycc(await neverRegistering({ server: (await find("peer0.org1.example.com")).server }))(
+          document.config,
+        );
+        await writeFile(stack.file, stringify(document));
+      },
+    },
+    async beforeHealing() {
+      if (deployed !== undefined) await writeFile(stack.file, deployed);
+      deployed = undefined;
+    },
+    operations: [
+      ...common,
+      [cli("backup create")],
+      [cli("network hibernate")],
+      applied("certs rotate-ca OrdererOrg"),
+      applied(revokeEve),
+      ...(onCluster ? [] : onServers),
+    ],
   };
 }
 
@@ -161,7 +233,13 @@ const onLedgers: Scenario = {
         },
       },
       operations: [
-        ["add audit", "pulumi up", "remove audit", "pulumi up", cli("channel delete auditROUND")],
+        [
+          "add audit",
+          "pulumi up",
+          "remove audit",
+          "pulumi up",
+          cli("channel delete auditROUND --accept data-loss"),
+        ],
         ["add audit", "pulumi up", "take foo27 off", "pulumi up", cli(`channel unjoin auditROUND ${foo}`)],
         ["move foo27", "pulumi up"],
       ],
@@ -357,6 +435,7 @@ export const overlapScenarios: readonly Scenario[] = [
   volumePruned,
   replaceAbandoned,
   overlapping("raft"),
+  overlapping("kafka"),
   overlapping("kubernetes"),
   onLedgers,
   onFisco,

@@ -9,7 +9,7 @@ import type { LabStack } from "../../e2e/support/stack.js";
 import type { InterruptedRun, InterruptOptions } from "../interrupt.js";
 import { interruptProcess } from "../interrupt.js";
 import type { ScenarioContext } from "../scenario.js";
-import { pickRandom } from "../seeded-random.js";
+import { pickRandom, shuffle } from "../seeded-random.js";
 
 /** A stack, as its operator sees it. Command lines start with `npx consortium` or `pulumi`. */
 export interface OperatedStack {
@@ -25,6 +25,10 @@ export interface OperatedStack {
   readonly operations: readonly (readonly string[])[];
   /** Named edits of the stack file, which an operation can list before its last command. */
   readonly edits?: Readonly<Record<string, (round: number) => Promise<unknown>>>;
+  /** Faults that last from an operation's last command until the healing. Each returns its repair. */
+  readonly conditions?: Readonly<Record<string, () => Promise<() => Promise<unknown>>>>;
+  /** Runs before the healing, e.g. to revert an edit that cannot be deployed. */
+  beforeHealing?(): Promise<unknown>;
   /** Lets other owners do what an update's output waits for. @returns whether they did anything */
   answer?(output: string): Promise<boolean>;
 }
@@ -44,7 +48,7 @@ const timeoutSeconds = 30;
 
 /** Runs a command line without prompts. @returns also the commands that its JSON recommends */
 async function execute(stack: StackCommands, line: string, interruption?: InterruptOptions) {
-  const [program, ...args] = line.replace(/^npx | --stack \S+/g, "").split(" ");
+  const [program, ...args] = line.replace(/^npx | --stack \S+|'/g, "").split(" ");
   const options =
     program === "pulumi"
       ? ["--yes", "--skip-preview", "--non-interactive", "--suppress-outputs"]
@@ -106,6 +110,8 @@ export async function heal(stack: StackCommands): Promise<string[]> {
   throw new Error(`the remedies form a loop: ${history.join("; ")}`);
 }
 
+const inTurn = <T>(list: readonly T[], round: number) => list[round % list.length] as T;
+
 /** Runs rounds of four steps: an operation, a fault inside it, a second operation inside it, and the healing. */
 export async function runOverlapping(
   stack: OperatedStack,
@@ -117,19 +123,17 @@ export async function runOverlapping(
     rows.push([String(rows.length + 1), step.replaceAll("npx consortium ", ""), outcome]);
     findings.logProgress(rows.at(-1)?.join(" | ") ?? "");
   };
-  const shuffled = stack.operations
-    .map((one) => ({ one, rank: chance() }))
-    .sort((a, b) => a.rank - b.rank)
-    .map(({ one }) => one);
+  // Each occurs once before any occurs again.
+  const operations = shuffle(chance, stack.operations);
+  const faults = shuffle(chance, Object.entries(stack.faults));
+  const conditions = shuffle(chance, [...Object.entries(stack.conditions ?? {}), undefined, undefined]);
   for (let round = 0; rows.length < steps; round++) {
     const withMember = (line: string) =>
       line.replace("MEMBER", pickRandom(chance, stack.members)).replace("ROUND", String(round));
-    const lines = (shuffled[round % shuffled.length] ?? []).map(withMember);
+    const lines = inTurn(operations, round).map(withMember);
     const second = withMember(pickRandom(chance, secondOperations));
-    const [[fault, inject], member] = [
-      pickRandom(chance, Object.entries(stack.faults)),
-      pickRandom(chance, stack.members),
-    ];
+    const [fault, inject] = inTurn(faults, round);
+    const member = pickRandom(chance, stack.members);
     const [at, isKilled] = [1 + Math.floor(chance() * 3), chance() < 0.6];
     for (const line of lines.slice(0, -1)) {
       const edit = stack.edits?.[line];
@@ -140,6 +144,8 @@ export async function runOverlapping(
       const { code, text } = await execute(stack, line);
       if (code !== 0) throw new Error(`${line} failed on a healthy network:\n${text.slice(-2000)}`);
     }
+    const [condition, begin] = inTurn(conditions, round) ?? [];
+    const repair = await begin?.();
     const isStuck = (line: string) => Number(/waiting.*after (\d+) s/.exec(line)?.[1]) >= timeoutSeconds;
     const overlap = () =>
       inject(member).then(() => execute(stack, second, { when: isStuck, delayMs: 0, how: "ctrl-c" }));
@@ -161,9 +167,11 @@ export async function runOverlapping(
     const first = await execute(stack, lines.at(-1) ?? "", { when, delayMs: 1500, how: "kill" });
     const outcomeOf = (run: InterruptedRun) =>
       run.at === undefined ? `exit status ${run.code}` : "interrupted";
-    note(lines.join("; "), outcomeOf(first));
+    note(`${lines.join("; ")}${condition ? `, with ${condition}` : ""}`, outcomeOf(first));
     note(`fault: ${fault} ${member}`, `at ${moment}`);
     note(`meanwhile: ${second}`, outcomeOf(await (overlapped ?? overlap())));
+    await repair?.();
+    await stack.beforeHealing?.();
     note("heal", (await heal(stack)).join("; "));
     await afterRound();
   }

@@ -4,19 +4,12 @@ import { appendFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { changedContainers, onHost } from "../../e2e/support/hosts.js";
 import { retryUntil } from "../../support/load/load.js";
-import { changeOrdererLogLevel, type Edit, mychannelOf } from "../edits.js";
+import { changeOrdererLogLevel, withMycc } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { fromBinary } from "../source.js";
 import { withBackups } from "./backup-steps.js";
-
-/** Edits the entry of `mycc`, and lets the stack derive its sequence. */
-const withMycc =
-  (changes: object): Edit =>
-  (config) => {
-    Object.assign(mychannelOf(config).chaincodes?.mycc ?? {}, { sequence: undefined }, changes);
-  };
 
 async function expectSequence({ testEnv, findings }: ScenarioContext, sequence: number, policy: string) {
   const [found] = await testEnv.stack.consortium<{ sequence: number; policy: string }[]>("chaincode", "list");

@@ -200,7 +200,7 @@ export const raftRestored: Scenario = {
       await onHost(server, `docker start ${container}`);
     }
     await expectFailure(stage, "status", '"alarm": "ledger-fork"');
-    await stack.consortium("recover", "node", peer, "--with-data", "--yes");
+    await stack.consortium("recover", "node", peer, "--with-data", "--accept=data-loss", "--yes");
     await underLoad("raft-restored", stage, () => expectOneChain(stage));
 
     await stack.consortium("service", "stop", "role:orderer", "role:peer", "--accept=outage", "--yes");

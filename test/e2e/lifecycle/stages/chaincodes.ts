@@ -27,6 +27,26 @@ export const chaincodeUpgrade: Stage = {
   },
 };
 
+/** One organisation switches to a build that fails its check, and returns to the previous one. */
+export const failedRelease: Stage = {
+  name: "failed chaincode release",
+  outage: "none",
+  async run({ testEnv, stack }) {
+    const deployed = await readFile(stack.file);
+    await stack.configure((config) =>
+      Object.assign(mychannelOf(config).chaincodes?.mycc ?? {}, {
+        env: { RELEASE: "3" },
+        check: { function: "query", args: ["nobody"] },
+      }),
+    );
+    const output = await testEnv.pulumiError("up", "--skip-preview");
+    expect(output).toContain("fails its check query");
+    expect(output).toContain("The previous build of mycc is approved again in mychannel");
+    await writeFile(stack.file, deployed);
+    await testEnv.up();
+  },
+};
+
 /** It stores transient data for a user with an attribute. The ledger has only the hash. */
 export const chaincodeFromSource: Stage = {
   name: "chaincode from source",

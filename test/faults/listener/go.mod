@@ -1,0 +1,3 @@
+module consortium/test/listener
+
+go 1.23

@@ -1,0 +1,53 @@
+import { defaultTiming, LoadClient } from "../support/load/client.js";
+import { GatewayPeer, peersOf, type UserCredentials } from "../support/load/gateway-peer.js";
+import { retryUntil } from "../support/load/load.js";
+import { userOf } from "./random/invariants.js";
+import type { TestEnvironment } from "./test-environment.js";
+
+const destination = { channel: "mychannel", chaincode: "mycc" };
+const timing = { ...defaultTiming, lanes: 1, restMs: 200, laneWaitMs: 500, statusMs: 2000, settleMs: 0 };
+
+/**
+ * Submits transactions with a key through every peer while `work` runs.
+ * @returns how many were tried, and how many the ledger has. A revoked key cannot read its own commit status
+ */
+export async function submittingWith(
+  user: UserCredentials,
+  testEnv: TestEnvironment,
+  work: () => Promise<unknown>,
+): Promise<Readonly<Record<"tried" | "committed", number>>> {
+  const nodes = (await testEnv.operations()).organizations.flatMap(peersOf);
+  const prefix = `stolen-${Date.now().toString(36)}`;
+  const peers = nodes.map((node) => new GatewayPeer(node, user));
+  const clients = peers.map(
+    (peer) => new LoadClient(peer.name, `${prefix}-${peer.name}`, [peer], destination, timing),
+  );
+  try {
+    await work();
+  } finally {
+    for (const client of clients) client.stop();
+    for (const peer of peers) peer.close();
+  }
+  const sent = (await Promise.all(clients.map((client) => client.settled()))).flat();
+  const endorsed = sent.filter(({ id }) => id !== undefined).map(({ account }) => account);
+  return { tried: sent.length, committed: await countAccounts(testEnv, endorsed) };
+}
+
+async function countAccounts(testEnv: TestEnvironment, accounts: readonly string[]): Promise<number> {
+  const operations = await testEnv.operations();
+  const [node] = operations.organizations.flatMap(peersOf);
+  if (!node) throw new Error("the network has no peer");
+  const reader = new GatewayPeer(node, userOf(operations, "Org1", "User1"));
+  let count = 0;
+  try {
+    for (const account of accounts)
+      count += await retryUntil(Date.now() + 60_000, async () => {
+        const reply = await reader.query(destination.channel, destination.chaincode, ["query", account]);
+        if ("refused" in reply && !reply.refused.includes("no account")) throw new Error(reply.refused);
+        return Number("answer" in reply);
+      });
+    return count;
+  } finally {
+    reader.close();
+  }
+}
