@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parse, stringify } from "yaml";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
+import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { objectName } from "../../../src/runtime/kubernetes/names.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { configOf } from "../../../src/topology/fabric/blocks/block.js";
@@ -11,6 +12,7 @@ import type { PlannedService } from "../../../src/topology/model/service.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { defaultTiming } from "../../support/load/client.js";
 import { FabricTarget } from "../../support/load/fabric.js";
+import type { UserCredentials } from "../../support/load/gateway-peer.js";
 import { type Load, retryUntil } from "../../support/load/load.js";
 import { kubectlInNamespace } from "../cluster.js";
 import { mychannelOf, organizationOf, withMycc } from "../edits.js";
@@ -23,7 +25,12 @@ import { orderTogether, signAndReturn } from "../partners/rotation.js";
 import { expectNoChanges, logOf, mergedOperations } from "../partners/steps.js";
 import type { Scenario } from "../scenario.js";
 import { withBackups } from "../scenarios/backup-steps.js";
-import { returnToSnapshot, takeSnapshot } from "../snapshots.js";
+import {
+  returnToClusterSnapshot,
+  returnToSnapshot,
+  takeClusterSnapshot,
+  takeSnapshot,
+} from "../snapshots.js";
 import { neverRegistering } from "../source.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
@@ -93,6 +100,21 @@ function serverConditions({ lab, hosts }: TestEnvironment, server: string): Oper
   };
 }
 
+/** Returns a check that every earlier key of a user is refused. It must run once before the first revocation. */
+function earlierKeysRevoked(
+  readOperations: () => Promise<Operations>,
+  organization: string,
+  channel: string,
+): () => Promise<void> {
+  const keys: UserCredentials[] = [];
+  return async () => {
+    const operations = await readOperations();
+    const current = userOf(operations, organization, "Eve");
+    if (keys.at(-1)?.key !== current.key) keys.push(current);
+    await requireRevoked(operations, keys.slice(0, -1), channel);
+  };
+}
+
 /** Every value is private. Its endorser has given another peer a copy before it is acknowledged. */
 const collection = {
   name: "accounts",
@@ -112,10 +134,11 @@ const revokeEve = "certs revoke Eve@org5.example.com";
 async function revokeAndReturnToSnapshot(testEnv: TestEnvironment): Promise<void> {
   const nodes = (await testEnv.plan()).quorums.flatMap(({ members }) => members);
   await sleep(defaultTiming.laneWaitMs * 2);
-  await takeSnapshot(nodes);
+  await (testEnv.onCluster ? takeClusterSnapshot : takeSnapshot)(nodes);
+  await testEnv.waitUntilHealthy();
   await testEnv.stack.consortium(...revokeEve.split(" "), "--yes");
   await testEnv.up();
-  await returnToSnapshot(nodes);
+  await (testEnv.onCluster ? returnToClusterSnapshot : returnToSnapshot)(nodes);
 }
 
 function overlapping(on: EnvironmentName): Scenario {
@@ -131,16 +154,14 @@ function overlapping(on: EnvironmentName): Scenario {
         withMycc({ collections: [collection] })(config);
       });
       await testEnv.up();
-      const keys = [userOf(await testEnv.operations(), "Org5", "Eve")];
+      const requireKeysRevoked = earlierKeysRevoked(() => testEnv.operations(), "Org5", "mychannel");
+      await requireKeysRevoked();
       const loadTarget = () => new FabricTarget(() => testEnv.operations(), privateWorkload);
       await withBackups(stage, async () => {
         await underLoad(name, { findings, testEnv: { loadTarget } }, async (load) =>
           runOverlapping(await operatedFabric(testEnv, load), stage, async () => {
             await load.waitForCommits(5, 180);
-            const operations = await testEnv.operations();
-            const current = userOf(operations, "Org5", "Eve");
-            if (keys.at(-1)?.key !== current.key) keys.push(current);
-            await requireRevoked(operations, keys.slice(0, -1));
+            await requireKeysRevoked();
           }),
         );
       });
@@ -158,10 +179,6 @@ async function operatedFabric(testEnv: TestEnvironment, load: Load): Promise<Ope
     members.find((one) => one.name === member) ?? testEnv.service(member);
   const spared = await find("bar.org5.example.com");
   let deployed: string | undefined;
-  const onServers = [
-    ["revoke and return to a snapshot", cli("service start")],
-    ["break the chaincode", "pulumi up"],
-  ];
   return {
     ...commandsOf(testEnv),
     // With one peer per organisation, no combination deletes the last copy of its private data.
@@ -189,7 +206,9 @@ async function operatedFabric(testEnv: TestEnvironment, load: Load): Promise<Ope
       [cli("network hibernate")],
       applied("certs rotate-ca OrdererOrg"),
       applied(revokeEve),
-      ...(onCluster ? [] : onServers),
+      ["revoke and return to a snapshot", cli("service start")],
+      // A build from source needs a registry on Kubernetes.
+      ...(onCluster ? [] : [["break the chaincode", "pulumi up"]]),
     ],
   };
 }
@@ -330,11 +349,19 @@ const withPartners: Scenario = {
       members: [0, 1, 2].map((index) => `orderer${index}.example.com`),
       faults: dockerFaults(async (member) => ({ server: "n1", container: `bank-${member}` })),
       operations: [...common, applied("certs revoke Eve@bank.example.com")],
+      // The insurer's server.
+      conditions: serverConditions(stage.testEnv, "n2"),
       answer: (output) => signAndReturn(output, bank, insurer),
     };
-    const testEnv = { loadTarget: () => new FabricTarget(() => mergedOperations([bank, insurer])) };
+    const operations = () => mergedOperations([bank, insurer]);
+    const requireKeysRevoked = earlierKeysRevoked(operations, "Bank", "trade");
+    await requireKeysRevoked();
+    const testEnv = { loadTarget: () => new FabricTarget(operations) };
     await underLoad("overlap-partners", { testEnv, findings }, (load) =>
-      runOverlapping(operated, stage, () => load.waitForCommits(5, 180)),
+      runOverlapping(operated, stage, async () => {
+        await load.waitForCommits(5, 180);
+        await requireKeysRevoked();
+      }),
     );
     await expectNoChanges([bank, insurer], findings);
     for (const owner of [insurer, bank]) await owner.destroy();
