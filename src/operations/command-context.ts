@@ -157,12 +157,28 @@ const activeStatuses = ["running", "restarting", "paused", "waiting", "unknown"]
 
 /**
  * Queries the services' container states in parallel.
- * @throws UsageError that lists every unreachable server, because changes require the complete state.
+ * @throws UsageError that lists every unreachable server, because most changes require the complete state.
  */
 export async function queryContainerStates(
   services: readonly PlannedService[],
-  { plan, runtime }: Pick<CommandContext, "plan" | "runtime">,
+  context: Pick<CommandContext, "plan" | "runtime">,
 ): Promise<ServicesByState> {
+  const { problems, ...states } = await observeContainers(services, context);
+  if (problems.size > 0) throw unqueriedError(problems);
+  return states;
+}
+
+/** Returns the error of a command that needs these servers. */
+export const unqueriedError = (problems: ReadonlyMap<string, string>): UsageError =>
+  new UsageError(
+    listText("not every server could be queried, so nothing was changed", [...problems.values()]),
+  );
+
+/** Like {@link queryContainerStates}, but omits the services of unreachable servers. `problems` has each one's error. */
+export async function observeContainers(
+  services: readonly PlannedService[],
+  { plan, runtime }: Pick<CommandContext, "plan" | "runtime">,
+): Promise<ServicesByState & { readonly problems: ReadonlyMap<string, string> }> {
   const problems = new Map<string, string>();
   const states = await Promise.all(
     services.map(async (service): Promise<keyof ServicesByState | undefined> => {
@@ -178,12 +194,8 @@ export async function queryContainerStates(
       }
     }),
   );
-  if (problems.size > 0)
-    throw new UsageError(
-      listText("not every server could be queried, so nothing was changed", [...problems.values()]),
-    );
   const having = (state: keyof ServicesByState) => services.filter((_, index) => states[index] === state);
-  return { running: having("running"), stopped: having("stopped"), absent: having("absent") };
+  return { running: having("running"), stopped: having("stopped"), absent: having("absent"), problems };
 }
 
 /** Returns the members of a quorum that are known to have lost their data. */

@@ -60,3 +60,13 @@ test.each<Situation>([
   expect(stack.journal).toEqual([]);
   await stack.expectRefusal("network wake", "is not hibernated");
 });
+
+test("service start skips an unreachable server, and fails after it has started the other services", async () => {
+  const stack = new FakeStack();
+  stack.nodes.get("orderer0").status = "exited";
+  stack.nodes.get("peer0").isUnreachable = true;
+  const { status, report } = await stack.run("service start --json");
+  expect(report).toMatchObject({ unreachable: ["p1"], started: [{ service: "orderer0.example.com" }] });
+  expect(status).toBe(1);
+  await stack.expectFailure("service start", "not every server could be queried");
+});

@@ -20,8 +20,8 @@ Examples:
 
 Exit status:
   0  all selected services are ready
-  1  a service did not start, or its container is missing
-  2  a server could not be queried`;
+  1  a service did not start, its container is missing, or its server is unreachable
+  2  a server is unreachable, and the others have nothing to start`;
 
 export const start: CliCommand = {
   name: "start",

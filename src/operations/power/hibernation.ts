@@ -8,7 +8,7 @@ import { compareHeights, higherOf } from "../../topology/heights.js";
 import { wavesOf } from "../../topology/waves.js";
 import { cancelRestarts } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
-import { lostMembers, lostMonitoring, queryContainerStates } from "../command-context.js";
+import { lostMembers, lostMonitoring, observeContainers, queryContainerStates } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { ledgersOf, queryHeights } from "../inspect/heights.js";
 import { commandHooks } from "../networks.js";
@@ -195,15 +195,11 @@ async function observeHibernation({ stackRef, observed, context, journal }: Oper
     );
   const lost = await lostMonitoring(context);
   const reachable = context.plan.services.filter((service) => !lost.includes(service));
-  const reasons = new Set<string>();
-  const states = reachable.map((service) =>
-    queryContainerStates([service], context).catch((error: unknown) => {
-      if (!(error instanceof UsageError)) throw error;
-      reasons.add(`${service.server} cannot be queried; run npx consortium check`);
-      return { absent: [service] };
-    }),
+  const { problems, ...states } = await observeContainers(reachable, context);
+  const reasons = new Set(
+    [...problems.keys()].map((server) => `${server} cannot be queried; run npx consortium check`),
   );
-  const missing = (await Promise.all(states)).flatMap((one) => one.absent);
+  const missing = reachable.filter((one) => states.absent.includes(one) || problems.has(one.server));
   const network = await exportState(observed).then(networkOf, () => undefined);
   const emptied = (
     await Promise.all(context.plan.quorums.map((one) => lostMembers(one, network, context)))

@@ -1,33 +1,35 @@
 import { withSidecars } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
 import { cancelRestarts, readStopped } from "../backup/backup-records.js";
-import { queryContainerStates } from "../command-context.js";
+import { observeContainers, unqueriedError } from "../command-context.js";
 import { type OperationRequest, operation } from "../operation.js";
 import { selectServices } from "../selection.js";
-import { joinLines } from "../text/lines.js";
+import { joinLines, listText } from "../text/lines.js";
 import type { ServiceResult } from "./power.js";
 import { startGuards, startWaves } from "./power.js";
 
-/** Starts the stopped services that match these patterns. */
+/** Starts the stopped services that match these patterns, on the servers that respond. */
 export const startOperation = operation("start", {
   async observe({ stackRef: { stack }, context }: OperationRequest, patterns: readonly string[]) {
-    const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
-    const { stopped: exited, absent } = await queryContainerStates(services, context);
+    const selected = withSidecars(selectServices(context.plan, patterns), context.plan.services);
+    const { stopped: exited, absent, problems } = await observeContainers(selected, context);
+    const services = selected.filter(({ server }) => !problems.has(server));
     // A pod that a backup has paused counts as running.
     const paused = context.plan.backup ? await readStopped(context, services) : [];
     const stopped = services.filter(
       (one) => exited.includes(one) || (paused.includes(one) && !absent.includes(one)),
     );
-    return { stack, stopped, paused, absent: absent.map(({ name }) => name) };
+    if (stopped.length === 0 && problems.size > 0) throw unqueriedError(problems);
+    return { stack, stopped, paused, absent: absent.map(({ name }) => name), problems };
   },
   refusals: ({ stack, stopped, absent }) =>
     stopped.length === 0 && absent.length > 0
       ? [{ message: missingText(absent), next: `pulumi up --refresh --stack ${stack}` }]
       : [],
-  procedure({ stack, stopped, paused, absent }, { stackRef, context }) {
+  procedure({ stack, stopped, paused, absent, problems }, { stackRef, context }) {
     const names = stopped.map(({ name }) => name);
     const started: ServiceResult[] = [];
-    const report = { stopped: names, absent, started };
+    const report = { stopped: names, absent, unreachable: [...problems.keys()], started };
     if (stopped.length === 0) return { report, intent: [`stack ${stack}: nothing to start`] };
     const again = "run npx consortium service start again to resume";
     return {
@@ -52,8 +54,10 @@ export const startOperation = operation("start", {
         text: joinLines(
           `stack ${stack}: ${started.length} started and ready`,
           absent.length > 0 && missingText(absent),
+          problems.size > 0 &&
+            listText("skipped the services of unreachable servers", [...problems.values()]),
         ),
-        status: absent.length > 0 ? 1 : 0,
+        status: absent.length + problems.size > 0 ? 1 : 0,
       }),
     };
   },
