@@ -1,8 +1,10 @@
 /** Collects what an update changes, and logs one summary when the engine has processed all resources. */
 
+import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { settingsOutput, settingsType } from "../src/state/settings.js";
+import { completedSettings } from "../src/topology/deployed.js";
 import type { Transaction } from "../src/topology/network-type.js";
 import { compareUpdate, fingerprintsOf, type Update } from "../src/topology/summary/compare.js";
 import { summaryText } from "../src/topology/summary/text.js";
@@ -63,10 +65,12 @@ export function summarize(
 ): void {
   const { plan, settings, previous } = update;
   const stored = previous.settings;
+  const completed = completedSettings(previous);
+  const preceding = isDeepStrictEqual(completed, settings) ? undefined : completed;
   let isPartial = false;
   const gzip = isRecorded.apply((recorded) => {
     isPartial = !recorded;
-    const applied = recorded ? { settings, plan, fingerprints: fingerprintsOf(update) } : stored;
+    const applied = recorded ? { settings, preceding, plan, fingerprints: fingerprintsOf(update) } : stored;
     return applied ? settingsOutput(applied) : "";
   });
   new SettingsRecord(gzip, opts);

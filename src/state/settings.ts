@@ -7,6 +7,8 @@ export const settingsType = "consortium:index:Settings";
 export interface AppliedSettings<Plan> {
   /** The result of `comparableSettings`. */
   readonly settings: unknown;
+  /** The settings of the last complete update before this one, if they differ. A revert returns to them. */
+  readonly preceding?: unknown;
   /** The settings alone do not determine it, because it also depends on sources, packages and partners' files. */
   readonly plan: Plan;
   readonly fingerprints?: Fingerprints;

@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from "node:util";
 import { type Finding, hasErrors } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
 import { locate } from "../config/servers.js";
 import { isPod } from "../runtime/pod.js";
 import type { Identity } from "../state/deployment.js";
 import { restoreIn } from "../state/in-progress.js";
+import type { QuorumStatus } from "../state/quorums.js";
 import type { Status } from "../state/status.js";
 import { quorumOfService, savedServices } from "./backup.js";
 import type { Packages } from "./context.js";
@@ -197,6 +199,21 @@ export function withLocalAccess(stored: Plan, settings: LoadedSettings): Plan {
 export function unplannedWorkloads({ services }: Plan, { workloads }: Status): string[] {
   const planned = new Set(services.flatMap(({ container, server }) => [container, server]));
   return [...workloads.keys()].filter((name) => !planned.has(name));
+}
+
+/** Checks whether the last update has stopped inside a rolling update, or before it has deleted what it replaces. */
+export function isUpdateUnfinished(status: Status): boolean {
+  const specsOf = (members: QuorumStatus["started"]) => members.map(({ spec }) => spec).sort();
+  const plan = appliedPlan(status);
+  return (
+    status.quorums.some(({ started, applied }) => !isDeepStrictEqual(specsOf(started), specsOf(applied))) ||
+    (plan !== undefined && unplannedWorkloads(plan, status).length > 0)
+  );
+}
+
+/** Returns the settings of the last complete update, if the state has them. */
+export function completedSettings(status: Status): unknown {
+  return isUpdateUnfinished(status) ? status.settings?.preceding : status.settings?.settings;
 }
 
 /** Returns a plan whose gates do not wait for a ledger that is being deleted, and therefore loses its quorum. */

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
+import { pendingChanges } from "../../src/operations/recovery/update.js";
 import { selectServices } from "../../src/operations/selection.js";
 import { undeployedSources } from "../../src/operations/stack/pending-builds.js";
 import { loadDeployedPlan, loadPlan } from "../../src/operations/stack/stack-ref.js";
@@ -14,7 +15,26 @@ import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../src/top
 
 const deployed = fabricPlanOf(referenceStack(), "dev");
 
-/** Loads the plan of an operator whose stack file has this edit. */
+const withVersion =
+  (version: string) =>
+  ({ fabric }: ReferenceStack) =>
+    Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { version });
+
+const containerType = "docker:index/container:Container";
+/** What a failed upgrade leaves in the state. */
+const oldContainer = {
+  urn: `urn:pulumi:dev::p::consortium:fabric:Channel$${containerType}::dev-old`,
+  type: containerType,
+};
+
+function storedSettings(version: string) {
+  const raw = referenceStack();
+  withVersion(version)(raw);
+  const { settings } = loadStack(raw, { stack: "dev", directory: tmpdir() });
+  return settings && comparableSettings(settings, raw);
+}
+
+/** Loads the plan of an operator whose stack file has this edit. The last update changed mycc from 0.9 to 1.0. */
 async function inspectWith(edit: (stack: ReferenceStack) => unknown, others: readonly StateResource[] = []) {
   const folder = mkdtempSync(join(tmpdir(), "deployed-"));
   const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
@@ -23,8 +43,11 @@ async function inspectWith(edit: (stack: ReferenceStack) => unknown, others: rea
     rmSync(folder, { recursive: true });
   });
   const raw = referenceStack();
-  const { settings } = loadStack(raw, { stack: "dev", directory: folder });
-  const gzip = settingsOutput({ plan: deployed, settings: settings && comparableSettings(settings, raw) });
+  const gzip = settingsOutput({
+    plan: deployed,
+    settings: storedSettings("1.0"),
+    preceding: storedSettings("0.9"),
+  });
   const state = Promise.resolve({
     deployment: { resources: [{ urn: "::settings", type: settingsType, outputs: { gzip } }, ...others] },
   });
@@ -47,9 +70,7 @@ test("an unchanged stack file gives the deployed plan without a warning", async 
 });
 
 test("another chaincode version in the file gives the deployed services, and one line", async () => {
-  const { plan, printed } = await inspectWith(({ fabric }) =>
-    Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { version: "0.9" }),
-  );
+  const { plan, printed } = await inspectWith(withVersion("0.9"));
   expect(plan.services).toEqual(deployed.services);
   expect(printed).toMatch(/^warning: the local settings differ .*mycc.version: 1.0 → 0.9.*\n$/);
 });
@@ -95,11 +116,22 @@ test.each(["1.0", "2.0"])(
 );
 
 test("after a failed upgrade, the attempted plan does not hide the services that still run", async () => {
-  const type = "docker:index/container:Container";
-  const { plan, printed } = await inspectWith(
-    ({ fabric }) => Object.assign(fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { version: "0.9" }),
-    [{ urn: `urn:pulumi:dev::p::consortium:fabric:Channel$${type}::dev-old`, type }],
-  );
+  const { plan, printed } = await inspectWith(withVersion("0.9"), [oldContainer]);
   expect(plan.networks.fabric?.channels[0]?.chaincodes[0]?.version).toBe("0.9");
   expect(printed).toContain("has not deleted dev-old");
 });
+
+test.each([
+  { update: "failed", version: "0.9", refusals: 0 },
+  { update: "failed", version: "0.8", refusals: 1 },
+  { update: "complete", version: "0.9", refusals: 1 },
+])(
+  "after a $update update from 0.9, a recovery with version $version has $refusals refusals",
+  async ({ update, version, refusals }) => {
+    const { stackRef, plan } = await inspectWith(
+      withVersion(version),
+      update === "failed" ? [oldContainer] : [],
+    );
+    expect(pendingChanges(stackRef, plan, await stackRef.state)).toHaveLength(refusals);
+  },
+);

@@ -1,13 +1,12 @@
 /** What is in progress, and the commands that continue it. */
 
-import { isDeepStrictEqual } from "node:util";
 import type { StateExport } from "../../state/export.js";
 import { hasPendingOperations } from "../../state/export.js";
 import type { Journal } from "../../state/journal.js";
 import { unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
-import type { QuorumStatus } from "../../state/quorums.js";
 import { networkOf, type Status, statusIn } from "../../state/status.js";
+import { isUpdateUnfinished } from "../../topology/deployed.js";
 import { ledgerMoves, staysOnServer } from "../../topology/ledger-moves.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { quorumRulesOf } from "../../topology/networks.js";
@@ -139,10 +138,4 @@ export async function recommendedCommands(
     ...on([isOnlyBackupDue && "npx consortium backup create"]),
   ];
   return [...new Set(all)];
-}
-
-/** Checks whether a quorum's rolling update has passed its first gate, and not its last. */
-function isUpdateUnfinished({ quorums }: Status): boolean {
-  const specsOf = (members: QuorumStatus["started"]) => members.map(({ spec }) => spec).sort();
-  return quorums.some(({ started, applied }) => !isDeepStrictEqual(specsOf(started), specsOf(applied)));
 }

@@ -9,7 +9,7 @@ import type { UpdateMode } from "../../state/journal.js";
 import { type Status, statusIn } from "../../state/status.js";
 import type { PreviewStep } from "../../state/targets.js";
 import { excludedUrns, volumeTargets } from "../../state/targets.js";
-import { genesisConflicts } from "../../topology/deployed.js";
+import { completedSettings, genesisConflicts, isUpdateUnfinished } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
@@ -19,7 +19,7 @@ import { type OperationPhase, type OperationRequest, type Refusal, Refused } fro
 import { undeployedSources } from "../stack/pending-builds.js";
 import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { exportState, pendingSettings, updateErrors } from "../stack/stack-ref.js";
+import { exportState, pendingSettings, settingsDifferentFrom, updateErrors } from "../stack/stack-ref.js";
 import { imageRefusals, unreachableServers, withQuorums } from "./prerequisites.js";
 
 /** The settings that say how the network is reached, and those that must never be undone. */
@@ -33,7 +33,10 @@ export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExpor
   return lines.length > 0 ? [{ message, accept: "pending-changes" }] : [];
 }
 
-/** Returns a line for each setting that differs from the state's, unless a recovery must apply it. */
+/**
+ * Returns a line for each setting that differs from the state's, unless a recovery must apply it, or the stack file
+ * reverts an unfinished update.
+ */
 export function undeployedSettings(stackRef: StackRef, plan: Plan, state: StateExport): string[] {
   // An update records a phase of a CA rotation before its preflight, and it cannot be reverted then.
   const isRotating = commandHooks.some((hooks) =>
@@ -43,7 +46,15 @@ export function undeployedSettings(stackRef: StackRef, plan: Plan, state: StateE
         ({ phase, command }) => ["trust", "reissue", "complete"].includes(phase) && command === "pulumi up",
       ),
   );
-  return pendingSettings(stackRef, statusIn(state), isRotating ? withCaRotations : appliedInRecovery);
+  const ignored = isRotating ? withCaRotations : appliedInRecovery;
+  return isReverted(stackRef, statusIn(state)) ? [] : pendingSettings(stackRef, statusIn(state), ignored);
+}
+
+function isReverted(stackRef: StackRef, status: Status): boolean {
+  const completed = isUpdateUnfinished(status) ? completedSettings(status) : undefined;
+  return (
+    completed !== undefined && settingsDifferentFrom(completed, stackRef, appliedInRecovery).length === 0
+  );
 }
 
 /** The update of a repair. */
@@ -72,7 +83,8 @@ export async function stackToRepair(
           "Check out the source that serves. To build and deploy this one, pass --accept pending-changes",
       );
     const status = statusIn(state);
-    if (accepted.includes("pending-changes")) throwOnErrors(given.label, genesisConflicts(plan, status));
+    if (accepted.includes("pending-changes") || isReverted(given, status))
+      throwOnErrors(given.label, genesisConflicts(plan, status));
     throwOnErrors(given.label, await updateErrors(given, state));
     const stackRef = limitedTo(state, given);
     const needed = withQuorums(plan, repaired);

@@ -221,12 +221,16 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
  * @param ignored matches the paths of further settings to omit
  */
 export function pendingSettings(stackRef: StackRef, status: Status, ignored?: RegExp): string[] {
+  return settingsDifferentFrom(status.settings?.settings, stackRef, ignored);
+}
+
+/** Like {@link pendingSettings}, for any stored settings. */
+export function settingsDifferentFrom(applied: unknown, stackRef: StackRef, ignored?: RegExp): string[] {
   const { raw } = readSettings(stackRef.file);
-  const applied = status.settings;
-  const { settings } = withDeployedFiles(loadWithLogins(stackRef, raw).loaded, applied?.settings);
+  const { settings } = withDeployedFiles(loadWithLogins(stackRef, raw).loaded, applied);
   if (!applied || !settings) return [];
   const local = JSON.parse(JSON.stringify(comparableSettings(settings, raw)));
-  return changedSettingLines(applied.settings, withoutIgnoredChanges(applied.settings, local, ignored));
+  return changedSettingLines(applied, withoutIgnoredChanges(applied, local, ignored));
 }
 
 /** The stack files that this command planned like new stacks, because their state could not be read. */

@@ -93,7 +93,7 @@ export const restoreRevoked: Scenario = {
           outdated.code === 3,
           `the outdated checkout's backup has exit status ${outdated.code}`,
         );
-        findings.expectOutput(outdated.stderr, "this checkout differs");
+        findings.expectOutput(outdated.stdout, "this checkout differs");
 
         await testEnv.configure();
         let refused: Promise<string> | undefined;
