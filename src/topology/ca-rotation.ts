@@ -65,8 +65,8 @@ export function phaseValues(desired: CaRotation | undefined) {
 
 /** A change of keys that has started and is not complete. */
 export interface PendingRotation {
-  /** The identities whose revocation is not complete. */
-  readonly identities?: readonly string[];
+  /** The revocations that are not complete. `date` is ISO 8601. */
+  readonly revoked?: readonly Readonly<Record<"identity" | "date", string>>[];
   readonly phase: string;
   readonly message: string;
   /** The command that continues it, without `--stack`. */

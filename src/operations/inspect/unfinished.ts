@@ -8,7 +8,8 @@ import { isDeclarative, type OperationKind, type PhaseName } from "../../state/p
 import { networkOf, type Status, statusIn } from "../../state/status.js";
 import { isUpdateUnfinished } from "../../topology/deployed.js";
 import { ledgerMoves, staysOnServer } from "../../topology/ledger-moves.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { type Plan, workloadName } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import type { StatusReport, UnfinishedWork } from "../../topology/status/report.js";
 import { readStopped } from "../backup/backup-records.js";
@@ -57,6 +58,20 @@ export function uncopiedLedgers(plan: Plan, status: Status): string[] {
     .map(({ service }) => service.name);
 }
 
+/** Returns the services whose revocation is not complete, and whose workload is older than it. */
+export function withRevokedKeys(plan: Plan, status: Status): string[] {
+  const pending = commandHooks
+    .flatMap((hooks) => hooks.inspection.rotations(plan, status))
+    .flatMap(({ revoked = [] }) => revoked);
+  const hasRevokedKey = (service: PlannedService) => {
+    const since = status.workloads.get(workloadName(plan, service))?.since;
+    return pending.some(
+      ({ identity, date }) => identity === service.name && !(Date.parse(since ?? "") > Date.parse(date)),
+    );
+  };
+  return plan.services.filter(hasRevokedKey).map(({ name }) => name);
+}
+
 interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
   readonly stackRef: StackRef;
   readonly state: StateExport | undefined;
@@ -72,9 +87,7 @@ export async function recommendedCommands(
   const having = (...alarms: string[]) =>
     services.filter(({ alarm = "" }) => alarms.includes(alarm)).map(({ service }) => service);
   // A compromised node must not start with its old key. The update starts it.
-  const revoked = commandHooks
-    .flatMap((hooks) => (state && hooks.inspection.rotations(plan, statusIn(state))) ?? [])
-    .flatMap(({ identities = [] }) => identities);
+  const revoked = state ? withRevokedKeys(plan, statusIn(state)) : [];
   const paused = plan.backup ? await readStopped({ plan, connections }) : [];
   const network = state && networkOf(state);
   const down = services.filter(({ level }) => level === "bad").map(({ service }) => service);

@@ -144,7 +144,7 @@ export function pendingRotations(fabric: FabricPlan, status: Status): PendingRot
       ? [
           {
             phase: "revocation",
-            identities,
+            revoked,
             message: `the revocation of ${identities.join(", ")} is not complete${local}`,
             command,
           },
