@@ -12,6 +12,7 @@ import type { Plan } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { StatusFinding } from "../topology/status/report.js";
+import type { OperationRequest } from "./operation.js";
 import type { StackRef } from "./stack/stack-ref.js";
 
 /** Client certificates for members of quorums that require one, by the kind of quorum. */
@@ -43,6 +44,8 @@ export interface CallResults {
   readonly answered: readonly string[];
   /** Errors by service. */
   readonly unanswered: Readonly<Record<string, string>>;
+  /** Findings that concern more than one service. Default: none. */
+  readonly findings?: readonly StatusFinding[];
   /** Skipped calls, each with its reason. */
   readonly skippedChecks: readonly string[];
 }
@@ -210,11 +213,11 @@ export interface MemberLifecycle {
    * @param running heights of the nodes that are up
    */
   unreplicated(
-    plan: Plan,
+    request: OperationRequest<unknown>,
     status: Status,
     volume: Readonly<Record<"server" | "name", string>>,
     running: HeightsByService,
-  ): readonly string[];
+  ): Promise<readonly string[]>;
   /** Returns the names of the steps that need other nodes than these. `*` stands for any text. */
   networkWideSteps(plan: Plan, repaired: readonly PlannedService[]): readonly string[];
   /** Removes a member from the network before it is rebuilt with new keys. */

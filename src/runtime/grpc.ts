@@ -34,6 +34,7 @@ export interface GrpcServer {
  * @param path the method's path, e.g. `/orderer.AtomicBroadcast/Deliver`
  * @param message undefined if the server sends the first message
  * @param seconds timeout after the TLS handshake, extended by the transfer time of the sent and received bytes
+ * @param isLast receives each response of a stream, until it accepts one. The timeout applies to each
  * @throws GrpcError, or Error if the connection fails or the call times out
  */
 export async function grpcCall(
@@ -42,6 +43,7 @@ export async function grpcCall(
   path: string,
   message: Uint8Array | undefined,
   seconds: number = limits.answerSeconds,
+  isLast: (response: Uint8Array) => boolean = () => true,
 ): Promise<Uint8Array> {
   let [isConnected, received] = [false, 0];
   let timer: NodeJS.Timeout | undefined;
@@ -101,7 +103,16 @@ export async function grpcCall(
       const raw = (bytes: Buffer) => bytes;
       const call = client
         .makeBidiStreamRequest(path, raw, raw)
-        .on("data", resolve)
+        .on("data", (response: Buffer) => {
+          try {
+            if (isLast(response)) return resolve(response);
+            clearTimeout(timer);
+            received = 0;
+            timer = setTimeout(expire, seconds * 1000, 0);
+          } catch (error) {
+            reject(error);
+          }
+        })
         .on("end", () => reject(new Error("empty response")))
         .on("error", ({ code, details, metadata }: ServiceError) => {
           // The library reports its own connection errors as statuses too.

@@ -35,6 +35,7 @@ import { longLedger } from "./scenarios/long-ledger.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
 import { monitoringScenarios } from "./scenarios/monitoring.js";
 import { kubernetesMonitored } from "./scenarios/monitoring-kubernetes.js";
+import { networkDiffers } from "./scenarios/network-differs.js";
 import { ledgersReturned, restoreRevoked } from "./scenarios/older-ledgers.js";
 import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
@@ -68,6 +69,7 @@ export const scenarios: readonly Scenario[] = [
   badDay,
   localRepairs,
   releaseFailed,
+  networkDiffers,
   ledgersReturned,
   restoreRevoked,
   longLedger,

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { type common, gateway, peer } from "@hyperledger/fabric-protos";
+import { type common, gateway, orderer, peer } from "@hyperledger/fabric-protos";
 import type { PoolPolicy } from "../../runtime/connection-pool.js";
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
@@ -13,6 +13,7 @@ import {
   configSignature,
   creatorOf,
   endorsementsIn,
+  ordererEnvelope,
   type Proposal,
   proposalOf,
   type SigningIdentity,
@@ -21,7 +22,7 @@ import {
   updateEnvelope,
   writtenBy,
 } from "../../topology/fabric/blocks/index.js";
-import { encode } from "../../topology/fabric/blocks/message.js";
+import { create, encode } from "../../topology/fabric/blocks/message.js";
 import { commonName } from "../../topology/fabric/blocks/policy/identity.js";
 import { validationName } from "../../topology/fabric/browser/block.js";
 import type { AdminContext, FabricNode } from "../../topology/fabric/state/specs.js";
@@ -31,7 +32,7 @@ import type { EventArguments } from "../records/record-store.js";
 import { ChannelReader, type ChannelTrust } from "./channel/channel-reader.js";
 import { sendToAnyOrderer } from "./channel/through-orderers.js";
 import { classify, type Failure } from "./failures.js";
-import { readAs, signAs } from "./identity.js";
+import { readAs, readerOf, signAs } from "./identity.js";
 import { gatewayCauses, OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { Secrets } from "./specs.js";
 import type { Target } from "./targets.js";
@@ -148,8 +149,8 @@ export class OrganizationClient {
     const transaction = await this.#transaction(proposal, responses);
     if ("failure" in transaction) return transaction;
     await this.#recordCall(call, proposal.transactionId);
-    const sent = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>
-      orderer.broadcast(transaction),
+    const sent = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (one) =>
+      one.broadcast(transaction),
     );
     if (sent) return sent;
     const evaluated = await Promise.all(
@@ -212,8 +213,8 @@ export class OrganizationClient {
       reason: `the transaction may still be committed (${shortReason(error)}). Before you repeat it, run: npx consortium ledger tx ${transactionId}`,
     });
     await this.#recordCall(call, transactionId);
-    const refused = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>
-      orderer.broadcast(transaction),
+    const refused = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (one) =>
+      one.broadcast(transaction),
     ).catch(unknown);
     if (refused) return refused;
     return this.#commitStatus(target, call.channel, transactionId).then(
@@ -227,7 +228,7 @@ export class OrganizationClient {
     const signature = await signAs(this.#identity, configSignature(update, this.#identity, randomBytes(24)));
     const envelope = updateEnvelope(update, [signature]);
     await this.#record({ channel, change: "configuration update" });
-    return this.#send(channel, `change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
+    return this.#send(channel, `change channel ${channel}`, (one) => one.update(channel, envelope));
   }
 
   /** Records a transaction without its arguments, which may be confidential. */
@@ -267,6 +268,33 @@ export class OrganizationClient {
       const median = heights[(heights.length - 1) >> 1];
       return median === undefined ? { observed: "no orderer delivers its latest block" } : { done: median };
     });
+  }
+
+  /** Reads blocks 0 to `last` from a peer, each with the private data that it has. Waits for blocks that it lacks. */
+  async deliverWithPrivateData(
+    { node, tlsCaCertificate }: Target,
+    channel: string,
+    last: number,
+    onBlock: (number: number, delivered: peer.BlockAndPrivateData) => void,
+  ): Promise<void> {
+    const at = (number: number) =>
+      create(orderer.SeekPosition, { specified: create(orderer.SeekSpecified, { number }) });
+    const seek = create(orderer.SeekInfo, { start: at(0), stop: at(last) });
+    const reader = readerOf(this.#identity);
+    const origin = { timestamp: new Date(), nonce: randomBytes(24) };
+    const request = await signAs(reader, ordererEnvelope("DELIVER_SEEK_INFO", channel, origin, reader, seek));
+    let next = 0;
+    const isLast = (bytes: Uint8Array) => {
+      const response = peer.DeliverResponse.deserializeBinary(bytes);
+      const delivered = response.getBlockAndPrivateData();
+      if (delivered?.getBlock()?.getHeader()?.getNumber() !== next)
+        throw new Error(`block ${next} was not delivered (status ${response.getStatus()})`);
+      onBlock(next, delivered);
+      return next++ === last;
+    };
+    const stream = await (await this.#runtime.to(this.#located(node))).dial(node.address, node.port);
+    const server = { name: node.name, ca: tlsCaCertificate };
+    await grpcCall(stream, server, "/protos.Deliver/DeliverWithPrivateData", request, callSeconds, isLast);
   }
 
   #propose(call: ChaincodeCall, identity: SigningIdentity): Promise<Proposal> {

@@ -6,6 +6,7 @@ import {
   chaincodesToCall,
   connectedPorts,
   databaseFailureIn,
+  lostReleases,
   offlineCommand,
   probeChaincodes,
 } from "./command-hooks.js";
@@ -111,4 +112,12 @@ describe("call chaincodes", () => {
       expect(called).toEqual({ answered: [], unanswered: {}, skippedChecks });
     },
   );
+});
+
+test.each([
+  { outdated: ["a"], next: [] },
+  { outdated: ["a", "b"], next: ["pulumi up --replace '**::ch-cc-install-*' --replace '**::ch-cc-commit'"] },
+])("if $outdated of the peers a and b lack a release, the remedies are $next", ({ outdated, next }) => {
+  const called = ["a", "b"].map((service) => ({ service, channel: "ch", name: "cc" }));
+  expect(lostReleases(called, outdated).map((one) => one.next)).toEqual(next);
 });

@@ -18,7 +18,7 @@ import { peerCommand } from "../../topology/fabric/peer.js";
 import { pendingRevocations } from "../../topology/fabric/pki/issued.js";
 import { organizationsOf, pendingRotations } from "../../topology/fabric/pki/rotation.js";
 import { writtenRevocations } from "../../topology/fabric/pki/trust.js";
-import { unreplicatedInVolume } from "../../topology/fabric/quorums/unreplicated.js";
+import { dataInVolume } from "../../topology/fabric/quorums/unreplicated.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "../../topology/fabric/state/edits.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
@@ -72,10 +72,13 @@ const inspection: Inspectable = {
     const written = writtenRevocations(readSettings(stackRef.file).raw);
     const found = [
       reading.then(async (nodes) => examineTrust(plan, await status, written, nodes)),
-      // An unreachable peer already has a finding.
+      // An unreachable node already has a finding.
       ...services
         .filter(({ role }) => role === "peer")
         .map((peer) => examinePeer(plan, peer, runtime).catch(() => [])),
+      ...services
+        .filter(({ role }) => role === "orderer")
+        .map((orderer) => examineOrderer(plan, orderer, runtime).catch(() => [])),
       reading.then((nodes) => examineLedgers(volumes, nodes, runtime, plan.networks.fabric)),
     ];
     return (await Promise.all(found)).flat();
@@ -143,8 +146,12 @@ const members: MemberLifecycle = {
   },
   dropDerived: (stack, service) =>
     service.role === "peer" ? offlineCommand(stack, service, "rebuild-dbs") : undefined,
-  unreplicated: (plan, status, volume, running) =>
-    hasFabric(plan) ? unreplicatedInVolume(plan, status, volume, running) : [],
+  async unreplicated(request, status, volume, running) {
+    const { plan } = request.context;
+    if (!hasFabric(plan)) return [];
+    const { withoutCopy } = await import("./private-data.js");
+    return withoutCopy(request, dataInVolume(plan, status, volume, running));
+  },
   async watchDiscovery({ name, role }, plan, stack, runtime) {
     if (role !== "peer" || !hasFabric(plan)) return undefined;
     const { discoverySpec, readListings, waitForDiscovery } = await import(
@@ -187,6 +194,21 @@ const members: MemberLifecycle = {
 
 /** Fabric's hooks for the generic commands. */
 export const fabricCommandHooks: CommandHooks = { key: "fabric", inspection, backup, partners, members };
+
+/** Reports an orderer that crashes because its Raft log lacks entries that it has acknowledged (etcd, raft/log.go). */
+async function examineOrderer(
+  plan: PlanWithFabric,
+  orderer: PlannedService,
+  runtime: Runtime,
+): Promise<StatusFinding[]> {
+  const service = await runtime.to({ container: orderer.container, server: serverOf(plan, orderer) });
+  const { status } = await service.state();
+  if (status !== "restarting" || !/tocommit\(\d+\) is out of range/.test(await service.lastLines()))
+    return [];
+  const next = `npx consortium recover node ${orderer.name} --with-data`;
+  const message = `its Raft log has returned to older data; run ${next}`;
+  return [{ level: "bad", subject: orderer.name, message, next }];
+}
 
 /** Checks that a peer is connected to an orderer and to its state database. */
 async function examinePeer(
@@ -298,10 +320,37 @@ export async function probeChaincodes(
     }
   });
   const results = await Promise.all(calls);
-  for (const [service, problem] of results.flatMap((one) => (typeof one === "string" ? [] : [...one])))
+  const problems = results.flatMap((one) => (typeof one === "string" ? [] : [...one]));
+  for (const [service, problem] of problems)
     if (problem === undefined) answered.push(service);
-    else unanswered[service] = problem;
-  return { answered, unanswered, skippedChecks: results.filter((one) => typeof one === "string") };
+    else unanswered[service] = problem.message;
+  const outdated = problems.flatMap(([service, problem]) => (problem?.isOutdated ? service : []));
+  return {
+    answered,
+    unanswered,
+    findings: lostReleases(requested, outdated),
+    skippedChecks: results.filter((one) => typeof one === "string"),
+  };
+}
+
+/**
+ * Reports the chaincodes whose release no called peer has. If only some lack it, they may be catching up.
+ * @param outdated the services whose peers lack it
+ */
+export function lostReleases(
+  called: readonly Pick<CalledChaincode, "service" | "channel" | "name">[],
+  outdated: readonly string[],
+): StatusFinding[] {
+  const stepsOf = ({ channel, name }: (typeof called)[number]) => `${channel}-${name}`;
+  const served = called.filter(({ service }) => !outdated.includes(service)).map(stepsOf);
+  const lost = new Map(
+    called.filter((one) => !served.includes(stepsOf(one))).map((one) => [stepsOf(one), one]),
+  );
+  return [...lost].map(([steps, { channel, name }]) => {
+    const next = `pulumi up --replace '**::${steps}-install-*' --replace '**::${steps}-commit'`;
+    const message = `no peer has the last release of chaincode ${name}. If the ledgers have returned to older data, run ${next}`;
+    return { level: "bad", subject: `channel ${channel}`, message, next };
+  });
 }
 
 /** Returns a `peer node` command for a stopped peer. It runs in a temporary container with the peer's environment, ledger and files. */

@@ -8,7 +8,7 @@ import { ignoringLedger } from "../../topology/deployed.js";
 import { configOf, mspsOf } from "../../topology/fabric/blocks/index.js";
 import { participantsIn } from "../../topology/fabric/history/known-channels.js";
 import { hasSystemChannel } from "../../topology/fabric/ordering/traits.js";
-import { chaincodesOf, lastPrivateCopies } from "../../topology/fabric/quorums/unreplicated.js";
+import { chaincodesOf, storedCollections } from "../../topology/fabric/quorums/unreplicated.js";
 import { withoutChannel } from "../../topology/fabric/state/edits.js";
 import { deployedFabric } from "../../topology/fabric/state/status.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
@@ -142,7 +142,8 @@ async function observeChannel(request: DeleteRequest, channel: string) {
   const restart = await planRestart(wavesOf(plan, services), context);
   const lost = services
     .filter(({ name, role }) => role === "peer" && holders.has(name))
-    .flatMap(({ name }) => lastPrivateCopies(plan.networks.fabric, status, { peer: name, channel }, {}));
+    .flatMap(({ name }) => storedCollections(plan.networks.fabric, status, { peer: name, channel }, {}))
+    .map(({ description }) => description);
   // An earlier run has accepted the loss.
   const lastCopies =
     earlier || chaincodesOf(plan.networks.fabric, status, channel).length === 0 ? [] : [...new Set(lost)];

@@ -2,7 +2,7 @@ import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { statusIn } from "../../state/status.js";
-import { lastPrivateCopies } from "../../topology/fabric/quorums/unreplicated.js";
+import { storedCollections } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import { wavesOf } from "../../topology/waves.js";
 import { queryHeights } from "../inspect/heights.js";
@@ -13,13 +13,15 @@ import { selectService } from "../selection.js";
 import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { offlineCommand } from "./command-hooks.js";
+import { withoutCopy } from "./private-data.js";
 
 /** Deletes the ledger of a channel from a peer that `pulumi up` has taken off it. */
 export const unjoinOperation = operation("channel unjoin", {
   async observe(
-    { context, observed }: OperationRequest,
+    request: OperationRequest,
     { channel, peer }: { readonly channel: string; readonly peer: string },
   ) {
+    const { context, observed } = request;
     const { plan, connections } = context;
     const service = selectService(plan, peer);
     const { name, owner } = service;
@@ -41,12 +43,13 @@ export const unjoinOperation = operation("channel unjoin", {
     const height = stored?.ledgers.get(channel)?.height;
     const status = statusIn(await exportState(observed));
     const complete = Object.entries(heights).filter(([, one]) => (one[channel] ?? 0) >= (height ?? 0));
-    const lastCopies = lastPrivateCopies(
+    const collections = storedCollections(
       plan.networks.fabric,
       status,
       { peer: name, channel },
       Object.fromEntries(complete),
     );
+    const lastCopies = height === undefined ? [] : await withoutCopy(request, collections);
     const waves = wavesOf(plan, [service]);
     const ledger =
       height === undefined ? undefined : { height, lastCopies, ...(await planRestart(waves, context)) };

@@ -98,7 +98,8 @@ export function collectStatus(
           message,
         }),
       );
-    const report = statusOf(plan, services, observation, [...inProgress, ...examined.flat()]);
+    const findings = [...inProgress, ...examined.flat(), ...called.flatMap((one) => one.findings ?? [])];
+    const report = statusOf(plan, services, observation, findings);
     const next = await recommendedCommands(
       { stackRef, plan, state: await state, journal, connections },
       report,

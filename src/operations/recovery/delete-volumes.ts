@@ -17,7 +17,8 @@ export async function readVolumes(stackRef: StackRef, plan: Plan) {
 
 /** Deletes unused volumes. An unfinished operation may need them for its rollback. */
 export const deleteVolumesOperation = operation("volumes delete", {
-  async observe({ stackRef, context }: OperationRequest, names: readonly string[]) {
+  async observe(request: OperationRequest, names: readonly string[]) {
+    const { stackRef, context } = request;
     const { plan, connections } = context;
     const found = await readVolumes(stackRef, plan);
     const { selected, refused } = selectUnused(names, found.volumes, found.network);
@@ -25,7 +26,7 @@ export const deleteVolumesOperation = operation("volumes delete", {
     const [observed, status, lastCopies] = await Promise.all([
       operationsOf(plan).inspect(connections, stateful, []),
       collectStatus(stackRef, plan, stateful),
-      lastCopyRefusals(selected, statusIn(found.state), context),
+      lastCopyRefusals(selected, statusIn(found.state), request),
     ]);
     return {
       selected,

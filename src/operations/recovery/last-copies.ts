@@ -2,17 +2,18 @@ import { observe } from "../../actions/gates/observe.js";
 import type { Status } from "../../state/status.js";
 import { isUp } from "../../topology/quorum/health.js";
 import { heightsOf } from "../../topology/quorum/heights.js";
-import { type CommandContext, quorumWithClient } from "../command-context.js";
+import { quorumWithClient } from "../command-context.js";
 import { ledgersOf } from "../inspect/heights.js";
 import { commandHooks } from "../networks.js";
-import type { Refusal } from "../operation.js";
+import type { OperationRequest, Refusal } from "../operation.js";
 
 /** Returns a refusal for each volume that holds data of which no running node has a copy. */
 export async function lastCopyRefusals(
   volumes: readonly Readonly<Record<"server" | "name", string>>[],
   status: Status,
-  context: CommandContext,
+  request: OperationRequest<unknown>,
 ): Promise<Refusal[]> {
+  const { context } = request;
   const up = await Promise.all(
     ledgersOf(context.plan).map(async (planned) => {
       const quorum = quorumWithClient(planned, context);
@@ -23,14 +24,16 @@ export async function lastCopyRefusals(
     }),
   );
   const running = Object.fromEntries(up.flat());
-  return volumes.flatMap((volume) =>
-    lastCopyRefusal(
+  const refusals = volumes.map(async (volume) => {
+    const found = commandHooks.map(async (hooks) =>
+      hooks.members?.unreplicated(request, status, volume, running),
+    );
+    return lastCopyRefusal(
       volume.name,
-      commandHooks.flatMap(
-        (hooks) => hooks.members?.unreplicated(context.plan, status, volume, running) ?? [],
-      ),
-    ),
-  );
+      (await Promise.all(found)).flatMap((one) => one ?? []),
+    );
+  });
+  return (await Promise.all(refusals)).flat();
 }
 
 /** Refuses to delete what a node or a volume holds, unless the list is empty. */

@@ -154,7 +154,7 @@ async function observeMember(request: ReplaceRequest, { pattern, withData }: Rep
         ? await lastCopyRefusals(
             service.volumes.map(({ name }) => ({ name, server: service.server })),
             statusIn(state),
-            context,
+            request,
           )
         : [],
     missing: earlier && found.refused.length > 0 ? await missingContainers(request, service) : [],

@@ -76,7 +76,7 @@ function podFaults({ stack }: TestEnvironment): OperatedStack["faults"] {
   };
 }
 
-const commandsOf = ({ stack }: TestEnvironment): StackCommands => ({
+export const commandsOf = ({ stack }: TestEnvironment): StackCommands => ({
   log: stack.log,
   spawn: async (program, args) =>
     program === "pulumi" ? stack.spawnPulumi(...args, "--stack", stack.name) : stack.spawnConsortium(...args),

@@ -171,9 +171,5 @@ test.each([
   },
   { given: "the build that serves", isUnchanged: true, approved: "new", served: "new", action: "nothing" },
 ])("a release with $given does: $action", ({ given: _, action, from, ...observed }) => {
-  expect(releaseAction({ ...observed, packageId: "new" })).toEqual({
-    action,
-    from,
-    isUnchanged: observed.isUnchanged,
-  });
+  expect(releaseAction({ ...observed, packageId: "new" })).toEqual({ action, from });
 });

@@ -128,6 +128,6 @@ export interface ObservedRelease {
 export function releaseAction({ packageId, isUnchanged, approved, served }: ObservedRelease) {
   // An interrupted release has approved a package that no check has confirmed.
   const from = isUnchanged && approved ? (served ?? approved) : packageId;
-  if (from !== packageId) return { action: "switch", isUnchanged, from } as const;
-  return { action: approved === packageId ? "nothing" : "register", isUnchanged } as const;
+  if (from !== packageId) return { action: "switch", from } as const;
+  return { action: approved === packageId ? "nothing" : "register" } as const;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { classify } from "../failures.js";
-import { problemOf } from "./chaincode-probe.js";
+import { lacksRelease, problemOf } from "./chaincode-probe.js";
 
 const called = { peer: "peer0.org1", channel: "mychannel" };
 const check = { function: "query", args: ["A"] };
@@ -42,3 +42,14 @@ test("an unreachable peer is reported with the reason", () => {
     "peer0.org1 does not respond (connection refused)",
   );
 });
+
+test.each([
+  { packageId: "mycc_1.0:d9", lacks: false },
+  { packageId: "mycc_1.0:e0", lacks: true },
+])(
+  "a peer that cannot launch mycc_1.0:d9 lacks the release of $packageId: $lacks",
+  ({ packageId, lacks }) => {
+    const reason = "could not launch chaincode mycc_1.0:d9: connection to mycc_1.0:d9 failed";
+    expect(lacksRelease({ packageId }, { failure: "chaincode-unreachable", reason })).toBe(lacks);
+  },
+);

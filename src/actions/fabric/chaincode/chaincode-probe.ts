@@ -24,6 +24,13 @@ export interface CalledChaincode {
   readonly mayWait?: boolean;
 }
 
+/** Why a chaincode does not work. */
+export interface ChaincodeProblem {
+  readonly message: string;
+  /** Whether its peer lacks the release, as after a return to older data. */
+  readonly isOutdated: boolean;
+}
+
 /** Timeout for one call. A chaincode responds in milliseconds. */
 const callSeconds = scaled(10);
 
@@ -41,7 +48,7 @@ export async function callChaincodes(
   operations: Operations,
   organization: OperatedOrganization,
   chaincodes: readonly CalledChaincode[],
-): Promise<ReadonlyMap<string, string | undefined>> {
+): Promise<ReadonlyMap<string, ChaincodeProblem | undefined>> {
   const targets = targetsIn(organization);
   const peers = organization.peers.filter(({ name }) => chaincodes.some(({ peer }) => peer === name));
   const calls = { operations, deadlineSeconds: callSeconds };
@@ -55,13 +62,15 @@ export async function callChaincodes(
         if (called.mayWait && "failure" in response && response.failure === "no-definition") return [];
         if ("payload" in response) return [[service, undefined] as const];
         const isIgnored = response.failure === "unreachable" && (await ignoresProbe(client, target, called));
-        return [[service, isIgnored ? undefined : problemOf(called, response)] as const];
+        const message = isIgnored ? undefined : problemOf(called, response);
+        if (message === undefined) return [[service, undefined] as const];
+        return [[service, { message, isOutdated: lacksRelease(called, response) }] as const];
       });
       return new Map((await Promise.all(observed)).flat());
     });
   const problems = await callAs();
   // A user that was revoked outside the stack says nothing about the chaincode.
-  return [...problems.values()].some((one) => one?.includes("access denied: channel"))
+  return [...problems.values()].some((one) => one?.message.includes("access denied: channel"))
     ? callAs("Admin")
     : problems;
 }
@@ -82,6 +91,15 @@ async function ignoresProbe(
   return (
     (await withRuntime((runtime) => registrationProblem(server, packageId, runtime), failFast)) === undefined
   );
+}
+
+/** Checks whether a rejected call shows that the peer has no definition, or launches another package than the stack's. */
+export function lacksRelease(
+  { packageId }: Pick<CalledChaincode, "packageId">,
+  { failure, reason }: RequestFailure,
+): boolean {
+  const launched = /could not launch chaincode (\S+):\s/.exec(reason)?.[1];
+  return failure === "no-definition" || (launched !== undefined && launched !== packageId);
 }
 
 /** Returns the problem that a rejected call indicates, or undefined if the rejection shows a working chaincode. */

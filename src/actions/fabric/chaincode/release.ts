@@ -18,6 +18,12 @@ import { registrationProblem } from "./registration.js";
 /** The admin of each organisation, by MSP ID. */
 type Admins = Readonly<Record<string, Secrets>>;
 
+/** The package of a completed release, and the sequence of the definition under which it serves once that is committed. */
+interface Released {
+  readonly packageId: string;
+  readonly sequence: number | undefined;
+}
+
 /** A server that listens registers at once. A JVM may still be loading its contracts. */
 const registrationSeconds = scaled(20);
 
@@ -27,9 +33,8 @@ const checkSeconds = scaled(10);
 /**
  * Precedes the approvals of a chaincode. Its servers must register. If only the build changes, the organisations then
  * switch to it one at a time, and all return to the previous build if one fails the `check`.
- * The result is the package that serves under the committed definition.
  */
-export const releaseChaincode: Action<ReleaseSpec, Admins, { readonly packageId?: string }> = {
+export const releaseChaincode: Action<ReleaseSpec, Admins, Released> = {
   async run(spec, admins, previous) {
     const { channel, chaincode, packageId } = spec;
     const present = spec.organizations.filter(({ isAbsent }) => !isAbsent);
@@ -37,7 +42,8 @@ export const releaseChaincode: Action<ReleaseSpec, Admins, { readonly packageId?
     const observed = await Promise.all(
       members.map(async (member) => {
         const { definition, ...state } = await member.observe();
-        return { member, definition, ...releaseAction({ ...state, packageId, served: previous?.packageId }) };
+        const served = previous?.sequence === definition.sequence ? previous.packageId : undefined;
+        return { member, definition, ...releaseAction({ ...state, packageId, served }) };
       }),
     );
     const pending = observed.filter(({ action }) => action !== "nothing");
@@ -64,7 +70,7 @@ export const releaseChaincode: Action<ReleaseSpec, Admins, { readonly packageId?
             ];
       throw new Error([messageOf(error), ...outcome, revertHint].join("\n"));
     }
-    return observed.every(({ isUnchanged }) => isUnchanged) ? { packageId } : {};
+    return { packageId, sequence: observed[0]?.definition.sequence };
   },
 };
 

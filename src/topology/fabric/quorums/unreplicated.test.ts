@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { emptyStatus } from "../../../state/status.js";
+import type { HeightsByService } from "../../heights.js";
 import type { FabricPlan } from "../types.js";
-import { unreplicatedData } from "./unreplicated.js";
+import { isComplete, storedData } from "./unreplicated.js";
 
 const plan = (policy: string) =>
   ({
@@ -19,6 +20,11 @@ const plan = (policy: string) =>
     ],
   }) as unknown as FabricPlan;
 
+const withoutReplica = (policy: string, heights: HeightsByService) =>
+  storedData(plan(policy), emptyStatus, "p0.a.com", heights)
+    .filter(({ replicas }) => replicas.length === 0)
+    .map(({ description }) => description);
+
 const prices = "private data collection prices of cc in channel ch";
 const implicit = "private data collection _implicit_org_A in channel ch";
 
@@ -35,14 +41,28 @@ test.each([
   "with the policy $policy and the nodes $running, a peer of A alone has $lost",
   ({ policy, running, lost }) => {
     const heights = Object.fromEntries(running.map((name) => [name, { ch: 9 }]));
-    expect(unreplicatedData(plan(policy), emptyStatus, "p0.a.com", heights)).toEqual(lost);
+    expect(withoutReplica(policy, heights)).toEqual(lost);
   },
 );
 
 test.each([{}, { ch: 3 }])("a peer with the heights %j does not have the collection yet", (heights) => {
   const running = { orderer0: { ch: 9 }, "p1.a.com": heights };
-  expect(unreplicatedData(plan("OR('A.member')"), emptyStatus, "p0.a.com", running)).toEqual([
-    prices,
-    implicit,
-  ]);
+  expect(withoutReplica("OR('A.member')", running)).toEqual([prices, implicit]);
+});
+
+test.each([
+  { collection: { chaincode: "cc", name: "prices", blockToLive: 0 }, gap: "cc/prices", complete: false },
+  { collection: { chaincode: "cc", name: "prices", blockToLive: 0 }, gap: "other/prices", complete: true },
+  { collection: { chaincode: "cc", name: "prices", blockToLive: 0 }, gap: "cc/offers", complete: true },
+  { collection: { chaincode: "cc", name: "prices", blockToLive: 4 }, gap: "cc/prices", complete: false },
+  { collection: { chaincode: "cc", name: "prices", blockToLive: 3 }, gap: "cc/prices", complete: true },
+  { collection: { name: "_implicit_org_A", blockToLive: 0 }, gap: "cc/_implicit_org_A", complete: false },
+  {
+    collection: { name: "_implicit_org_A", blockToLive: 0 },
+    gap: "_lifecycle/_implicit_org_A",
+    complete: true,
+  },
+])("at height 10, a peer that lacks $gap in block 5 has all of $collection: $complete", (row) => {
+  const data = { description: "", channel: "ch", collection: row.collection, replicas: [], height: 10 };
+  expect(isComplete(data, new Map([[row.gap, 5]]))).toBe(row.complete);
 });

@@ -29,62 +29,102 @@ function channelsOfPeer({ channels }: FabricPlan, status: Status, peer: string):
   return [...new Set([...planned.map(({ name }) => name), ...recorded.map(([name]) => name)])];
 }
 
+/** Data of a peer that must not be deleted without a copy. */
+export interface StoredData {
+  /** For example, `private data collection prices of mycc in channel trade`. */
+  readonly description: string;
+  readonly channel: string;
+  /** Absent for blocks. An implicit collection belongs to every chaincode. */
+  readonly collection?: { readonly chaincode?: string; readonly name: string; readonly blockToLive: number };
+  /** The running peers that may have it, and that could return it. */
+  readonly replicas: readonly string[];
+  /** The channel's height. */
+  readonly height: number;
+}
+
+/** Private data that a peer lacks: the number of the last such block, by `CHAINCODE/COLLECTION`. */
+export type Gaps = ReadonlyMap<string, number>;
+
 /**
- * Describes the private data collections of a channel that no other peer could return to this one.
+ * Returns the private data collections that a peer stores in a channel.
  * @param remaining heights of the nodes that are up, and that keep their data
  */
-export function lastPrivateCopies(
+export function storedCollections(
   fabric: FabricPlan,
   status: Status,
   { peer, channel }: Readonly<Record<"peer" | "channel", string>>,
   remaining: HeightsByService,
-): string[] {
-  const chaincodes = chaincodesOf(fabric, status, channel);
-  const mspId = mspIdOfPeer(fabric, status, channel, peer);
-  if (mspId === undefined) return [`the private data of its organisation in channel ${channel}`];
+): StoredData[] {
   const heightOf = (node: string) => remaining[node]?.[channel] ?? Number.NEGATIVE_INFINITY;
-  const newest = Math.max(0, ...Object.keys(remaining).map(heightOf));
+  const height = Math.max(0, ...Object.keys(remaining).map(heightOf));
+  const mspId = mspIdOfPeer(fabric, status, channel, peer);
+  if (mspId === undefined)
+    return [
+      {
+        description: `the private data of its organisation in channel ${channel}`,
+        channel,
+        replicas: [],
+        height,
+      },
+    ];
   const others = fabric.organizations.flatMap((one) =>
-    one.peers.filter((name) => heightOf(name) + toleratedLag >= newest).map(() => ({ mspId: one.mspId })),
+    one.peers
+      .filter((name) => heightOf(name) + toleratedLag >= height)
+      .map((name) => ({ name, mspId: one.mspId })),
   );
-  const collections = [
-    ...chaincodes.flatMap(({ name, collections }) =>
-      collections.map((one) => ({ name: `${one.name} of ${name}`, policy: one.policy })),
-    ),
-    implicitCollection(mspId),
-  ];
-  const last = collections.filter(
-    ({ policy }) =>
-      holdersOf(policy, [{ mspId }]).storing.length > 0 && holdersOf(policy, others).replicating.length === 0,
+  const declared = chaincodesOf(fabric, status, channel).flatMap(({ name: chaincode, collections }) =>
+    collections.map(({ name, policy, blockToLive }) => ({ chaincode, name, policy, blockToLive })),
   );
-  return [...new Set(last.map(({ name }) => `private data collection ${name} in channel ${channel}`))];
+  return [...declared, { ...implicitCollection(mspId), blockToLive: 0 }]
+    .filter(({ policy }) => holdersOf(policy, [{ mspId }]).storing.length > 0)
+    .map(({ policy, ...collection }) => ({
+      description: `private data collection ${collection.name}${"chaincode" in collection ? ` of ${collection.chaincode}` : ""} in channel ${channel}`,
+      channel,
+      collection,
+      replicas: holdersOf(policy, others).replicating.map(({ name }) => name),
+      height,
+    }));
 }
 
-/** Describes the data that a peer could not recover after losing its volume. Blocks come from an orderer. */
-export function unreplicatedData(
+/** Checks whether a peer with these gaps has all of a collection that has not expired. Chaincode approvals do not count. */
+export function isComplete({ collection, height }: StoredData, gaps: Gaps): boolean {
+  if (!collection) return false;
+  const { chaincode, name, blockToLive } = collection;
+  return [...gaps].every(([written, block]) => {
+    const [namespace, lacking] = written.split("/");
+    const isOwn = lacking === name && namespace !== "_lifecycle" && (chaincode ?? namespace) === namespace;
+    // Fabric purges it when it commits block + blockToLive + 1 (core/ledger/pvtdatapolicy/btlpolicy.go).
+    return !isOwn || (blockToLive > 0 && block + blockToLive + 1 < height);
+  });
+}
+
+/** Returns the data that a peer could get back only from other peers. Blocks come from an orderer. */
+export function storedData(
   fabric: FabricPlan,
   status: Status,
   peer: string,
   remaining: HeightsByService,
-): string[] {
+): StoredData[] {
   const own = Object.keys(fabric.ordering.endpoints);
   return channelsOfPeer(fabric, status, peer).flatMap((channel) => {
     const isInvited = fabric.channels.some(({ name, invitation }) => name === channel && invitation);
     const isOrdered = isInvited || own.some((name) => name in remaining);
     return [
-      ...(isOrdered ? [] : [`blocks of channel ${channel}`]),
-      ...lastPrivateCopies(fabric, status, { peer, channel }, remaining),
+      ...(isOrdered
+        ? []
+        : [{ description: `blocks of channel ${channel}`, channel, replicas: [], height: 0 }]),
+      ...storedCollections(fabric, status, { peer, channel }, remaining),
     ];
   });
 }
 
-/** Like {@link unreplicatedData}, for a volume or a claim. @param running the heights of all nodes that are up */
-export function unreplicatedInVolume(
+/** Like {@link storedData}, for a volume or a claim. @param running the heights of all nodes that are up */
+export function dataInVolume(
   plan: PlanWithFabric,
   status: Status,
   volume: Readonly<Record<"server" | "name", string>>,
   running: HeightsByService,
-): string[] {
+): StoredData[] {
   const { fabric } = plan.networks;
   const peer = knownPeers(fabric, status).find((name) => {
     const ledger = volumeName(plan.stack, name, "ledger");
@@ -95,7 +135,7 @@ export function unreplicatedInVolume(
   // A peer's ledger is copied to a new `dataDirectory`. On another server, the peer starts empty.
   const wasCopied = planned?.server === volume.server && planned.volumes[0]?.name !== volume.name;
   const { [peer]: _own, ...others } = running;
-  return unreplicatedData(fabric, status, peer, wasCopied ? running : others);
+  return storedData(fabric, status, peer, wasCopied ? running : others);
 }
 
 /** Returns a channel's chaincodes. Its ledger keeps the collections of those that the stack file no longer has. */
