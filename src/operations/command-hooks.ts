@@ -12,7 +12,6 @@ import type { Plan } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { StatusFinding } from "../topology/status/report.js";
-import type { OperationRequest } from "./operation.js";
 import type { StackRef } from "./stack/stack-ref.js";
 
 /** Client certificates for members of quorums that require one, by the kind of quorum. */
@@ -48,6 +47,14 @@ export interface CallResults {
   readonly findings?: readonly StatusFinding[];
   /** Skipped calls, each with its reason. */
   readonly skippedChecks: readonly string[];
+}
+
+/** The parts of an `OperationRequest` with which a hook looks for copies of data. */
+export interface DeletionRequest {
+  readonly stackRef: StackRef;
+  readonly context: { readonly plan: Plan };
+  readonly accepted: readonly string[];
+  once<T>(key: string, check: () => Promise<T>): Promise<T>;
 }
 
 /** A quorum member that is about to be rebuilt. */
@@ -213,7 +220,7 @@ export interface MemberLifecycle {
    * @param running heights of the nodes that are up
    */
   unreplicated(
-    request: OperationRequest<unknown>,
+    request: DeletionRequest,
     status: Status,
     volume: Readonly<Record<"server" | "name", string>>,
     running: HeightsByService,

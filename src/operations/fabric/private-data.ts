@@ -6,13 +6,13 @@ import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { missingPrivateData } from "../../topology/fabric/blocks/private-data.js";
 import { type Gaps, isComplete, type StoredData } from "../../topology/fabric/quorums/unreplicated.js";
-import type { OperationRequest } from "../operation.js";
+import type { DeletionRequest } from "../command-hooks.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { readOperations } from "./operations.js";
 
 /** Describes the data of which no replica has a complete copy. With `--accept data-loss`, no replica is read. */
 export async function withoutCopy(
-  { stackRef, accepted, once }: Pick<OperationRequest<unknown>, "stackRef" | "accepted" | "once">,
+  { stackRef, accepted, once }: DeletionRequest,
   stored: readonly StoredData[],
 ): Promise<string[]> {
   const hasCopy = async (data: StoredData) => {
