@@ -19,6 +19,14 @@ test.each([
   await stack.expectRefusal(unjoinExample.line, reason);
 });
 
+test("an unjoin is refused if the other peer has the height, but not the private data", async () => {
+  const stack = new FakeStack(unjoinExample.input);
+  unjoinExample.given(stack);
+  stack.gaps.set("mycc/_implicit_org_Org1MSP", 3);
+  await stack.expectRefusal(unjoinExample.line, "may hold the last copy");
+  await stack.expectSuccess(`${unjoinExample.line} --accept data-loss`);
+});
+
 async function withLostPeer(...saved: string[]): Promise<FakeStack> {
   const stack = new FakeStack();
   await stack.expectSuccess("backup create");

@@ -14,6 +14,7 @@ import * as records from "../../../src/actions/records/servers.js";
 import { createProgram } from "../../../src/cli/program.js";
 import { selecting } from "../../../src/cli/testing.js";
 import type { StackInput } from "../../../src/config/schema.js";
+import * as privateData from "../../../src/operations/fabric/private-data-gaps.js";
 import * as status from "../../../src/operations/inspect/collect-status.js";
 import type { OperationReport } from "../../../src/operations/runner.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
@@ -61,6 +62,8 @@ const backup = { repository: "rest:https://backup.example.com/dev", password: "s
  * fakes that record each change in {@link effects}.
  */
 export class FakeStack {
+  /** The private data that every peer lacks. */
+  readonly gaps = new Map<string, number>();
   readonly effects = new Effects();
   readonly nodes: FakeNodes;
   readonly storage: FakeStorage;
@@ -117,6 +120,7 @@ export class FakeStack {
       return "";
     });
     vi.spyOn(ConnectionPool.prototype, "excludeUnreachable").mockResolvedValue();
+    vi.spyOn(privateData, "readGaps").mockImplementation(async () => this.gaps);
     vi.spyOn(preflight, "runPreflight").mockResolvedValue({ server: "", rows: [] });
     vi.spyOn(status, "collectStatus").mockResolvedValue({ findings: this.findings } as never);
   }
