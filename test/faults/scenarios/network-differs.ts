@@ -15,6 +15,7 @@ import { artifactDirectory, summaryText } from "../test-environment.js";
 
 const bar = "bar.org5.example.com";
 const foo = "foo27.org5.example.com";
+const asUser = ["--org=Org5", "--user=User1"];
 const onServer = { server: "s2" };
 
 /** A peer commits a block while the only peer with its private data is down. */
@@ -29,7 +30,7 @@ async function privateDataMissed({ testEnv, findings }: ScenarioContext): Promis
   await docker("stop", foo);
   await stack.consortium(
     ...["chaincode", "invoke", "mycc", "private", "_implicit_org_Org5MSP", "key"],
-    ...["--org=Org5", "--endorsers=Org5", `--peer=${bar}`, `--transient=${transient}`, "--yes"],
+    ...[...asUser, "--endorsers=Org5", `--peer=${bar}`, `--transient=${transient}`, "--yes"],
   );
   await docker("stop", bar);
   await docker("start", foo);
@@ -86,7 +87,7 @@ async function releaseReturned({ testEnv, findings }: ScenarioContext): Promise<
     .filter(({ role, name }) => role === "orderer" && name !== raft.channels.mychannel.leader)
     .slice(0, 1);
   await takeSnapshot(follower);
-  await stack.consortium("chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--org=Org5", "--yes");
+  await stack.consortium("chaincode", "invoke", "mycc", "invoke", "A", "B", "1", ...asUser, "--yes");
   await returnToSnapshot(follower);
   await startWithDocker(follower);
   await retryUntil(Date.now() + 90_000, async () => {
