@@ -165,7 +165,11 @@ export function unreplicatedOn(status: Status, server: string): string[] | undef
     ...[...status.servicesWithData].map(([name, on]) => [name, [on]] as const),
   ]);
   if (replicas.size === 0 && status.volumes.some((one) => one.server === server)) return undefined;
-  const hasData = (name: string) => status.servers.includes(name) && !status.forgottenServers.includes(name);
+  // A failed destroy has removed the other servers from the state, but not from the teardown.
+  const known = status.isPartlyDestroyed
+    ? (status.teardown?.servers.map(({ name }) => name) ?? [])
+    : status.servers;
+  const hasData = (name: string) => known.includes(name) && !status.forgottenServers.includes(name);
   return [...replicas]
     .filter(
       ([, servers]) => servers.includes(server) && servers.every((one) => one === server || !hasData(one)),
