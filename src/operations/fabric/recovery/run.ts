@@ -134,6 +134,7 @@ function copyPhase(
     async run() {
       await cancelRestarts(context, quorum.members);
       await stopWaves(wavesOf(context.plan, quorum.members), context);
+      await provisionVolumes(recovery, context.connections);
       await stageCopies(stackRef, context, recovery.from, rebuilt);
       await copySurvivor(recovery, context.connections);
       // `pulumi up` does not wait for a leader between the members that it creates.
@@ -172,6 +173,20 @@ async function hasQuorum(
   return channels
     .map((channel) => responses.flatMap(({ consents }) => consents?.[channel] ?? []))
     .every((views) => views.some(({ leads, size }) => leads && views.length >= raftQuorum(size)));
+}
+
+/**
+ * Kubernetes provisions a volume on the node of its first pod. If that node has the volume of a stopped orderer, the
+ * anti-affinity leaves one of the two pending. So helper pods occupy those nodes while the new volumes are provisioned.
+ */
+async function provisionVolumes({ orderers }: Recovery, connections: ConnectionPool): Promise<void> {
+  const shells = await withVolumes(connections, "read", (open) => Promise.all(orderers.map(open)));
+  const pending = orderers.filter((_, index) => !shells[index]);
+  if (pending.length === 0) return;
+  await withVolumes(connections, "write", async (open) => {
+    await Promise.all(orderers.filter((one) => !pending.includes(one)).map(open));
+    await Promise.all(pending.map(open));
+  });
 }
 
 async function copySurvivor(recovery: Recovery, connections: ConnectionPool): Promise<void> {
