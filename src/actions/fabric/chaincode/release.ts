@@ -19,7 +19,7 @@ import { registrationProblem } from "./registration.js";
 type Admins = Readonly<Record<string, Secrets>>;
 
 /** The package of a completed release, and the sequence of the definition under which it serves once that is committed. */
-interface Released {
+export interface Released {
   readonly packageId: string;
   readonly sequence: number | undefined;
 }
