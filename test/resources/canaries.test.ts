@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
@@ -9,7 +10,7 @@ import type { ReferenceStack } from "../../src/topology/testing/stack.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { withSecrets } from "../canary/secret-fields.js";
 import { secretGeneratedBy, secretInputs } from "../canary/secret-inputs.js";
-import { maskSecrets, type Registration, runProgram } from "./program.js";
+import { maskSecrets, type OldState, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 /*
@@ -57,8 +58,21 @@ const stack: Readonly<Record<string, unknown>> = {
 const outputs: Record<string, unknown> = {};
 let all: Registration[] = [];
 const recorded = vi.spyOn(settings, "settingsOutput");
+/** The program signs the exporters' requests with these. The text before a PEM block marks it, and parsers ignore it. */
+function usableAdmins(): OldState {
+  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const pem = privateKey.export({ type: "pkcs8", format: "pem" });
+  const certificate = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
+  return Object.fromEntries(
+    ["Admin@org1.example.com", "Admin@org5.example.com"].flatMap((name) => [
+      [`${name}-key`, { privateKeyPem: `KEY of ${name}-key\n${pem}` }],
+      [`${name}-cert`, { certPem: `CERTIFICATE of ${name}-cert\n${certificate}` }],
+    ]),
+  );
+}
+
 beforeAll(async () => {
-  all = await runProgram("test", { ...stack }, {}, [], outputs);
+  all = await runProgram("test", { ...stack }, usableAdmins(), [], outputs);
 }, 120_000);
 
 /** Returns the distinct secrets in a value. */
