@@ -84,7 +84,7 @@ export class Channel extends pulumi.ComponentResource {
     const anchored = this.#anchorPeers(members, anchors, configured);
     const chaincodes = this.#chaincodes(members, anchored);
     this.smoke = this.#smokeTest(members, chaincodes, [anchored, record]);
-    this.registerOutputs({});
+    this.registerOutputs({ members: channel.organizations, peers: channel.peers });
   }
 
   /** Creates the channel through the system channel if there is one, and reconciles its configuration. */

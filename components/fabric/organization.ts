@@ -14,6 +14,13 @@ export class Organization extends pulumi.ComponentResource {
     super("consortium:fabric:Organization", plan.organization.name, {}, { parent: context.parent });
     this.planned = plan.organization;
     this.pki = organizationPki(plan, { ...context, parent: this });
-    this.registerOutputs({ caPem: this.pki.caPem, tlsCaPem: this.pki.tlsCaPem });
+    const { mspId, domain, peers, orderers } = this.planned;
+    this.registerOutputs({
+      mspId,
+      domain,
+      members: [...orderers, ...peers],
+      caPem: this.pki.caPem,
+      tlsCaPem: this.pki.tlsCaPem,
+    });
   }
 }

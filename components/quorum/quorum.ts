@@ -1,5 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import { quorumRulesOf } from "../../src/topology/networks.js";
+import { faultTolerance } from "../../src/topology/quorum/may-restart.js";
 import { ActionResource, runCheck } from "../action.js";
 import type { DeploymentTarget, QuorumOptions, RebuildDates } from "../deployment-target.js";
 import { resolvedValue } from "../outputs.js";
@@ -72,7 +74,10 @@ export class Quorum extends pulumi.ComponentResource {
       { parent: this, dependsOn: update.finish(workloads) },
     );
     this.rebuiltAt = this.healthGate.result.apply((result) => result?.rebuiltAt);
-    this.registerOutputs({});
+    this.registerOutputs({
+      members: quorum.members.map((one) => one.name),
+      faultTolerance: faultTolerance(quorum, quorumRulesOf(quorum.kind)),
+    });
     host.complete?.(quorum, this, this.healthGate);
   }
 

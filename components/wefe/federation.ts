@@ -14,6 +14,7 @@ import type {
   WefePlacement,
   WefePlan,
   WefeRootOrganization,
+  WefeSidePlan,
 } from "../../src/topology/wefe/types.js";
 import { ActionResource, commandOnDelete } from "../action.js";
 import type { DeploymentTarget, PreparedServer } from "../deployment-target.js";
@@ -42,6 +43,8 @@ declare module "../network-type.js" {
   }
 }
 
+const federationType = "consortium:wefe:Federation";
+
 type Offers = NonNullable<DeployedNetwork["offers"]>;
 
 /**
@@ -54,7 +57,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   readonly #plan: PlanWithWefe;
 
   constructor(name: string, plan: PlanWithWefe, opts?: pulumi.ComponentResourceOptions) {
-    super("consortium:wefe:Federation", name, {}, opts);
+    super(federationType, name, {}, opts);
     this.#plan = plan;
   }
 
@@ -68,6 +71,14 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
       ...(chain?.material ?? []),
       ...[...secrets].map(([name, content]) => [name, pulumi.secret(content)] as const),
     ]);
+    const sides = [...(wefe.union.kind === "placed" ? [wefe.union] : []), ...wefe.members];
+    const parents = new Map(
+      sides.flatMap((side) => {
+        const component = new Side(side, plan, this);
+        return side.services.map((name) => [name, component] as const);
+      }),
+    );
+    // The files stay with the federation, because a member may share the union's server.
     const placed = new Map(
       wefe.placements.map((placement) => [
         placement.server,
@@ -84,7 +95,6 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         ),
       ]),
     );
-    const sides = [...(wefe.union.kind === "placed" ? [wefe.union] : []), ...wefe.members];
     const services = sides.flatMap((side) => side.services.map((name) => this.#service(name)));
     const guards = this.#dataGuards(target, services);
 
@@ -96,6 +106,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     const start = (service: PlannedService): void => {
       if (gates.has(service.name)) return;
       for (const other of services.filter(({ name }) => service.after?.includes(name))) start(other);
+      const parent = defined(parents.get(service.name), service.name);
       const files = placed.get(service.server);
       const data = guardedData([service], target.network);
       const guard = data && guards.get(service.server);
@@ -109,17 +120,23 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
       const container = target.service(service, {
         ...(guard ? { hooks: guard } : {}),
         material,
-        parent: this,
+        parent,
         after: after ?? needed,
       });
       containers.set(service.name, container);
       const server = target.server(service.server);
-      const gate = serviceReady(service, server, container, { parent: this }, data);
+      const gate = serviceReady(service, server, container, { parent }, data);
       gates.set(service.name, gate);
       if (isMember) memberGates.push({ owner: service.owner, gate });
     };
     for (const service of services) start(service);
-    for (const named of wefe.rootOrganizations) this.#nameRoot(target, named, gates, containers);
+    for (const named of wefe.rootOrganizations) {
+      const database = defined(containers.get(named.mysql), named.mysql);
+      this.#nameRoot(target, named, database, {
+        parent: defined(parents.get(named.mysql), named.mysql),
+        dependsOn: named.after.map((one) => gates.of(one)),
+      });
+    }
     this.registerOutputs({});
     return {
       endpoints: {
@@ -170,9 +187,9 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   /** Sets the name of a WeFe member's IAM root organisation once IAM is ready (WeFe deployment manual, 7.5). */
   #nameRoot(
     target: DeploymentTarget,
-    { member, name, mysql, after }: WefeRootOrganization,
-    gates: Gates,
-    containers: ReadonlyMap<string, Workload>,
+    { member, name, mysql }: WefeRootOrganization,
+    database: Workload,
+    opts: pulumi.CustomResourceOptions,
   ): void {
     const service = this.#service(mysql);
     new ActionResource(
@@ -183,10 +200,10 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
           server: asHost(target.server(service.server).forSteps),
           container: service.container,
           name,
-          id: defined(containers.get(mysql), mysql).id,
+          id: database.id,
         },
       },
-      { parent: this, dependsOn: after.map((one) => gates.of(one)) },
+      opts,
     );
   }
 
@@ -194,6 +211,20 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     const found = this.#plan.services.find((service) => service.name === name);
     if (!found) throw new Error(`the plan has no service ${name}`);
     return found;
+  }
+}
+
+/** The union or a member, with its services. */
+class Side extends pulumi.ComponentResource {
+  constructor({ side, name, server, tier, services }: WefeSidePlan, plan: Plan, federation: WefeFederation) {
+    // In 0.2.0, the federation was their parent. The same update may move it from the root into a program's component.
+    const aliases = [{ parent: federation }, { parent: pulumi.createUrn("wefe", federationType) }];
+    const adopt: pulumi.ResourceTransformation = ({ props, opts }) =>
+      opts.parent instanceof Side ? { props, opts: pulumi.mergeOptions(opts, { aliases }) } : undefined;
+    const type = side === "union" ? "consortium:wefe:Union" : "consortium:wefe:Member";
+    super(type, name, {}, { parent: federation, transformations: [adopt] });
+    const { zone, needs } = plan.servers.find((one) => one.name === server) ?? {};
+    this.registerOutputs({ server, zone, tier, needs, services });
   }
 }
 

@@ -28,7 +28,7 @@ function fiscoPart(context: FiscoContext): NetworkPart {
     return { services: [], quorums: [], bridges: [], own: { fisco }, findings };
   return {
     services,
-    quorums: [{ name: sealerQuorum, kind: "sealer", members }],
+    quorums: [{ name: sealerQuorum, kind: "sealer", members, mayFail: fisco.tolerance.mayFail }],
     partners: otherOwners(fisco),
     findings,
     bridges: [],

@@ -9,6 +9,8 @@ export interface PlannedQuorum {
   readonly members: readonly PlannedService[];
   /** Kafka: minimum number of in-sync replicas per partition. */
   readonly minInSync?: number;
+  /** How many members may be down at once, if that does not follow from their number. Read it with `faultTolerance`. */
+  readonly mayFail?: number;
   /** Set if other owners have members too. */
   readonly shared?: true;
 }

@@ -1,3 +1,4 @@
+import type { PlannedQuorum } from "../model/quorum.js";
 import {
   certificateFault,
   degradedMembers,
@@ -130,6 +131,18 @@ export function unavoidableOutage(quorum: Quorum, rules: QuorumRules): string | 
   return (
     names.length === 1 ? interruption(1, rules.members) : rules.lossWithout(names.slice(0, 1), simulation)
   ).warnings[0];
+}
+
+/** Returns how many members of a healthy quorum may be down at once. Undefined if other owners have members too. */
+export function faultTolerance(quorum: PlannedQuorum, rules: QuorumRules): number | undefined {
+  if (quorum.shared || quorum.mayFail !== undefined) return quorum.mayFail;
+  const names = quorum.members.map(({ name }) => name);
+  const simulation = { quorum, health: { rules, members: {} }, up: new Set(names), idle: new Map() };
+  const first = names.findIndex((_, index) => {
+    const { refused, warnings } = rules.lossWithout(names.slice(0, index + 1), simulation);
+    return refused !== undefined || warnings.length > 0;
+  });
+  return first < 0 ? names.length - 1 : first;
 }
 
 /**

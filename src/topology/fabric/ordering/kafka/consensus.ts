@@ -15,7 +15,13 @@ export function planKafkaConsensus(context: KafkaContext): Consensus {
     services: [...zookeeper, ...kafka],
     quorums: [
       { name: zookeeperQuorum, kind: "zookeeper", members: zookeeper },
-      { name: kafkaQuorum, kind: "kafka", members: kafka, minInSync: ordering.minInSync },
+      {
+        name: kafkaQuorum,
+        kind: "kafka",
+        members: kafka,
+        minInSync: ordering.minInSync,
+        mayFail: ordering.replicas - ordering.minInSync,
+      },
     ],
     systemChannel: true,
     orderersDialEachOther: false,
