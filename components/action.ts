@@ -37,11 +37,14 @@ export type ActionCall<Names extends ActionName = ActionName> = { [Name in Names
 /** The check for a stale state and a wrong clock. One is enough for all resources, because a program deploys only one consortium. */
 let stateCheck: { readonly run: () => Promise<void>; readonly hook: pulumi.ResourceHook } | undefined;
 
-/** Sets that check. It runs at most once, before the first change. */
+/** Sets or replaces that check. It runs at most once, before the next change. */
 export function setStateCheck(check: () => Promise<void>): void {
   let checked: Promise<void> | undefined;
   const run = () => (checked ??= check());
-  stateCheck = { run, hook: new pulumi.ResourceHook("current-state", run) };
+  stateCheck = {
+    run,
+    hook: stateCheck?.hook ?? new pulumi.ResourceHook("current-state", requireCurrentState),
+  };
 }
 
 /** @throws Error if the state is stale */

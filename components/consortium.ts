@@ -1,30 +1,25 @@
-import { writeFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
-import type { Finding } from "../src/config/findings.js";
-import { type LoadedStack, loadStack } from "../src/config/load.js";
-import { componentType, settingsFileVariable } from "../src/state/component.js";
-import { type FlowOutput, flowsOutput } from "../src/topology/flows.js";
-import { type CreateTarget, createNetworks, loadTarget, type StackOutputs } from "./networks.js";
+import { componentType } from "../src/state/component.js";
+import type { CreateMachines } from "./machines/types.js";
+import { type ConsortiumOutputs, type PreparedNetwork, prepareNetwork } from "./program.js";
 import { runError } from "./run-error.js";
 import { type ConsortiumSettings, plainSettings } from "./settings.js";
-import { type CheckedStack, checkedStack } from "./stack.js";
+import { stackFileSource } from "./stack.js";
 
-/** The outputs of a consortium, for the program that created it. */
-export interface ConsortiumOutputs extends StackOutputs {
-  /** Inbound traffic that each server's firewall must allow, in addition to SSH from the operator. */
-  readonly flows: readonly FlowOutput[];
+/** The resource options that the component accepts. */
+export type ConsortiumOptions = Pick<pulumi.ComponentResourceOptions, "parent" | "dependsOn">;
+
+export interface StackFileArgs {
+  /** Creates a machine for each server of the stack file that has no `hostKey`. Default: every server needs one. */
+  readonly machines?: CreateMachines;
 }
 
-export interface ConsortiumOptions extends Pick<pulumi.ComponentResourceOptions, "parent"> {
-  /** Prefix of container and volume names. Immutable once data exists. Default: the Pulumi stack's name. */
-  readonly stack?: string;
-}
-
-/** Name of the consortium that this program has already created. */
+/** Name of the consortium that this program is creating, or has created. */
 let created: string | undefined;
 
 /**
- * The configured networks, as a component for use in another Pulumi program.
+ * The configured networks, as a component for use in another Pulumi program. Use `dependsOn: [network]` to wait until
+ * they are ready.
  *
  * A program can create only one consortium. Resources are named after servers and services only, and containers after
  * the stack, so a second consortium would reuse the same names. Hooks are registered for the whole program.
@@ -33,57 +28,70 @@ export class Consortium extends pulumi.ComponentResource {
   /** The consortium's outputs. Addresses are plain text, and keys are secrets. */
   readonly outputs: ConsortiumOutputs;
 
-  private constructor(
-    name: string,
-    stack: CheckedStack,
-    createTarget: CreateTarget,
-    opts: pulumi.ComponentResourceOptions,
-  ) {
-    super(componentType, name, {}, opts);
-    this.outputs = { ...createNetworks(stack, createTarget, this), flows: flowsOutput(stack.plan.flows) };
+  private constructor(name: string, { previous, register }: PreparedNetwork, opts: ConsortiumOptions) {
+    // A network that was deployed from the stack file alone has the same resources under the root.
+    const adopt: pulumi.ResourceTransformation = ({ props, opts: own }) =>
+      own.parent instanceof Consortium
+        ? { props, opts: pulumi.mergeOptions(own, { aliases: [{ parent: pulumi.rootStackResource }] }) }
+        : undefined;
+    super(componentType, name, {}, { ...opts, transformations: previous.isOutsideComponent ? [adopt] : [] });
+    this.outputs = register(this);
     // The CLI reads them here, because the program might not export them.
     this.registerOutputs({ ...this.outputs });
   }
 
   /**
-   * Validates and plans the settings, then registers the resources. Paths are relative to the working directory.
-   * @throws SettingsError with all findings, before any resource is registered.
-   * @throws pulumi.RunError if the program already has a consortium.
+   * Deploys the network that the stack file describes under `consortium:`. Paths are relative to the working directory.
+   * In the preview of a machine that does not exist yet, `outputs` has a placeholder in 240.0.0.0/16 for its address.
+   * @throws SettingsError with all findings. Those of the stack file come before the first machine
+   * @throws pulumi.RunError if the program already has a consortium, or a machine does not boot within 10 minutes
    */
-  static async create(
+  static fromStackFile(
+    name: string,
+    { machines }: StackFileArgs = {},
+    opts: ConsortiumOptions = {},
+  ): Promise<Consortium> {
+    return Consortium.#deploy(name, opts, () =>
+      prepareNetwork(stackFileSource(), machines && { create: machines, opts }),
+    );
+  }
+
+  /**
+   * Deploys a network whose settings are in the program. Commands then read the settings of the last update, and `plan`,
+   * `validate` and backups are not available, so prefer {@link fromStackFile}.
+   * @param options.stack prefix of container and volume names. Immutable once data exists. Default: the stack's name
+   * @throws SettingsError with all findings, before any resource is registered
+   * @throws pulumi.RunError if the program already has a consortium
+   */
+  static create(
     name: string,
     settings: ConsortiumSettings,
-    { stack = pulumi.getStack(), ...opts }: ConsortiumOptions = {},
+    { stack = pulumi.getStack(), ...opts }: ConsortiumOptions & { readonly stack?: string } = {},
   ): Promise<Consortium> {
-    const { raw, password, secretEnv, findings } = plainSettings(settings);
-    const requested = process.env[settingsFileVariable];
-    if (requested && pulumi.runtime.isDryRun()) {
-      const source = { stack, directory: process.cwd(), raw, findings };
-      writeFileSync(requested, JSON.stringify(source), { mode: 0o600 });
-      // The CLI needs nothing else from this preview. Status 32 tells Pulumi to fail without a further message.
-      process.exit(32);
-    }
-    const loaded = loadStack(raw, { stack, directory: process.cwd() });
-    const checked = { ...(await checkedStack(withFindings(loaded, findings), raw)), secretEnv };
-    const createTarget = await loadTarget(checked.plan);
-    // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
+    return Consortium.#deploy(name, opts, () => {
+      const plain = plainSettings(settings);
+      return prepareNetwork({ ...plain, stack, shown: plain.raw, isInCode: true });
+    });
+  }
+
+  static async #deploy(
+    name: string,
+    opts: ConsortiumOptions,
+    prepare: () => Promise<PreparedNetwork>,
+  ): Promise<Consortium> {
     if (created !== undefined)
       throw runError(
         `Consortium ${name}: this program already has the consortium ${created}, and their resource names would conflict. Move one of them to a separate program`,
       );
     created = name;
-    const { login } = checked;
-    return new Consortium(
-      name,
-      login && password ? { ...checked, login: { ...login, password } } : checked,
-      createTarget,
-      opts,
-    );
+    try {
+      const prepared = await prepare();
+      const network = new Consortium(name, prepared, opts);
+      await prepared.outputsFinal;
+      return network;
+    } catch (error) {
+      created = undefined;
+      throw error;
+    }
   }
-}
-
-/** Adds findings to the loaded stack. They replace the schema's findings for the same paths. */
-function withFindings(loaded: LoadedStack, findings: readonly Finding[]): LoadedStack {
-  const known = new Set(findings.map(({ path }) => path));
-  return { ...loaded, findings: [...loaded.findings.filter(({ path }) => !known.has(path)), ...findings] };
 }

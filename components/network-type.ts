@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { TlsClient } from "../src/actions/tls-over.js";
 import type { NetworkKey } from "../src/config/networks.js";
 import type { Status } from "../src/state/status.js";
 import type { Plan } from "../src/topology/model/plan.js";
@@ -66,6 +67,8 @@ export interface NetworkComponents {
    * @param parent the common parent of all networks, if any
    */
   create(plan: Plan, parent: pulumi.Resource | undefined, update: UpdateInputs): NetworkComponent | undefined;
+  /** Returns the certificates that its quorums require of a probe, by type of quorum. @param operations that output */
+  quorumClients?(operations: unknown): Readonly<Record<string, TlsClient>> | undefined;
   /**
    * If set, the stack's shared resources are children of this type's component and use its key as their name prefix.
    * The parent and the prefix are both part of those resources' URNs.

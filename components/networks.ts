@@ -1,6 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { TlsClient } from "../src/actions/tls-over.js";
 import { readBundled } from "../src/cli/checkout.js";
 import { formatRecord } from "../src/state/records.js";
+import type { Status } from "../src/state/status.js";
 import { referencesByName } from "../src/topology/images/catalogue.js";
 import { hasCluster, type Plan } from "../src/topology/model/plan.js";
 import type { DeploymentTarget, DeploymentTargetArgs, StateParent } from "./deployment-target.js";
@@ -37,6 +39,11 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
   readonly operations: pulumi.Output<unknown>;
   /** The version of each network, by network type, and the image references under `images`. */
   readonly versions: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
+}
+
+/** Returns the certificates with which the last update's quorums are probed, by type of quorum. Secret. */
+export function quorumClientsIn({ outputs }: Status): Readonly<Record<string, TlsClient>> {
+  return Object.assign({}, ...kinds.map((kind) => kind.quorumClients?.(outputs.operations)));
 }
 
 export type CreateTarget = (args: DeploymentTargetArgs, parent: StateParent) => DeploymentTarget;
@@ -83,6 +90,7 @@ export function createNetworks(
         )
         .apply(async (known) => {
           if (refusal) throw refusal;
+          await stack.machines?.beforePreflight();
           await refusePrematureCertificates();
           return known;
         }),

@@ -49,7 +49,7 @@ async function checkOperator(plan: Plan, { networkId: network, revision, journal
 }
 
 /** Fails if a command, such as a backup, holds a lease. */
-async function checkLease(plan: Plan, { networkId: network }: Status): Promise<void> {
+export async function checkLease(plan: Plan, { networkId: network }: Status): Promise<void> {
   if (network === undefined || currentMode() || !pulumi.runtime.hasEngine()) return;
   const quorums = plan.quorums.map((quorum) => watchedQuorum(plan, quorum));
   await runCheck({ action: "check-lease", spec: { stack: plan.stack, network, quorums } });
@@ -127,3 +127,6 @@ export async function onlyAfterAll(steps: readonly ActionResource[]): Promise<pu
   await Promise.all(steps.map(({ result }) => onlyAfter(result)));
   return [];
 }
+
+/** Returns a `dependsOn` value that delays a registration until a promise has resolved, and records no dependency. */
+export const onlyWhen = (promise: Promise<unknown>): Promise<pulumi.Resource[]> => promise.then(() => []);

@@ -18,3 +18,11 @@ export function earlierStepError(): pulumi.RunError {
 export function failRun(error: unknown): never {
   throw runError(messageOf(error));
 }
+
+const warned = new Set<string>();
+
+/** Logs a warning, unless this run has already. A stack is checked again after its machines have changed. */
+export function warnOnce(text: string): void {
+  if (!warned.has(text)) void pulumi.log.warn(text);
+  warned.add(text);
+}

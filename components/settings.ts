@@ -134,6 +134,6 @@ function unresolvedFinding(path: Path): Finding {
     message: "the value is an Output or a Promise, but the network is planned before such values resolve",
     allowed: "a plain value; only images.credentials.password and the values in `env` may be Outputs",
     remedy:
-      "use a literal value, or await the Promise. To use a resource's output, create the resource in another stack and read the output with StackReference.getOutputDetails",
+      "use a literal value, or await the Promise. To create the servers in this program, use Consortium.fromStackFile (docs/guides/machines.md)",
   };
 }

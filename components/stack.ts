@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { checkSigners } from "../src/actions/networks.js";
 import { recordLocationOf } from "../src/actions/records/record-store.js";
@@ -16,39 +17,82 @@ import { valueAt } from "../src/config/errors/issues.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import {
   ConfigurationError,
+  findingsExceptUnread,
+  type LoadedSettings,
   type LoadedStack,
   loadStack,
-  readStackFile,
   throwOnErrors,
 } from "../src/config/load.js";
 import { readYaml } from "../src/config/yaml/yaml-file.js";
 import type { DeploymentRecord } from "../src/state/deployment.js";
 import { StatusError } from "../src/state/records.js";
-import type { Digests } from "../src/state/settings.js";
+import type { AppliedSettings, Digests } from "../src/state/settings.js";
 import { emptyStatus, type Status } from "../src/state/status.js";
 import type { MirrorCa } from "../src/topology/context.js";
-import { checkChanges, plannedIdentities } from "../src/topology/deployed.js";
+import {
+  checkChanges,
+  completedSettings,
+  genesisRefusals,
+  plannedIdentities,
+} from "../src/topology/deployed.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
+import { type KnownMachines, serversWithoutMachine, withMachines } from "../src/topology/machines.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
-import { comparableSettings } from "../src/topology/summary/settings.js";
+import {
+  appliedInRotation,
+  changedSettingLines,
+  comparableSettings,
+  withoutCredentials,
+  withoutIgnoredChanges,
+} from "../src/topology/summary/settings.js";
 import type { UpdateConditions } from "../src/topology/update-conditions.js";
 import { runCheck } from "./action.js";
 import { untrackedRefusal } from "./docker/untracked.js";
 import { currentMode, heldMembers, obeyJournal } from "./journal.js";
 import { readPreviousStatus } from "./previous-state.js";
 import { checkBeforeChanges, planDigest } from "./revision.js";
-import { runError } from "./run-error.js";
+import { runError, warnOnce } from "./run-error.js";
 import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
 import type { SecretEnv } from "./service/material.js";
 import { hideSecretEnv, maskUnwritten } from "./settings.js";
-import { stackFilePath } from "./stack-file.js";
+import { writtenValue } from "./stack-file.js";
+
+/** A network's settings, from a stack file or from a program. */
+export interface SettingsSource {
+  /** The prefix of container and volume names. */
+  readonly stack: string;
+  /** The values under `consortium:`, with placeholders for those in `secretEnv` and for `password`. */
+  readonly raw: Readonly<Record<string, unknown>>;
+  /** The same, with placeholders for all secrets. */
+  readonly shown: Readonly<Record<string, unknown>>;
+  readonly secretEnv: SecretEnv;
+  /** The registry's password, if it is an Output. */
+  readonly password?: pulumi.Input<string> | undefined;
+  /** The mistakes that the schema cannot find. */
+  readonly findings?: readonly Finding[];
+  /** Set if the settings are in no stack file. */
+  readonly isInCode?: true | undefined;
+}
+
+/** The machines that the user's program creates. */
+export interface SuppliedMachines {
+  /** Their resources in that program. */
+  readonly resources: readonly pulumi.Resource[];
+  /** Adds the step that pins a server's machine to its dependencies, so that a destroy deletes the machine last. */
+  withStepOf(server: string, others: readonly pulumi.Resource[]): Promise<pulumi.Resource[]>;
+  /** Runs between the revocations and the preflight. @throws pulumi.RunError if the update cannot continue */
+  beforePreflight(): Promise<void>;
+}
 
 /** A validated stack, with its plan and resolved images. */
-export interface CheckedStack {
+export interface CheckedStack extends Pick<AppliedSettings<unknown>, "written" | "isInCode"> {
   readonly plan: Plan;
+  /** The servers whose machines the program creates. */
+  readonly machineNames?: readonly string[];
+  readonly machines?: SuppliedMachines;
   /** The settings as the summary compares them, without secrets. */
   readonly settings: unknown;
   /** Passwords from vendor packages, by their names in the plan. */
@@ -72,6 +116,9 @@ export interface CheckedStack {
   /** The mirror's CA, if Docker on the servers must be configured to trust it. */
   readonly mirrorCa?: MirrorCa | undefined;
 }
+
+/** A checked stack with the settings that it was planned from. */
+export type PlannedStack = CheckedStack & { readonly loaded: LoadedSettings };
 
 /** Invalid settings. The engine prints the message without a stack trace. */
 export class SettingsError extends pulumi.RunError {
@@ -102,24 +149,53 @@ function parsed(value: string): unknown {
   }
 }
 
-/**
- * Loads, checks and plans the running program's stack, before any resource is registered.
- * @throws SettingsError with all findings.
- */
-export async function loadCheckedStack(): Promise<CheckedStack> {
-  const where = { stack: pulumi.getStack(), directory: process.cwd() };
+/** Returns the settings of the running program's stack. */
+export function stackFileSource(): SettingsSource {
   // The SDK exports this function, but omits it from its type declarations.
   const { isConfigSecret } = pulumi.runtime as unknown as { isConfigSecret(key: string): boolean };
   const secretEnv = new Map<string, pulumi.Input<string>>();
   const shown = rawConfiguration();
   const raw = Object.entries(shown).map(([key, value]) => {
     if (!isConfigSecret(`${namespace}${key}`)) return [key, value];
-    const written = readStackFile(stackFilePath(where.directory, where.stack)).raw[key];
+    const written = writtenValue(key, value);
     shown[key] = maskUnwritten(value, written);
     return [key, hideSecretEnv(value, written, [key], secretEnv)];
   });
-  return { ...(await checkedStack(loadStack(Object.fromEntries(raw), where), shown)), secretEnv };
+  return { stack: pulumi.getStack(), raw: Object.fromEntries(raw), shown, secretEnv };
 }
+
+/** Parses the settings with these machines. The source's own findings replace those for the same paths. */
+function load(
+  { stack, raw, findings = [] }: SettingsSource,
+  machines: KnownMachines | undefined,
+): LoadedStack {
+  const loaded = loadStack(machines ? withMachines(raw, machines) : raw, { stack, directory: process.cwd() });
+  const known = new Set(findings.map(({ path }) => path));
+  return { ...loaded, findings: [...loaded.findings.filter(({ path }) => !known.has(path)), ...findings] };
+}
+
+/** Checks that the network can have the addresses of these machines. Contacts no server. @throws SettingsError */
+export async function checkOffline(
+  source: SettingsSource,
+  machines: KnownMachines,
+  { previous, loaded }: PlannedStack,
+): Promise<LoadedSettings> {
+  const completed = load(source, machines);
+  try {
+    if (completed.settings && isDeepStrictEqual(addressesIn(completed.settings), addressesIn(loaded))) {
+      throwOnErrors(source.stack, findingsExceptUnread(completed));
+      return completed.settings;
+    }
+    const { settings, plan } = await planUpdate(completed, process.cwd(), previous);
+    throwOnErrors(source.stack, checkChanges(settings, plan, previous, new Date()).findings);
+    return settings;
+  } catch (error) {
+    throw error instanceof ConfigurationError ? new SettingsError(error) : error;
+  }
+}
+
+const addressesIn = ({ servers }: LoadedSettings) =>
+  Object.values(servers).map(({ address, externalAddress }) => [address, externalAddress]);
 
 /** Checks that the engine will find the provider, and the Commands this package. @throws pulumi.RunError */
 function requirePackage(): void {
@@ -147,21 +223,27 @@ function requirePackage(): void {
 
 /**
  * Validates and plans the loaded stack. Also reads and checks its vendor packages and image archives.
- * @param shown the configuration that `loaded` was parsed from, with placeholders for its secrets
+ * @param machinesIn returns what is known of the program's machines. Default: every server is in the settings
  * @throws SettingsError with all findings; pulumi.RunError if the local OpenSSH client is too old.
  */
-export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise<CheckedStack> {
-  const { stack } = loaded;
+export async function checkedStack(
+  source: SettingsSource,
+  machinesIn?: (previous: Status) => KnownMachines,
+): Promise<PlannedStack> {
+  const { stack, shown, secretEnv, password, isInCode } = source;
   let previous = emptyStatus;
   try {
     previous = await readPreviousStatus(stack);
     refuseUnfinishedDestroy(previous, pulumi.getStack(), stack);
     if (pulumi.runtime.hasEngine()) requirePackage();
     const unfinished = obeyJournal(stack, previous);
-    const { planned, refusal = unfinished } = await planOrRevoke(loaded, previous);
+    const machines = machinesIn?.(previous);
+    const { planned, refusal = unfinished } = await planOrRevoke(load(source, machines), previous);
     const { plan, settings, written, secrets, images, imageIds, sources, sourceFiles, packages, warnings } =
       planned;
     warn(warnings);
+    const comparable = comparableSettings(written, machines ? withMachines(shown, machines) : shown);
+    if (isInCode) refuseChangesInOperation(stack, comparable, previous);
     if (plan.servers.length > 0) await refuseOldOpenSsh();
     const identities = plannedIdentities(settings, plan);
     const digest = planDigest(plan, images);
@@ -171,9 +253,10 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const now = new Date();
     const reconciled = checkChanges(settings, plan, previous, now);
     throwOnErrors(stack, reconciled.findings);
+    // The genesis record refuses these too, but only after the machines have changed.
+    if (machines) throwOnErrors(stack, genesisRefusals(reconciled.plan, previous));
     warn(reconciled.findings);
     const { unavailable = [], ...signers } = await requireSigners(reconciled.plan, previous);
-    await recordAccepted(plan);
     const { credentials } = settings.images;
     return {
       plan: reconciled.plan,
@@ -186,7 +269,12 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
         unavailable,
         fileExists: existsSync,
       },
-      settings: comparableSettings(written, shown),
+      loaded: settings,
+      settings: comparable,
+      written: withoutCredentials(shown),
+      isInCode,
+      machineNames: machines ? serversWithoutMachine(shown) : [],
+      secretEnv,
       secrets,
       images,
       sources,
@@ -199,7 +287,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
       },
       mirrorCa: packages.mirrorCa,
       alertmanagerConfig: settings.monitoring?.alertmanagerConfig,
-      ...(credentials ? { login: credentials } : {}),
+      ...(credentials ? { login: { ...credentials, password: password ?? credentials.password } } : {}),
     };
   } catch (error) {
     if (error instanceof StatusError) throw runError(error.message);
@@ -249,7 +337,7 @@ async function requireSigners(
     };
   throwOnErrors(plan.stack, findings);
   for (const name of unavailable)
-    void pulumi.log.warn(
+    warnOnce(
       `the signer cannot use the key of ${name}, so that CA renews no certificate. See docs/guides/signer.md#replace-a-lost-key`,
     );
   return { unavailable };
@@ -267,14 +355,27 @@ async function nameUnenforcedRevocations(raw: unknown, previous: Status): Promis
 }
 
 /** Records the IDs that this update accepts. An operation that runs an update has recorded its own. */
-async function recordAccepted(plan: Plan): Promise<void> {
+export async function recordAccepted(plan: Plan): Promise<void> {
   const accepted = acceptedIn(plan.stack);
   if (accepted.length > 0 && !currentMode() && pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun())
     await runCheck({ action: "record-override", spec: { ...recordLocationOf(plan), accepted } });
 }
 
+/** A command cannot read settings that are in a program, so it has checked only the applied ones. */
+function refuseChangesInOperation(stack: string, settings: unknown, previous: Status): void {
+  if (!currentMode() || acceptedIn(stack).includes("pending-changes")) return;
+  const desired = JSON.parse(JSON.stringify(settings));
+  const linesFrom = (applied: unknown) =>
+    changedSettingLines(applied, withoutIgnoredChanges(applied, desired, appliedInRotation));
+  const lines = linesFrom(previous.settings?.settings);
+  if (lines.length > 0 && linesFrom(completedSettings(previous)).length > 0)
+    throw runError(
+      `the program has changes that are not deployed (${lines.join("; ")}). Revert them and run the command again, or pass --accept pending-changes`,
+    );
+}
+
 /** Logs findings as warnings. */
 function warn(findings: readonly Finding[]): void {
   for (const { path, rule, message, remedy } of findings)
-    void pulumi.log.warn(`${path}: ${message} [${rule}]. ${remedy}`);
+    warnOnce(`${path}: ${message} [${rule}]. ${remedy}`);
 }

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
-import { settingsOutput, settingsType } from "../src/state/settings.js";
+import { type AppliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
 import { completedSettings } from "../src/topology/deployed.js";
 import type { Transaction } from "../src/topology/network-type.js";
 import { compareUpdate, fingerprintsOf, type Update } from "../src/topology/summary/compare.js";
@@ -14,6 +14,8 @@ import { currentMode } from "./journal.js";
 export const changes = {
   created: new Set<string>(),
   restarted: new Set<string>(),
+  /** The servers whose machines are updated in place. */
+  machines: new Set<string>(),
   transactions: [] as Transaction[],
 };
 
@@ -53,14 +55,14 @@ class SettingsRecord extends pulumi.ComponentResource {
   }
 }
 
-export interface SummaryArgs extends Update {
+export interface SummaryArgs extends Update, Pick<AppliedSettings<unknown>, "written" | "isInCode"> {
   /** Resolves after the preflight has passed. False if `--target` excludes the update's revision. */
   readonly isRecorded: pulumi.Output<boolean>;
 }
 
 /** Stores the settings, and schedules the summary. */
 export function summarize(
-  { isRecorded, ...update }: SummaryArgs,
+  { isRecorded, written, isInCode, ...update }: SummaryArgs,
   opts: pulumi.ComponentResourceOptions,
 ): void {
   const { plan, settings, previous } = update;
@@ -70,7 +72,9 @@ export function summarize(
   let isPartial = false;
   const gzip = isRecorded.apply((recorded) => {
     isPartial = !recorded;
-    const applied = recorded ? { settings, preceding, plan, fingerprints: fingerprintsOf(update) } : stored;
+    const applied = recorded
+      ? { settings, written, isInCode, preceding, plan, fingerprints: fingerprintsOf(update) }
+      : stored;
     return applied ? settingsOutput(applied) : "";
   });
   new SettingsRecord(gzip, opts);
@@ -83,7 +87,14 @@ export function summarize(
       [...changes.restarted].map((name) => [name, compared.restarted.get(name) ?? []]),
     );
     const deletedKeys = previous.privateKeys.names.filter((name) => keys.get(name) !== false);
-    const text = summaryText(plan, { ...compared, ...changes, isPartial, restarted, deletedKeys });
+    const text = summaryText(plan, {
+      ...compared,
+      ...changes,
+      updatedMachines: [...changes.machines],
+      isPartial,
+      restarted,
+      deletedKeys,
+    });
     if (text !== undefined) void pulumi.log.info(sanitizeLines(text));
   });
 }

@@ -1,4 +1,3 @@
-import { existsSync, realpathSync } from "node:fs";
 import { relative } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { readStackFile } from "../src/config/stack-file.js";
@@ -43,9 +42,7 @@ export function dataCheck(
 ): void {
   if (plan.data === "keep" && !previous.resources.has(name)) return;
   const stack = pulumi.getStack();
-  const root = pulumi.runtime.getRootDirectory();
-  // Without symbolic links, the relative path is the same for every operator.
-  const file = relative(".", stackFilePath(existsSync(root) ? realpathSync(root) : ".", stack));
+  const file = relative(".", stackFilePath());
   const spec = { stack, file, data: plan.data, written: readStackFile(file).raw.data };
   commandOnDelete(name, { action: "data-check", spec }, opts);
 }

@@ -68,7 +68,7 @@ export class DockerTarget implements DeploymentTarget {
     this.#secretEnv = secretEnv;
     this.#previous = stack.previous;
     this.#partnerCheck = partnerCheckSpec(stack.plan);
-    const { plan, login, mirrorCa } = stack;
+    const { plan, login, mirrorCa, machines } = stack;
     this.#keep = plan.data === "keep";
     reportContainers(plan, stack.previous);
     const id = `${stateParent.name}-id`;
@@ -126,7 +126,7 @@ export class DockerTarget implements DeploymentTarget {
     );
     dataCheck("data-check", stack, {
       ...stackResourceOptions(stateParent, "data-check"),
-      dependsOn: [checked, this.end, ...keyComponents],
+      dependsOn: [checked, this.end, ...keyComponents, ...(machines?.resources ?? [])],
     });
     this.withTeardown = withTeardown(plan, this.end);
     this.#servers = new Map(
@@ -134,8 +134,19 @@ export class DockerTarget implements DeploymentTarget {
         server.name,
         new Server(
           server.name,
-          { server, network, registries: logins, ownRegistry, mirrorCa, withTeardown: this.withTeardown },
-          { ...stackResourceOptions(stateParent, server.name), dependsOn: [checked, this.end] },
+          {
+            server,
+            tier: plan.tier,
+            network,
+            registries: logins,
+            ownRegistry,
+            mirrorCa,
+            withTeardown: this.withTeardown,
+          },
+          {
+            ...stackResourceOptions(stateParent, server.name),
+            dependsOn: machines?.withStepOf(server.name, [checked, this.end]) ?? [checked, this.end],
+          },
         ),
       ]),
     );

@@ -1,3 +1,4 @@
+import type { Operations } from "../../src/actions/fabric/specs.js";
 import { hasFabric } from "../../src/topology/fabric/types.js";
 import type { NetworkComponents } from "../network-type.js";
 import { FabricNetwork } from "./fabric-network.js";
@@ -7,5 +8,6 @@ export const fabricComponents: NetworkComponents = {
   key: "fabric",
   create: (plan, parent, update) =>
     hasFabric(plan) ? new FabricNetwork("fabric", plan, update, parent && { parent }) : undefined,
+  quorumClients: (operations) => (operations as Operations | undefined)?.messaging,
   ownsSharedResources: true,
 };

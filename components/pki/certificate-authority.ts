@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import { clockFailSeconds } from "../../src/runtime/clock.js";
 import { summarize } from "../../src/topology/formats/certificate-summary.js";
+import { isUnknownAddress } from "../../src/topology/formats/ipv4.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import { keyResource } from "../../src/topology/model/material.js";
 import { requireCurrentState, withStateCheck } from "../action.js";
@@ -189,7 +190,9 @@ export class CertificateAuthority extends pulumi.ComponentResource {
           ...(args.organizationalUnit === undefined ? {} : { organizationalUnit: args.organizationalUnit }),
         },
         ...(args.dnsNames ? { dnsNames: [...args.dnsNames] } : {}),
-        ...(args.ipAddresses ? { ipAddresses: [...args.ipAddresses] } : {}),
+        ...(args.ipAddresses
+          ? { ipAddresses: args.ipAddresses.filter((one) => !isUnknownAddress(one)) }
+          : {}),
       },
       { parent: this },
     );

@@ -3,6 +3,7 @@ import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../../src/actions/gates/member.js";
 import type { PrepareServerSpec } from "../../src/actions/server/prepare.js";
+import type { Tier } from "../../src/config/enums.js";
 import type { Host } from "../../src/runtime/host.js";
 import { actionCommand } from "../../src/state/steps.js";
 import type { MirrorCa } from "../../src/topology/context.js";
@@ -23,6 +24,7 @@ export interface RegistryLogin {
 
 export interface ServerArgs {
   readonly server: PlannedServer;
+  readonly tier: Tier;
   readonly network: NetworkIdentity;
   readonly registries: readonly RegistryLogin[];
   /** The stack's own registry, whose certificate Docker on this server must trust. */
@@ -90,7 +92,7 @@ export class Server extends pulumi.ComponentResource {
       },
       { parent: this, dependsOn: [this.prepared, ...(hostsFile ? [hostsFile] : [])] },
     );
-    this.registerOutputs({});
+    this.registerOutputs({ tier: args.tier, zone: server.zone, needs: server.needs });
   }
 }
 

@@ -16,6 +16,8 @@ export interface TeardownArgs {
   readonly registry: string | undefined;
   /** The mirror whose CA the stack installs, `host[:port]`. */
   readonly mirror?: string | undefined;
+  /** The servers whose machines the user's program creates. */
+  readonly machineNames?: readonly string[];
   /** The status before this run. */
   readonly previous: Status;
 }
@@ -28,7 +30,7 @@ export interface TeardownArgs {
  */
 export function teardown(
   name: string,
-  { plan, network, images, registry, mirror, previous }: TeardownArgs,
+  { plan, network, images, registry, mirror, machineNames = [], previous }: TeardownArgs,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
   const former = formerServers(plan.servers, previous);
@@ -41,6 +43,7 @@ export function teardown(
         network: network.id,
         data: plan.data,
         servers: plan.servers.map(stepServer),
+        machines: machineNames.length > 0 ? machineNames : undefined,
         registry,
         mirror,
         formerServers: former.length > 0 ? former : undefined,

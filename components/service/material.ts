@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { secretEnvSalt } from "../../src/state/keys.js";
+import { secretEnvSalt } from "../../src/state/records.js";
 import { sha256 } from "../../src/topology/formats/sha256.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { secretEnvPrefix } from "../../src/topology/overrides.js";

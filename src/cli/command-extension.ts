@@ -222,7 +222,7 @@ export async function extensionsFor<Extension extends CommandExtension>(
   stackRef: StackRef,
   all: readonly Extension[],
 ): Promise<[Configured<Extension>, ...Configured<Extension>[]]> {
-  const { raw } = readSettings(stackRef.file);
+  const { raw } = readSettings(stackRef);
   const [first, ...rest] = all.flatMap((one) => (raw[one.key] ? [{ ...one, settings: raw[one.key] }] : []));
   if (first) return [first, ...rest];
   // If the file is unreadable, this reports the reason.

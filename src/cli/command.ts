@@ -7,14 +7,14 @@ import type { Paint } from "../operations/text/table.js";
 
 /**
  * A CLI command, listed in `commands.ts` and executed by `runner.ts`. `needs` selects what `run` receives: no stack,
- * the stack named by `--stack`, or that stack with connections to its servers or cluster. `plan` is
- * like `connections`, for a network that may not be deployed. `run` must not
+ * the stack named by `--stack`, or that stack with connections to its servers or cluster. `stack file` is
+ * like `stack`, but never has the applied settings. `plan` is like `connections`, for a network that may not be deployed. `run` must not
  * change anything. A mutating command returns its changes as {@link Outcome.change}.
  */
 export type CliCommand<Options = object> = Declaration &
   (
     | Handler<"nothing", Invocation<Options>>
-    | Handler<"stack", Invocation<Options> & { readonly stackRef: StackRef }>
+    | Handler<"stack" | "stack file", Invocation<Options> & { readonly stackRef: StackRef }>
     | Handler<
         "connections" | "deployed plan" | "plan",
         Invocation<Options> & { readonly stackRef: StackRef; readonly context: CommandContext }

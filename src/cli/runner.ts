@@ -9,7 +9,13 @@ import { UsageError } from "../operations/errors.js";
 import { commandHooks, readQuorumClients } from "../operations/networks.js";
 import type { Change, Outcome } from "../operations/outcome.js";
 import { recordEvent } from "../operations/record-event.js";
-import { loadDeployedPlan, loadPlan, resolveStack, type StackRef } from "../operations/stack/stack-ref.js";
+import {
+  loadDeployedPlan,
+  loadPlan,
+  resolveStack,
+  resolveStackFile,
+  type StackRef,
+} from "../operations/stack/stack-ref.js";
 import { operationsOf } from "../operations/target.js";
 import { quotedText } from "../operations/text/lines.js";
 import { paintFor, table } from "../operations/text/table.js";
@@ -21,7 +27,9 @@ import { createPrompt } from "./output/prompt.js";
 import { explainSystemError } from "./system-error.js";
 
 /** The options that the runner adds to commands. */
-type CommonOptions = Partial<Record<"stack" | "cwd", string> & Record<"json" | "dryRun" | "yes", true>>;
+type CommonOptions = Partial<
+  Record<"stack" | "cwd" | "configFile", string> & Record<"json" | "dryRun" | "yes", true>
+>;
 
 /** The state that all commands share when they are registered. */
 interface Registration {
@@ -52,6 +60,7 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
     const help = `stack name${required ? " (required)" : " (default: the selected Pulumi stack)"}`;
     command
       .addOption(new Option("--stack <name>", help).makeOptionMandatory(required))
+      .option("--config-file <file>", "stack file, as for pulumi (default: Pulumi.<stack>.yaml)")
       .option("--cwd <dir>", "look for the Pulumi project here; other paths are not affected");
   }
   declared.configure?.(command);
@@ -123,9 +132,16 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
     return status;
   };
   if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
-  const stackRef = await resolveStack(options);
-  if (!stackRef.component) requireReadable(stackRef.file);
-  if (declared.needs === "stack")
+  const stackRef = await (declared.needs === "stack file"
+    ? resolveStackFile(options)
+    : resolveStack(options));
+  if (!stackRef.applied) requireReadable(stackRef.file);
+  // Its updates would run without settings.
+  if (declared.dryRun && stackRef.applied?.origin === "another file")
+    throw new UsageError(
+      `stack ${stackRef.stack} was deployed from another file than ${stackRef.file}. Pass it with --config-file`,
+    );
+  if (declared.needs === "stack" || declared.needs === "stack file")
     return complete(await declared.run({ ...invocation, stackRef }, ...args), { stackRef });
   const work = async (context: CommandContext) =>
     complete(await declared.run({ ...invocation, stackRef, context }, ...args), { stackRef, context });

@@ -19,6 +19,8 @@ export interface StackFile {
   readonly directory: string;
   /** The keys of the namespace `consortium`, without the prefix. */
   readonly raw: Readonly<Record<string, unknown>>;
+  /** Set if the file imports ESC environments, which may add settings. */
+  readonly hasEnvironment?: true;
   /** Structural errors in the stack file. */
   readonly findings: readonly Finding[];
 }
@@ -27,13 +29,14 @@ export interface StackFile {
 export function readStackFile(path: string): StackFile {
   const absolute = resolve(path);
   const stack = stackOfFile(absolute) ?? basename(absolute).replace(/\.[^.]*$/, "");
-  const empty = { stack, directory: findProjectDirectory(dirname(absolute)) ?? dirname(absolute), raw: {} };
+  const unread = { stack, directory: findProjectDirectory(dirname(absolute)) ?? dirname(absolute), raw: {} };
   const badName = stackNameFindings(stack);
-  if (badName.length > 0) return { ...empty, findings: badName };
+  if (badName.length > 0) return { ...unread, findings: badName };
   const content = readYaml(absolute, path);
-  if (!content.ok) return { ...empty, findings: content.findings };
+  if (!content.ok) return { ...unread, findings: content.findings };
 
-  const config = isMap(content.value) ? content.value.config : undefined;
+  const { config, environment } = Object(content.value);
+  const empty = environment === undefined ? unread : { ...unread, hasEnvironment: true as const };
   if (!isMap(config)) return { ...empty, findings: [noConfig(path)] };
   const keys = Object.keys(config);
   const own = keys.filter((key) => key.startsWith(`${namespace}:`));
@@ -115,4 +118,9 @@ function noConfig(path: string): Finding {
     allowed: "a Pulumi stack file, e.g. Pulumi.prod.yaml",
     remedy: `write the settings under config: as ${namespace}:tier, ${namespace}:servers, …`,
   };
+}
+
+/** Checks whether a stack file is missing, or has no settings of this package. */
+export function hasNoSettings(path: string, { findings } = readStackFile(path)): boolean {
+  return !existsSync(path) || findings.some(({ rule }) => rule === "stack-file");
 }

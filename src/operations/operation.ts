@@ -1,5 +1,7 @@
+import { relative } from "node:path";
 import type { EventArguments } from "../actions/records/record-store.js";
 import type { Risk } from "../actions/risks.js";
+import { quote } from "../runtime/ssh/quote.js";
 import type { StateExport } from "../state/export.js";
 import type { Journal, JournalEntry, StoredEntry, UpdateMode } from "../state/journal.js";
 import type { OperationKind, PhaseName } from "../state/phases.js";
@@ -150,8 +152,8 @@ export interface OperationPhase<Name = PhaseName> {
 export const reachableQuorums: LeaseScope = { services: [], others: "all" };
 
 /** Returns the command line for these arguments. */
-export const cliCommand = ({ stack }: Pick<StackRef, "stack">, args: string) =>
-  `npx consortium ${args} --stack ${stack}`;
+export const cliCommand = ({ stack, configFile }: Pick<StackRef, "stack" | "configFile">, args: string) =>
+  `npx consortium ${args} --stack ${stack}${configFile === undefined ? "" : ` --config-file ${quote(relative(".", configFile))}`}`;
 
 /** Returns the entry that `--abandon` removes. @throws Refused if there is none */
 export function requireUnfinished<Facts>(earlier: JournalEntry<Facts> | undefined): JournalEntry<Facts> {

@@ -1,8 +1,11 @@
 /** The Pulumi type of the `Consortium` component. It is part of the URN of every resource in the component. */
 export const componentType = "consortium:index:Consortium";
 
-/** The CLI sets this variable to a path, to which `Consortium.create` writes its settings during a preview. */
-export const settingsFileVariable = "CONSORTIUM_SETTINGS_FILE";
+/** The Pulumi type of the step that pins a machine. It is outside the component, which cannot be planned before it. */
+export const machineType = "consortium:server:Machine";
 
 /** The Pulumi type of the monitoring component. */
 export const monitoringType = "consortium:monitoring:Monitoring";
+
+/** Set to a stack's name by the operator, so that `pulumi up` creates the machines for a restore, and no new network. */
+export const machinesOnlyVariable = "CONSORTIUM_MACHINES_ONLY";

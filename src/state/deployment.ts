@@ -130,6 +130,8 @@ export interface TeardownSpec {
   readonly servers: readonly Host[];
   /** Servers that the stack used earlier, with their last known addresses. They may still hold volumes. */
   readonly formerServers?: readonly Host[];
+  /** The names of the servers whose machines the same destroy deletes, possibly first. */
+  readonly machines?: readonly string[];
   /** The stack's own registry, `host:port`. */
   readonly registry?: string;
   /** The mirror whose CA the stack installed, `host[:port]`. */

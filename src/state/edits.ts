@@ -1,12 +1,14 @@
 /** The edits that operations make to a state. `editState` stores their results. */
 
 import type { Host } from "../runtime/host.js";
+import { machineType } from "./component.js";
 import { partnerCheckName, readTeardown } from "./deployment.js";
 import type { StateExport } from "./export.js";
 import { forgottenType, withForgotten } from "./forgotten.js";
+import { withinStack } from "./machines.js";
 import { deletesWith } from "./read.js";
 import type { State, StateResource } from "./resources.js";
-import { nameIn, resourcesOf, serverOf, withChanges } from "./resources.js";
+import { inComponent, nameIn, ofType, resourcesOf, serverOf, withChanges } from "./resources.js";
 import { statusIn } from "./status.js";
 
 /** The state without some resources. */
@@ -33,7 +35,7 @@ export function forgetServer(
   state: StateExport,
   server: string,
 ): { readonly state: StateExport; readonly removed: readonly RemovedResource[] } {
-  const { state: left, removed } = withoutServer(state, server);
+  const { state: left, removed } = withoutServer(withoutMachine(state, server), server);
   const steps = removed.filter(
     (one) => isProviderStep(one) && !one.delete && !one.urn.includes(`${serverType}$`),
   );
@@ -46,6 +48,58 @@ export function forgetServer(
       isProtected: protect,
     })),
   };
+}
+
+/**
+ * Makes the next update replace a server's machine, if the user's program has created it. The program protects the new
+ * one: Pulumi refuses a replacement only if both are protected.
+ */
+function withoutMachine(state: StateExport, server: string): StateExport {
+  const machine = statusIn(state).machines.get(server);
+  if (!machine) return state;
+  const all = state.deployment?.resources ?? [];
+  const step = new Set(
+    ofType(all, machineType).flatMap(({ urn }) => (nameIn(urn) === `${server}-machine` ? urn : [])),
+  );
+  const resources = all
+    .filter(({ urn }) => !step.has(urn))
+    .map((one) => withoutReferences(one, step))
+    .map((one) =>
+      !one.delete && withinStack(one.urn) === machine.resource
+        ? { ...one, protect: false, taint: true }
+        : one,
+    );
+  return { ...state, deployment: { ...state.deployment, resources } };
+}
+
+/**
+ * Returns the network of a backup's state inside the current state of a user's program. That program's resources and
+ * machines stay as they are now. Without such a program, returns the backup's state.
+ */
+export function withinProgram(current: StateExport, saved: StateExport): StateExport {
+  const present = current.deployment?.resources ?? [];
+  if (!present.some(inComponent)) return saved;
+  const own = new Set(resourcesOf(current).filter(({ type }) => type !== machineType));
+  const program = present.filter((one) => !own.has(one));
+  const ids = new Map(program.map(({ urn, id }) => [urn, id]));
+  const providerOf = ({ provider = "" }: StateResource) => provider.slice(0, provider.lastIndexOf("::"));
+  const network = new Set(resourcesOf(saved).filter(({ type }) => type !== machineType));
+  const providers = new Set([...network].map(providerOf));
+  const restored = (saved.deployment?.resources ?? [])
+    .filter((one) => (network.has(one) || providers.has(one.urn)) && !ids.has(one.urn))
+    .map((one) =>
+      ids.has(providerOf(one))
+        ? { ...one, provider: `${providerOf(one)}::${ids.get(providerOf(one))}` }
+        : one,
+    );
+  // A resource must follow its dependencies. The next update adds those that are dropped here.
+  const listed = new Set<string>();
+  const resources = [...program, ...restored].map((one) => {
+    const missing = [...referencesOf(one), one.deletedWith ?? ""].filter((urn) => !listed.has(urn));
+    listed.add(one.urn);
+    return withoutReferences(one, new Set(missing));
+  });
+  return { ...saved, deployment: { ...saved.deployment, resources } };
 }
 
 /** Removes all servers from the state of a backup. No step is remembered, because the restore repeats the effect of each. */

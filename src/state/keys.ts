@@ -1,5 +1,6 @@
 /** The keys and certificates in a state, whether a provider or a signer created them. */
 
+import { secretEnvSalt } from "./records.js";
 import { hasOwnParent, nameIn, revealSecrets, type State, type StateResource } from "./resources.js";
 
 /** A key or a certificate. */
@@ -43,9 +44,6 @@ export function keyResourceOf({
 export function readKeyResources(state: State): ReadonlyMap<string, KeyResource> {
   return new Map(state.flatMap((one) => keyResourceOf(one) ?? []).map((one) => [one.name, one]));
 }
-
-/** Name of a random value that is not a key. */
-export const secretEnvSalt = "secret-env-salt";
 
 /** Returns what identifies the private keys. */
 export function readPrivateKeys(state: State) {

@@ -25,3 +25,6 @@ export const damaged = (name: string, problem: string) =>
   new StatusError(
     `the record ${name} in the state is ${problem}, so changes cannot be validated. Undo the edit of the state: pulumi stack import --file EARLIER_EXPORT`,
   );
+
+/** Name of a random value that is not a key. */
+export const secretEnvSalt = "secret-env-salt";

@@ -1,6 +1,9 @@
 /** Pulumi's state format. Only this folder and each network type's `state` module import it. */
 
-import { componentType } from "./component.js";
+import { componentType, machineType } from "./component.js";
+import { formatRecord, secretEnvSalt } from "./records.js";
+import { actionCommand } from "./steps.js";
+import { networkIdUrn } from "./stored-names.js";
 
 /** The parts of `pulumi stack export` that are read. They are never printed. */
 export interface Deployment {
@@ -55,8 +58,22 @@ export const hasOwnParent = ({ urn }: StateResource) => /(^|\$)consortium:/.test
 /** Returns the network's resources. A user's program has others, which may have the same types and names. */
 export function resourcesOf({ deployment }: Deployment): State {
   const resources = deployment?.resources ?? [];
-  return resources.some(inComponent) ? resources.filter(inComponent) : resources;
+  if (!resources.some(inComponent)) return resources;
+  const isMoving = resources.some(isLeftOutside);
+  return resources.filter(
+    (one) => inComponent(one) || hasOwnParent(one) || (isMoving && (isOwnCommand(one) || hasOwnName(one))),
+  );
 }
+
+const isOwnCommand = ({ outputs }: StateResource) => String(outputs?.delete).startsWith(actionCommand(""));
+
+/** Matches the other resources that a network has directly under the root. */
+const hasOwnName = ({ urn }: StateResource) =>
+  networkIdUrn.test(urn) || [formatRecord.name, secretEnvSalt].includes(nameIn(urn));
+
+/** Checks whether a resource was deployed from a stack file, and no update has moved it into the component yet. */
+export const isLeftOutside = (one: StateResource) =>
+  !inComponent(one) && one.type !== machineType && (hasOwnParent(one) || isOwnCommand(one));
 
 /** Returns the resources of a type, without the replaced ones that await deletion. */
 export function ofType(state: State, type: string | RegExp): StateResource[] {

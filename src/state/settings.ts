@@ -7,6 +7,10 @@ export const settingsType = "consortium:index:Settings";
 export interface AppliedSettings<Plan> {
   /** The result of `comparableSettings`. */
   readonly settings: unknown;
+  /** The settings as written, without secrets. Commands read them if they have no stack file. Absent in 0.2.0. */
+  readonly written?: Readonly<Record<string, unknown>> | undefined;
+  /** Set if `Consortium.create` has passed them. */
+  readonly isInCode?: true | undefined;
   /** The settings of the last complete update before this one, if they differ. A revert returns to them. */
   readonly preceding?: unknown;
   /** The settings alone do not determine it, because it also depends on sources, packages and partners' files. */

@@ -13,14 +13,15 @@ import {
   readTeardown,
   readWaiting,
 } from "./deployment.js";
-import type { StateExport } from "./export.js";
+import { outputsOf, type StateExport } from "./export.js";
 import { readForgotten } from "./forgotten.js";
 import { readStoredJournal } from "./journal.js";
 import { readKeyResources, readPrivateKeys } from "./keys.js";
+import { readMachines } from "./machines.js";
 import { readDeployedMembers, readQuorums, readServicesWithData } from "./quorums.js";
 import { readCompressed } from "./read.js";
 import type { State, StateResource } from "./resources.js";
-import { nameIn, ofType, resourcesOf } from "./resources.js";
+import { isLeftOutside, nameIn, ofType, resourcesOf } from "./resources.js";
 import type { AppliedSettings } from "./settings.js";
 import { settingsType } from "./settings.js";
 import {
@@ -99,6 +100,21 @@ export class Status {
   /** The names of the servers that have resources. */
   get servers() {
     return this.part(readServers);
+  }
+
+  /** The machines that the user's program has supplied and that have booted, by server. */
+  get machines() {
+    return this.part(readMachines);
+  }
+
+  /** Whether resources that were deployed from a stack file are outside the `Consortium` component. */
+  get isOutsideComponent(): boolean {
+    return this.#resources.some(isLeftOutside);
+  }
+
+  /** The outputs of the last complete update. Encrypted secrets are undefined. */
+  get outputs() {
+    return outputsOf({ deployment: { resources: this.#resources } });
   }
 
   /** The servers that `recover server` has removed since the last complete update. */

@@ -1,6 +1,6 @@
 /** The URNs that Pulumi commands select. */
 
-import { monitoringType } from "./component.js";
+import { machineType, monitoringType } from "./component.js";
 import { partnerCheckName } from "./deployment.js";
 import type { StateExport } from "./export.js";
 import { formatRecord } from "./records.js";
@@ -70,7 +70,7 @@ interface Omission {
   readonly names: readonly string[];
 }
 
-/** Returns the values of `--exclude`. They always have the monitoring, which depends on all networks. */
+/** Returns the values of `--exclude`. They always have the monitoring, which depends on all networks, and the resources of a user's program. */
 export function excludedUrns(state: StateExport, { servers, components, names }: Omission): string[] {
   const urns = new Set<string>();
   for (const resource of resourcesOf(state)) {
@@ -88,7 +88,16 @@ export function excludedUrns(state: StateExport, { servers, components, names }:
     partnerCheckName,
     ...servers.flatMap((one) => [`${one}-load-images`, `${one}-build-*`]),
   ];
-  return [`**${monitoringType}**`, ...patterns.map((name) => `**::${name}`), ...urns];
+  const own = new Set(resourcesOf(state).filter(({ type }) => type !== machineType));
+  const ofProgram = (state.deployment?.resources ?? []).filter(
+    (one) => !own.has(one) && !one.type.startsWith("pulumi:p") && one.id !== undefined,
+  );
+  return [
+    `**${monitoringType}**`,
+    ...patterns.map((name) => `**::${name}`),
+    ...urns,
+    ...ofProgram.map(({ urn }) => urn),
+  ];
 }
 
 const serverType = "consortium:server:Server";

@@ -178,11 +178,11 @@ export function unreplicatedOn(status: Status, server: string): string[] | undef
 }
 
 /** Returns a stored plan with the SSH targets or the kubeconfig context of the local settings. */
-export function withLocalAccess(stored: Plan, settings: LoadedSettings): Plan {
+export function withLocalAccess(stored: Plan, settings: LoadedSettings | undefined): Plan {
   const { servers, services, quorums, cluster } = stored;
   const target = cluster && {
     ...cluster.target,
-    context: settings.cluster?.context ?? cluster.target.context,
+    context: settings?.cluster?.context ?? cluster.target.context,
   };
   return {
     ...stored,
@@ -191,7 +191,7 @@ export function withLocalAccess(stored: Plan, settings: LoadedSettings): Plan {
         cluster: { ...cluster, target, pods: cluster.pods.map((pod) => ({ ...pod, cluster: target })) },
       }),
     servers: servers.map((one) => {
-      const ssh = one.name in settings.servers ? sshTarget(settings, one.name) : one.ssh;
+      const ssh = settings && one.name in settings.servers ? sshTarget(settings, one.name) : one.ssh;
       // With another host and another key, it is a replacement that is not deployed yet.
       return ssh.host === one.ssh.host || ssh.hostKey === one.ssh.hostKey ? { ...one, ssh } : one;
     }),

@@ -162,6 +162,7 @@ export async function underMocks(
   program: () => Promise<void>,
   old: OldState = {},
   registrations: Registration[] = [],
+  mode: "update" | "preview" = "update",
 ): Promise<Registration[]> {
   await pulumi.runtime.setMocks(
     {
@@ -191,7 +192,7 @@ export async function underMocks(
     },
     "consortium",
     stack,
-    false,
+    mode === "preview",
   );
   // The SDK reads a stack trace for every promise. Vitest would source-map 100 frames of each.
   const { prepareStackTrace, stackTraceLimit } = Error;

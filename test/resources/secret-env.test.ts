@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 import { createNetworks, loadTarget } from "../../components/networks.js";
 import { secretEnvDigest } from "../../components/service/material.js";
 import { hideSecretEnv, plainSettings } from "../../components/settings.js";
-import { loadCheckedStack } from "../../components/stack.js";
+import { checkedStack, stackFileSource } from "../../components/stack.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { isSecret, maskSecrets, type Registration, revealed, underMocks } from "./program.js";
 import { referencedStack } from "./stack.js";
@@ -26,7 +26,7 @@ beforeAll(async () => {
   ]);
   all = await underMocks("secrets", async () => {
     pulumi.runtime.setAllConfig(Object.fromEntries(config), ["consortium:overrides"]);
-    const stack = await loadCheckedStack();
+    const stack = await checkedStack(stackFileSource());
     plan = stack.plan;
     createNetworks(stack, await loadTarget(stack.plan));
     const broker = stack.plan.services.find(({ name }) => name === "kafka1") as PlannedService;

@@ -61,7 +61,16 @@ function cleanUp(spec: TeardownSpec, server: Host, policy?: DialPolicy): Promise
  */
 export const teardown: Action<TeardownSpec> = {
   async run(spec) {
-    const results = await Promise.allSettled(spec.servers.map((server) => cleanUp(spec, server)));
+    const isMachine = ({ name }: Host) => spec.machines?.includes(name) === true;
+    const cleanUpMachine = (server: Host) =>
+      cleanUp(spec, server, interactiveDialPolicy).catch((error: unknown) =>
+        logWarning(
+          `${server.name} was not cleaned up, which matters only if its machine stays: ${messageOf(error)}`,
+        ),
+      );
+    const results = await Promise.allSettled(
+      spec.servers.map((server) => (isMachine(server) ? cleanUpMachine(server) : cleanUp(spec, server))),
+    );
     const failures = results.flatMap((one, index) =>
       one.status === "rejected"
         ? `${spec.servers[index]?.name} was not cleaned up: ${messageOf(one.reason)}`

@@ -1,5 +1,6 @@
 import { acceptedIn } from "../../actions/risks.js";
 import type { CaRotation } from "../../config/ca-rotation.js";
+import { settingsLocation } from "../../operations/stack/project.js";
 import { table } from "../../operations/text/table.js";
 import { logProgress } from "../../runtime/scope.js";
 import { nextPhase, phaseCount } from "../../topology/ca-rotation.js";
@@ -153,10 +154,10 @@ const rotateCa: CliCommand<object> = {
     logProgress(`  pulumi up ${phaseTexts[phase].effect}. It restarts the nodes one at a time`);
     logProgress(`  afterwards, ${phaseTexts[phase].after}`);
     const apply = `pulumi up --stack ${stackRef.stack}${phase === "complete" ? "" : ". Then run this command again"}\n`;
-    const next = `in ${stackRef.component ? "the program" : stackRef.file}. To apply it: ${apply}`;
+    const next = `in ${settingsLocation(stackRef)}. To apply it: ${apply}`;
     if (isPending && !cas.isAmended) return { report, notice: `Already recorded ${next}` };
-    if (stackRef.component) {
-      const notice = `The settings are in your program. Set ${rotator.key}.${setting} to this value, then run: ${apply}`;
+    if (stackRef.applied) {
+      const notice = `The settings are in ${settingsLocation(stackRef)}. Set ${rotator.key}.${setting} to this value, then run: ${apply}`;
       return {
         report,
         text: `${JSON.stringify(await cas.valueFor(rotation), null, 2)}\n`,

@@ -9,7 +9,7 @@ import {
 import { type ExitStatus, UsageError } from "../../operations/errors.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { callBackend } from "../../operations/stack/pulumi.js";
-import { loadPlanAndSettings, type StackRef } from "../../operations/stack/stack-ref.js";
+import { loadPlanAndSettings, requireMachines, type StackRef } from "../../operations/stack/stack-ref.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { type Paint, plain, type Style, table } from "../../operations/text/table.js";
@@ -47,7 +47,7 @@ export const check: CliCommand = {
   json: "print the report as JSON {stack, network, result, servers}",
   async run({ stackRef, paint }, patterns: readonly string[]) {
     const { plan, settings } = await loadPlanAndSettings(stackRef);
-    const services = selectServices(plan, patterns);
+    const services = selectServices(requireMachines(plan), patterns);
     const network = await readNetworkId(stackRef);
     const reports = await operationsOf(plan).preflight(services, settings, network);
     return {

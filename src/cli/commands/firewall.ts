@@ -4,7 +4,12 @@ import { join } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
 import { UsageError } from "../../operations/errors.js";
 import { selectServices } from "../../operations/selection.js";
-import { loadPlan, requireServerTarget, type StackRef } from "../../operations/stack/stack-ref.js";
+import {
+  loadPlan,
+  requireMachines,
+  requireServerTarget,
+  type StackRef,
+} from "../../operations/stack/stack-ref.js";
 import { table } from "../../operations/text/table.js";
 import { firewalldOf } from "../../topology/firewall/firewalld.js";
 import { addressOrNetwork } from "../../topology/firewall/network.js";
@@ -101,7 +106,7 @@ export async function selectFirewalls(
   { server, operator, clients }: Pick<FirewallOptions, "server" | "operator" | "clients">,
 ): Promise<ServerFirewall[]> {
   const plan = requireServerTarget(
-    await loadPlan(stackRef),
+    requireMachines(await loadPlan(stackRef)),
     "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run npx consortium render",
   );
   const patterns = server.map((glob) => `server:${glob}`);

@@ -114,7 +114,7 @@ Exit status:
   0  a workflow may destroy the stack
   1  the stack keeps its data
   2  the stack file does not exist`,
-  needs: "stack",
+  needs: "stack file",
   requiresStackName: true,
   async run({ stackRef }) {
     const refusal = teardownRefusal(stackRef.file);

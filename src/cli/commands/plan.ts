@@ -24,7 +24,7 @@ export const plan: CliCommand = {
   name: "plan",
   summary: "Preview an update without secrets",
   details,
-  needs: "stack",
+  needs: "stack file",
   json: "print JSON {summary: {LABEL: [lines]}, findings: [{path, rule, severity, message, remedy}]}",
   async run({ stackRef }) {
     const { planReport } = await import("../../operations/inspect/plan.js");

@@ -8,6 +8,7 @@ First, edit the stack file in one of these ways:
 
   - Assign the server's services to other servers, or delete them.
   - To use a replacement machine, set hostKey to the new machine's key. Keep the server's name and address.
+  - If your program creates the machine, edit nothing. The next pulumi up deletes it and creates a new one.
 
 The command backs up the Pulumi state. It then removes the server's resources, and the steps that depend on them, from
 the state. It does not modify the server's disks.
@@ -41,6 +42,6 @@ export const forget: CliCommand = {
   configure: (command) => command.argument("<server>", "server name in the stack file"),
   dryRun: "list the resources without removing them from the state",
   json: "print the result as JSON {stack, server, done, removed, refused, backup}",
-  accepts: ["data-loss"],
+  accepts: ["data-loss", "unreachable-servers"],
   run: (invocation, server: string) => planOperation(forgetOperation, server, invocation),
 };

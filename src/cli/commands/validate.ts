@@ -9,7 +9,8 @@ import {
 } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
 import type { ExitStatus } from "../../operations/errors.js";
-import { programFolderOf, readSettings } from "../../operations/stack/project.js";
+import { programFolderOf, readSettings, type SettingsSources } from "../../operations/stack/project.js";
+import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { sanitize } from "../../runtime/sanitize.js";
@@ -44,22 +45,29 @@ export interface Verdict {
 /**
  * Validates a stack file with its inventory and the vendor package that it references. The only file written is the
  * checksum cache in `.cache/`.
+ * @param stackRef default: the stack that the file is named after, without a program of its own
  */
-export async function validateFile(file: string, format: "text" | "json"): Promise<Verdict> {
-  const { checked, readable } = await check(file);
+export async function validateFile(
+  file: string,
+  format: "text" | "json",
+  stackRef?: Pick<StackRef, "label" | "machines">,
+): Promise<Verdict> {
+  const { checked, readable } = await check({ ...stackRef, file });
   const { findings } = checked;
   const status = !readable ? 2 : hasErrors(findings) ? 1 : 0;
   if (format === "json") return { output: `${renderFindingsAsJson(findings)}\n`, status };
   return { output: validationText(file, checked), status };
 }
 
-async function check(file: string): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
-  const { stack, directory: folder, raw, findings } = readSettings(file);
+async function check(
+  source: SettingsSources & { readonly label?: string },
+): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
+  const { stack, directory: folder, raw, findings } = readSettings(source);
   const unreadable = findings.some(({ rule }) => rule === "file");
   if (Object.keys(raw).length === 0)
     return { checked: { findings, valid: undefined }, readable: !unreadable };
   const directory = programFolderOf(folder);
-  const loaded = loadStack(raw, { stack, directory });
+  const loaded = loadStack(raw, { stack: source.label ?? stack, directory });
   const all = { ...loaded, findings: [...findings, ...loaded.findings] };
   return { checked: await checkWithPackages(all, directory, "package"), readable: true };
 }
@@ -85,12 +93,13 @@ export const validate: CliCommand = {
   summary: "Validate a stack file offline",
   description: "Validate a stack file offline against the schema and all rules.",
   details,
-  needs: "stack",
+  needs: "stack file",
   json: "print the findings as JSON [{path, rule, severity, message, found, allowed, remedy}]",
   async run({ options, stackRef }) {
     const { output, status } = await validateFile(
       relative(".", stackRef.file),
       options.json ? "json" : "text",
+      stackRef,
     );
     return { text: output, status };
   },

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { suggestion } from "../../config/findings.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
+import { settingsLocation } from "../../operations/stack/project.js";
 import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { monitorUser } from "../../topology/fabric/organizations.js";
@@ -49,11 +50,11 @@ export function revokeIdentity(
   for (const warning of planned.warnings) logWarning(`${warning}`);
 
   const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
-  const next = `in ${stackRef.component ? "the program" : stackRef.file}. To apply it: pulumi up --stack ${stackRef.stack}\n`;
+  const next = `in ${settingsLocation(stackRef)}. To apply it: pulumi up --stack ${stackRef.stack}\n`;
   if (isDeepStrictEqual(entries, inventory.fabric.revoked))
     return { report, notice: `Already recorded ${next}` };
-  if (stackRef.component) {
-    const notice = `${identity} is not revoked yet, because the settings are in your program. Set fabric.revoked to this list, then run: pulumi up --stack ${stackRef.stack}\n`;
+  if (stackRef.applied) {
+    const notice = `${identity} is not revoked yet, because the settings are in ${settingsLocation(stackRef)}. Set fabric.revoked to this list, then run: pulumi up --stack ${stackRef.stack}\n`;
     return { report, text: `${JSON.stringify(entries, null, 2)}\n`, notice, status: 1 };
   }
   const change: Change = {

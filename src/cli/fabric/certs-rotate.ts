@@ -63,7 +63,7 @@ the old TLS certificate stays valid until it expires or you run certs rotate-ca.
     // The stack file may be invalid, and have revocations for just that reason.
     const plan = await loadDeployedPlan(stackRef, () => {});
     const { fabric, ...inventory } = await readInventory(stackRef, from, plan);
-    const revoked = writtenRevocations(readSettings(stackRef.file).raw);
+    const revoked = writtenRevocations(readSettings(stackRef).raw);
     const { acceptedSerials } = await import("../../operations/fabric/examine-trust.js");
     const accepted = hasFabric(plan) ? await acceptedSerials(plan, inventory.issued) : [];
     return listCertificates({ ...inventory, fabric: { ...fabric, revoked } }, new Date(), accepted);

@@ -1,6 +1,7 @@
 import { UsageError } from "../../operations/errors.js";
 import { loadChain } from "../../operations/fisco/load-chain.js";
 import type { Change, Outcome } from "../../operations/outcome.js";
+import { settingsLocation } from "../../operations/stack/project.js";
 import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress } from "../../runtime/scope.js";
 import { networkOf, statusIn } from "../../state/status.js";
@@ -91,13 +92,13 @@ async function rotateKeys(stackRef: StackRef, identity: string): Promise<Outcome
     "warning: the old TLS certificate stays valid until it expires, because FISCO BCOS checks no CRL. To end it earlier, run npx consortium certs rotate-ca",
   );
   const apply = `pulumi up --stack ${stackRef.stack}\n`;
-  const next = `in ${stackRef.component ? "the program" : stackRef.file}. To apply it: ${apply}`;
+  const next = `in ${settingsLocation(stackRef)}. To apply it: ${apply}`;
   if ((chain.rotatedKeys?.[identity] ?? 1) >= generation)
     return { report, notice: `Already recorded ${next}` };
-  if (stackRef.component)
+  if (stackRef.applied)
     return {
       report,
-      notice: `The settings are in your program. Set fisco.rotatedKeys["${identity}"] to ${generation}, then run: ${apply}`,
+      notice: `The settings are in ${settingsLocation(stackRef)}. Set fisco.rotatedKeys["${identity}"] to ${generation}, then run: ${apply}`,
       status: 1,
     };
   const change: Change = {

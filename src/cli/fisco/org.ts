@@ -13,7 +13,7 @@ import {
   projectPath,
   replacementLines,
 } from "../../operations/stack/exchange.js";
-import { readSettings } from "../../operations/stack/project.js";
+import { readSettings, settingsLocation } from "../../operations/stack/project.js";
 import {
   exportState,
   loadPlanAndSettings,
@@ -137,7 +137,7 @@ async function importFile(
   show: (text: string) => void,
 ): Promise<Outcome> {
   // The stack is not planned yet, because the new file may replace one that is invalid.
-  const fisco: Partial<FiscoSettings> = Object(readSettings(stackRef.file).raw.fisco);
+  const fisco: Partial<FiscoSettings> = Object(readSettings(stackRef).raw.fisco);
   const joins = fisco.invitation !== undefined;
   const { text, file } = fromFile(path, () => {
     const text = readExchangedFile(path).toString();
@@ -178,10 +178,10 @@ async function importFile(
     async apply() {
       writePublicFile(projectPath(stackRef, copy), text);
       const next = `pulumi up --stack ${stackRef.stack}`;
-      if (stackRef.component)
+      if (stackRef.applied)
         return {
           report,
-          text: `wrote ${copy}. Set fisco.${setting.join(".")} to it and fisco.${pin.join(".")} to ${fingerprint} in your program, then run: ${next}\n`,
+          text: `wrote ${copy}. Set fisco.${setting.join(".")} to it and fisco.${pin.join(".")} to ${fingerprint} in ${settingsLocation(stackRef)}, then run: ${next}\n`,
         };
       writeSetting(stackRef, "fisco", setting, copy);
       writeSetting(stackRef, "fisco", pin, fingerprint);

@@ -35,7 +35,7 @@ export interface StackImages {
  * @throws ConfigurationError
  */
 export async function loadStackImages(stackRef: StackRef): Promise<StackImages> {
-  const { raw, findings } = readSettings(stackRef.file);
+  const { raw, findings } = readSettings(stackRef);
   throwOnErrors(stackRef.label, findings);
   const directory = programFolderOf(stackRef.folder);
   const loaded = loadStack(raw, { stack: stackRef.label, directory });

@@ -22,7 +22,7 @@ export function loginsOf({ credentials }: ImageSettings, stackRef: StackRef) {
   const known = new Map<string, Promise<Login | undefined>>();
   const lookUp = async (host: string) => {
     // A program passes its password as an Output, which the CLI cannot resolve.
-    const unknown = stackRef.component && credentials?.password === secretPlaceholder;
+    const unknown = stackRef.applied?.origin === "program" && credentials?.password === secretPlaceholder;
     if (!credentials || unknown || registryHost(credentials.address) !== host) return dockerLogin(host);
     const get = [
       "config",

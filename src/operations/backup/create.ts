@@ -211,7 +211,7 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
 
 /** Copies the project, and lists what a restore would refuse about it. No fault of the project prevents the backup. */
 async function saveProject(stackRef: StackRef, state: StateExport, target: string) {
-  const { raw } = readSettings(stackRef.file);
+  const { raw } = readSettings(stackRef);
   const loaded = await loadPlanAndSettings(stackRef).catch((error: unknown) =>
     error instanceof ConfigurationError ? error : Promise.reject(error),
   );

@@ -175,9 +175,15 @@ export interface BackupStore {
 
 /** Decrypts the backup settings of a stack. @throws UsageError if there are none, or Pulumi cannot decrypt them */
 export async function openStore(stackRef: StackRef): Promise<BackupStore> {
-  if (stackRef.component)
-    throw new UsageError("backups of a Consortium component are not supported; see docs/guides/backup.md");
-  if (readSettings(stackRef.file).raw.backup === undefined)
+  if (stackRef.applied?.origin === "program")
+    throw new UsageError(
+      "backups need the settings in a stack file, so use Consortium.fromStackFile; see docs/guides/import.md",
+    );
+  if (stackRef.applied?.origin === "another file")
+    throw new UsageError(
+      "the secrets of consortium:backup are in another stack file. Pass it with --config-file",
+    );
+  if (readSettings(stackRef).raw.backup === undefined)
     throw new UsageError(`${stackRef.file} has no consortium:backup; see docs/guides/backup.md`);
   const args = ["config", "get", "consortium:backup", "--json", "--config-file", stackRef.file];
   const { code, stdout, stderr } = await callBackend(args, stackRef);

@@ -1,6 +1,7 @@
 /** What the restores of a whole network observe, refuse and announce. */
 
 import { unreadLedgers } from "../../actions/risks.js";
+import { withinProgram } from "../../state/edits.js";
 import type { StateExport } from "../../state/export.js";
 import { versionOf } from "../../state/export.js";
 import { type JournalEntry, type StoredEntry, withJournal } from "../../state/journal.js";
@@ -20,6 +21,7 @@ import {
 import { partnerHeightArgs, partnerHeightRefusals } from "../partner-heights.js";
 import { pendingChanges } from "../recovery/update.js";
 import { selectService } from "../selection.js";
+import { requireMachinesToRecover } from "../stack/stack-ref.js";
 import { stateBackupPath } from "../stack/state-backup.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
@@ -132,7 +134,8 @@ function unlessUnusable(run: Restore, problems: readonly Refusal[]): Restore {
 }
 
 /** Inspects the planned servers, and those that the backup or the state names. */
-export async function probeServers({ plan, saved, current }: Restore) {
+export async function probeServers({ stackRef, plan, saved, current }: Restore) {
+  requireMachinesToRecover(stackRef, plan);
   const all = await (await operationsOf(plan).backup()).probe([saved, current]);
   const planned = all.filter((one) => one.planned);
   return {
@@ -156,7 +159,7 @@ interface StartState {
 export async function stateToImport({ once }: NetworkRequest, run: Restore): Promise<StartState> {
   const later = await once("later", () => laterStates(run));
   const state = (await operationsOf(run.plan).backup()).forgetAll(
-    withRevocationsOf([...later, run.current], run.saved),
+    withinProgram(run.current, withRevocationsOf([...later, run.current], run.saved)),
   );
   return { state, withJournal: inRestore(state) };
 }

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { acceptance } from "../../actions/risks.js";
+import { withinProgram } from "../../state/edits.js";
 import type { StateExport } from "../../state/export.js";
 import { type JournalEntry, unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { networkOf, statusIn } from "../../state/status.js";
@@ -98,7 +99,9 @@ async function readPrevious(
       `${file} is missing. Copy it from the machine of ${earlier.by}, who started the restore`,
     );
   const previous: StateExport = JSON.parse(readFileSync(file, "utf8"));
-  const state = (await operationsOf(plan).backup()).forgetAll(withRevocationsOf([current], previous));
+  const state = (await operationsOf(plan).backup()).forgetAll(
+    withinProgram(current, withRevocationsOf([current], previous)),
+  );
   // The containers of a hibernation are gone.
   const resumable = superseded.filter((kind) => kind !== "hibernate");
   const facts: RestoreFacts = {

@@ -31,6 +31,7 @@ import {
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "../recovery/update.js";
 import { selectService } from "../selection.js";
 import { readCurrentState } from "../stack/current-state.js";
+import { requireMachinesToRecover } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { listText, onOneLine } from "../text/lines.js";
 import { savedFiles } from "./catalog.js";
@@ -143,6 +144,7 @@ function selectServices({ context: { plan }, earlier }: ServiceRequest, pattern:
 async function observeServices(request: ServiceRequest, { id, pattern, from }: ServiceArgs) {
   const { stackRef, observed, context, earlier } = request;
   const { plan } = context;
+  requireMachinesToRecover(stackRef, plan);
   const { service, services, resumed } = selectServices(request, pattern);
   const opened = await openRestore(request, id === "latest" ? (resumed?.facts.backup ?? id) : id);
   const run =

@@ -2,11 +2,12 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
 import { withJournal } from "../../state/journal.js";
 import { networkOf, statusIn } from "../../state/status.js";
+import { knownMachines } from "../../topology/machines.js";
 import { withCurrentContainerIds } from "../inspect/labelled.js";
 import { commandHooks } from "../networks.js";
 import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
-import { editState } from "../stack/stack-ref.js";
+import { editState, loadPlan } from "../stack/stack-ref.js";
 import { laterBackups } from "./catalog.js";
 import type { Restore } from "./restore-volumes.js";
 import { openRestore, savedState } from "./restore-volumes.js";
@@ -15,13 +16,17 @@ import { openRestore, savedState } from "./restore-volumes.js";
 export const restoreStateOperation = operation("restore-state", {
   async observe(request: OperationRequest, id: string) {
     const opened = await openRestore(request, id);
-    const { plan, manifest, current } = opened;
+    const { stackRef, manifest, current } = opened;
+    // Only the backup knows the program's machines.
+    const machines = stackRef.machines && knownMachines(statusIn(opened.saved));
+    const plan = machines ? await loadPlan({ ...stackRef, machines }) : opened.plan;
     const saved = withRevocationsOf(await request.once("later", () => laterStates(opened)), opened.saved);
     const report = { backup: manifest.id, blocks: manifest.blocks };
     if (networkOf(current) !== undefined)
       throw new Refused("the stack has a state. To restore the state, use an empty backend", report);
     return {
       ...opened,
+      plan,
       saved,
       report,
       stale: await refuseStaleComparison(plan, saved).then(() => undefined, messageOf),

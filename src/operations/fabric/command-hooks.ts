@@ -69,7 +69,7 @@ const inspection: Inspectable = {
       { orderers: selected(volumes.orderers), peers: selected(volumes.peers) },
       open,
     );
-    const written = writtenRevocations(readSettings(stackRef.file).raw);
+    const written = writtenRevocations(readSettings(stackRef).raw);
     const found = [
       reading.then(async (nodes) => examineTrust(plan, await status, written, nodes)),
       // An unreachable node already has a finding.

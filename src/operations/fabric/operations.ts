@@ -26,7 +26,7 @@ import {
  */
 export async function readOperations(stackRef: StackRef, timeoutSeconds = 120): Promise<Operations> {
   // The output has the servers with the logins of the last update.
-  const { fabric } = loadWithLogins(stackRef, readSettings(stackRef.file).raw).loaded.settings ?? {};
+  const { fabric } = loadWithLogins(stackRef, readSettings(stackRef).raw).loaded.settings ?? {};
   const shared = stackRef.state ? stackRef : withSharedState(stackRef);
   const operations = requireFabricOperations(await readOutput(shared, "operations", timeoutSeconds));
   const status = await exportState(shared).then(statusIn, () => emptyStatus);

@@ -6,12 +6,13 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { readers } from "../../artifacts/networks.js";
 import { planUpdate } from "../../artifacts/plan-update.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
-import { ConfigurationError } from "../../config/load.js";
+import { ConfigurationError, readStackFile } from "../../config/load.js";
 import { hasPendingOperations } from "../../state/export.js";
 import { blockingUpdate } from "../../state/in-progress.js";
 import { unfinishedText } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
 import { checkChanges, genesisRefusals } from "../../topology/deployed.js";
+import { knownMachines, serversWithoutMachine } from "../../topology/machines.js";
 import { predictSummary } from "../../topology/summary/predict.js";
 import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
 import type { SummaryRows } from "../../topology/summary/text.js";
@@ -36,7 +37,11 @@ export async function planReport(
   now: Date,
   readExporter: () => string,
 ): Promise<PlanReport> {
-  const { raw, findings: ofFile } = readSettings(stackRef.file);
+  const machines = stackRef.machines && serversWithoutMachine(readStackFile(stackRef.file).raw);
+  // An invalid stack file is reported without the backend, unless the state has a part of its servers.
+  const early = machines?.length ? await exportState(stackRef) : undefined;
+  const source = early ? { ...stackRef, machines: knownMachines(statusIn(early)) } : stackRef;
+  const { raw, findings: ofFile, hasEnvironment } = readSettings(source);
   const { loaded: parsed, directory } = loadWithLogins(stackRef, raw);
   const loaded = { ...parsed, findings: [...ofFile, ...parsed.findings] };
   if (!loaded.settings || hasErrors(loaded.findings))
@@ -44,7 +49,7 @@ export async function planReport(
       stackRef.label,
       (await checkWithPackages(loaded, directory, "package")).findings,
     );
-  const state = await exportState(stackRef);
+  const state = early ?? (await exportState(stackRef));
   const previous = statusIn(state);
   refuseUnfinishedDestroy(previous, stackRef.stack, stackRef.label);
   const settings = comparableSettings(loaded.settings, raw);
@@ -61,6 +66,7 @@ export async function planReport(
   const unknown = hasPendingOperations(state)
     ? ["the result of an update that is running or was interrupted"]
     : [];
+  if (hasEnvironment) unknown.push("the settings in the ESC environment, which only pulumi preview reads");
   const onlySettings = (reason: string) => {
     const setting = applied ? changedSettingLines(applied.settings, settings) : [];
     return { summary: { setting, unknown: [`everything but the settings, because ${reason}`] }, findings };
@@ -84,7 +90,7 @@ export async function planReport(
   const exporter = plan.monitoring && readExporter();
   const conditions = plainUpdate(now, (path) => existsSync(resolve(directory, path)));
   const predicted = predictSummary(
-    { ...planned, plan, settings, hasLogin, exporter, previous, conditions },
+    { ...planned, plan, settings, hasLogin, exporter, previous, conditions, machineNames: machines ?? [] },
     unknown,
   );
   return { summary: predicted.summary, findings: [...findings, ...predicted.findings] };

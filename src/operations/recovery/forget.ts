@@ -18,9 +18,9 @@ import {
   type Refusal,
   reachableQuorums,
 } from "../operation.js";
-import { readCurrentState } from "../stack/current-state.js";
+import { readCurrentState, refuseStaleComparison } from "../stack/current-state.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { editState, requireServerTarget } from "../stack/stack-ref.js";
+import { editState, exportState, requireServerTarget } from "../stack/stack-ref.js";
 import { saveStateBackup, stateBackupPath } from "../stack/state-backup.js";
 import { joinLines, listText } from "../text/lines.js";
 
@@ -29,13 +29,16 @@ const lostNode =
 
 /** Removes a lost server from the state. Any operation may be waiting for that. */
 export const forgetOperation = operation("recover server", {
-  async observe({ observed, context }: OperationRequest, server: string) {
+  async observe({ observed, context, accepted }: OperationRequest, server: string) {
     const plan = requireServerTarget(context.plan, lostNode);
-    const state = await readCurrentState(observed, {
-      ...plan,
-      servers: plan.servers.filter(({ name }) => name !== server),
-    });
-    return observeLostServer(state, server, plan.servers);
+    const others = { ...plan, servers: plan.servers.filter(({ name }) => name !== server) };
+    // If all machines are lost, none can say whether the state is current.
+    const isUnchecked = accepted.includes("unreachable-servers");
+    const state = await (isUnchecked ? exportState(observed) : readCurrentState(observed, others));
+    if (isUnchecked) await refuseStaleComparison(others, state);
+    const lost = await observeLostServer(state, server, plan.servers);
+    // The operator cannot change these settings before the command, or the command cannot read them.
+    return lost.machine !== undefined || observed.applied ? { ...lost, named: undefined } : lost;
   },
   refusals: (lost) => forgetRefusals(lost),
   procedure: (observed, { stackRef }) => forgetProcedure(observed, stackRef),
@@ -56,6 +59,7 @@ export async function observeLostServer(
   return {
     state,
     removed,
+    machine: statusIn(state).machines.get(server)?.id,
     server,
     known,
     named: planned.find(({ name }) => name === server)?.ssh,
@@ -83,13 +87,21 @@ function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never,
     ({ kind, name, isProtected }) => `${kind} ${name}${isProtected ? ", protected" : ""}`,
   );
   const title = `stack ${stackRef.stack}: remove these resources from the state (the disks of ${server} are not modified):`;
+  const replacement =
+    lost.machine === undefined
+      ? []
+      : [
+          `the next pulumi up deletes machine ${lost.machine} with its disks, if it still exists, and creates a new one`,
+        ];
   const run = () => {
     report.backup = saveStateBackup(stateBackupPath(stackRef, `forget-${server}`), state);
     return editState(stackRef, (current) => forgetServer(current, server).state, state);
   };
   return {
     report,
-    intent: forgetRefusals(lost).some((one) => typeof one === "string") ? [] : [listText(title, resources)],
+    intent: forgetRefusals(lost).some((one) => typeof one === "string")
+      ? []
+      : [listText(title, resources), ...replacement],
     confirm: { question: "Type the server's name to forget it:", answer: server },
     audit: { server, resources: resources.length },
     lease: reachableQuorums,
@@ -217,6 +229,8 @@ export interface ForgetRequest {
   readonly known: SshTarget | undefined;
   /** The server's SSH target in the stack file; undefined if the file assigns no services to the server. */
   readonly named: SshTarget | undefined;
+  /** The ID of its machine, if the user's program has created it. */
+  readonly machine?: string | undefined;
   readonly answering: ServerProbeResult;
   /** Names of protected resources that would be removed. */
   readonly protectedNames: readonly string[];
@@ -226,15 +240,18 @@ export interface ForgetRequest {
 
 /** Returns all reasons why a server may not be forgotten, each with a remedy. */
 export function forgetRefusals(question: ForgetRequest): Refusal[] {
-  const { server, known, named, answering, protectedNames, unreplicated } = question;
+  const { server, known, named, machine, answering, protectedNames, unreplicated } = question;
   if (!known) return [`server ${server} is not in the state`];
   const reasons: Refusal[] = [];
   if (answering.kind === "the server")
     reasons.push(
-      `${server} is reachable: remove its services from the stack file and run pulumi up to delete them. To delete their data, see npx consortium volumes`,
+      `${server} is reachable: remove its services from the stack file and run pulumi up to delete them. ${machine === undefined ? "To delete their data, see npx consortium volumes" : "To replace its machine, switch that off first"}`,
     );
-  if (answering.kind === "unknown")
-    reasons.push(`cannot determine whether ${server} is lost: ${answering.reason}`);
+  if (answering.kind === "unknown") {
+    const message = `cannot determine whether ${server} is lost: ${answering.reason}`;
+    // The next update deletes such a machine, so it cannot return with the same keys.
+    reasons.push(machine === undefined ? message : { message, accept: "unreachable-servers" });
+  }
   if (named && keyOf(named) === keyOf(known))
     reasons.push(
       `the stack file still assigns services to ${server} with the lost machine's host key: remove or move them (pulumi preview says which cannot move), ` +

@@ -42,12 +42,6 @@ test.each([
     refusals: [`the repair needs ${orderers[1]?.name}`],
   },
   {
-    given: "a peer's, in a component",
-    server: unrelated,
-    component: true as const,
-    refusals: ["cannot exclude it"],
-  },
-  {
     given: "a peer's, after recover server",
     server: unrelated,
     forgotten: ["s9"],
@@ -55,9 +49,8 @@ test.each([
   },
 ])(
   "an orderer's repair while $given server is off has the refusals $refusals",
-  ({ server = "", component, forgotten = [], refusals }) => {
+  ({ server = "", forgotten = [], refusals }) => {
     const found = unreachableRefusals(
-      { ...(component && { component }) },
       plan,
       { forgottenServers: forgotten },
       { needed, unreachable: [server] },

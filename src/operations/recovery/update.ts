@@ -13,18 +13,21 @@ import { completedSettings, genesisConflicts, isUpdateUnfinished } from "../../t
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
+import { appliedInRecovery, appliedInRotation } from "../../topology/summary/settings.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";
 import { type OperationPhase, type OperationRequest, type Refusal, Refused } from "../operation.js";
 import { undeployedSources } from "../stack/pending-builds.js";
 import { attemptPulumi, streamPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
-import { exportState, pendingSettings, settingsDifferentFrom, updateErrors } from "../stack/stack-ref.js";
+import {
+  exportState,
+  pendingSettings,
+  requireMachinesToRecover,
+  settingsDifferentFrom,
+  updateErrors,
+} from "../stack/stack-ref.js";
 import { imageRefusals, unreachableServers, withQuorums } from "./prerequisites.js";
-
-/** The settings that say how the network is reached, and those that must never be undone. */
-const appliedInRecovery = /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))$/;
-const withCaRotations = new RegExp(`${appliedInRecovery.source}|^\\w+\\.caRotations?$`);
 
 /** Refuses a stack file whose update would change more than the recovery needs. */
 export function pendingChanges(stackRef: StackRef, plan: Plan, state: StateExport): Refusal[] {
@@ -46,7 +49,7 @@ export function undeployedSettings(stackRef: StackRef, plan: Plan, state: StateE
         ({ phase, command }) => ["trust", "reissue", "complete"].includes(phase) && command === "pulumi up",
       ),
   );
-  const ignored = isRotating ? withCaRotations : appliedInRecovery;
+  const ignored = isRotating ? appliedInRotation : appliedInRecovery;
   return isReverted(stackRef, statusIn(state)) ? [] : pendingSettings(stackRef, statusIn(state), ignored);
 }
 
@@ -88,8 +91,10 @@ export async function stackToRepair(
     throwOnErrors(given.label, await updateErrors(given, state));
     const stackRef = limitedTo(state, given);
     const needed = withQuorums(plan, repaired);
+    const servers = plan.servers.filter(({ name }) => needed.some(({ server }) => server === name));
+    requireMachinesToRecover(given, { ...plan, servers });
     const unreachable = await unreachableServers(plan, needed);
-    const refusals = unreachableRefusals(stackRef, plan, status, { needed, unreachable });
+    const refusals = unreachableRefusals(plan, status, { needed, unreachable });
     if (refusals.length === 0)
       refusals.push(...(await imageRefusals(given, plan, status, { repaired, unreachable })));
     if (refusals.length > 0) throw new Refused(refusals);
@@ -99,7 +104,6 @@ export async function stackToRepair(
 
 /** Returns why a repair cannot run without these servers. */
 export function unreachableRefusals(
-  { component }: Pick<StackRef, "component">,
   plan: Plan,
   { forgottenServers }: Pick<Status, "forgottenServers">,
   {
@@ -113,8 +117,6 @@ export function unreachableRefusals(
     const members = needed.filter((one) => one.server === server).map(({ name }) => name);
     if (members.length > 0)
       return `${server} is unreachable, and the repair needs ${members.join(", ")}. ${remedy}`;
-    if (component)
-      return `${server} is unreachable, and Pulumi cannot exclude it from an update that targets a component. ${remedy}`;
     if (forgottenServers.length > 0 && !isMonitoringOnly(plan, server))
       return `${server} is unreachable, and the update after recover server needs every server. ${remedy}`;
     return [];

@@ -14,7 +14,7 @@ import type { StackRef } from "./stack-ref.js";
 /** Returns the source directories and files that are missing or invalid, or that differ from those of the builds that serve in this state. */
 export async function undeployedSources(stackRef: StackRef, state: StateExport): Promise<string[]> {
   const directory = programFolderOf(stackRef.folder);
-  const { raw } = readSettings(stackRef.file);
+  const { raw } = readSettings(stackRef);
   const { settings, files: all = [] } = loadStack(raw, { stack: stackRef.label, directory });
   const status = statusIn(state);
   const current = settings && comparableSettings(settings, raw);

@@ -1,15 +1,10 @@
-import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
 import { readStackFile, type StackFile } from "../../config/stack-file.js";
-import { stackOfFile } from "../../config/stack-name.js";
-import { lastLines } from "../../runtime/process.js";
-import { settingsFileVariable } from "../../state/component.js";
+import { type KnownMachines, withMachines } from "../../topology/machines.js";
 import { UsageError } from "../errors.js";
-import { pulumiMissing } from "./pulumi.js";
 
 /** The package export that deploys a stack file. */
 export const programExport = "consortium/program";
@@ -69,60 +64,32 @@ export function nearest(directory: string, names: readonly string[]): string | u
   return found ?? (dirname(directory) === directory ? undefined : nearest(dirname(directory), names));
 }
 
-/** A stack's settings. */
-export interface StackSettingsSource extends StackFile {
-  /** Set if a program passes the settings to the `Consortium` component. `stack` is then the component's option. */
-  readonly component?: true;
-}
-
-/** Each program runs at most once per command. */
-const fromPrograms = new Map<string, StackSettingsSource>();
-
-/**
- * Reads a stack file. If it has no settings and the project has its own program, returns the settings that the program
- * passes to the `Consortium` component.
- * @param stack the name for the Pulumi CLI. Default: the one in the file name
- * @throws UsageError if that program fails
- */
-export function readSettings(file: string, stack = stackOfFile(file)): StackSettingsSource {
-  const path = resolve(file);
-  const own = readStackFile(file);
-  const isEmpty = own.findings.length > 0 && own.findings.every(({ rule }) => /^(stack-)?file$/.test(rule));
-  const project = isEmpty ? findProject(dirname(path)) : undefined;
-  if (stack === undefined || !project || project.runsStackFiles || !importsPackage(project)) return own;
-  const settings = fromPrograms.get(path) ?? settingsOfProgram(project, stack);
-  fromPrograms.set(path, settings);
-  return settings;
-}
-
-function importsPackage({ programFolder }: Project): boolean {
-  const manifest = nearest(programFolder, ["package.json"]);
+/** Checks whether a project's own program may use the `Consortium` component. */
+export function hasOwnProgram({ programFolder, runsStackFiles }: Project): boolean {
+  const manifest = runsStackFiles ? undefined : nearest(programFolder, ["package.json"]);
   return manifest !== undefined && /"consortium"\s*:/.test(readFileSync(manifest, "utf8"));
 }
 
-/** Runs a preview, which `Consortium.create` ends as soon as it has written its settings. */
-function settingsOfProgram({ folder }: Project, stack: string): StackSettingsSource {
-  const temporary = mkdtempSync(join(tmpdir(), "consortium-settings-"));
-  const file = join(temporary, "settings.json");
-  try {
-    const { stdout, stderr, error } = spawnSync(
-      "pulumi",
-      ["preview", "--non-interactive", "--refresh=false", "--stack", stack],
-      {
-        cwd: folder,
-        env: { ...process.env, [settingsFileVariable]: file },
-        encoding: "utf8",
-        maxBuffer: 256 * 1024 ** 2,
-      },
-    );
-    if (existsSync(file))
-      return { ...(JSON.parse(readFileSync(file, "utf8")) as StackFile), component: true };
-    if (stdout === null) throw new UsageError(`${pulumiMissing} (${error?.message})`);
-    const withoutTraces = `${stdout}\n${stderr}`.replace(/^\s+at .*$/gm, "");
-    throw new UsageError(
-      `stack ${stack} has no consortium: settings in its stack file, and pulumi preview ended before the program called Consortium.create\n${lastLines(withoutTraces, 12)}`,
-    );
-  } finally {
-    rmSync(temporary, { recursive: true });
-  }
+/** Where a command finds a stack's settings. */
+export interface SettingsSources {
+  /** The stack file. It may be missing if `applied` is set. */
+  readonly file: string;
+  /** Set if the stack file does not have the settings: those of the last update, and where they came from. */
+  readonly applied?: {
+    readonly raw: StackFile["raw"];
+    readonly origin: "program" | "ESC environment" | "another file";
+  };
+  /** Set if the program may create machines: what the state has of them. */
+  readonly machines?: KnownMachines;
 }
+
+/** Returns a stack's settings, with the addresses and host keys of its machines. */
+export function readSettings({ file, applied, machines }: SettingsSources): StackFile {
+  const own = readStackFile(file);
+  const { raw, findings } = applied ? { raw: applied.raw, findings: [] } : own;
+  return { ...own, findings, raw: machines ? withMachines(raw, machines) : raw };
+}
+
+/** Names the place where the operator changes a setting. */
+export const settingsLocation = ({ file, applied }: SettingsSources) =>
+  applied ? `your ${applied.origin}` : file;

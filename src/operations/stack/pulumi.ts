@@ -14,24 +14,28 @@ export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
   readonly stack?: string | undefined;
   /** Limits updates to the `Consortium` component, so that the program's other resources are not changed. */
   readonly component?: true;
+  /** The stack file, if it is not the stack's default one. */
+  readonly configFile?: string;
   /** The URNs that updates and refreshes skip. */
   readonly excluded?: readonly string[];
 }
 
 /** The error for a missing Pulumi CLI. */
-export const pulumiMissing = "pulumi is not on the PATH. Install it: https://www.pulumi.com/docs/install/";
+const pulumiMissing = "pulumi is not on the PATH. Install it: https://www.pulumi.com/docs/install/";
 
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export async function attemptPulumi(
   args: readonly string[],
-  { folder, stack, component, excluded = [], ...options }: PulumiOptions,
+  { folder, stack, component, configFile, excluded = [], ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
-  const updates =
-    ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "") && !args.includes("--target");
+  const runsEngine = ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "");
+  const updates = runsEngine && !args.includes("--target");
   const argv = [
     "pulumi",
     ...args,
-    ...(component && updates ? ["--target", `**${componentType}**`] : []),
+    ...(configFile !== undefined && runsEngine ? ["--config-file", configFile] : []),
+    // Pulumi refuses --target together with --exclude, which then lists the program's resources instead.
+    ...(component && updates && excluded.length === 0 ? ["--target", `**${componentType}**`] : []),
     ...(updates ? excluded.flatMap((urn) => ["--exclude", urn]) : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { withDeployedPartners } from "../../actions/partners.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
@@ -15,11 +15,14 @@ import {
   unreadFiles,
   withDeployedFiles,
 } from "../../config/load.js";
+import { hasNoSettings, readStackFile, type StackFile } from "../../config/stack-file.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { logWarning } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
+import { machinesOnlyVariable } from "../../state/component.js";
 import { outputsOf, type StateExport, versionOf } from "../../state/export.js";
 import { requireFormat } from "../../state/format.js";
 import { StatusError } from "../../state/records.js";
@@ -35,6 +38,12 @@ import {
   withLocalAccess,
   withRevokedCertificates,
 } from "../../topology/deployed.js";
+import {
+  knownMachines,
+  pendingServers,
+  serversWithoutMachine,
+  withMachines,
+} from "../../topology/machines.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { appliedPlan } from "../../topology/model/plan.js";
 import { networkTypes } from "../../topology/networks.js";
@@ -45,19 +54,26 @@ import {
   withoutIgnoredChanges,
 } from "../../topology/summary/settings.js";
 import { StateLockedError, UsageError } from "../errors.js";
-import { withPassphrase } from "./passphrase.js";
-import { currentProject, findProject, programFolderOf, readSettings } from "./project.js";
+import {
+  currentProject,
+  findProject,
+  hasOwnProgram,
+  programFolderOf,
+  readSettings,
+  type SettingsSources,
+} from "./project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
 
-/** A stack, its stack file and the project directory in which Pulumi runs. */
-export interface StackRef {
+/** A stack, its settings and the project directory in which Pulumi runs. */
+export interface StackRef extends SettingsSources {
   /** Name for the Pulumi CLI; may include organisation and project. */
   readonly stack: string;
   /** The unqualified stack name, used as a label on containers and volumes. */
   readonly label: string;
-  readonly file: string;
   readonly folder: string;
-  /** Set if the network is a component of the user's own program. `file` then has no settings and might not exist. */
+  /** `file`, if the operator has named it. Every update then needs it too. */
+  readonly configFile?: string;
+  /** Set if the network is a component of the user's own program, whose other resources commands leave alone. */
   readonly component?: true;
   /** The URNs that updates skip, because they need an unreachable server. */
   readonly excluded?: readonly string[];
@@ -65,28 +81,132 @@ export interface StackRef {
   readonly state?: Promise<StateExport>;
 }
 
-/**
- * Resolves a stack and its file, `Pulumi.<stack>.yaml`, as Pulumi does.
- * @param options.stack default: the selected stack, which requires Pulumi
- * @param options.cwd a directory of the project. Default: the working directory
- * @throws UsageError when the project, the stack or its file is not found.
- */
-export async function resolveStack(options: {
+/** The options that select a stack. */
+interface StackOptions {
+  /** Default: the selected stack, which requires Pulumi. */
   readonly stack?: string;
+  /** A directory of the project. Default: the working directory. */
   readonly cwd?: string;
-}): Promise<StackRef> {
+  /** Default: `Pulumi.<stack>.yaml`. */
+  readonly configFile?: string;
+}
+
+/** Finds a stack and its file as Pulumi does. @throws UsageError when the project or the stack is not found */
+async function locateStack(options: StackOptions): Promise<StackRef> {
   const cwd = resolve(options.cwd ?? ".");
   // A mistyped directory would select the project above it.
   if (!existsSync(cwd))
     throw new UsageError(`--cwd: ${cwd} does not exist; name the directory of Pulumi.yaml`);
-  const { folder = cwd, stackFolder = cwd } = (options.cwd ? findProject(cwd) : currentProject()) ?? {};
+  const project = options.cwd ? findProject(cwd) : currentProject();
+  const { folder = cwd, stackFolder = cwd } = project ?? {};
   const stack = options.stack ?? (await selectedStack(folder, stackFolder));
-  const name = stack.split("/").at(-1) ?? stack;
-  const file = join(stackFolder, `Pulumi.${name}.yaml`);
-  const { component, stack: label } = await withPassphrase(async () => readSettings(file, stack));
-  if (component) return { stack, label, file, folder, component };
-  if (!existsSync(file)) throw new UsageError(`${file} does not exist. ${stackChoices(stackFolder)}`);
-  return { stack, label: name, file, folder };
+  const label = stack.split("/").at(-1) ?? stack;
+  const configFile = options.configFile === undefined ? undefined : resolve(options.configFile);
+  if (configFile !== undefined && !existsSync(configFile))
+    throw new UsageError(`--config-file: ${configFile} does not exist`);
+  return {
+    stack,
+    label,
+    folder,
+    file: configFile ?? join(stackFolder, `Pulumi.${label}.yaml`),
+    ...(configFile !== undefined && { configFile }),
+    ...(project && hasOwnProgram(project) && { component: true, machines: {} }),
+  };
+}
+
+/**
+ * Resolves a stack for a command that is about the desired settings. Reads no state, so its machines are placeholders.
+ * @throws UsageError if the settings are not in the stack file
+ */
+export async function resolveStackFile(options: StackOptions): Promise<StackRef> {
+  const stackRef = await locateStack(options);
+  const local = readStackFile(stackRef.file);
+  const isElsewhere = local.hasEnvironment
+    ? lacksSettings(stackRef, local.raw)
+    : stackRef.component && hasNoSettings(stackRef.file, local);
+  if (isElsewhere)
+    throw new UsageError(
+      `${stackRef.file} does not have the settings of stack ${stackRef.stack}${local.hasEnvironment ? ", or not all of them, and this command does not open its ESC environment" : ". If they are in another file, pass --config-file"}. To check the settings wherever they are, run: pulumi preview --stack ${stackRef.stack}`,
+    );
+  return requireFile(stackRef);
+}
+
+/**
+ * Resolves a stack for a command that is about its network. If the stack file lacks the settings, they are those of the
+ * last update. The user's program never runs.
+ * @throws UsageError when the project, the stack or its settings are not found
+ */
+export async function resolveStack(options: StackOptions): Promise<StackRef> {
+  const stackRef = await locateStack(options);
+  const { file, component } = stackRef;
+  const local = readStackFile(file);
+  const isEmpty = hasNoSettings(file, local);
+  const hasMachines = component && serversWithoutMachine(local.raw).length > 0;
+  if (!isEmpty && !local.hasEnvironment && !hasMachines) return stackRef;
+  const status = await exportState(stackRef, scaled(20)).then(statusIn, (error: unknown) => {
+    if (error instanceof StatusError) throw error;
+    if (isEmpty && (component || local.hasEnvironment)) throw error;
+    if (!isEmpty && !messageOf(error).includes("no stack named")) {
+      plannedWithoutState.add(file);
+      logWarning(
+        `the state cannot be read, so only the stack file is used: ${lastLines(messageOf(error), 1)}`,
+      );
+    }
+    return emptyStatus;
+  });
+  const resolved = component ? { ...stackRef, machines: knownMachines(status) } : stackRef;
+  const applied = appliedSource(status, local, isEmpty || lacksSettings(stackRef, local.raw));
+  if (applied) return { ...resolved, applied, label: appliedPlan(status)?.stack ?? stackRef.label };
+  if (isEmpty && component)
+    throw new UsageError(
+      `stack ${stackRef.stack} has no settings in ${file}, and none from an update. Pass --config-file, or run pulumi up first`,
+    );
+  return requireFile(resolved);
+}
+
+/** Returns the settings of the last update, if the stack file has only some of them or none. */
+function appliedSource(status: Status, local: StackFile, isIncomplete: boolean): StackRef["applied"] {
+  if (!status.settings) return undefined;
+  const { written, settings, isInCode } = status.settings;
+  // 0.2.0 stored only the settings with their defaults, and with the servers of an inventory.
+  const { inventory: _, ...complete } = Object(settings);
+  const raw = written ?? complete;
+  if (local.hasEnvironment) {
+    const lacksKeys = Object.keys(written ?? {}).some((key) => !(key in local.raw));
+    return isIncomplete || lacksKeys ? { raw, origin: "ESC environment" } : undefined;
+  }
+  if (Object.keys(local.raw).length > 0 || !isIncomplete) return undefined;
+  return { raw, origin: (isInCode ?? (!written && !status.isOutsideComponent)) ? "program" : "another file" };
+}
+
+/** Checks whether a value that the schema requires is missing. */
+function lacksSettings({ label, folder, machines }: StackRef, raw: RawStackConfig): boolean {
+  const completed = machines ? withMachines(raw, machines) : raw;
+  const { findings, settings } = loadStack(completed, { stack: label, directory: programFolderOf(folder) });
+  return (
+    findings.some(({ rule }) => /missing$/.test(rule)) || networkTypes.every(({ key }) => !settings?.[key])
+  );
+}
+
+function requireFile(stackRef: StackRef): StackRef {
+  if (existsSync(stackRef.file)) return stackRef;
+  throw new UsageError(`${stackRef.file} does not exist. ${stackChoices(dirname(stackRef.file))}`);
+}
+
+/** Refuses a plan whose addresses or host keys are placeholders. @throws UsageError */
+export function requireMachines(plan: Plan, remedy = "Run pulumi up first"): Plan {
+  const names = pendingServers(plan).map(({ name }) => name);
+  if (names.length > 0)
+    throw new UsageError(`the program has not created the machines of ${names.join(", ")}. ${remedy}`);
+  return plan;
+}
+
+/** Like {@link requireMachines}, for a recovery. A plain update would start empty nodes on the new machines. */
+export function requireMachinesToRecover({ stack }: StackRef, plan: Plan): void {
+  requireMachines(
+    plan,
+    `Create them first: ${machinesOnlyVariable}=${plan.stack} pulumi up --skip-preview --stack ${stack}`,
+  );
 }
 
 function stackChoices(folder: string): string {
@@ -128,7 +248,7 @@ export function requireServerTarget(plan: Plan, alternative: string): Plan {
  */
 export async function loadPlanAndSettings(stackRef: StackRef, edit = (written: RawStackConfig) => written) {
   const { label, file } = stackRef;
-  const { raw, findings } = readSettings(file);
+  const { raw, findings } = readSettings(stackRef);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const { loaded: local, directory } = loadWithLogins(stackRef, edit(raw));
   const { status, ...deployed } = await readDeployed(stackRef, local, directory);
@@ -160,7 +280,7 @@ function asDeployed(plan: Plan, status: Status): Plan {
 
 /** Returns the errors with which `pulumi up` would stop on this state before it registers a resource. */
 export async function updateErrors(stackRef: StackRef, state: StateExport): Promise<Finding[]> {
-  const { loaded, directory } = loadWithLogins(stackRef, readSettings(stackRef.file).raw);
+  const { loaded, directory } = loadWithLogins(stackRef, readSettings(stackRef).raw);
   const previous = statusIn(state);
   const { findings } = await planUpdate(loaded, directory, previous).then(
     ({ settings, plan }) => checkChanges(settings, plan, previous, new Date()),
@@ -195,9 +315,11 @@ export async function loadDeployedPlan(stackRef: StackRef, warn = logWarning): P
     return emptyStatus;
   });
   const applied = appliedPlan(status);
-  const { raw, findings } = readSettings(stackRef.file);
+  const { raw, findings } = readSettings(stackRef);
   const { loaded } = applied ? loadWithLogins(stackRef, raw) : {};
   const settings = loaded?.settings;
+  // Their secrets are masked, so they may not be valid.
+  if (applied && stackRef.applied) return asDeployed(withLocalAccess(applied, undefined), status);
   if (!applied || !settings || hasErrors([...findings, ...findingsExceptUnread(loaded)]))
     return loadPlan({ ...stackRef, state });
   for (const file of new Set(unreadFiles(loaded).map((one) => one.file)))
@@ -226,7 +348,7 @@ export function pendingSettings(stackRef: StackRef, status: Status, ignored?: Re
 
 /** Like {@link pendingSettings}, for any stored settings. */
 export function settingsDifferentFrom(applied: unknown, stackRef: StackRef, ignored?: RegExp): string[] {
-  const { raw } = readSettings(stackRef.file);
+  const { raw } = readSettings(stackRef);
   const { settings } = withDeployedFiles(loadWithLogins(stackRef, raw).loaded, applied);
   if (!applied || !settings) return [];
   const local = JSON.parse(JSON.stringify(comparableSettings(settings, raw)));

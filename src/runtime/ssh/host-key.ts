@@ -19,6 +19,16 @@ const signatureAlgorithms: Readonly<Record<string, readonly string[]>> = {
   "ecdsa-sha2-nistp521": ["ecdsa-sha2-nistp521"],
 };
 
+/** All supported algorithms, in the order of preference. */
+export const hostKeyAlgorithms = Object.values(signatureAlgorithms).flat();
+
+/** The placeholder for the host key of a machine that has not booted. No connection is opened with it. */
+export const pendingHostKey =
+  "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAunknownAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
+
+/** Returns a key blob as `type base64`. */
+export const hostKeyText = (blob: Buffer) => `${typeOf(blob)} ${blob.toString("base64")}`;
+
 /**
  * Reads one public key in authorized_keys format (`type base64 [comment]`).
  * @throws Error when the text is not such a key; the message says what is wrong with it.

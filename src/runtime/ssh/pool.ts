@@ -6,6 +6,7 @@ import { scaled } from "../limits.js";
 import { connect } from "./connect.js";
 import { SshConnection } from "./connection.js";
 import { isRetryable, SshError } from "./errors.js";
+import { pendingHostKey } from "./host-key.js";
 import { unlessAborted } from "./on-abort.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
 import type { Connection } from "./types.js";
@@ -87,6 +88,11 @@ export class SshPool {
 
   /** Returns the live connection to a server, opening it if needed. @throws SshError */
   async connection(target: SshTarget, options: ConnectionOptions = {}): Promise<SshConnection> {
+    if (target.hostKey === pendingHostKey)
+      throw new SshError(
+        "unreachable",
+        "the server's machine does not exist or has not booted. Run pulumi up",
+      );
     const { signal, ...shared } = options;
     const cancelled = () => new SshError("aborted", `${describeTarget(target)}: connecting was cancelled`);
     const attempts = options.attempts ?? 10;

@@ -33,3 +33,8 @@ export function gatewayOf(subnet: string): string {
   if (!network) throw new Error(`${subnet}: not an IPv4 network`);
   return addressText(network.first + 1);
 }
+
+/** Returns the placeholder for the address of a machine that does not exist yet. 240.0.0.0/4 is reserved (RFC 1112). */
+export const unknownAddress = (index: number) => `240.0.${Math.floor(index / 250)}.${(index % 250) + 1}`;
+
+export const isUnknownAddress = (address: string) => address.startsWith("240.0.");

@@ -35,6 +35,8 @@ export interface Update {
   readonly hasLogin: boolean;
   /** The script of the exporters, if the stack has monitoring. */
   readonly exporter: string | undefined;
+  /** The servers whose machines the user's program creates. Default: none. */
+  readonly machineNames?: readonly string[];
   /** The status before the update. */
   readonly previous: Status;
   readonly conditions: UpdateConditions;
@@ -123,7 +125,7 @@ const sourcesOf = ({ plan, previous, conditions, exporter }: Update) =>
  * @returns also `kept`, the PEM of each certificate that stays as it is, by resource name
  */
 export function compareUpdate(update: Update) {
-  const { plan, previous } = update;
+  const { plan, previous, machineNames = [] } = update;
   const { settings: applied, workloads } = previous;
   const sources = sourcesOf(update);
   const before = applied?.fingerprints;
@@ -176,6 +178,10 @@ export function compareUpdate(update: Update) {
     created: new Set(created.map(({ name }) => name)),
     restarted: new Map<string, readonly string[]>(restarted),
     removed: removedWorkloads(plan, previous),
+    newMachines: machineNames.filter(
+      (name) => !previous.machines.has(name) && !previous.servers.includes(name),
+    ),
+    deletedMachines: [...previous.machines.keys()].filter((name) => !machineNames.includes(name)),
     deletedKeys: previous.privateKeys.names.filter((name) => !keys.has(name)),
   };
 }

@@ -60,11 +60,11 @@ export function predictSummary(
     ),
     "the live network: drift, and whether the preflight and the quorum checks pass",
   ];
+  if (update.machineNames?.length)
+    further.unshift("changes to the machines themselves, which only pulumi preview shows");
+  const rows = summaryRows(plan, { ...compared, unknown, transactions });
   return {
-    summary: {
-      ...summaryRows(plan, { ...compared, unknown, transactions }),
-      unknown: [...unknown, ...further],
-    },
+    summary: { ...rows, unknown: [...(rows?.unknown ?? []), ...unknown, ...further] },
     findings: refused.length > 0 ? [refusal] : [],
   };
 }

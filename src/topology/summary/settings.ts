@@ -44,6 +44,25 @@ export function comparableSettings({ imageLock: _, ...settings }: LoadedSettings
   return visit(settings, written, []);
 }
 
+/** Returns the values of a stack file without the credentials and private keys that it has in plain text. */
+export function withoutCredentials(
+  written: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, unknown>> {
+  function visit(value: unknown, path: Path): unknown {
+    if (Array.isArray(value)) return value.map((one, at) => visit(one, [...path, at]));
+    if (isMap(value))
+      return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, visit(one, [...path, key])]));
+    const isSecret = credential.test(formatPath(path)) || String(value).includes("PRIVATE KEY");
+    return isSecret ? secretPlaceholder : value;
+  }
+  return Object(visit(written, []));
+}
+
+/** The settings that say how the network is reached, and those that must never be undone. */
+export const appliedInRecovery = /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))$/;
+/** The same, while a CA is rotated. */
+export const appliedInRotation = new RegExp(`${appliedInRecovery.source}|^\\w+\\.caRotations?$`);
+
 /** Values up to this length are shown. A longer map is only called added or removed. */
 const shownCharacters = 80;
 

@@ -1,14 +1,18 @@
 import { sanitize } from "../../runtime/sanitize.js";
+import { pendingHostKey } from "../../runtime/ssh/host-key.js";
 import { emptyStatus, type Status } from "../../state/status.js";
 import { channelsOf } from "../availability/channels.js";
 import { outagesOfStopping } from "../availability/evaluate.js";
-import type { Plan } from "../model/plan.js";
+import { isUnknownAddress } from "../formats/ipv4.js";
+import { pendingServers } from "../machines.js";
+import { appliedPlan, type Plan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
 import { monitoringRoles } from "../monitoring/roles.js";
 import type { Transaction } from "../network-type.js";
 import { networkTypes, quorumRulesOf } from "../networks.js";
-import { unavoidableOutage } from "../quorum/may-restart.js";
+import { faultTolerance, unavoidableOutage } from "../quorum/may-restart.js";
+import { servicesOn } from "../services-on.js";
 
 /** What an update changes. */
 export interface Changes {
@@ -30,6 +34,10 @@ export interface Changes {
   readonly sources?: readonly string[];
   /** Names of the certificates that are due for renewal. */
   readonly renewed?: readonly string[];
+  /** The servers whose machines are created, updated in place, or no longer part of the user's program. */
+  readonly newMachines?: readonly string[];
+  readonly updatedMachines?: readonly string[];
+  readonly deletedMachines?: readonly string[];
   /** One line for each possible further change. */
   readonly unknown?: readonly string[];
 }
@@ -40,6 +48,7 @@ const labels = [
   "setting",
   "source",
   "renew",
+  "machine",
   "create",
   "restart",
   "remove",
@@ -77,6 +86,35 @@ export function summaryText(plan: Plan, changes: Changes): string | undefined {
 
 /** Returns the lines of {@link summaryText}. */
 export function summaryRows(plan: Plan, changes: Changes): SummaryRows | undefined {
+  const rows = knownRows(plan, changes);
+  const pending = pendingServers(plan);
+  if (!rows || pending.length === 0) return rows;
+  const placeholders = pending.filter(({ address }) => isUnknownAddress(address));
+  const labelled = (line: string) =>
+    line.replaceAll(pendingHostKey, "[unknown]").replace(/\b\d+(\.\d+){3}\b/g, (address) => {
+      const server = placeholders.find((one) => one.address === address);
+      return server ? `[address of ${server.name}]` : address;
+    });
+  const inDiff = placeholders[0]
+    ? `. The diff has placeholders for them, such as ${placeholders[0].address}`
+    : "";
+  return {
+    ...Object.fromEntries(Object.entries(rows).map(([label, lines]) => [label, lines.map(labelled)])),
+    unknown: [`the addresses and host keys of ${list(pending.map(({ name }) => name))}${inDiff}`],
+  };
+}
+
+function machineLines({ newMachines = [], updatedMachines = [], deletedMachines = [] }: Changes): string[] {
+  const line = (action: string, names: readonly string[], note = "") =>
+    names.length > 0 ? [`${action} ${list(names)}${note}`] : [];
+  return [
+    ...line("create", newMachines),
+    ...line("update", updatedMachines, updatedMachines.length > 1 ? ", one at a time" : ""),
+    ...line("delete", deletedMachines),
+  ];
+}
+
+function knownRows(plan: Plan, changes: Changes): SummaryRows | undefined {
   const {
     settings,
     created,
@@ -94,6 +132,7 @@ export function summaryRows(plan: Plan, changes: Changes): SummaryRows | undefin
   // A new network has no earlier settings or ledger to compare with.
   if (isNew && removed.length === 0)
     return {
+      ...(changes.newMachines?.length && { machine: machineLines(changes) }),
       create: [
         grouped(added, ({ role }) => role)
           .map(([role, all]) => `${all.length} ${role}`)
@@ -104,6 +143,7 @@ export function summaryRows(plan: Plan, changes: Changes): SummaryRows | undefin
     setting: shortened(settings, mostLines),
     source: sources,
     renew: renewed.length > 0 ? [list(renewed)] : [],
+    machine: machineLines(changes),
     create: added.length > 0 ? [list(added.map(({ name }) => name))] : [],
     restart: restartLines(plan, restarted),
     remove: removed.length > 0 ? [list(removed.map(({ name }) => name).sort())] : [],
@@ -180,9 +220,13 @@ function ledgerLines(transactions: readonly Transaction[]): string[] {
 }
 
 /** Returns one line for each channel that becomes unavailable, and one for all other interruptions. */
-function outageLines(plan: Plan, { restarted, previous = emptyStatus }: Changes): readonly string[] {
+function outageLines(plan: Plan, changes: Changes): readonly string[] {
+  const { restarted, updatedMachines = [], previous = emptyStatus } = changes;
   const services = plan.services.filter(
-    ({ name, role }) => restarted.has(name) && role !== "registry" && !(role in monitoringRoles),
+    ({ name, role, server }) =>
+      (restarted.has(name) || updatedMachines.includes(server)) &&
+      role !== "registry" &&
+      !(role in monitoringRoles),
   );
   // A member cannot serve without the services that belong to it.
   const quorums = services.map(({ name, belongsTo }) => ({
@@ -213,7 +257,24 @@ function outageLines(plan: Plan, { restarted, previous = emptyStatus }: Changes)
       ? `${channel.title} is unavailable during the restart of ${list(needed.map(({ name }) => name))}`
       : [];
   });
+  const ofMachines = updatedMachines.flatMap((server) => {
+    const names = servicesOn(plan.services, server).map(({ name }) => name);
+    const membersThere = (quorum: PlannedQuorum) =>
+      quorum.members.filter((one) => one.server === server).length;
+    const lost = [
+      ...channelsOf(plan, previous).flatMap((one) =>
+        outagesOfStopping([one], names).length > 0 ? one.title : [],
+      ),
+      ...plan.quorums.flatMap((one) =>
+        membersThere(one) > Math.max(1, faultTolerance(one, quorumRulesOf(one.kind)) ?? Infinity)
+          ? one.name
+          : [],
+      ),
+    ];
+    return lost.length > 0 ? `${list(lost)}: unavailable if the machine of ${server} restarts` : [];
+  });
   return [
+    ...ofMachines,
     ...new Set(
       networkTypes.flatMap(({ availability }) => availability?.otherOutages?.(plan, previous) ?? []),
     ),
@@ -222,9 +283,14 @@ function outageLines(plan: Plan, { restarted, previous = emptyStatus }: Changes)
   ].filter(Boolean);
 }
 
-function dataText({ removed, deletedKeys }: Changes): string {
-  const kept = removed.filter(({ hasData }) => hasData).map(({ name }) => name);
+function dataText({ removed, deletedKeys, deletedMachines = [], previous = emptyStatus }: Changes): string {
+  const isOnDeleted = (name: string) =>
+    appliedPlan(previous)?.services.some((one) => one.name === name && deletedMachines.includes(one.server));
+  const kept = removed.filter(({ name, hasData }) => hasData && !isOnDeleted(name)).map(({ name }) => name);
   const parts = [
+    ...(deletedMachines.length > 0
+      ? [`DELETES the machines of ${list(deletedMachines)}, with their volumes`]
+      : []),
     ...(deletedKeys.length > 0 ? [`DELETES the private keys ${list(deletedKeys)}`] : []),
     ...(kept.length > 0 ? [`the volumes of ${list(kept)} are kept`] : []),
   ];

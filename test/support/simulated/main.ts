@@ -10,6 +10,8 @@ interface Spec {
   readonly servers: readonly { readonly server: { readonly name: string } }[];
   readonly managed: { readonly revisions: unknown };
   readonly transition: unknown;
+  readonly id: string;
+  readonly ssh: { readonly hostKey?: string };
   readonly quorums: readonly { readonly members: readonly { readonly name: string }[] }[];
 }
 
@@ -20,12 +22,17 @@ const offline = [
   "fisco:GenesisRecord",
 ];
 
+const hostKeyOf = (machine: string) =>
+  `ssh-ed25519 ${Buffer.from(`\0\0\0\x0bssh-ed25519\0\0\0\x20${sha256(machine).slice(0, 32)}`).toString("base64")}`;
+
 const results: Record<string, (spec: Spec) => unknown> = {
   "gate:Preflight": ({ servers }) => ({
     passed: Object.fromEntries(
       servers.map((one) => [one.server.name, sha256(JSON.stringify(one)).slice(0, 16)]),
     ),
   }),
+  "server:Machine": ({ id, ssh }) => ({ id, hostKey: ssh.hostKey ?? hostKeyOf(id) }),
+  "machine-may-restart": () => ["a service"],
   "nodes-in-use": ({ quorums }) => quorums.flatMap(({ members }) => members.map(({ name }) => name)),
   "untracked-containers": () => [],
   "gate:Migration": ({ transition }) => transition,

@@ -75,6 +75,16 @@ export class SimulatedStack {
     return stack;
   }
 
+  /** Replaces the package's program by a user's own. */
+  async useProgram(source: string): Promise<void> {
+    const manifest = join(this.folder, "package.json");
+    await writeFile(
+      manifest,
+      JSON.stringify({ ...JSON.parse(await readFile(manifest, "utf8")), dependencies: { consortium: "*" } }),
+    );
+    await writeFile(join(this.folder, "program.mjs"), source);
+  }
+
   /** Writes the settings to the stack file. */
   async configure(settings: object): Promise<void> {
     const file = join(this.folder, "Pulumi.sim.yaml");

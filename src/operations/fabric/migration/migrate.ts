@@ -165,7 +165,7 @@ async function loadMigration(
   const { administrators, channels, orderers } = await readOperations(stackRef);
   const systemChannel = systemChannelOf(consensus);
   const { tlsCaCertificate } = orderers;
-  const next = linesToChange(direction, stackRef.component ? "" : readFileSync(stackRef.file, "utf8"));
+  const next = linesToChange(direction, stackRef.applied ? "" : readFileSync(stackRef.file, "utf8"));
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
   return { direction, context, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, next };
 }

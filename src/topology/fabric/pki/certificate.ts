@@ -2,6 +2,7 @@ import { createHash, createPrivateKey, createPublicKey, X509Certificate } from "
 import { p256 } from "@noble/curves/nist.js";
 import { AsnConvert, OctetString } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
+import { isUnknownAddress } from "../../formats/ipv4.js";
 import type { Unsigned } from "../../formats/unsigned.js";
 import type { Enrollment } from "../types.js";
 
@@ -103,7 +104,7 @@ export function certificateFor(request: CertificateRequest, validity: Validity):
   const extended = profile.flatMap((use) => extendedKeyUsages[use] ?? []);
   const names = [
     ...dnsNames.map((dNSName) => ({ dNSName })),
-    ...ipAddresses.map((iPAddress) => ({ iPAddress })),
+    ...ipAddresses.filter((one) => !isUnknownAddress(one)).map((iPAddress) => ({ iPAddress })),
   ].map((name) => new x509.GeneralName(name));
   const critical = (one: x509.Extension) => Object.assign(one, { critical: true });
   const extensions = [

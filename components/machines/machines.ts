@@ -1,0 +1,316 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { TlsClient } from "../../src/actions/tls-over.js";
+import { parseCpuType } from "../../src/config/cpu-type.js";
+import type { Finding } from "../../src/config/findings.js";
+import { ConfigurationError } from "../../src/config/load.js";
+import { pendingHostKey } from "../../src/runtime/ssh/host-key.js";
+import { type MachineAddresses, type MachineSpec, withinStack } from "../../src/state/machines.js";
+import {
+  ingressOf,
+  type KnownMachines,
+  knownMachines,
+  type MachineFacts,
+  machineNeeds,
+  serversWithoutMachine,
+} from "../../src/topology/machines.js";
+import { hostOf } from "../../src/topology/plan.js";
+import { ActionResource } from "../action.js";
+import { defined, resolvedValue, withoutDependency } from "../outputs.js";
+import { onlyWhen } from "../revision.js";
+import { runError } from "../run-error.js";
+import { checkOffline, type PlannedStack, SettingsError, type SettingsSource } from "../stack.js";
+import { MachineGuard, replacementRemedy } from "./guard.js";
+import type { CreateMachines, Machine, MachineRequest } from "./types.js";
+
+const addressKeys = ["address", "externalAddress", "sshHost"] as const;
+
+/** What a machine's outputs have resolved to. In a preview, a value that is unknown is that of the last update. */
+interface ResolvedMachine extends MachineFacts {
+  readonly id: string | undefined;
+}
+
+/**
+ * The machines of the user's program. The constructor calls the program, but none of its resources is registered before
+ * {@link boot}, so a refusal changes nothing in the cloud, and a revocation need not wait for it.
+ */
+export class Machines {
+  readonly #source: SettingsSource;
+  readonly #stack: PlannedStack;
+  readonly #opts: pulumi.CustomResourceOptions;
+  readonly #guard: MachineGuard;
+  readonly #machines: Readonly<Record<string, Machine>>;
+  readonly #steps = new Map<string, ActionResource>();
+  readonly #booted: Promise<KnownMachines>;
+  #release = () => {};
+
+  /**
+   * @param stack planned with the machines in the state
+   * @param opts the options of the steps that wait for the first boot
+   * @throws SettingsError if a machine is missing, unknown or without its options
+   */
+  constructor(
+    create: CreateMachines,
+    source: SettingsSource,
+    {
+      stack,
+      clients,
+    }: { readonly stack: PlannedStack; readonly clients: Readonly<Record<string, TlsClient>> },
+    opts: pulumi.CustomResourceOptions,
+  ) {
+    this.#source = source;
+    this.#stack = stack;
+    this.#opts = opts;
+    const released = new Promise<void>((resolve) => {
+      this.#release = resolve;
+    });
+    this.#guard = new MachineGuard(stack, released, { clients, sshHostOf: (name) => this.#sshHostOf(name) });
+    const requests = this.#requests();
+    this.#machines = delayedUntil(released, () => create(requests));
+    this.#refuse(this.#mistakes(requests));
+    this.#booted = released.then(() => this.#waitForAll());
+  }
+
+  /** The user's resources. */
+  get resources(): pulumi.Resource[] {
+    return Object.values(this.#machines).map(({ resource }) => resource);
+  }
+
+  /** Adds a server's step to its dependencies. Resolves after {@link boot}. */
+  async withStepOf(server: string, others: readonly pulumi.Resource[]): Promise<pulumi.Resource[]> {
+    await this.#booted;
+    const step = this.#steps.get(server);
+    return step ? [...others, step] : [...others];
+  }
+
+  /**
+   * Registers the program's resources, and waits until each machine has booted.
+   * @throws SettingsError if a machine was replaced, or the network cannot have its address; pulumi.RunError
+   */
+  boot(): Promise<KnownMachines> {
+    this.#release();
+    return this.#booted;
+  }
+
+  async #waitForAll(): Promise<KnownMachines> {
+    const findings: Finding[] = [];
+    const entries = Object.keys(this.#machines).map(
+      async (name) => [name, await this.#resolve(name, findings)] as const,
+    );
+    const resolved = Object.fromEntries(await Promise.all(entries));
+    await this.#guard.recovered;
+    this.#refuse([...findings, ...this.#identityMistakes(resolved)]);
+    // A step records its addresses, and the next update starts from them.
+    const settings = await checkOffline(this.#source, resolved, this.#stack);
+    const booted = Object.entries(resolved).map(async ([name, { id, hostKey: _given, ...addresses }]) => {
+      const { hostKey, ...ssh } = hostOf(settings, name).ssh;
+      const login = hostKey === pendingHostKey ? ssh : { ...ssh, hostKey };
+      return [name, { ...addresses, hostKey: await this.#pin(name, { id, addresses, login }) }] as const;
+    });
+    return Object.fromEntries(await Promise.all(booted));
+  }
+
+  #requests(): MachineRequest[] {
+    const { plan, loaded } = this.#stack;
+    const names = serversWithoutMachine(this.#source.raw);
+    const ingress = ingressOf(plan, names);
+    return names.map((name) => {
+      const { zone, arch } = defined(loaded.servers[name], `server ${name}`);
+      const rules = ingress(name);
+      // A server without services has no rules in the plan.
+      const ssh = {
+        port: hostOf(loaded, name).ssh.port,
+        service: "ssh",
+        from: ["operator"],
+        fromAddresses: [],
+      };
+      return {
+        name,
+        zone,
+        arch: parseCpuType(arch).arch,
+        address: this.#written(name).address,
+        needs: machineNeeds(plan, name),
+        ingress: rules.length > 0 ? rules : [ssh],
+        options: this.#guard.optionsOf(name),
+      };
+    });
+  }
+
+  /** Returns the addresses that the stack file has for a server. */
+  #written(name: string): MachineAddresses {
+    const { address, externalAddress, ssh } = Object(this.#source.raw.servers)[name];
+    return { address, externalAddress, sshHost: ssh?.host };
+  }
+
+  #mistakes(requests: readonly MachineRequest[]): Finding[] {
+    const machines = this.#machines;
+    if (machines instanceof Promise || typeof machines !== "object" || machines === null)
+      throw runError(
+        "`machines` must return an object with a machine for each server, and must not be asynchronous",
+      );
+    const names = requests.map(({ name }) => name);
+    const extra = Object.keys(machines).filter((name) => !names.includes(name));
+    const ofRequests = requests.flatMap(({ name, address }) => {
+      const machine = machines[name];
+      if (!machine)
+        return mistake(
+          name,
+          "the program returns no machine for this server",
+          "return one under this name, or set its address and hostKey in the stack file",
+        );
+      const twin = names.find((other) => machines[other]?.resource === machine.resource);
+      const owner = this.#guard.guarded.get(machine.resource);
+      if (twin !== name && machine.resource)
+        return mistake(name, `its machine is also that of ${twin}`, "create a machine for each server");
+      if (owner !== name || !pulumi.CustomResource.isInstance(machine.resource))
+        return mistake(
+          name,
+          "its machine's `resource` was not created with this server's `options`, so nothing would stop its replacement",
+          "pass them to that custom resource, e.g. { ...server.options, ignoreChanges: [...] }",
+        );
+      if (machine.id === undefined || (machine.address ?? address) === undefined)
+        return mistake(name, "its machine has no `id` or no `address`", "return both from the program");
+      const others = [...this.#guard.guarded.values()].filter((one) => one === name).length - 1;
+      return others > 0
+        ? mistake(name, "its `options` were passed to several resources", "pass them only to the machine")
+        : [];
+    });
+    return [
+      ...extra.map((name) =>
+        mistake(
+          name,
+          "the program returns a machine that was not requested",
+          `return only ${names.join(", ") || "an empty object"}, or add this server to the stack file without a hostKey`,
+        ),
+      ),
+      ...ofRequests,
+    ];
+  }
+
+  /** Waits for a machine's outputs. @param findings receives the mistakes */
+  async #resolve(name: string, findings: Finding[]): Promise<ResolvedMachine> {
+    const machine = defined(this.#machines[name], `the machine of ${name}`);
+    const { previous } = this.#stack;
+    const recorded = previous.machines.get(name);
+    const last = { ...knownMachines(previous)[name], id: recorded?.id };
+    const written: MachineFacts = this.#written(name);
+    const secrets: string[] = [];
+    const resolve = async (key: keyof ResolvedMachine) => {
+      if (machine[key] === undefined) return undefined;
+      const output = pulumi.output(machine[key]);
+      if (await pulumi.isSecret(output)) return void secrets.push(key);
+      const value = (await withoutDependency(output)) || undefined;
+      const own = key === "id" ? undefined : written[key];
+      if (value !== undefined && own !== undefined && value !== own)
+        findings.push(
+          mistake(
+            name,
+            `its machine's ${key} is ${value}, but the stack file has ${own}`,
+            "give the machine that address, or remove it from the stack file",
+          ),
+        );
+      if (value !== undefined || pulumi.runtime.isDryRun()) return value ?? last[key];
+      throw runError(
+        `the machine of ${name} has no ${key}. If its creation has failed or was not targeted, run pulumi up`,
+      );
+    };
+    const resolved: { -readonly [Key in keyof ResolvedMachine]: ResolvedMachine[Key] } = {
+      id: await resolve("id"),
+    };
+    for (const key of [...addressKeys, "hostKey"] as const) resolved[key] = await resolve(key);
+    if (secrets.length > 0)
+      findings.push(
+        mistake(
+          name,
+          `its machine's ${secrets.join(" and ")} is a secret, but plans, certificates and the state show it`,
+          "pass it through pulumi.unsecret",
+        ),
+      );
+    // A machine that was deployed from the stack file must prove that it is the same one.
+    const pinned = recorded ? (recorded.id === resolved.id ? recorded.ssh.hostKey : undefined) : last.hostKey;
+    return { ...resolved, hostKey: resolved.hostKey ?? pinned };
+  }
+
+  async #sshHostOf(name: string): Promise<string | undefined> {
+    const { sshHost = this.#written(name).sshHost, address } = this.#machines[name] ?? {};
+    return withoutDependency(pulumi.output(sshHost ?? address));
+  }
+
+  #identityMistakes(resolved: Readonly<Record<string, ResolvedMachine>>): Finding[] {
+    const { previous } = this.#stack;
+    const all = Object.entries(resolved);
+    return all.flatMap(([name, { id }]) => {
+      const [twin] = all.find(([, other]) => other.id === id) ?? [];
+      const deployed = previous.servers.includes(name) ? previous.machines.get(name)?.id : undefined;
+      if (id === undefined) return [];
+      if (twin !== name)
+        return mistake(name, `its machine ${id} is also that of ${twin}`, "return each machine's own ID");
+      return deployed === undefined || deployed === id
+        ? []
+        : mistake(
+            name,
+            `its data is on machine ${deployed}, and would be lost, because the program now returns ${id}`,
+            replacementRemedy(name),
+          );
+    });
+  }
+
+  /** Registers the step that waits for a machine's first boot. @returns its host key, unless a preview does not know it */
+  async #pin(
+    name: string,
+    {
+      id,
+      addresses,
+      login,
+    }: {
+      readonly id: string | undefined;
+      readonly addresses: MachineAddresses;
+      readonly login: MachineSpec["ssh"];
+    },
+  ): Promise<string | undefined> {
+    const machine = defined(this.#machines[name], `the machine of ${name}`);
+    const urn = await resolvedValue(machine.resource.urn);
+    const known = { name, id, resource: withinStack(urn), addresses, ssh: login };
+    // Without an ID, the other values are placeholders.
+    const spec = pulumi.output(id ?? machine.id).apply((resolved) => ({ ...known, id: resolved }));
+    const dependsOn = [machine.resource, ...(machine.dependsOn ?? [])];
+    const step = new ActionResource(
+      `${name}-machine`,
+      { action: "server:Machine", spec },
+      pulumi.mergeOptions(this.#opts, { dependsOn }),
+    );
+    this.#steps.set(name, step);
+    const pinned = (await withoutDependency(step.result))?.hostKey;
+    if (pinned === undefined && !pulumi.runtime.isDryRun())
+      throw runError(`the machine of ${name} has not booted, or was not targeted. Run pulumi up`);
+    const recorded = this.#stack.previous.machines.get(name);
+    return (
+      pinned ?? login.hostKey ?? (id !== undefined && recorded?.id === id ? recorded.hostKey : undefined)
+    );
+  }
+
+  #refuse(findings: readonly Finding[]): void {
+    if (findings.length > 0)
+      throw new SettingsError(new ConfigurationError(this.#stack.plan.stack, findings));
+  }
+}
+
+function mistake(server: string, message: string, remedy: string): Finding {
+  return { path: `servers.${server}`, rule: "machine", severity: "error", message, remedy };
+}
+
+/** Calls `construct`, and delays the registration of the resources that it creates. */
+function delayedUntil<T>(released: Promise<void>, construct: () => T): T {
+  let isConstructing = true;
+  // Pulumi's mocks have no stack resource.
+  if (!pulumi.runtime.getStackResource()) return construct();
+  pulumi.runtime.registerStackTransformation(({ props, opts }) =>
+    isConstructing
+      ? { props, opts: pulumi.mergeOptions(opts, { dependsOn: onlyWhen(released) }) }
+      : undefined,
+  );
+  try {
+    return construct();
+  } finally {
+    isConstructing = false;
+  }
+}

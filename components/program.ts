@@ -1,0 +1,109 @@
+/** The one way from settings to resources, for the package's own program and for the `Consortium` component. */
+
+import { isDeepStrictEqual } from "node:util";
+import * as pulumi from "@pulumi/pulumi";
+import { hasPendingRevocations } from "../src/artifacts/plan-update.js";
+import { machinesOnlyVariable } from "../src/state/component.js";
+import { formatRecord } from "../src/state/records.js";
+import type { Status } from "../src/state/status.js";
+import { type FlowOutput, flowsOutput } from "../src/topology/flows.js";
+import { type KnownMachines, knownMachines, withMachines } from "../src/topology/machines.js";
+import { createsOnlyMachines, currentMode } from "./journal.js";
+import { Machines } from "./machines/machines.js";
+import type { CreateMachines } from "./machines/types.js";
+import { createNetworks, loadTarget, quorumClientsIn, type StackOutputs } from "./networks.js";
+import { runError } from "./run-error.js";
+import { type CheckedStack, checkedStack, recordAccepted, type SettingsSource } from "./stack.js";
+
+/** The outputs of a consortium, for the program that created it. */
+export interface ConsortiumOutputs extends StackOutputs {
+  /** Inbound traffic that each server's firewall must allow, in addition to SSH from the operator. */
+  readonly flows: readonly FlowOutput[];
+}
+
+/** A network that has passed the checks which precede its resources. */
+export interface PreparedNetwork {
+  readonly previous: Status;
+  /** Resolves after `register`, when the outputs have no placeholder. Until then, the program must not use them. */
+  readonly outputsFinal: Promise<void>;
+  /** Registers the resources. Call it once. @param parent undefined for the root of the stack */
+  register(parent: pulumi.Resource | undefined): ConsortiumOutputs;
+}
+
+/** How a program creates machines. */
+export interface MachineSource {
+  readonly create: CreateMachines;
+  /** The options of the steps that wait for them. */
+  readonly opts: pulumi.CustomResourceOptions;
+}
+
+/**
+ * Validates and plans the settings, and waits for the program's machines, if it has any.
+ * @throws SettingsError with all findings; pulumi.RunError
+ */
+export async function prepareNetwork(
+  source: SettingsSource,
+  machines?: MachineSource,
+): Promise<PreparedNetwork> {
+  const { outputsFinal = Promise.resolve(), ...stack }: StackWithMachines = machines
+    ? await withBootedMachines(source, machines)
+    : await checkedStack(source);
+  const { plan, previous } = stack;
+  const flows = flowsOutput(plan.flows);
+  if (createsOnlyMachines(plan.stack)) {
+    const text = `${machinesOnlyVariable} is set, so this update ends after the machines. Repeat the command that needs them`;
+    // Only an error keeps the engine from deleting the resources that the program does not register.
+    if (previous.resources.has(formatRecord.name)) throw runError(text);
+    void pulumi.log.info(text);
+    const certificates = pulumi.output<Record<string, string>>({});
+    const outputs = { endpoints: {}, versions: {}, certificates, operations: pulumi.secret({}), flows };
+    return { previous, outputsFinal, register: () => outputs };
+  }
+  await recordAccepted(plan);
+  const createTarget = await loadTarget(plan);
+  return {
+    previous,
+    outputsFinal,
+    register: (parent) => ({ ...createNetworks(stack, createTarget, parent), flows }),
+  };
+}
+
+type StackWithMachines = CheckedStack & Partial<Pick<PreparedNetwork, "outputsFinal">>;
+
+/** Plans with the machines in the state, lets the program change them, and plans again if that has changed an address. */
+async function withBootedMachines(
+  source: SettingsSource,
+  { create, opts }: MachineSource,
+): Promise<StackWithMachines> {
+  const stack = await checkedStack(source, knownMachines);
+  const { plan, previous, refusal } = stack;
+  const isUpdate = !pulumi.runtime.isDryRun() && !createsOnlyMachines(plan.stack);
+  if (refusal && !isUpdate) throw refusal;
+  const machines = new Machines(create, source, { stack, clients: quorumClientsIn(previous) }, opts);
+  const supplied = { resources: machines.resources, withStepOf: machines.withStepOf.bind(machines) };
+  const isAsPlanned = (booted: KnownMachines) =>
+    isDeepStrictEqual(withMachines(source.raw, booted), withMachines(source.raw, knownMachines(previous)));
+  const revokes = isUpdate && !currentMode() && hasPendingRevocations(plan, previous);
+  if (!revokes && !refusal) {
+    const booted = await machines.boot();
+    const replanned = isAsPlanned(booted) ? stack : await checkedStack(source, () => booted);
+    return { ...replanned, machines: { ...supplied, beforePreflight: async () => {} } };
+  }
+
+  // A revocation waits for no machine, and a refused update changes none.
+  let published = () => {};
+  const outputsFinal = new Promise<void>((resolve) => {
+    published = resolve;
+  }).then(async () => {
+    if (refusal) throw refusal;
+    if (!isAsPlanned(await machines.boot()))
+      throw runError(
+        "the revocations came first, so this update was planned without the new machines and addresses. They are ready now: run pulumi up again",
+      );
+  });
+  const beforePreflight = () => {
+    published();
+    return outputsFinal;
+  };
+  return { ...stack, refusal: undefined, outputsFinal, machines: { ...supplied, beforePreflight } };
+}

@@ -1,0 +1,59 @@
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { pendingHostKey } from "../../runtime/ssh/host-key.js";
+import { dial } from "../../runtime/ssh/index.js";
+import { startAgent, startServer, type TestAgent, type TestServer } from "../../runtime/ssh/test-server.js";
+import { firstBoot } from "./machine.js";
+
+let agent: TestAgent;
+let machine: TestServer;
+let bastion: TestServer;
+
+beforeAll(async () => {
+  agent = await startAgent();
+  vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
+  machine = await startServer({ authorized: agent.publicKey });
+  bastion = await startServer({ authorized: agent.publicKey });
+});
+
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await Promise.all([agent, machine, bastion].map((one) => one.close()));
+});
+
+const specOf = (ssh: object) => ({
+  name: "s1",
+  id: "i-1",
+  resource: "",
+  addresses: {},
+  ssh: { ...machine.target, hostKey: undefined, ...ssh },
+});
+const presented = () => machine.target.hostKey.split(" ").slice(0, 2).join(" ");
+const relay = `node -e "const s = require('net').connect(%p, '%h'); process.stdin.pipe(s).pipe(process.stdout)"`;
+
+test.each([
+  { route: "directly", ssh: () => ({}) },
+  { route: "through a jump host", ssh: () => ({ jump: bastion.target }) },
+  { route: "through a proxy command", ssh: () => ({ proxyCommand: relay }) },
+])("the first boot pins the host key $route", async ({ ssh }) => {
+  expect(await firstBoot.run(specOf(ssh()), {})).toEqual({ id: "i-1", hostKey: presented() });
+});
+
+test.each([
+  { id: "i-1", isKept: true },
+  { id: "i-0", isKept: false },
+])("the key that was pinned for $id stays pinned for i-1: $isKept", async ({ id, isKept }) => {
+  const { hostKey } = await firstBoot.run(specOf({}), {}, { id, hostKey: "earlier" });
+  expect(hostKey).toBe(isKept ? "earlier" : presented());
+});
+
+test("a missing key file fails without waiting for the machine", async () => {
+  await expect(firstBoot.run(specOf({ keyFile: "/nonexistent" }), {})).rejects.toThrow("cannot be read");
+});
+
+test("no connection is opened with the placeholder for a host key", async () => {
+  const logins = bastion.logins();
+  await expect(dial({ ...machine.target, hostKey: pendingHostKey, jump: bastion.target })).rejects.toThrow(
+    "has not booted",
+  );
+  expect(bastion.logins()).toBe(logins);
+});

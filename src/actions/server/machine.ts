@@ -1,0 +1,153 @@
+/** The first boot of a machine that the user's program has created, and the checks around its updates. */
+
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { limits } from "../../runtime/limits.js";
+import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
+import { logWarning } from "../../runtime/scope.js";
+import { asRoot } from "../../runtime/shell.js";
+import { dial, SshError } from "../../runtime/ssh/index.js";
+import { scanHostKey } from "../../runtime/ssh/scan.js";
+import type { MachineSpec, PinnedMachine } from "../../state/machines.js";
+import { affectedChannels, channelsOf } from "../../topology/availability/channels.js";
+import { outageText } from "../../topology/availability/evaluate.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { downMembers, isUp } from "../../topology/quorum/health.js";
+import { lossOfStopping } from "../../topology/quorum/may-restart.js";
+import { servicesOn } from "../../topology/services-on.js";
+import type { Action } from "../action.js";
+import { observeOutages } from "../gates/availability.js";
+import { withClient } from "../gates/client-port.js";
+import { waitUntilUp } from "../gates/in-sync.js";
+import { serverOf, watchedQuorum } from "../gates/member.js";
+import { observe, observeBeforeStop } from "../gates/observe.js";
+import { waitUntilServing } from "../gates/standalone-service.js";
+import { acceptance, acceptedIn } from "../risks.js";
+import type { TlsClient } from "../tls-over.js";
+
+/** kube-hetzner waits as long for a new machine. */
+const bootSeconds = 600;
+
+/** Waits for a new machine, and pins its host key. Without a given key, that is the one it has after its first boot. */
+export const firstBoot: Action<MachineSpec, Record<string, never>, PinnedMachine> = {
+  async run({ name, id, ssh }, _secrets, previous) {
+    if (previous?.id === id) return { id, hostKey: ssh.hostKey ?? previous.hostKey };
+    return { id, hostKey: await waitForBoot(name, ssh) };
+  },
+};
+
+/** @returns the machine's host key @throws TimeoutError; SshError if the operator's own key is unusable */
+function waitForBoot(name: string, ssh: MachineSpec["ssh"]): Promise<string> {
+  const currentKey = async () => ssh.hostKey ?? scanHostKey(ssh);
+  const cloudInit = asRoot(ssh.user, "! command -v cloud-init >/dev/null || cloud-init status --wait");
+  const attempt = async () => {
+    const hostKey = await currentKey();
+    const connection = await dial({ ...ssh, hostKey }, { attempts: 1 });
+    const { code } = await connection
+      .exec(cloudInit, { timeoutSeconds: limits.installSeconds })
+      .finally(() => connection.close());
+    // sshd may have started with the key of the image, which cloud-init replaces.
+    if ((await currentKey()) !== hostKey) return { observed: "its host key has changed" };
+    if (code !== 0)
+      logWarning(`${name}: cloud-init status has exit status ${code}. See its log on the machine`);
+    return { done: hostKey };
+  };
+  // Until cloud-init has finished, a machine may also reject the login or have another host key.
+  return pollUntil(new Deadline(bootSeconds), `the machine of ${name} to boot (${ssh.host})`, () =>
+    attempt().catch((error: unknown) => {
+      if (error instanceof SshError && ["key", "target"].includes(error.failure)) throw error;
+      return failedAttempt(error);
+    }),
+  );
+}
+
+/** A deployed server whose machine is updated in place, which may restart it. */
+export interface MachineUpdate {
+  /** The applied plan. */
+  readonly plan: Plan;
+  readonly server: string;
+}
+
+export interface QuorumSecrets {
+  /** The client certificates, by type of quorum. */
+  readonly clients: Readonly<Record<string, TlsClient>>;
+}
+
+function quorumsOn({ plan, server }: MachineUpdate, { clients }: QuorumSecrets) {
+  return plan.quorums.flatMap((planned) => {
+    const members = planned.members.filter((one) => one.server === server).map(({ name }) => name);
+    const client = clients[planned.kind];
+    const quorum = withClient(watchedQuorum(plan, planned), client ? { client } : {});
+    return members.length > 0 ? { quorum, members } : [];
+  });
+}
+
+/**
+ * Fails if a restart of the machine would cause an outage that the repair of another server would avoid.
+ * @returns the services that work, and must work again afterwards
+ */
+export const machineMayRestart: Action<MachineUpdate, QuorumSecrets, readonly string[]> = {
+  run: (update, secrets) =>
+    withRuntime(async (runtime) => {
+      const { plan, server } = update;
+      const services = servicesOn(plan.services, server);
+      const names = services.map(({ name }) => name);
+      const outages: { readonly text: string; readonly isAvoidable: boolean }[] = [];
+      const down = new Set<string>();
+      for (const { quorum, members } of quorumsOn(update, secrets)) {
+        const health = await observeBeforeStop(quorum, members, () => observe(quorum, runtime));
+        for (const name of members) if (!isUp({ name }, health)) down.add(name);
+        const others = downMembers(quorum, health).filter(({ member }) => !members.includes(member));
+        const reasons = others.map(({ member, condition }) => `; ${member}: ${condition}`).join("");
+        for (const loss of lossOfStopping(quorum, health, members))
+          outages.push({ text: `${quorum.name}: ${loss}${reasons}`, isAvoidable: others.length > 0 });
+      }
+      const { channels, quorums } = affectedChannels(plan, channelsOf(plan), names);
+      const watched = { channels, quorums: quorums.map((one) => watchedQuorum(plan, one)) };
+      for (const one of quorums.length > 0 ? await observeOutages(watched, names, runtime) : [])
+        outages.push({ text: outageText(one, server), isAvoidable: one.repairFirst.length > 0 });
+
+      const refused = outages.filter(({ isAvoidable }) => isAvoidable).map(({ text }) => `  ${text}`);
+      if (refused.length > 0 && !acceptedIn(plan.stack).includes("outage"))
+        throw new Error(
+          [
+            `the machine of ${server} was not updated, because a restart would cause an outage:`,
+            ...refused,
+            `Repair these services (npx consortium status). If this change restarts nothing, or is the repair, set ${acceptance(plan.stack, "outage")}`,
+          ].join("\n"),
+        );
+      for (const { text } of outages) logWarning(`if this update restarts the machine of ${server}: ${text}`);
+      const working = services.map(async (service) => {
+        const handle = runtime.to({ ...service, server: serverOf(plan, service) });
+        const state = await handle.then((one) => one.state()).catch(() => undefined);
+        return state?.status === "running" && !down.has(service.name) ? [service.name] : [];
+      });
+      return (await Promise.all(working)).flat();
+    }),
+};
+
+/** Waits until these services work again. @throws Error with the unmet conditions */
+export const machineRecovered: Action<
+  MachineUpdate & { readonly working: readonly string[] },
+  QuorumSecrets
+> = {
+  async run({ working, ...update }, secrets) {
+    const { plan, server } = update;
+    const ssh = plan.servers.find(({ name }) => name === server)?.ssh;
+    // The update may have been meant to switch off a machine that runs nothing.
+    if (!ssh || working.length === 0) return;
+    await waitForBoot(server, ssh);
+    const again = "run pulumi up again. The remaining machines were not updated";
+    const quorums = quorumsOn(update, secrets);
+    const singles = servicesOn(plan.services, server).filter(
+      ({ name }) => working.includes(name) && quorums.every(({ members }) => !members.includes(name)),
+    );
+    await withRuntime(async (runtime) => {
+      for (const { quorum, members } of quorums)
+        await waitUntilUp(
+          { quorum, members: members.filter((one) => working.includes(one)), again },
+          runtime,
+        );
+      for (const service of singles) await waitUntilServing(service, serverOf(plan, service), again, runtime);
+    });
+  },
+};
