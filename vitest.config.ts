@@ -40,6 +40,7 @@ const networks = [
   "tutorial",
   "wefe",
   "fisco3",
+  "machines",
   "destroy",
   "online",
   "macos",

@@ -55,8 +55,12 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
   { timeout },
   async (name) => {
     const { stack, lost } = await imported(name);
-    // A component's settings are in its program, which cannot run without the passphrase.
-    if (!name.endsWith("/component")) {
+    if (name.endsWith("/component")) {
+      // Its settings are in the program, so commands read the applied ones.
+      await stack.useProgram(readFileSync(join(stack.folder, "program.mjs"), "utf8"));
+      expect(await stack.consortium("firewall")).toContain("198.51.100.4");
+      expect((await stack.plan()).stderr).toContain("run: pulumi preview");
+    } else {
       const { code, stdout, stderr } = await stack.plan();
       expect(code, stdout + stderr).toBe(0);
     }
@@ -84,3 +88,16 @@ test.each(unfinished)(
     expect(await stack.pulumi("preview")).not.toMatch(/\d+ to (replace|delete)/);
   },
 );
+
+test("one update both upgrades WeFe from 0.2.0 and moves it into a program", {
+  timeout,
+  tags: ["full"],
+}, async () => {
+  const { stack, lost } = await imported("0.2.0/wefe");
+  await stack.useProgram(
+    'import { Consortium } from "consortium";\nawait Consortium.fromStackFile("wefe");\n',
+  );
+  const { text } = await stack.up();
+  expect(await lost(), text).toEqual([]);
+  expect(text).not.toMatch(/\d+ (replaced|deleted)/);
+});
