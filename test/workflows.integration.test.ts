@@ -158,7 +158,7 @@ const jobs = workflows.flatMap((name) =>
   }),
 );
 
-test("code that is not approved gets only the backend's reader, and another runner", () => {
+test("code that is not approved gets only the backend's reader or credentials of its own, and another runner", () => {
   const unapproved = jobs.filter(
     ({ one }) =>
       !/^\$\{\{ \w+\.stack \}\}$/.test(one.environment ?? "") &&
@@ -170,15 +170,33 @@ test("code that is not approved gets only the backend's reader, and another runn
     "AWS_SECRET_ACCESS_KEY",
     "PULUMI_ACCESS_TOKEN",
   ];
+  const own = [
+    "AWS_ACCESS_KEY_ID",
+    "AWS_SECRET_ACCESS_KEY",
+    "HCLOUD_TOKEN",
+    "PASSPHRASE",
+    "PULUMI_ACCESS_TOKEN",
+    "SSH_PRIVATE_KEY",
+  ];
   expect(
     unapproved
       .filter(({ one, secrets }) => one.environment ?? secrets[0])
       .map(({ id, one, secrets }) => [id, one.environment, ...secrets]),
   ).toEqual([
     ["preview.yml preview", ...reader],
+    ["pull-request.yml network", "pull-request", ...own.map((name) => `PULL_REQUEST_${name}`)],
     ["up.yml preview", ...reader],
   ]);
   expect(unapproved.filter(({ one }) => String(one["runs-on"]).includes("vars.RUNNER"))).toEqual([]);
+});
+
+test("no job runs for a pull request from a fork with a secret", () => {
+  const withSecrets = jobs.filter(
+    ({ id, secrets }) => secrets[0] && "pull_request" in read(id.split(" ")[0] ?? "").on,
+  );
+  expect(withSecrets.map(({ id }) => id)).toEqual(["preview.yml preview", "pull-request.yml network"]);
+  for (const { one } of withSecrets)
+    expect(one.if).toContain("github.event.pull_request.head.repo.full_name == github.repository");
 });
 
 test("no cache carries files from one job to another", () => {
@@ -219,11 +237,11 @@ test("workflow commands are disabled while Pulumi prints server output", () => {
     z
       .array(z.looseObject({ run: z.string().optional() }))
       .parse(Object.values(read(name).jobs).flatMap(({ steps }) => steps ?? []))
-      .flatMap(({ run = "" }) => (/pulumi (up|destroy)/.test(run) ? [run] : [])),
+      .flatMap(({ run = "" }) => (/^pulumi (up|destroy|"\$\{command)/m.test(run) ? [run] : [])),
   );
-  expect(commands).toHaveLength(2);
+  expect(commands).toHaveLength(3);
   for (const run of commands)
-    expect(run).toMatch(/^echo "::stop-commands::\$token"$.*^pulumi \w+ .*^echo "::\$token::"$/ms);
+    expect(run).toMatch(/^echo "::stop-commands::\$token"$.*^pulumi \S+ .*^echo "::\$token::"$/ms);
 });
 
 test("every job has a timeout, and no secret or input is interpolated into a command", () => {
