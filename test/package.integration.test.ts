@@ -1,5 +1,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import {
+  appendFileSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -115,11 +117,6 @@ describe("init", () => {
 });
 
 describe("for a network that is a component of the user's program", () => {
-  const program = (tier: string) => `
-    const settings = ${JSON.stringify({ ...referenceStack(), tier })};
-    module.exports = async () => {
-      await (await import("consortium")).Consortium.create("network", settings, { stack: "ledger" });
-    };`;
   const write = (text: string) => writeFileSync(join(project, "platform/index.js"), text);
   beforeAll(() => {
     mkdirSync(join(project, "platform"));
@@ -131,23 +128,23 @@ describe("for a network that is a component of the user's program", () => {
     run("platform", "pulumi", "stack", "init", "prod");
   });
 
-  test("commands read the settings from the program, also in a subdirectory", () => {
-    write(program("trial"));
-    expect(run("platform/docs", cli, "firewall")).toEqual(succeeds("9092"));
-    expect(run("platform", cli, "render", "role:kafka")).toEqual(succeeds("container: ledger-kafka"));
+  test.each([
+    { command: "status", remedy: "or run pulumi up first" },
+    { command: "validate", remedy: "run: pulumi preview --stack prod" },
+    { command: "plan", remedy: "run: pulumi preview --stack prod" },
+  ])("without settings, $command names a remedy, and does not run the program", ({ command, remedy }) => {
+    write('require("fs").writeFileSync("has-run", "");');
+    expect(run("platform", cli, command)).toEqual(fails(remedy));
+    expect(existsSync(join(project, "platform/has-run"))).toBe(false);
   });
 
-  test("validate reports the program's invalid settings", () => {
-    write(program("huge"));
-    expect(run("platform", cli, "validate", "--stack", "prod")).toEqual({
-      status: 1,
-      text: expect.stringContaining("error tier"),
-    });
-  });
-
-  test("the error of a program that fails earlier is shown", () => {
-    write('console.error("no credentials"); process.exit(3);');
-    expect(run("platform", cli, "status")).toEqual(fails("no credentials"));
+  test("a server without a host key is valid, also from a subdirectory, but has no firewall rules yet", () => {
+    const { servers, ...settings } = referenceStack();
+    const entries = Object.entries({ ...settings, servers: { ...servers, k1: { zone: "a" } } });
+    const config = Object.fromEntries(entries.map(([key, value]) => [`consortium:${key}`, value]));
+    appendFileSync(join(project, "platform/Pulumi.prod.yaml"), `config: ${JSON.stringify(config)}\n`);
+    expect(run("platform/docs", cli, "validate")).toEqual(succeeds("valid"));
+    expect(run("platform", cli, "firewall")).toEqual(fails("has not created the machines of k1"));
   });
 
   test("init refuses to write a stack file that the program would ignore", () =>

@@ -1,9 +1,9 @@
 import { once } from "node:events";
-import { isUnreachable } from "../../runtime/connection-pool.js";
+import { interactiveDialPolicy, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { messageOf, SshError } from "../../runtime/ssh/errors.js";
-import type { SshTarget } from "../../runtime/ssh/index.js";
+import type { DialPolicy, SshTarget } from "../../runtime/ssh/index.js";
 import { dial } from "../../runtime/ssh/index.js";
 import type { RemovedResource } from "../../state/edits.js";
 import { forgetServer } from "../../state/edits.js";
@@ -36,7 +36,7 @@ export const forgetOperation = operation("recover server", {
     const isUnchecked = accepted.includes("unreachable-servers");
     const state = await (isUnchecked ? exportState(observed) : readCurrentState(observed, others));
     if (isUnchecked) await refuseStaleComparison(others, state);
-    const lost = await observeLostServer(state, server, plan.servers);
+    const lost = await observeLostServer(state, server, plan.servers, accepted);
     // The operator cannot change these settings before the command, or the command cannot read them.
     return lost.machine !== undefined || observed.applied ? { ...lost, named: undefined } : lost;
   },
@@ -52,20 +52,25 @@ export async function observeLostServer(
   state: StateExport,
   server: string,
   planned: readonly Host[],
+  accepted: readonly string[] = [],
 ): Promise<LostServer> {
   const { servers = [], formerServers = [] } = statusIn(state).teardown ?? {};
   const known = [...servers, ...formerServers].find(({ name }) => name === server)?.ssh;
   const { removed } = forgetServer(state, server);
+  const machine = statusIn(state).machines.get(server)?.id;
+  // If all machines are lost, each further probe would only wait for its timeout.
+  const probe = (target: SshTarget) =>
+    machine !== undefined && accepted.includes("unreachable-servers")
+      ? probeLostServer(target, [], interactiveDialPolicy)
+      : probeLostServer(target, probeSourcesOf(state, server, planned));
   return {
     state,
     removed,
-    machine: statusIn(state).machines.get(server)?.id,
+    machine,
     server,
     known,
     named: planned.find(({ name }) => name === server)?.ssh,
-    answering: known
-      ? await probeLostServer(known, probeSourcesOf(state, server, planned))
-      : { kind: "nothing" },
+    answering: known ? await probe(known) : { kind: "nothing" },
     protectedNames: removed.filter(({ isProtected }) => isProtected).map(({ name }) => name),
     unreplicated: unreplicatedOn(statusIn(state), server),
   };
@@ -119,10 +124,11 @@ function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never,
 async function probeLostServer(
   target: SshTarget,
   sources: readonly ProbeSource[],
+  policy: DialPolicy = {},
 ): Promise<ServerProbeResult> {
-  if (target.jump && (await tryLogin(target.jump)) !== undefined)
+  if (target.jump && (await tryLogin(target.jump, policy)) !== undefined)
     return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };
-  const failure = await tryLogin(target);
+  const failure = await tryLogin(target, policy);
   if (failure === undefined) return { kind: "the server" };
   if (failure.failure === "host-key") return { kind: "another machine" };
   if (!isUnreachable(failure)) return { kind: "unknown", reason: messageOf(failure) };
@@ -201,9 +207,9 @@ async function probeFrom(
 }
 
 /** Tries to log in to a server and returns the error, if any. */
-async function tryLogin(target: SshTarget): Promise<SshError | undefined> {
+async function tryLogin(target: SshTarget, policy: DialPolicy): Promise<SshError | undefined> {
   try {
-    await (await dial(target)).close();
+    await (await dial(target, policy)).close();
     return undefined;
   } catch (error) {
     if (error instanceof SshError) return error;
