@@ -12,8 +12,14 @@ import { createsOnlyMachines, currentMode } from "./journal.js";
 import { Machines } from "./machines/machines.js";
 import type { CreateMachines } from "./machines/types.js";
 import { createNetworks, loadTarget, quorumClientsIn, type StackOutputs } from "./networks.js";
-import { runError } from "./run-error.js";
-import { type CheckedStack, checkedStack, recordAccepted, type SettingsSource } from "./stack.js";
+import { runError, warnOnce } from "./run-error.js";
+import {
+  type CheckedStack,
+  checkedStack,
+  recordAccepted,
+  type SettingsSource,
+  type SuppliedMachines,
+} from "./stack.js";
 
 /** The outputs of a consortium, for the program that created it. */
 export interface ConsortiumOutputs extends StackOutputs {
@@ -76,26 +82,37 @@ async function withBootedMachines(
   { create, opts }: MachineSource,
 ): Promise<StackWithMachines> {
   const stack = await checkedStack(source, knownMachines);
-  const { plan, previous, refusal } = stack;
+  const { plan, previous } = stack;
   const isUpdate = !pulumi.runtime.isDryRun() && !createsOnlyMachines(plan.stack);
-  if (refusal && !isUpdate) throw refusal;
-  const machines = new Machines(create, source, { stack, clients: quorumClientsIn(previous) }, opts);
-  const supplied = { resources: machines.resources, withStepOf: machines.withStepOf.bind(machines) };
+  const revokes = !currentMode() && hasPendingRevocations(plan, previous);
+  if (revokes && pulumi.runtime.isDryRun())
+    warnOnce(
+      `a revocation is pending. If a machine fails this preview, publish it first: pulumi up --skip-preview --stack ${pulumi.getStack()}`,
+    );
+  if (stack.refusal && !isUpdate) throw stack.refusal;
+  const declare = () => new Machines(create, source, { stack, clients: quorumClientsIn(previous) }, opts);
   const isAsPlanned = (booted: KnownMachines) =>
     isDeepStrictEqual(withMachines(source.raw, booted), withMachines(source.raw, knownMachines(previous)));
-  const revokes = isUpdate && !currentMode() && hasPendingRevocations(plan, previous);
-  if (!revokes && !refusal) {
+  if (!isUpdate || (!revokes && !stack.refusal)) {
+    const machines = declare();
     const booted = await machines.boot();
     const replanned = isAsPlanned(booted) ? stack : await checkedStack(source, () => booted);
-    return { ...replanned, machines: { ...supplied, beforePreflight: async () => {} } };
+    return { ...replanned, machines: supplied(machines, async () => {}) };
   }
 
   // A revocation waits for no machine, and a refused update changes none.
+  let { refusal } = stack;
+  let machines: Machines | undefined;
+  try {
+    machines = declare();
+  } catch (error) {
+    refusal ??= error as Error;
+  }
   let published = () => {};
   const outputsFinal = new Promise<void>((resolve) => {
     published = resolve;
   }).then(async () => {
-    if (refusal) throw refusal;
+    if (refusal || !machines) throw refusal;
     if (!isAsPlanned(await machines.boot()))
       throw runError(
         "the revocations came first, so this update was planned without the new machines and addresses. They are ready now: run pulumi up again",
@@ -105,5 +122,14 @@ async function withBootedMachines(
     published();
     return outputsFinal;
   };
-  return { ...stack, refusal: undefined, outputsFinal, machines: { ...supplied, beforePreflight } };
+  return { ...stack, refusal: undefined, outputsFinal, machines: supplied(machines, beforePreflight) };
+}
+
+/** @param machines undefined if the program has failed to declare them, in which case `beforePreflight` throws */
+function supplied(machines: Machines | undefined, beforePreflight: () => Promise<void>): SuppliedMachines {
+  return {
+    resources: machines?.resources ?? [],
+    withStepOf: async (server, others) => (await machines?.withStepOf(server, others)) ?? [...others],
+    beforePreflight,
+  };
 }

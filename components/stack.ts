@@ -36,7 +36,12 @@ import {
   plannedIdentities,
 } from "../src/topology/deployed.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
-import { type KnownMachines, serversWithoutMachine, withMachines } from "../src/topology/machines.js";
+import {
+  droppedMachines,
+  type KnownMachines,
+  serversWithoutMachine,
+  withMachines,
+} from "../src/topology/machines.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
@@ -253,6 +258,8 @@ export async function checkedStack(
     const now = new Date();
     const reconciled = checkChanges(settings, plan, previous, now);
     throwOnErrors(stack, reconciled.findings);
+    const machineNames = machines ? serversWithoutMachine(shown) : [];
+    throwOnErrors(stack, droppedMachines(plan, previous, machineNames));
     // The genesis record refuses these too, but only after the machines have changed.
     if (machines) throwOnErrors(stack, genesisRefusals(reconciled.plan, previous));
     warn(reconciled.findings);
@@ -273,7 +280,7 @@ export async function checkedStack(
       settings: comparable,
       written: withoutCredentials(shown),
       isInCode,
-      machineNames: machines ? serversWithoutMachine(shown) : [],
+      machineNames,
       secretEnv,
       secrets,
       images,

@@ -123,6 +123,37 @@ describe("with data: delete", () => {
     expect((await stepsRun()).filter((name) => !name.startsWith("check-"))).toEqual([]);
   });
 
+  test("a host key in the stack file does not make Pulumi delete the machine", async () => {
+    await setMachines({ size: 2 });
+    await stack.configure({
+      ...settings,
+      servers: { ...settings.servers, s1: { ...listed.servers.s1, address: "10.0.1.2" } },
+    });
+    await expect(stack.up()).rejects.toThrow("Pulumi would delete the machine with its data");
+    expect((await stack.plan()).code).toBe(1);
+    expect(await cloudChanges()).toEqual([]);
+    await stack.configure(settings);
+  });
+
+  test(
+    "if a resize changes an address, the printed command updates the network before the next machine",
+    full,
+    async () => {
+      await setMachines({ size: 3, subnet: 2 });
+      const [, command = ""] =
+        /then run pulumi up again: (.*)/.exec(await stack.up().then(() => "", String)) ?? [];
+      expect(await cloudChanges()).toEqual(["update s0"]);
+      expect(await stack.run(["sh", "-c", `${command} -yf`])).toMatchObject({ code: 0 });
+      expect(await cloudChanges()).toEqual(["update s0"]);
+      await stack.up();
+      expect(await cloudChanges()).toEqual(names.map((name) => `update ${name}`));
+      await setMachines({ size: 3 });
+      await stack.up();
+      await setMachines({ size: 2 });
+      await stack.up();
+    },
+  );
+
   test("a change that the network refuses creates no machine", full, async () => {
     await setMachines({ size: 2 });
     const organizations = { Org0: { ...listed.fabric.organizations.Org0, mspId: "OtherMSP" } };
@@ -146,6 +177,10 @@ describe("with data: delete", () => {
       fabric: { ...listed.fabric, organizations },
     });
     await stack.consortium("certs", "revoke", "User1@org0.example.com", "--yes");
+    await setMachines({ size: 2, mistake: "missing" });
+    await expect(stack.up()).rejects.toThrow("the program returns no machine");
+    expect(await stepsRun()).toContain("publish-crls-first");
+    await setMachines({ size: 2 });
     await upWithFailing("server:Machine");
     expect((await stepsRun()).filter((name) => /crls|Machine|Preflight/.test(name))).toEqual([
       "publish-crls-first",

@@ -1,6 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { PreflightSpec } from "../../src/actions/specs.js";
 import type { TlsClient } from "../../src/actions/tls-over.js";
+import { componentType, machineType } from "../../src/state/component.js";
+import type { MachineAddresses } from "../../src/state/machines.js";
 import { channelsOf } from "../../src/topology/availability/channels.js";
 import { appliedPlan, type Plan } from "../../src/topology/model/plan.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
@@ -15,8 +17,8 @@ import { changes } from "../summary.js";
 export const replacementRemedy = (server: string) =>
   `Revert the change, or list the property in ignoreChanges. If the machine is lost, or you have switched it off to replace it, first run npx consortium recover server ${server}`;
 
-/** The SSH address of a machine after its update. Undefined if the program gives none. */
-type SshHostOf = (server: string) => Promise<string | undefined>;
+/** Returns the addresses of a machine after its update. One that the program does not give is undefined. */
+type AddressesOf = (server: string) => Promise<MachineAddresses>;
 
 /**
  * The options of the machines' resources. They are applied by a transformation, which shows whether the program has
@@ -27,10 +29,11 @@ export class MachineGuard {
   readonly guarded = new Map<pulumi.Resource, string>();
   readonly #stack: CheckedStack;
   readonly #clients: Readonly<Record<string, TlsClient>>;
-  readonly #sshHostOf: SshHostOf;
+  readonly #addressesOf: AddressesOf;
   readonly #released: Promise<void>;
-  /** The applied plan, with the SSH addresses that this update has changed. */
-  #deployed: Plan | undefined;
+  readonly #applied: Plan | undefined;
+  /** The deployed servers whose machines have had their turn. */
+  readonly #registered: string[] = [];
   /** Resolves when the next deployed machine may be registered. */
   #turn: Promise<void>;
 
@@ -40,14 +43,14 @@ export class MachineGuard {
     released: Promise<void>,
     {
       clients,
-      sshHostOf,
-    }: { readonly clients: Readonly<Record<string, TlsClient>>; readonly sshHostOf: SshHostOf },
+      addressesOf,
+    }: { readonly clients: Readonly<Record<string, TlsClient>>; readonly addressesOf: AddressesOf },
   ) {
     const applied = appliedPlan(stack.previous);
     this.#stack = stack;
     this.#clients = clients;
-    this.#sshHostOf = sshHostOf;
-    this.#deployed = applied && { ...applied, deployedChannels: channelsOf(applied, stack.previous) };
+    this.#addressesOf = addressesOf;
+    this.#applied = applied && { ...applied, deployedChannels: channelsOf(applied, stack.previous) };
     this.#turn = released;
     this.#released = released;
   }
@@ -99,6 +102,7 @@ export class MachineGuard {
     const turn = this.#turn;
     this.#turn = turn.then(async () => {
       await resolvedValue(resource.urn);
+      this.#registered.push(server);
       if (working) await this.#waitUntilRecovered(server, working).catch(failRun);
     });
     return {
@@ -112,9 +116,40 @@ export class MachineGuard {
     };
   }
 
+  /** Returns the applied plan, with the SSH addresses that the machines have after their turns. */
+  async #deployed(): Promise<Plan | undefined> {
+    if (!this.#applied) return undefined;
+    const servers = this.#applied.servers.map(async (one) => {
+      const { sshHost = one.ssh.host } = this.#registered.includes(one.name)
+        ? await this.#addressesOf(one.name)
+        : {};
+      return { ...one, ssh: { ...one.ssh, host: sshHost } };
+    });
+    return { ...this.#applied, servers: await Promise.all(servers) };
+  }
+
+  /** Returns the servers whose machines have another address after their turns than the network uses. */
+  async #moved(): Promise<string[]> {
+    const registered = (this.#applied?.servers ?? []).filter(({ name }) => this.#registered.includes(name));
+    const moved = registered.map(async (one) => {
+      const { address = one.address } = await this.#addressesOf(one.name);
+      return address === one.address ? [] : [one.name];
+    });
+    return (await Promise.all(moved)).flat();
+  }
+
   async #requireMayRestart(server: string): Promise<readonly string[] | undefined> {
-    const plan = this.#deployed;
+    const plan = await this.#deployed();
     if (!plan) return undefined;
+    const moved = await this.#moved();
+    if (moved.length > 0)
+      throw new Error(
+        [
+          `the machine of ${server} was not updated, because the services on ${moved.join(", ")} need their machine's new address first.`,
+          `Update only the network, then run pulumi up again: pulumi up --target '**${componentType}**' --target '**${machineType}**' --stack ${pulumi.getStack()}`,
+          "To avoid this, reserve the machines' addresses.",
+        ].join("\n"),
+      );
     await requireCurrentState();
     await checkLease(plan, this.#stack.previous);
     return runAction({
@@ -125,13 +160,9 @@ export class MachineGuard {
   }
 
   async #waitUntilRecovered(server: string, working: readonly string[]): Promise<void> {
-    const host = await this.#sshHostOf(server);
-    const before = this.#deployed;
-    if (!before) return;
-    const moved = (one: PlannedServer) =>
-      one.name === server && host !== undefined ? { ...one, ssh: { ...one.ssh, host } } : one;
-    const plan = { ...before, servers: before.servers.map(moved) };
-    this.#deployed = plan;
+    const plan = await this.#deployed();
+    // Services that are bound to the old address recover only with the update of the network.
+    if (!plan || (await this.#moved()).includes(server)) return;
     const secrets = { clients: this.#clients };
     await runCheck({ action: "machine-recovered", spec: { plan, server, working }, secrets });
     const applied = plan.servers.find(({ name }) => name === server);

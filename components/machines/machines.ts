@@ -63,7 +63,10 @@ export class Machines {
     const released = new Promise<void>((resolve) => {
       this.#release = resolve;
     });
-    this.#guard = new MachineGuard(stack, released, { clients, sshHostOf: (name) => this.#sshHostOf(name) });
+    this.#guard = new MachineGuard(stack, released, {
+      clients,
+      addressesOf: (name) => this.#addressesOf(name),
+    });
     const requests = this.#requests();
     this.#machines = delayedUntil(released, () => create(requests));
     this.#refuse(this.#mistakes(requests));
@@ -152,11 +155,7 @@ export class Machines {
     const ofRequests = requests.flatMap(({ name, address }) => {
       const machine = machines[name];
       if (!machine)
-        return mistake(
-          name,
-          "the program returns no machine for this server",
-          "return one under this name, or set its address and hostKey in the stack file",
-        );
+        return mistake(name, "the program returns no machine for this server", "return one under this name");
       const twin = names.find((other) => machines[other]?.resource === machine.resource);
       const owner = this.#guard.guarded.get(machine.resource);
       if (twin !== name && machine.resource)
@@ -230,9 +229,12 @@ export class Machines {
     return { ...resolved, hostKey: resolved.hostKey ?? pinned };
   }
 
-  async #sshHostOf(name: string): Promise<string | undefined> {
+  async #addressesOf(name: string): Promise<MachineAddresses> {
     const { sshHost = this.#written(name).sshHost, address } = this.#machines[name] ?? {};
-    return withoutDependency(pulumi.output(sshHost ?? address));
+    return {
+      address: await withoutDependency(pulumi.output(address)),
+      sshHost: await withoutDependency(pulumi.output(sshHost ?? address)),
+    };
   }
 
   #identityMistakes(resolved: Readonly<Record<string, ResolvedMachine>>): Finding[] {

@@ -1,5 +1,6 @@
 /** Servers whose machines the user's program creates. The stack file lists them without a host key. */
 
+import type { Finding } from "../config/findings.js";
 import { pendingHostKey } from "../runtime/ssh/host-key.js";
 import type { MachineAddresses } from "../state/machines.js";
 import type { Status } from "../state/status.js";
@@ -73,6 +74,26 @@ export function withMachines(raw: Raw, known: KnownMachines): Raw {
 /** Returns the servers of a plan whose machines have not booted. */
 export function pendingServers({ servers }: Pick<Plan, "servers">): PlannedServer[] {
   return servers.filter(({ ssh }) => ssh.hostKey === pendingHostKey);
+}
+
+/**
+ * Returns an error for each deployed server whose machine the program would no longer declare, and Pulumi would delete.
+ * @param requested the servers for which the program creates machines
+ */
+export function droppedMachines(plan: Plan, previous: Status, requested: readonly string[]): Finding[] {
+  return plan.servers
+    .filter(
+      ({ name }) =>
+        previous.machines.has(name) && previous.servers.includes(name) && !requested.includes(name),
+    )
+    .map(({ name }) => ({
+      path: `servers.${name}.hostKey`,
+      rule: "machine",
+      severity: "error",
+      message:
+        "the program has created this server's machine. With a host key in the stack file it no longer would, and Pulumi would delete the machine with its data",
+      remedy: "remove hostKey. To pin a key yourself, return it from the program as the machine's hostKey",
+    }));
 }
 
 /** A TCP port that a machine's firewall must open. */

@@ -12,7 +12,7 @@ import { blockingUpdate } from "../../state/in-progress.js";
 import { unfinishedText } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
 import { checkChanges, genesisRefusals } from "../../topology/deployed.js";
-import { knownMachines, serversWithoutMachine } from "../../topology/machines.js";
+import { droppedMachines, knownMachines, serversWithoutMachine } from "../../topology/machines.js";
 import { predictSummary } from "../../topology/summary/predict.js";
 import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
 import type { SummaryRows } from "../../topology/summary/text.js";
@@ -78,7 +78,9 @@ export async function planReport(
   if (absent !== undefined) return onlySettings(`the package ${absent} is not on this machine`);
   const planned = await planUpdate(loaded, directory, previous, "where present");
   const { plan, findings: refusals } = checkChanges(planned.settings, planned.plan, previous, now);
-  const conflicts = hasErrors(refusals) ? refusals : [...refusals, ...genesisRefusals(plan, previous)];
+  const conflicts = hasErrors(refusals)
+    ? refusals
+    : [...refusals, ...genesisRefusals(plan, previous), ...droppedMachines(plan, previous, machines ?? [])];
   findings.push(...planned.warnings, ...conflicts);
   if (hasErrors(conflicts)) return onlySettings("the update is refused");
   if (planned.missing.length > 0)

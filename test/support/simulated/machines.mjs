@@ -17,7 +17,7 @@ function machineFor({ name, options }) {
   const image = images[name] ?? 1;
   const facts = {
     id: `${name}-${image}`,
-    address: `10.0.${subnet}.${nth}`,
+    address: `10.0.${name === "s0" ? subnet : 1}.${nth}`,
     sshHost: `203.0.${publicSubnet}.${nth}`,
   };
   const run = (action) => `echo ${action} ${name} >>cloud.log; echo '${JSON.stringify(facts)}'`;
