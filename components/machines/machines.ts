@@ -156,9 +156,15 @@ export class Machines {
       const machine = machines[name];
       if (!machine)
         return mistake(name, "the program returns no machine for this server", "return one under this name");
+      if (!machine.resource || machine.id === undefined || (machine.address ?? address) === undefined)
+        return mistake(
+          name,
+          "its machine lacks `resource`, `id` or `address`",
+          "return { resource, id, address }",
+        );
       const twin = names.find((other) => machines[other]?.resource === machine.resource);
       const owner = this.#guard.guarded.get(machine.resource);
-      if (twin !== name && machine.resource)
+      if (twin !== name)
         return mistake(name, `its machine is also that of ${twin}`, "create a machine for each server");
       if (owner !== name || !pulumi.CustomResource.isInstance(machine.resource))
         return mistake(
@@ -166,8 +172,6 @@ export class Machines {
           "its machine's `resource` was not created with this server's `options`, so nothing would stop its replacement",
           "pass them to that custom resource, e.g. { ...server.options, ignoreChanges: [...] }",
         );
-      if (machine.id === undefined || (machine.address ?? address) === undefined)
-        return mistake(name, "its machine has no `id` or no `address`", "return both from the program");
       const others = [...this.#guard.guarded.values()].filter((one) => one === name).length - 1;
       return others > 0
         ? mistake(name, "its `options` were passed to several resources", "pass them only to the machine")
