@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { labEnvironment } from "../../dev/lab/environment.js";
+import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp, presentHosts } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab } from "../../dev/lab/lab.js";
@@ -161,6 +162,24 @@ test("a resize restarts one machine at a time, and replaces no container", full,
   expect(cloud.calls.slice(calls)).toEqual(servers.map((name) => `resize ${name}`));
   expect(changedContainers(before, await containers("cloud", servers))).toEqual([]);
 });
+
+test(
+  "while a machine is off, a resize is refused, and an unrelated peer is rebuilt without it",
+  full,
+  async () => {
+    const calls = cloud.calls.length;
+    await injectFault(currentLab(), "stop", ["s2"], {});
+    await setMachines({ size: "huge" });
+    await expect(up()).rejects.toThrow("the machine of s1 was not updated");
+    const before = await containers("cloud", ["s4"]);
+    await shell("npx consortium recover node bar.org5.example.com --with-data --yes");
+    expect(changedContainers(before, await containers("cloud", ["s4"]))).toContain("bar.org5.example.com");
+    expect(cloud.calls.slice(calls)).toEqual([]);
+    await healFaults(currentLab(), ["s2"]);
+    await setMachines({ size: "large" });
+    await up();
+  },
+);
 
 test("a backup is restored into an empty directory and onto new machines", full, async () => {
   const before = await balances(stack, "write");
