@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { pendingHostKey } from "../../runtime/ssh/host-key.js";
 import { dial } from "../../runtime/ssh/index.js";
+import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../../runtime/ssh/test-server.js";
 import { firstBoot } from "./machine.js";
 
@@ -9,6 +10,8 @@ let machine: TestServer;
 let bastion: TestServer;
 
 beforeAll(async () => {
+  // A file that ran earlier in this worker may have set a directory that no longer exists.
+  resolveSshPathsFrom(".");
   agent = await startAgent();
   vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
   machine = await startServer({ authorized: agent.publicKey });
