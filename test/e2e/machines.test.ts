@@ -177,6 +177,8 @@ test(
     expect(cloud.calls.slice(calls)).toEqual([]);
     await healFaults(currentLab(), ["s2"]);
     await setMachines({ size: "large" });
+    // After a long outage, the leader tries to reconnect only every 2 minutes.
+    console.log(`healthy after ${await TestEnvironment.of(stack, servers, () => {}).waitUntilHealthy()} s`);
     await up();
   },
 );
