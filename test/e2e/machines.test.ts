@@ -236,9 +236,8 @@ test("a machine that was deleted outside Pulumi is rebuilt at another address", 
     await cloud.delete("s3");
     cloud.usesNewAddresses = true;
     await shell("npx consortium recover server s3 --yes");
-    const [orderer, peer] = ["orderer2.example.com", "foo27.org5.example.com"].map(
-      (node) => `npx consortium recover node ${node} --stack cloud`,
-    );
+    const orderer = "npx consortium recover node orderer2.example.com --stack cloud";
+    const peer = "npx consortium recover node foo27.org5.example.com --stack cloud";
     await expect(up()).rejects.toThrow(orderer);
     expect(await shell(`! ${orderer} --yes`)).toContain(peer);
     await shell(`${peer} --yes`);
