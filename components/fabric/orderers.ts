@@ -8,6 +8,7 @@ import { revokedIn } from "../../src/topology/fabric/pki/trust.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import { ActionResource, runsOnce } from "../action.js";
 import type { QuorumOptions } from "../deployment-target.js";
+import { currentMode } from "../journal.js";
 import { Quorum } from "../quorum/quorum.js";
 import { onlyAfter } from "../revision.js";
 import { keptRecord } from "../teardown.js";
@@ -23,12 +24,16 @@ export class Orderers extends Quorum {
   ) {
     const ledgers = ledgerVolumes(plan, (service) => target.templateOf?.(service));
     const hasPartners = plan.partners !== undefined;
-    const enforced = revokedIn(plan.networks.fabric, previous).filter(({ wasEnforced }) => wasEnforced);
+    const { fabric } = plan.networks;
+    // A recovery may have imported a state from before a revocation.
+    const revoked = revokedIn(fabric, previous, fabric.revoked).filter(
+      ({ wasEnforced }) => wasEnforced || currentMode(),
+    );
     super("consortium:fabric:Orderers", quorum, target, {
       ...options,
       material,
       ...dataDirectories(plan, quorum, target, { previous }),
-      startCheck: { action: "start-check", spec: { ...ledgers, hasPartners, enforced } },
+      startCheck: { action: "start-check", spec: { ...ledgers, hasPartners, revoked } },
       record: records.version(quorum, target),
     });
   }

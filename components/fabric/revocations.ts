@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { acceptance, acceptedIn } from "../../src/actions/risks.js";
 import type { Revocation } from "../../src/config/fabric/certificates.js";
@@ -16,7 +17,7 @@ import { holdersText, revokedCertificates } from "../../src/topology/fabric/pki/
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { channelBeingDeleted } from "../../src/topology/fabric/state/status.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import { ActionResource, requireCurrentState, runAction } from "../action.js";
+import { ActionResource, requireCurrentState, runAction, runCheck } from "../action.js";
 import { currentMode, skipsNodes } from "../journal.js";
 import { defined, withoutDependency } from "../outputs.js";
 import { failRun } from "../run-error.js";
@@ -70,10 +71,17 @@ export class CrlPublisher {
   afterOrderers(healthGate: ActionResource<"gate:Healthy">): pulumi.Input<pulumi.Resource> {
     if (!this.#hasWork() || skipsNodes()) return healthGate;
     const published = withoutDependency(healthGate.result).then(async (result) => {
-      if (result !== undefined && !this.#isVerified) await this.#requirePublished().catch(failRun);
+      if (result !== undefined) await this.#requireKeysKeptOut().catch(failRun);
       return healthGate;
     });
     return pulumi.output(published);
+  }
+
+  async #requireKeysKeptOut(): Promise<void> {
+    if (!this.#isVerified) await this.#requirePublished();
+    const { stack, orderers } = ledgerVolumes(this.#plan);
+    const revoked = this.#revoked(this.#publication.signed);
+    await runCheck({ action: "exposure-check", spec: { stack, orderers, revoked } });
   }
 
   async #requirePublished(): Promise<void> {

@@ -28,6 +28,9 @@ export function removeVolume(sudo: string): string {
 /** The directory in a volume into which a copy or a restore writes. While it exists, the volume counts as empty. */
 export const stagingDirectory = ".consortium-incoming";
 
+/** The file in an orderer's volume that lists the heights at which it has started without revocations. */
+export const exposureFile = ".consortium-exposure";
+
 /** Returns the command, without the name, that creates a volume for a copy. A teardown deletes it with the others. */
 export function createCopyVolume(stack: string, network: string): string {
   const labels = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`, `${labelKey.role}=copy`];

@@ -1,6 +1,8 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { defaultTiming, LoadClient } from "../support/load/client.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../support/load/gateway-peer.js";
 import { retryUntil } from "../support/load/load.js";
+import { queryEachOrderer } from "./orderers.js";
 import { userOf } from "./random/invariants.js";
 import type { TestEnvironment } from "./test-environment.js";
 
@@ -31,6 +33,43 @@ export async function submittingWith(
   const sent = (await Promise.all(clients.map((client) => client.settled()))).flat();
   const endorsed = sent.filter(({ id }) => id !== undefined).map(({ account }) => account);
   return { tried: sent.length, committed: await countAccounts(testEnv, endorsed) };
+}
+
+/** A transaction that was endorsed while its key was valid, and that its holder has kept. */
+export interface KeptTransaction {
+  /** Sends it straight to the orderers while `work` runs. @throws Error if none has accepted it */
+  broadcastDuring<T>(work: () => Promise<T>): Promise<T>;
+  isCommitted(): Promise<boolean>;
+}
+
+export async function endorseAndKeep(
+  user: UserCredentials,
+  testEnv: TestEnvironment,
+): Promise<KeptTransaction> {
+  const [node] = (await testEnv.operations()).organizations.flatMap(peersOf);
+  if (!node) throw new Error("the network has no peer");
+  const account = `kept-${Date.now().toString(36)}`;
+  const peer = new GatewayPeer(node, user);
+  const envelope = await peer
+    .envelopeOf(destination.channel, destination.chaincode, ["init", account, "1"])
+    .finally(() => peer.close());
+  return {
+    async broadcastDuring(work) {
+      let isAccepted = false;
+      let isOver = false;
+      const sending = queryEachOrderer(testEnv, async (client) => {
+        for (; !isAccepted && !isOver; await sleep(100))
+          if ((await client.broadcast(envelope).catch(() => "unreachable")) === undefined) isAccepted = true;
+      });
+      const result = await work().finally(() => {
+        isOver = true;
+        return sending;
+      });
+      if (!isAccepted) throw new Error("the CRL has reached the orderers before the kept transaction");
+      return result;
+    },
+    isCommitted: async () => (await countAccounts(testEnv, [account])) > 0,
+  };
 }
 
 async function countAccounts(testEnv: TestEnvironment, accounts: readonly string[]): Promise<number> {

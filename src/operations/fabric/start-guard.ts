@@ -2,7 +2,13 @@
 
 import { publishCrlsFirst } from "../../actions/fabric/channel/publish-crls.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
-import { acceptedByOrderers, runningPeersRefusal } from "../../actions/fabric/ledger/revocation-check.js";
+import {
+  acceptedByOrderers,
+  closeExposure,
+  exposureRefusal,
+  recordExposure,
+  runningPeersRefusal,
+} from "../../actions/fabric/ledger/revocation-check.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
 import { observe } from "../../actions/gates/observe.js";
 import { checkSigners } from "../../actions/networks.js";
@@ -75,23 +81,30 @@ class RevocationGuard implements StartGuard {
     if ((await this.#readAccepted()).size === 0) return;
     if (await this.#canOrder()) return this.#publish();
     if (!isOrdering) return;
-    const { plan, runtime } = this.#context;
+    const { plan, runtime, connections } = this.#context;
     const refusal = await runningPeersRefusal(ledgerVolumes(plan), this.#lost(), runtime);
     if (refusal) throw new Error(refusal);
     await this.#unlessAccepted(() => this.#requireKeys());
+    const exposure = { ...ledgerVolumes(plan), revoked: this.#lost() };
+    if (exposure.revoked.length > 0)
+      await withVolumes(connections, "write", (open) => recordExposure(exposure, open));
   }
 
-  /** @throws Error if the started services order, and the revocations could not be published */
+  /** @throws Error if the started services order, and a revoked key was not kept out */
   async after(started: readonly PlannedService[]): Promise<void> {
-    if (!this.#accepted?.size || !started.some(({ role }) => orderingRoles.includes(role))) return;
-    if (await this.#canOrder()) await this.#publish();
+    if (!started.some(({ role }) => role === "peer" || orderingRoles.includes(role))) return;
+    if (this.#accepted?.size === 0) await this.#closeExposure();
+    else if (await this.#canOrder()) await this.#publish();
   }
 
   async #readAccepted() {
     const { plan, connections } = this.#context;
-    this.#accepted ??= await withVolumes(connections, "read", async (open) =>
-      acceptedByOrderers(await readNodes("orderer", ledgerVolumes(plan).orderers, open), this.#revoked),
-    );
+    const volumes = ledgerVolumes(plan);
+    this.#accepted ??= await withVolumes(connections, "read", async (open) => {
+      const refusal = await exposureRefusal({ ...volumes, revoked: this.#revoked }, open);
+      if (refusal) throw new Error(refusal);
+      return acceptedByOrderers(await readNodes("orderer", volumes.orderers, open), this.#revoked);
+    });
     return this.#accepted;
   }
 
@@ -144,6 +157,12 @@ class RevocationGuard implements StartGuard {
       if (errors.length > 0) throw new Error(errors.join("\n"));
     });
     this.#accepted = new Map();
+    await this.#closeExposure();
+  }
+
+  async #closeExposure(): Promise<void> {
+    const spec = { ...ledgerVolumes(this.#context.plan), revoked: this.#revoked };
+    await withVolumes(this.#context.connections, "inspect", (open) => closeExposure(spec, open));
   }
 
   /** A node's pending revocation must wait for its next key if the network depends on that node. */

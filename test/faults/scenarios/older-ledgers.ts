@@ -2,13 +2,14 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StatusReport } from "../../../src/topology/status/report.js";
+import { onHost } from "../../e2e/support/hosts.js";
 import type { UserCredentials } from "../../support/load/gateway-peer.js";
 import { changeOrdererLogLevel } from "../edits.js";
 import { interruptCommand } from "../interrupt.js";
 import { requireRevoked, userOf } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { returnToSnapshot, startWithDocker, takeSnapshot } from "../snapshots.js";
-import { submittingWith } from "../stolen-key.js";
+import { endorseAndKeep, submittingWith } from "../stolen-key.js";
 import { summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { withBackups } from "./backup-steps.js";
@@ -33,12 +34,24 @@ async function expectNoCommit(
   await requireRevoked(await testEnv.operations(), [key]);
 }
 
+/** @param command starts the nodes on ledgers in which a revoked key has signed a transaction */
+async function expectNoPeerStarted({ testEnv, findings }: ScenarioContext, ...command: string[]) {
+  const { code, stdout, stderr } = await testEnv.stack.tryConsortium(...command, "--yes");
+  findings.expect(code !== 0, `${command.join(" ")} has succeeded`);
+  findings.expectOutput(stdout + stderr, `signed by ${eve}`);
+  for (const { role, server, container } of (await testEnv.plan()).services)
+    if (role === "peer") {
+      const running = await onHost(server, `docker ps -q -f name=^${container}$`);
+      findings.expect(running.trim() === "", `${container} is running`);
+    }
+}
+
 export const ledgersReturned: Scenario = {
   name: "ledgers-returned",
   title:
     "all ledgers return to a snapshot from before a revocation; Docker starts the nodes, and the second time service start does",
   holds:
-    "status, certs list and an alert report it, and an update repairs it; with service start, the key never commits",
+    "status, certs list and an alert report it, and an update repairs it; with service start, the key never commits, not even what it had endorsed before",
   starts: "network",
   testEnv: "drills",
   run: (stage) =>
@@ -47,6 +60,7 @@ export const ledgersReturned: Scenario = {
       const { stack } = testEnv;
       const nodes = (await testEnv.plan()).services.filter(({ role }) => ["orderer", "peer"].includes(role));
       const stolen = userOf(await testEnv.operations(), "Org5", "Eve");
+      const kept = await endorseAndKeep(stolen, testEnv);
       await takeSnapshot(nodes);
       await stack.consortium("certs", "revoke", eve, "--yes");
       await expectReported(stage);
@@ -62,12 +76,33 @@ export const ledgersReturned: Scenario = {
         findings.expectOutput((await testEnv.up()).text, `has the revocations of ${eve}`),
       );
 
-      await stack.consortium("service", "stop", "role:orderer", "role:peer", "--accept=outage", "--yes");
-      await returnToSnapshot(nodes);
+      const stopAndReturn = async () => {
+        await stack.consortium("service", "stop", "role:orderer", "role:peer", "--accept=outage", "--yes");
+        await returnToSnapshot(nodes);
+      };
+      await stopAndReturn();
+      await kept.broadcastDuring(() => expectNoPeerStarted(stage, "service", "start"));
+      await expectNoPeerStarted(stage, "service", "start");
+      findings.expectOutput(
+        await testEnv.pulumiError("up", "--refresh", "--skip-preview"),
+        `signed by ${eve}`,
+      );
+      const accepted = await stack.tryConsortium("service", "start", "--accept=revoked-keys", "--yes");
+      findings.expectOutput(accepted.stderr, `signed by ${eve}`);
+      findings.expect(
+        accepted.code === 0 && (await kept.isCommitted()),
+        "--accept has not committed the block",
+      );
+      await testEnv.up("--refresh");
+
+      await stopAndReturn();
+      await kept.broadcastDuring(() => expectNoPeerStarted(stage, "service", "start"));
+      await stopAndReturn();
       await expectNoCommit(stage, stolen, async () => {
         await stack.consortium("service", "start", "--yes");
         await underLoad("ledgers-returned", stage, () => sleep(10_000));
       });
+      findings.expect(!(await kept.isCommitted()), "the transaction from before the revocation is committed");
       await stack.consortium("status");
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
     }),
@@ -128,12 +163,16 @@ export const restoreRevoked: Scenario = {
       findings.expect(verified.code === 0, verified.stderr);
       findings.expectOutput(verified.stderr, "blocks are verified");
 
+      const kept = await endorseAndKeep(stolen, testEnv);
       await stack.consortium("certs", "revoke", eve, "--yes");
       await testEnv.up();
+      const restore = ["backup", "restore", "latest", "--discard-data"];
       await expectNoCommit(stage, stolen, async () => {
-        await stack.consortium("backup", "restore", "latest", "--discard-data", "--yes");
+        await kept.broadcastDuring(() => expectNoPeerStarted(stage, ...restore));
+        await stack.consortium(...restore, "--yes");
         await sleep(5000);
       });
+      findings.expect(!(await kept.isCommitted()), "the transaction from before the revocation is committed");
       await testEnv.up();
       await stack.consortium("ledger", "verify", "--write", "--org=Org1");
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));

@@ -81,6 +81,21 @@ export class GatewayPeer {
     return await proposal.endorse();
   }
 
+  /** Returns an endorsed and signed transaction, which an orderer accepts without a peer. */
+  async envelopeOf(
+    channel: string,
+    chaincode: string,
+    call: readonly [string, ...string[]],
+  ): Promise<Uint8Array> {
+    const [name, ...args] = call;
+    const contract = this.#gateway.getNetwork(channel).getContract(chaincode);
+    const transaction = await contract.newProposal(name, { arguments: args }).endorse();
+    const envelope = gatewayProto.PreparedTransaction.deserializeBinary(transaction.getBytes()).getEnvelope();
+    if (!envelope) throw new Error("the transaction is empty");
+    envelope.setSignature(await this.#signer(transaction.getDigest()));
+    return envelope.serializeBinary();
+  }
+
   /**
    * Waits until this peer has the transaction in its ledger.
    * @returns Fabric's validation code; 0 is VALID

@@ -1,11 +1,28 @@
-/** Keeps a revoked key from committing between the start of older ledgers and the publication of their CRLs. */
+/**
+ * Keeps a revoked key from committing between the start of older ledgers and the publication of their CRLs. Orderers
+ * accept transactions as soon as they can accept the CRLs, so no peer runs until the blocks in between have been checked.
+ */
 
+import { failFast } from "../../../runtime/connection-pool.js";
+import { withRuntime } from "../../../runtime/create-runtime.js";
 import type { Runtime } from "../../../runtime/runtime.js";
-import { holdersText, notInForce, type RevokedCertificate } from "../../../topology/fabric/pki/trust.js";
+import { logWarning } from "../../../runtime/scope.js";
+import { quote } from "../../../runtime/ssh/quote.js";
+import { type OpenVolume, type ServiceVolume, withVolumes } from "../../../runtime/volume.js";
+import { exposureFile } from "../../../runtime/volume-directory.js";
+import { configOf, lastConfigIn } from "../../../topology/fabric/blocks/block.js";
+import {
+  holdersText,
+  notInForce,
+  type RevokedCertificate,
+  revokedSigners,
+} from "../../../topology/fabric/pki/trust.js";
+import type { Action } from "../../action.js";
 import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
-import { newestConfig } from "./stored-configs.js";
-import type { StoredNode } from "./stored-nodes.js";
+import { longestLedger, newestConfig } from "./stored-configs.js";
+import type { StoredLedger } from "./stored-ledger.js";
+import { readNodes, type StoredNode } from "./stored-nodes.js";
 
 /** Returns the revoked certificates that the orderers' longest ledgers accept, by channel. */
 export async function acceptedByOrderers(
@@ -22,8 +39,8 @@ export async function acceptedByOrderers(
 }
 
 /**
- * Returns why the orderers must not start yet. They order as soon as they have a leader, so no peer may endorse until
- * they have the CRLs. Afterwards they reject the key, also while a peer is still catching up.
+ * Returns why the orderers must not start yet: no peer may endorse or commit until they have the CRLs. Afterwards they
+ * reject the key, also while a peer is still catching up.
  * @param lost the revocations that their ledgers have lost
  */
 export async function runningPeersRefusal(
@@ -42,4 +59,101 @@ export async function runningPeersRefusal(
     `Next: npx consortium service stop ${running.join(" ")} --accept outage --stack ${stack}`,
     `Then repeat this command, and start the peers. To accept the risk instead, set ${acceptance(stack, "revoked-keys")}`,
   ].join("\n");
+}
+
+export interface ExposureSpec extends Pick<LedgerVolumes, "stack" | "orderers"> {
+  readonly revoked: readonly RevokedCertificate[];
+}
+
+/**
+ * Records the height from which the orderers will accept revoked keys, in lines of `CHANNEL HEIGHT SERIAL...`. The record
+ * is in their volumes, so it survives an interruption, and disappears when they return to older data again.
+ */
+export async function recordExposure({ stack, orderers, revoked }: ExposureSpec, open: OpenVolume) {
+  if (acceptedIn(stack).includes("revoked-keys")) return;
+  const nodes = await readNodes("orderer", orderers, open);
+  const lines = [...(await acceptedByOrderers(nodes, revoked))].map(([channel, accepted]) =>
+    quote(
+      [channel, longestLedger(channel, nodes)?.height, ...accepted.map(({ serial }) => serial)].join(" "),
+    ),
+  );
+  if (lines.length === 0) return;
+  for (const { shell, ledgers } of nodes)
+    if (ledgers.size > 0) await shell?.(`printf '%s\\n' ${lines.join(" ")} >>${exposureFile}; sync`);
+}
+
+/** {@link closeExposure} as a step. */
+export const exposureCheck: Action<ExposureSpec> = {
+  run: (spec) =>
+    withRuntime(
+      (_, connections) => withVolumes(connections, "inspect", (open) => closeExposure(spec, open)),
+      failFast,
+    ),
+};
+
+/** Ends {@link recordExposure}, after the publication. @throws Error, and keeps the record, as {@link exposureRefusal} says */
+export async function closeExposure(spec: ExposureSpec, open: OpenVolume): Promise<void> {
+  const { nodes, report } = await readExposure(spec, open);
+  const refusal = refusalOf(spec, report);
+  if (refusal) throw new Error(refusal);
+  if (report) logWarning(report);
+  await Promise.allSettled(nodes.map(({ shell }) => shell?.(`rm -f ${exposureFile}`)));
+}
+
+/** Returns why no node may start, if a revoked key has signed a transaction since the recorded height. */
+export async function exposureRefusal(spec: ExposureSpec, open: OpenVolume): Promise<string | undefined> {
+  return refusalOf(spec, (await readExposure(spec, open)).report);
+}
+
+async function readExposure({ orderers, revoked }: ExposureSpec, open: OpenVolume) {
+  const records = new Set((await Promise.all(orderers.map((one) => readRecord(one, open)))).flat());
+  const nodes = records.size > 0 ? await readNodes("orderer", orderers, open) : [];
+  const found = new Set<string>();
+  for (const record of records) {
+    const [channel = "", height, ...serials] = record.split(" ");
+    const ledger = longestLedger(channel, nodes);
+    if (!ledger && nodes.some(({ problem }) => problem))
+      throw new Error(`no ledger of ${channel} can be checked for revoked keys. Run npx consortium status`);
+    if (!ledger) continue;
+    const keys = revoked.filter(({ serial }) => serials.includes(serial));
+    for await (const { number, signers } of blocksOfRevokedKeys(ledger, Number(height), keys))
+      found.add(`  channel ${channel}, block ${number}: signed by ${holdersText(signers)}`);
+  }
+  const lines = [
+    "The orderers have accepted revoked keys before they had the CRLs again:",
+    ...[...found].slice(0, 10),
+    ...(found.size > 10 ? [`  and ${found.size - 10} more`] : []),
+  ];
+  return { nodes, report: found.size > 0 ? lines.join("\n") : undefined };
+}
+
+function refusalOf({ stack }: ExposureSpec, report: string | undefined): string | undefined {
+  if (!report || acceptedIn(stack).includes("revoked-keys")) return undefined;
+  return [
+    report,
+    "No peer was started, because it would commit these blocks.",
+    "Next: close the orderers' ports to clients. Then stop all nodes and return their volumes to the older data again, or repeat backup restore with --discard-data.",
+    `If the same blocks are reported again, they were submitted before that data was saved. To commit them, set ${acceptance(stack, "revoked-keys")}`,
+  ].join("\n");
+}
+
+/** Every orderer has the record, so one that cannot be read is skipped. */
+async function readRecord(orderer: ServiceVolume, open: OpenVolume): Promise<string[]> {
+  const text = await open(orderer)
+    .then((shell) => shell?.(`[ ! -e ${exposureFile} ] || cat ${exposureFile}`))
+    .catch(() => undefined);
+  return String(text ?? "").match(/^[a-z][a-z0-9.-]* \d+( [0-9a-f]+)+$/gm) ?? [];
+}
+
+/** Yields the blocks with transactions of these keys, up to the configuration that rejects them all. */
+async function* blocksOfRevokedKeys(
+  ledger: StoredLedger,
+  first: number,
+  keys: readonly RevokedCertificate[],
+) {
+  for await (const { number, transactions, bytes } of ledger.blocksFrom(first)) {
+    const signers = transactions.flatMap((one) => revokedSigners(keys, one));
+    if (signers.length > 0) yield { number, signers };
+    if (lastConfigIn(bytes()) === number && notInForce(keys, configOf(bytes()).root).length === 0) return;
+  }
 }

@@ -15,7 +15,12 @@ import { highest } from "../../../topology/quorum/heights.js";
 import type { Action } from "../../action.js";
 import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
-import { acceptedByOrderers, runningPeersRefusal } from "./revocation-check.js";
+import {
+  acceptedByOrderers,
+  exposureRefusal,
+  recordExposure,
+  runningPeersRefusal,
+} from "./revocation-check.js";
 import { isLogged } from "./stored-ledger.js";
 import { findGap, type Gap, hasEntry, readNodes, type StoredNode } from "./stored-nodes.js";
 
@@ -27,8 +32,8 @@ export interface StartCheckSpec extends LedgerVolumes {
   readonly recorded?: HeightsByService;
   /** Whether other owners may have ledgers, which cannot be read from here. Default: false. */
   readonly hasPartners?: boolean;
-  /** The revocations that have been in force. Default: none. */
-  readonly enforced?: readonly RevokedCertificate[];
+  /** The certificates that must not commit. Default: none. */
+  readonly revoked?: readonly RevokedCertificate[];
 }
 
 /** Prevents a fork: fails if the orderers could reuse block numbers that a peer has already committed. */
@@ -47,11 +52,14 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
     const needsConfirmation =
       spec.hasPartners && running.length === 0 && !acceptedIn(spec.stack).includes("partner-fork");
-    const { enforced = [] } = spec;
+    const exposure = { ...spec, revoked: access === "read" ? (spec.revoked ?? []) : [] };
+    let accepted: RevokedCertificate[] = [];
     const revocationRefusal = async (open: OpenVolume) => {
-      if (access === "inspect" || enforced.length === 0) return undefined;
-      const lost = await acceptedByOrderers(await readNodes("orderer", spec.orderers, open), enforced);
-      return runningPeersRefusal(spec, [...lost.values()].flat(), runtime);
+      if (exposure.revoked.length === 0) return undefined;
+      const orderers = await readNodes("orderer", spec.orderers, open);
+      accepted = [...(await acceptedByOrderers(orderers, exposure.revoked)).values()].flat();
+      const lost = accepted.filter(({ wasEnforced }) => wasEnforced);
+      return (await exposureRefusal(exposure, open)) ?? runningPeersRefusal(spec, lost, runtime);
     };
     const refusal = await withVolumes(
       connections,
@@ -62,6 +70,8 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
         (needsConfirmation ? partnerRefusal(spec, open) : undefined),
     );
     if (refusal !== undefined) throw new Error(refusal);
+    if (accepted.length > 0)
+      await withVolumes(connections, "write", (open) => recordExposure(exposure, open));
   }, interactiveDialPolicy);
 }
 

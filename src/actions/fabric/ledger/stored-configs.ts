@@ -14,11 +14,13 @@ export async function readAllNodes(volumes: Pick<LedgerVolumes, "orderers" | "pe
   return { peers, orderers: await readNodes("orderer", volumes.orderers, open) };
 }
 
+/** Returns the ledger of a channel that has the most blocks. */
+export const longestLedger = (channel: string, nodes: readonly StoredNode[]) =>
+  nodes.flatMap(({ ledgers }) => ledgers.get(channel) ?? []).sort((a, b) => b.height - a.height)[0];
+
 /** Returns the configuration in the longest ledger of a channel. @throws Error if it cannot be read */
 export async function newestConfig(channel: string, nodes: readonly StoredNode[]) {
-  const [ledger] = nodes
-    .flatMap(({ ledgers }) => ledgers.get(channel) ?? [])
-    .sort((a, b) => b.height - a.height);
+  const ledger = longestLedger(channel, nodes);
   return ledger && configOf(await ledger.configAt(ledger.height - 1)).root;
 }
 

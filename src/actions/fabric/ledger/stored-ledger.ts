@@ -54,6 +54,13 @@ export class StoredLedger {
     return found;
   }
 
+  /** Yields the blocks from this number on, and reads one file at a time. */
+  async *blocksFrom(first: number): AsyncGenerator<StoredBlock> {
+    if (first >= this.height) return;
+    for (const file of this.#files.slice(this.#files.indexOf(await this.#fileOf(first))))
+      yield* (await readTail(this.#shell, file, first)).filter(({ number }) => number >= first);
+  }
+
   /** Returns the hash of a block's header, in hex. */
   async hashAt(number: number): Promise<string> {
     return readBlock((await this.block(number)).bytes()).hash;

@@ -6,7 +6,9 @@ import type { Status } from "../../../state/status.js";
 import { summarize } from "../../formats/certificate-summary.js";
 import { certificateLists, mspsOf } from "../blocks/msp.js";
 import { keyFingerprint, revokedSerials, serialsInCrl } from "../blocks/policy/identity.js";
+import { parseCertificate } from "../blocks/policy/x509.js";
 import { settingsOf, withoutImplied } from "../blocks/settings.js";
+import { signersOf } from "../blocks/signers.js";
 import { managedSettings } from "../managed.js";
 import { issuedIn } from "../state/pki.js";
 import { deployedFabric } from "../state/status.js";
@@ -96,6 +98,19 @@ export function notInForce(
       ({ serial, cas }) =>
         !listed.has(serial) && (cas.length === 0 || cas.some((ca) => trusted.includes(ca))),
     );
+  });
+}
+
+/** Returns those whose keys have signed a transaction. A certificate that only Go can read counts as any of its MSP's. */
+export function revokedSigners(
+  revoked: readonly RevokedCertificate[],
+  transaction: Uint8Array,
+): RevokedCertificate[] {
+  return signersOf(transaction).flatMap((signer) => {
+    const own = revoked.filter(({ mspId }) => mspId === signer.getMspid());
+    const certificate = own.length > 0 ? parseCertificate(signer.getIdBytes_asU8()) : undefined;
+    if (!certificate) return own;
+    return own.filter(({ serial }) => serial === withoutLeadingZeros(certificate.serialNumber.toLowerCase()));
   });
 }
 
