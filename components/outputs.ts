@@ -26,6 +26,29 @@ export function resolvedValue<T>(output: pulumi.OutputInstance<T>): Promise<T> {
   });
 }
 
+/**
+ * Turns the dependencies of a resource's inputs into a `dependsOn` value, which only orders the resources. Secrets stay
+ * secret, and unknown values unknown.
+ */
+export function withoutPropertyDependencies(props: pulumi.Inputs) {
+  const detach = (value: unknown): unknown => {
+    if (pulumi.Output.isInstance(value)) return detachOutput(value);
+    if (value instanceof Promise) return value.then(detach);
+    if (Array.isArray(value)) return value.map(detach);
+    if (Object.getPrototypeOf(value ?? 0) !== Object.prototype) return value;
+    return Object.fromEntries(Object.entries(Object(value)).map(([key, one]) => [key, detach(one)]));
+  };
+  return {
+    inputs: detach(props) as pulumi.Inputs,
+    dependsOn: pulumi.output(props).apply((): pulumi.Resource[] => []),
+  };
+}
+
+async function detachOutput(output: pulumi.Output<unknown>): Promise<unknown> {
+  const [value] = (await withoutDependency(output.apply((known) => [known]))) ?? [output];
+  return (await pulumi.isSecret(output)) ? pulumi.secret(value) : value;
+}
+
 /** Returns a value that the plan guarantees. @throws Error if it is missing */
 export function defined<T>(value: T | undefined, what: string): T {
   if (value === undefined) throw new Error(`the plan lacks ${what}`);

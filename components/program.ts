@@ -76,31 +76,46 @@ export async function prepareNetwork(
 
 type StackWithMachines = CheckedStack & Partial<Pick<PreparedNetwork, "outputsFinal">>;
 
-/** Plans with the machines in the state, lets the program change them, and plans again if that has changed an address. */
+/** Plans with the machines in the state, and lets the program change them. */
 async function withBootedMachines(
   source: SettingsSource,
   { create, opts }: MachineSource,
 ): Promise<StackWithMachines> {
   const stack = await checkedStack(source, knownMachines);
   const { plan, previous } = stack;
-  const isUpdate = !pulumi.runtime.isDryRun() && !createsOnlyMachines(plan.stack);
+  const declare = () => new Machines(create, source, { stack, clients: quorumClientsIn(previous) }, opts);
   const revokes = !currentMode() && hasPendingRevocations(plan, previous);
+  const isUpdate = !pulumi.runtime.isDryRun() && !createsOnlyMachines(plan.stack);
+  if (isUpdate && (revokes || stack.refusal)) return machinesAfterRevocations(source, stack, declare);
   if (revokes && pulumi.runtime.isDryRun())
     warnOnce(
       `a revocation is pending. If a machine fails this preview, publish it first: pulumi up --skip-preview --stack ${pulumi.getStack()}`,
     );
-  if (stack.refusal && !isUpdate) throw stack.refusal;
-  const declare = () => new Machines(create, source, { stack, clients: quorumClientsIn(previous) }, opts);
-  const isAsPlanned = (booted: KnownMachines) =>
-    isDeepStrictEqual(withMachines(source.raw, booted), withMachines(source.raw, knownMachines(previous)));
-  if (!isUpdate || (!revokes && !stack.refusal)) {
-    const machines = declare();
-    const booted = await machines.boot();
-    const replanned = isAsPlanned(booted) ? stack : await checkedStack(source, () => booted);
-    return { ...replanned, machines: supplied(machines, async () => {}) };
-  }
+  if (stack.refusal) throw stack.refusal;
+  return machinesFirst(source, stack, declare());
+}
 
-  // A revocation waits for no machine, and a refused update changes none.
+function isAsPlanned({ raw }: SettingsSource, { previous }: CheckedStack, booted: KnownMachines): boolean {
+  return isDeepStrictEqual(withMachines(raw, booted), withMachines(raw, knownMachines(previous)));
+}
+
+/** Waits for the machines, and plans again if they have other addresses. */
+async function machinesFirst(
+  source: SettingsSource,
+  stack: CheckedStack,
+  machines: Machines,
+): Promise<StackWithMachines> {
+  const booted = await machines.boot();
+  const replanned = isAsPlanned(source, stack, booted) ? stack : await checkedStack(source, () => booted);
+  return { ...replanned, machines: supplied(machines, async () => {}) };
+}
+
+/** Holds the machines, and any refusal, until the revocations are published. These wait for neither. */
+function machinesAfterRevocations(
+  source: SettingsSource,
+  stack: CheckedStack,
+  declare: () => Machines,
+): StackWithMachines {
   let { refusal } = stack;
   let machines: Machines | undefined;
   try {
@@ -113,7 +128,7 @@ async function withBootedMachines(
     published = resolve;
   }).then(async () => {
     if (refusal || !machines) throw refusal;
-    if (!isAsPlanned(await machines.boot()))
+    if (!isAsPlanned(source, stack, await machines.boot()))
       throw runError(
         "the revocations came first, so this update was planned without the new machines and addresses. They are ready now: run pulumi up again",
       );

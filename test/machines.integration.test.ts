@@ -73,7 +73,7 @@ describe("with data: delete", () => {
       /(\d+) to create/.exec(preview)?.[1],
     );
     const state = await stack.exportState();
-    expect(JSON.stringify([state, statusIn(state).settings])).not.toMatch(/240\.0\.|AAAAIAunknown/);
+    expect(JSON.stringify([state, statusIn(state).settings])).not.toMatch(/240\.0\.|AAAAIAunknown|sesame/);
     await stack.pulumi("preview", "--expect-no-changes");
   });
 
@@ -83,6 +83,16 @@ describe("with data: delete", () => {
       "would give server s0 a new machine, and the data on the old one would be lost",
     );
     expect(await cloudChanges()).toEqual([]);
+  });
+
+  test("a subnet that is deleted before its replacement takes no machine with it", async () => {
+    await setMachines({ vpc: 2 });
+    await expect(stack.pulumi("preview")).rejects.toThrow("would give server s0 a new machine");
+    await expect(stack.up()).rejects.toThrow("would give server s0 a new machine");
+    expect(await cloudChanges()).toEqual(["remove subnet"]);
+    await setMachines();
+    await stack.up();
+    expect(await cloudChanges()).toEqual(["remove subnet"]);
   });
 
   test("each machine is checked before its update, and has recovered before the next one", async () => {
@@ -154,6 +164,30 @@ describe("with data: delete", () => {
     },
   );
 
+  test(
+    "an address that a refresh has read reaches the network without an update of its machine",
+    full,
+    async () => {
+      await setMachines({ size: 2 });
+      await stack.pulumi("refresh", "--yes", "--target", "**::s0-vm");
+      // A Command reads nothing, so this writes what a cloud's provider would.
+      const withAddress = async (from: string, to: string) => {
+        const { deployment, ...state } = await stack.exportState();
+        const resources = (deployment?.resources ?? []).map((one) =>
+          one.urn.endsWith("::s0-vm")
+            ? { ...one, outputs: { ...one.outputs, stdout: String(one.outputs?.stdout).replace(from, to) } }
+            : one,
+        );
+        await stack.importState({ ...state, deployment: { ...deployment, resources } });
+        await stack.up();
+        expect(statusIn(await stack.exportState()).machines.get("s0")?.addresses.address).toBe(to);
+      };
+      await withAddress("10.0.1.1", "10.0.3.1");
+      await withAddress("10.0.3.1", "10.0.1.1");
+      expect(await cloudChanges()).toEqual([]);
+    },
+  );
+
   test("a change that the network refuses creates no machine", full, async () => {
     await setMachines({ size: 2 });
     const organizations = { Org0: { ...listed.fabric.organizations.Org0, mspId: "OtherMSP" } };
@@ -210,7 +244,9 @@ describe("with data: delete", () => {
 
   test("a destroy deletes the machines", async () => {
     await stack.pulumi("destroy", "--yes", "--skip-preview");
-    expect((await cloudChanges()).filter((one) => one.startsWith("delete"))).toHaveLength(5);
+    const changes = await cloudChanges();
+    expect(changes.filter((one) => one.startsWith("delete"))).toHaveLength(5);
+    expect(changes.at(-1)).toBe("remove subnet");
   });
 });
 

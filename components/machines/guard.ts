@@ -7,15 +7,12 @@ import { channelsOf } from "../../src/topology/availability/channels.js";
 import { appliedPlan, type Plan } from "../../src/topology/model/plan.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
 import { requireCurrentState, runAction, runCheck } from "../action.js";
-import { resolvedValue } from "../outputs.js";
+import { resolvedValue, withoutPropertyDependencies } from "../outputs.js";
 import { checkLease, onlyWhen } from "../revision.js";
 import { failRun } from "../run-error.js";
 import type { CheckedStack } from "../stack.js";
 import { changes } from "../summary.js";
-
-/** Returns the way out of a refused replacement. */
-export const replacementRemedy = (server: string) =>
-  `Revert the change, or list the property in ignoreChanges. If the machine is lost, or you have switched it off to replace it, first run npx consortium recover server ${server}`;
+import { replacementRemedy } from "./mistakes.js";
 
 /** Returns the addresses of a machine after its update. One that the program does not give is undefined. */
 type AddressesOf = (server: string) => Promise<MachineAddresses>;
@@ -68,10 +65,10 @@ export class MachineGuard {
       const own = previous.servers.includes(server)
         ? this.#ofDeployed(name, server, resource)
         : this.#ofNew(name, server);
-      return {
-        props,
-        opts: pulumi.mergeOptions(opts, { ...own, ...(plan.data === "keep" && { protect: true }) }),
-      };
+      const merged = pulumi.mergeOptions(opts, { ...own, ...(plan.data === "keep" && { protect: true }) });
+      // Before the engine deletes a subnet to replace it, it deletes what has a property from it, and runs no create hook.
+      const { inputs, dependsOn } = withoutPropertyDependencies(props);
+      return { props: inputs, opts: pulumi.mergeOptions(merged, { dependsOn }) };
     };
     return { transformations: [guard] };
   }

@@ -4,7 +4,12 @@ import { parseCpuType } from "../../src/config/cpu-type.js";
 import type { Finding } from "../../src/config/findings.js";
 import { ConfigurationError } from "../../src/config/load.js";
 import { pendingHostKey } from "../../src/runtime/ssh/host-key.js";
-import { type MachineAddresses, type MachineSpec, withinStack } from "../../src/state/machines.js";
+import {
+  type MachineAddresses,
+  type MachineSpec,
+  machineStepName,
+  withinStack,
+} from "../../src/state/machines.js";
 import {
   ingressOf,
   type KnownMachines,
@@ -19,7 +24,8 @@ import { defined, resolvedValue, withoutDependency } from "../outputs.js";
 import { onlyWhen } from "../revision.js";
 import { runError } from "../run-error.js";
 import { checkOffline, type PlannedStack, SettingsError, type SettingsSource } from "../stack.js";
-import { MachineGuard, replacementRemedy } from "./guard.js";
+import { MachineGuard } from "./guard.js";
+import { declarationMistakes, identityMistakes, mistake } from "./mistakes.js";
 import type { CreateMachines, Machine, MachineRequest } from "./types.js";
 
 const addressKeys = ["address", "externalAddress", "sshHost"] as const;
@@ -69,7 +75,11 @@ export class Machines {
     });
     const requests = this.#requests();
     this.#machines = delayedUntil(released, () => create(requests));
-    this.#refuse(this.#mistakes(requests));
+    if (this.#machines instanceof Promise || Object(this.#machines) !== this.#machines)
+      throw runError(
+        "`machines` must return an object with a machine for each server, and must not be asynchronous",
+      );
+    this.#refuse(declarationMistakes(requests, this.#machines, this.#guard.guarded));
     this.#booted = released.then(() => this.#waitForAll());
   }
 
@@ -101,7 +111,7 @@ export class Machines {
     );
     const resolved = Object.fromEntries(await Promise.all(entries));
     await this.#guard.recovered;
-    this.#refuse([...findings, ...this.#identityMistakes(resolved)]);
+    this.#refuse([...findings, ...identityMistakes(resolved, this.#stack.previous)]);
     // A step records its addresses, and the next update starts from them.
     const settings = await checkOffline(this.#source, resolved, this.#stack);
     const booted = Object.entries(resolved).map(async ([name, { id, hostKey: _given, ...addresses }]) => {
@@ -142,51 +152,6 @@ export class Machines {
   #written(name: string): MachineAddresses {
     const { address, externalAddress, ssh } = Object(this.#source.raw.servers)[name];
     return { address, externalAddress, sshHost: ssh?.host };
-  }
-
-  #mistakes(requests: readonly MachineRequest[]): Finding[] {
-    const machines = this.#machines;
-    if (machines instanceof Promise || typeof machines !== "object" || machines === null)
-      throw runError(
-        "`machines` must return an object with a machine for each server, and must not be asynchronous",
-      );
-    const names = requests.map(({ name }) => name);
-    const extra = Object.keys(machines).filter((name) => !names.includes(name));
-    const ofRequests = requests.flatMap(({ name, address }) => {
-      const machine = machines[name];
-      if (!machine)
-        return mistake(name, "the program returns no machine for this server", "return one under this name");
-      if (!machine.resource || machine.id === undefined || (machine.address ?? address) === undefined)
-        return mistake(
-          name,
-          "its machine lacks `resource`, `id` or `address`",
-          "return { resource, id, address }",
-        );
-      const twin = names.find((other) => machines[other]?.resource === machine.resource);
-      const owner = this.#guard.guarded.get(machine.resource);
-      if (twin !== name)
-        return mistake(name, `its machine is also that of ${twin}`, "create a machine for each server");
-      if (owner !== name || !pulumi.CustomResource.isInstance(machine.resource))
-        return mistake(
-          name,
-          "its machine's `resource` was not created with this server's `options`, so nothing would stop its replacement",
-          "pass them to that custom resource, e.g. { ...server.options, ignoreChanges: [...] }",
-        );
-      const others = [...this.#guard.guarded.values()].filter((one) => one === name).length - 1;
-      return others > 0
-        ? mistake(name, "its `options` were passed to several resources", "pass them only to the machine")
-        : [];
-    });
-    return [
-      ...extra.map((name) =>
-        mistake(
-          name,
-          "the program returns a machine that was not requested",
-          `return only ${names.join(", ") || "an empty object"}, or add this server to the stack file without a hostKey`,
-        ),
-      ),
-      ...ofRequests,
-    ];
   }
 
   /** Waits for a machine's outputs. @param findings receives the mistakes */
@@ -241,25 +206,6 @@ export class Machines {
     };
   }
 
-  #identityMistakes(resolved: Readonly<Record<string, ResolvedMachine>>): Finding[] {
-    const { previous } = this.#stack;
-    const all = Object.entries(resolved);
-    return all.flatMap(([name, { id }]) => {
-      const [twin] = all.find(([, other]) => other.id === id) ?? [];
-      const deployed = previous.servers.includes(name) ? previous.machines.get(name)?.id : undefined;
-      if (id === undefined) return [];
-      if (twin !== name)
-        return mistake(name, `its machine ${id} is also that of ${twin}`, "return each machine's own ID");
-      return deployed === undefined || deployed === id
-        ? []
-        : mistake(
-            name,
-            `its data is on machine ${deployed}, and would be lost, because the program now returns ${id}`,
-            replacementRemedy(name),
-          );
-    });
-  }
-
   /** Registers the step that waits for a machine's first boot. @returns its host key, unless a preview does not know it */
   async #pin(
     name: string,
@@ -280,7 +226,7 @@ export class Machines {
     const spec = pulumi.output(id ?? machine.id).apply((resolved) => ({ ...known, id: resolved }));
     const dependsOn = [machine.resource, ...(machine.dependsOn ?? [])];
     const step = new ActionResource(
-      `${name}-machine`,
+      machineStepName(name),
       { action: "server:Machine", spec },
       pulumi.mergeOptions(this.#opts, { dependsOn }),
     );
@@ -298,10 +244,6 @@ export class Machines {
     if (findings.length > 0)
       throw new SettingsError(new ConfigurationError(this.#stack.plan.stack, findings));
   }
-}
-
-function mistake(server: string, message: string, remedy: string): Finding {
-  return { path: `servers.${server}`, rule: "machine", severity: "error", message, remedy };
 }
 
 /** Calls `construct`, and delays the registration of the resources that it creates. */

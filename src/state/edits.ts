@@ -5,7 +5,7 @@ import { machineType } from "./component.js";
 import { partnerCheckName, readTeardown } from "./deployment.js";
 import type { StateExport } from "./export.js";
 import { forgottenType, withForgotten } from "./forgotten.js";
-import { withinStack } from "./machines.js";
+import { machineStepName, withinStack } from "./machines.js";
 import { deletesWith } from "./read.js";
 import type { State, StateResource } from "./resources.js";
 import { inComponent, nameIn, ofType, resourcesOf, serverOf, withChanges } from "./resources.js";
@@ -59,7 +59,7 @@ function withoutMachine(state: StateExport, server: string): StateExport {
   if (!machine) return state;
   const all = state.deployment?.resources ?? [];
   const step = new Set(
-    ofType(all, machineType).flatMap(({ urn }) => (nameIn(urn) === `${server}-machine` ? urn : [])),
+    ofType(all, machineType).flatMap(({ urn }) => (nameIn(urn) === machineStepName(server) ? urn : [])),
   );
   const resources = all
     .filter(({ urn }) => !step.has(urn))

@@ -30,6 +30,9 @@ export interface PinnedMachine {
   readonly hostKey: string;
 }
 
+/** Returns the name of the step that pins a server's machine. */
+export const machineStepName = (server: string) => `${server}-machine`;
+
 /** Returns the machines that have booted, by server. */
 export function readMachines(state: State): ReadonlyMap<string, MachineSpec & PinnedMachine> {
   const schema = z.object({

@@ -66,6 +66,11 @@ async function restoreOntoNewMachines(before: Awaited<ReturnType<typeof balances
   expect(Object.keys((await up()).summary)).toEqual(["unchanged"]);
 }
 
+async function expectNothingLeft(): Promise<void> {
+  expect((await presentHosts(currentLab())).map(({ name }) => name)).toEqual(["bastion"]);
+  expect(JSON.parse(await shell("pulumi stack export")).deployment.resources ?? []).toEqual([]);
+}
+
 beforeAll(async () => {
   for (const group of ["fabric", "backup"] as const) await ensureImages(group, console.log);
   const options = { names: ["bastion"], disk: undefined, promise: undefined, logProgress: console.log };
@@ -175,11 +180,34 @@ test(
     await shell("npx consortium recover node bar.org5.example.com --with-data --yes");
     expect(changedContainers(before, await containers("cloud", ["s4"]))).toContain("bar.org5.example.com");
     expect(cloud.calls.slice(calls)).toEqual([]);
+    await setMachines({ size: "large", labels: { s1: "team" } });
+    const [, accepted] =
+      /or is the repair, set (\S+)/.exec(await shell("! pulumi up --yes --skip-preview")) ?? [];
+    await shell(`${accepted} pulumi up --yes --skip-preview || true`);
+    expect(cloud.calls.slice(calls)).toEqual(["label s1"]);
     await healFaults(currentLab(), ["s2"]);
-    await setMachines({ size: "large" });
     // After a long outage, the leader tries to reconnect only every 2 minutes.
     console.log(`healthy after ${await TestEnvironment.of(stack, servers, () => {}).waitUntilHealthy()} s`);
     await up();
+  },
+);
+
+test(
+  "a machine that returns from a resize with another address gets its services moved first",
+  full,
+  async () => {
+    const calls = cloud.calls.length;
+    await setMachines({ size: "large", labels: { s1: "team" }, sizes: { s3: "elsewhere", s4: "huge" } });
+    await underLoad("new address", async () => {
+      const [, command] =
+        /then run pulumi up again: (.*)/.exec(await shell("! pulumi up --yes --skip-preview")) ?? [];
+      expect(cloud.calls.slice(calls)).toEqual(["resize s3"]);
+      await shell(`${command} --yes --skip-preview`);
+      await up();
+    });
+    expect(cloud.calls.slice(calls)).toEqual(["resize s3", "resize s4"]);
+    await shell("npx consortium status");
+    expect(Object.keys((await stack.up("--refresh", "--suppress-outputs")).summary)).toEqual(["unchanged"]);
   },
 );
 
@@ -247,8 +275,43 @@ test("a machine that was deleted outside Pulumi is rebuilt at another address", 
   expect(Object.keys((await up()).summary)).toEqual(["unchanged"]);
 });
 
+test("one service is restored onto a new machine, and never starts empty", full, async () => {
+  await shell("npx consortium backup create --yes");
+  await cloud.delete("s4");
+  await shell("npx consortium recover server s4 --yes");
+  const restore = "npx consortium backup restore latest bar.org5.example.com --yes";
+  const [, command] = /Create them first: (.*)/.exec(await shell(`! ${restore}`)) ?? [];
+  expect(await shell(`${command} --yes || true`)).toContain("this update ends after the machines");
+  expect(await containers("cloud", ["s4"])).toEqual({});
+  await shell(restore);
+  await up();
+  expect(new Set((await balances(stack, "write")).map(({ A }) => A)).size).toBe(1);
+  await shell("npx consortium status");
+});
+
 test("one destroy leaves no machine and no resource", async () => {
   expect(await shell("pulumi destroy --yes --skip-preview")).not.toContain("not cleaned up");
-  expect((await presentHosts(currentLab())).map(({ name }) => name)).toEqual(["bastion"]);
-  expect(JSON.parse(await shell("pulumi stack export")).deployment.resources ?? []).toEqual([]);
+  await expectNothingLeft();
+});
+
+test("a destroy with a dead machine ends after recover server", full, async () => {
+  await up();
+  await cloud.delete("s4");
+  expect(await shell("! pulumi destroy --yes --skip-preview")).toContain("s4");
+  await shell("npx consortium recover server s4 --accept data-loss --yes");
+  await shell("pulumi destroy --yes --skip-preview");
+  await expectNothingLeft();
+});
+
+test("with data: keep, the machines are deleted only after a purge", full, async () => {
+  await shell("pulumi config set consortium:data keep");
+  await up();
+  expect(await shell("! pulumi destroy --yes --skip-preview")).toContain("protect");
+  const purge = "npx consortium network purge --yes";
+  const [, command] = /Remove the workloads first: (.*)/.exec(await shell(`! ${purge}`)) ?? [];
+  await shell(`${command} --yes --skip-preview`);
+  await shell(purge);
+  expect([...cloud.machines.keys()].sort()).toEqual(servers);
+  await shell("pulumi state unprotect --all --yes && pulumi destroy --yes --skip-preview");
+  await expectNothingLeft();
 });

@@ -8,19 +8,14 @@ import { asRoot } from "../../runtime/shell.js";
 import { dial, SshError } from "../../runtime/ssh/index.js";
 import { scanHostKey } from "../../runtime/ssh/scan.js";
 import type { MachineSpec, PinnedMachine } from "../../state/machines.js";
-import { affectedChannels, channelsOf } from "../../topology/availability/channels.js";
 import { outageText } from "../../topology/availability/evaluate.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { downMembers, isUp } from "../../topology/quorum/health.js";
-import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import { servicesOn } from "../../topology/services-on.js";
 import type { Action } from "../action.js";
-import { observeOutages } from "../gates/availability.js";
-import { withClient } from "../gates/client-port.js";
 import { waitUntilUp } from "../gates/in-sync.js";
-import { serverOf, watchedQuorum } from "../gates/member.js";
-import { observe, observeBeforeStop } from "../gates/observe.js";
+import { serverOf } from "../gates/member.js";
 import { waitUntilServing } from "../gates/standalone-service.js";
+import { observeStopImpact, quorumsWith } from "../gates/stop-impact.js";
 import { acceptance, acceptedIn } from "../risks.js";
 import type { TlsClient } from "../tls-over.js";
 
@@ -72,13 +67,20 @@ export interface QuorumSecrets {
   readonly clients: Readonly<Record<string, TlsClient>>;
 }
 
-function quorumsOn({ plan, server }: MachineUpdate, { clients }: QuorumSecrets) {
-  return plan.quorums.flatMap((planned) => {
-    const members = planned.members.filter((one) => one.server === server).map(({ name }) => name);
-    const client = clients[planned.kind];
-    const quorum = withClient(watchedQuorum(plan, planned), client ? { client } : {});
-    return members.length > 0 ? { quorum, members } : [];
+/** Words each loss. One is avoidable if it is also due to services on other servers. */
+function outagesIn(
+  { quorums, outages }: Awaited<ReturnType<typeof observeStopImpact>>,
+  { server, names }: { readonly server: string; readonly names: readonly string[] },
+) {
+  const ofQuorums = quorums.flatMap(({ name, losses, down }) => {
+    const others = down.filter(({ member }) => !names.includes(member));
+    const reasons = others.map(({ member, condition }) => `; ${member}: ${condition}`).join("");
+    return losses.map((loss) => ({ text: `${name}: ${loss}${reasons}`, isAvoidable: others.length > 0 }));
   });
+  return [
+    ...ofQuorums,
+    ...outages.map((one) => ({ text: outageText(one, server), isAvoidable: one.repairFirst.length > 0 })),
+  ];
 }
 
 /**
@@ -86,26 +88,12 @@ function quorumsOn({ plan, server }: MachineUpdate, { clients }: QuorumSecrets) 
  * @returns the services that work, and must work again afterwards
  */
 export const machineMayRestart: Action<MachineUpdate, QuorumSecrets, readonly string[]> = {
-  run: (update, secrets) =>
+  run: ({ plan, server }, { clients }) =>
     withRuntime(async (runtime) => {
-      const { plan, server } = update;
       const services = servicesOn(plan.services, server);
-      const names = services.map(({ name }) => name);
-      const outages: { readonly text: string; readonly isAvoidable: boolean }[] = [];
-      const down = new Set<string>();
-      for (const { quorum, members } of quorumsOn(update, secrets)) {
-        const health = await observeBeforeStop(quorum, members, () => observe(quorum, runtime));
-        for (const name of members) if (!isUp({ name }, health)) down.add(name);
-        const others = downMembers(quorum, health).filter(({ member }) => !members.includes(member));
-        const reasons = others.map(({ member, condition }) => `; ${member}: ${condition}`).join("");
-        for (const loss of lossOfStopping(quorum, health, members))
-          outages.push({ text: `${quorum.name}: ${loss}${reasons}`, isAvoidable: others.length > 0 });
-      }
-      const { channels, quorums } = affectedChannels(plan, channelsOf(plan), names);
-      const watched = { channels, quorums: quorums.map((one) => watchedQuorum(plan, one)) };
-      for (const one of quorums.length > 0 ? await observeOutages(watched, names, runtime) : [])
-        outages.push({ text: outageText(one, server), isAvoidable: one.repairFirst.length > 0 });
-
+      const impact = await observeStopImpact(plan, services, clients, runtime);
+      const outages = outagesIn(impact, { server, names: services.map(({ name }) => name) });
+      const down = new Set(impact.quorums.flatMap((one) => one.down.map(({ member }) => member)));
       const refused = outages.filter(({ isAvoidable }) => isAvoidable).map(({ text }) => `  ${text}`);
       if (refused.length > 0 && !acceptedIn(plan.stack).includes("outage"))
         throw new Error(
@@ -130,15 +118,15 @@ export const machineRecovered: Action<
   MachineUpdate & { readonly working: readonly string[] },
   QuorumSecrets
 > = {
-  async run({ working, ...update }, secrets) {
-    const { plan, server } = update;
+  async run({ plan, server, working }, { clients }) {
     const ssh = plan.servers.find(({ name }) => name === server)?.ssh;
     // The update may have been meant to switch off a machine that runs nothing.
     if (!ssh || working.length === 0) return;
     await waitForBoot(server, ssh);
     const again = "run pulumi up again. The remaining machines were not updated";
-    const quorums = quorumsOn(update, secrets);
-    const singles = servicesOn(plan.services, server).filter(
+    const services = servicesOn(plan.services, server);
+    const quorums = quorumsWith(plan, services, clients).filter(({ members }) => members.length > 0);
+    const singles = services.filter(
       ({ name }) => working.includes(name) && quorums.every(({ members }) => !members.includes(name)),
     );
     await withRuntime(async (runtime) => {

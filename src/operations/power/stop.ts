@@ -1,14 +1,12 @@
-import { observeOutages } from "../../actions/gates/availability.js";
-import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
+import { observeStopImpact } from "../../actions/gates/stop-impact.js";
 import { outageText } from "../../topology/availability/evaluate.js";
 import { monitoringPhase } from "../../topology/monitoring/roles.js";
-import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import { withMembers } from "../../topology/sidecars.js";
 import type { Wave } from "../../topology/waves.js";
 import { wavesOf } from "../../topology/waves.js";
 import { cancelRestarts } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
-import { queryContainerStates, quorumWithClient, watchedChannels } from "../command-context.js";
+import { queryContainerStates } from "../command-context.js";
 import { type OperationRequest, operation } from "../operation.js";
 import { selectServices } from "../selection.js";
 import { operationsOf } from "../target.js";
@@ -52,28 +50,16 @@ export const stopOperation = operation("stop", {
   },
 });
 
-/** Evaluates the impact of stopping these services on each quorum. */
-async function evaluateStopImpact(waves: readonly Wave[], context: CommandContext): Promise<string[]> {
+/** Returns what the quorums and the channels would lose. */
+async function evaluateStopImpact(
+  waves: readonly Wave[],
+  { plan, clients, runtime }: CommandContext,
+): Promise<string[]> {
   const stopping = waves.flatMap(({ services }) => services);
-  const losses = await Promise.all(
-    context.plan.quorums.map(async (quorum) => {
-      const names = quorum.members.map(({ name }) => name);
-      const members = names.filter((name) => stopping.some((one) => one.name === name));
-      if (members.length === 0 && !stopping.some(({ belongsTo = "" }) => names.includes(belongsTo)))
-        return [];
-      const requested = quorumWithClient(quorum, context);
-      const health = await observeBeforeStop(requested, members, () => observe(requested, context.runtime));
-      const sidecarLosses = health.rules.lossWithoutDependants?.(stopping, requested, health) ?? [];
-      const lost = new Set([...lossOfStopping(requested, health, members), ...sidecarLosses]);
-      return [...lost].map((loss) => `${quorum.name}: ${loss}`);
-    }),
-  );
-  const watched = watchedChannels(stopping, context);
-  const names = stopping.map(({ name }) => name);
-  // Services without replicas are stopped on request.
-  const outages = watched.quorums.length > 0 ? await observeOutages(watched, names, context.runtime) : [];
+  const { quorums, outages } = await observeStopImpact(plan, stopping, clients, runtime);
+  const names = stopping.map(({ name }) => name).join(", ");
   return [
-    ...losses.flat(),
-    ...outages.map((one) => outageText({ ...one, repairFirst: [] }, names.join(", "))),
+    ...quorums.flatMap(({ name, losses }) => losses.map((loss) => `${name}: ${loss}`)),
+    ...outages.map((one) => outageText({ ...one, repairFirst: [] }, names)),
   ];
 }

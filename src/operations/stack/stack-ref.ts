@@ -144,14 +144,9 @@ export async function resolveStack(options: StackOptions): Promise<StackRef> {
   const hasMachines = component && serversWithoutMachine(local.raw).length > 0;
   if (!isEmpty && !local.hasEnvironment && !hasMachines) return stackRef;
   const status = await exportState(stackRef, scaled(20)).then(statusIn, (error: unknown) => {
-    if (error instanceof StatusError) throw error;
-    if (isEmpty && (component || local.hasEnvironment)) throw error;
-    if (!isEmpty && !messageOf(error).includes("no stack named")) {
-      plannedWithoutState.add(file);
-      logWarning(
-        `the state cannot be read, so only the stack file is used: ${lastLines(messageOf(error), 1)}`,
-      );
-    }
+    const needsState = isEmpty && (component || local.hasEnvironment);
+    if (needsState || error instanceof StatusError) throw error;
+    if (!isEmpty) warnWithoutState(file, messageOf(error));
     return emptyStatus;
   });
   const resolved = component ? { ...stackRef, machines: knownMachines(status) } : stackRef;
@@ -162,6 +157,12 @@ export async function resolveStack(options: StackOptions): Promise<StackRef> {
       `stack ${stackRef.stack} has no settings in ${file}, and none from an update. Pass --config-file, or run pulumi up first`,
     );
   return requireFile(resolved);
+}
+
+function warnWithoutState(file: string, reason: string): void {
+  if (reason.includes("no stack named")) return;
+  plannedWithoutState.add(file);
+  logWarning(`the state cannot be read, so only the stack file is used: ${lastLines(reason, 1)}`);
 }
 
 /** Returns the settings of the last update, if the stack file has only some of them or none. */

@@ -15,11 +15,11 @@ export async function operateComponent({ user }: Environment): Promise<void> {
   const settings = Object.fromEntries(
     Object.entries(config).map(([key, value]) => [key.split(":")[1], value]),
   );
-  const program = (token: string) => `
+  const program = (token: string, changed: object = {}) => `
     module.exports = async () => {
       new (require("@pulumi/random").RandomId)("database", { byteLength: 8, keepers: { token: "${token}" } }, { protect: true });
       const { Consortium } = await import("consortium");
-      const network = await Consortium.create("network", ${JSON.stringify({ ...settings, data: "keep" })}, { stack: "ledger" });
+      const network = await Consortium.create("network", ${JSON.stringify({ ...settings, data: "keep", ...changed })}, { stack: "ledger" });
       new (require("@pulumi/random").RandomId)("dependent", { byteLength: 8, keepers: { expiry: require("@pulumi/pulumi").jsonStringify(network.outputs.certificates) } });
     };`;
   await user.shell(".", "mkdir platform");
@@ -41,8 +41,16 @@ export async function operateComponent({ user }: Environment): Promise<void> {
   );
 
   // An untargeted update would now fail, because it would replace the protected resource.
+  const recover = "npx consortium recover node orderer2.example.com --with-data --yes";
+  await writeFile(
+    join(home, "platform/index.js"),
+    program("two", { overrides: { peer: { env: { A: "b" } } } }),
+  );
+  expect(await user.shell("platform", `! ${recover}`)).toContain(
+    "the program has changes that are not deployed",
+  );
   await writeFile(join(home, "platform/index.js"), program("two"));
-  await user.shell("platform", "npx consortium recover node orderer2.example.com --with-data --yes");
+  await user.shell("platform", recover);
   for (const refusal of [/Remove the workloads first: (.*)/, /Destroy them first:\s+(.*::dependent.*)/]) {
     const text = await user.shell("platform", "! npx consortium network purge --stack prod --yes");
     expect(text).toMatch(refusal);

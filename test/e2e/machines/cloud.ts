@@ -64,6 +64,7 @@ export class LabCloud {
     if (action === "delete") await this.delete(name);
     if (action === "create") await this.#create(name, argument);
     if (action === "resize") await docker(["restart", containerOf(lab, name)]);
+    if (action === "resize" && argument === "elsewhere") await injectFault(lab, "new-address", [name], {});
     const host = (await presentHosts(lab)).find((one) => one.name === name);
     return { id: this.machines.get(name), address: host?.address };
   }

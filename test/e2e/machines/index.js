@@ -3,7 +3,14 @@ import { readFileSync } from "node:fs";
 import * as command from "@pulumi/command";
 import { Consortium } from "consortium";
 
-const { url, images = {}, size = "small", memoryMiB = {} } = JSON.parse(readFileSync("cloud.json", "utf8"));
+const {
+  url,
+  images = {},
+  size = "small",
+  memoryMiB = {},
+  labels = {},
+  sizes = {},
+} = JSON.parse(readFileSync("cloud.json", "utf8"));
 const call = (path) =>
   `node -e "fetch('${url}/${path}').then(async (r) => { console.log(await r.text()); process.exitCode = r.ok ? 0 : 1; })"`;
 
@@ -18,7 +25,9 @@ const network = await Consortium.fromStackFile("ledger", {
           `${name}-vm`,
           {
             create: call(`create/${name}/${memoryMiB[name] ?? needs.memoryMiB}`),
-            update: call(`resize/${name}/${size}`),
+            update: call(
+              labels[name] ? `label/${name}/${labels[name]}` : `resize/${name}/${sizes[name] ?? size}`,
+            ),
             delete: call(`delete/${name}`),
             triggers: [images[name] ?? 1],
             addPreviousOutputInEnv: false,

@@ -9,8 +9,15 @@ const {
   size = 1,
   subnet = 1,
   publicSubnet = 1,
+  vpc = 1,
   mistake,
 } = JSON.parse(readFileSync("cloud.json", "utf8"));
+
+const subnetResource = new command.local.Command(
+  "subnet",
+  { create: `echo ${vpc}`, delete: "echo remove subnet >>cloud.log", triggers: [vpc] },
+  { deleteBeforeReplace: true },
+);
 
 function machineFor({ name, options }) {
   const nth = Number(name.slice(1)) + 1;
@@ -27,8 +34,8 @@ function machineFor({ name, options }) {
       create: run("create"),
       update: run("update"),
       delete: run("delete"),
-      environment: { SIZE: String(size) },
-      triggers: [image],
+      environment: { SIZE: String(size), TOKEN: pulumi.secret("sesame") },
+      triggers: [image, subnetResource.stdout],
     },
     { ...(mistake === "options" && name === "s1" ? {} : options), deleteBeforeReplace: true },
   );

@@ -1,0 +1,60 @@
+import type { Runtime } from "../../runtime/runtime.js";
+import { affectedChannels, channelsOf } from "../../topology/availability/channels.js";
+import type { Outage } from "../../topology/availability/evaluate.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { downMembers } from "../../topology/quorum/health.js";
+import { lossOfStopping } from "../../topology/quorum/may-restart.js";
+import type { TlsClient } from "../tls-over.js";
+import { observeOutages } from "./availability.js";
+import { withClient } from "./client-port.js";
+import { watchedQuorum } from "./member.js";
+import { observe, observeBeforeStop } from "./observe.js";
+
+/** What stopping services does to one quorum. */
+export interface QuorumImpact {
+  readonly name: string;
+  /** What it would no longer be able to do. */
+  readonly losses: readonly string[];
+  /** Its members that are down now, whether they are to be stopped or not. */
+  readonly down: ReturnType<typeof downMembers>;
+}
+
+/** Returns the quorums that have one of these services as a member or a sidecar. @param clients by type of quorum */
+export function quorumsWith(
+  plan: Plan,
+  services: readonly PlannedService[],
+  clients: Readonly<Record<string, TlsClient | undefined>>,
+) {
+  return plan.quorums.flatMap((planned) => {
+    const names = planned.members.map(({ name }) => name);
+    const members = names.filter((name) => services.some((one) => one.name === name));
+    if (members.length === 0 && !services.some(({ belongsTo = "" }) => names.includes(belongsTo))) return [];
+    const client = clients[planned.kind];
+    return { quorum: withClient(watchedQuorum(plan, planned), client ? { client } : {}), members };
+  });
+}
+
+/** Observes what stopping these services together would do to the quorums and the channels. */
+export async function observeStopImpact(
+  plan: Plan,
+  stopping: readonly PlannedService[],
+  clients: Readonly<Record<string, TlsClient | undefined>>,
+  runtime: Runtime,
+): Promise<{ readonly quorums: readonly QuorumImpact[]; readonly outages: readonly Outage[] }> {
+  const impacts = quorumsWith(plan, stopping, clients).map(async ({ quorum, members }) => {
+    const health = await observeBeforeStop(quorum, members, () => observe(quorum, runtime));
+    const ofSidecars = health.rules.lossWithoutDependants?.(stopping, quorum, health) ?? [];
+    const losses = [...new Set([...lossOfStopping(quorum, health, members), ...ofSidecars])];
+    return { name: quorum.name, losses, down: downMembers(quorum, health) };
+  });
+  const names = stopping.map(({ name }) => name);
+  const affected = affectedChannels(plan, channelsOf(plan), names);
+  const watched = { ...affected, quorums: affected.quorums.map((one) => watchedQuorum(plan, one)) };
+  // Services without replicas have no quorum, and are stopped on request.
+  const [quorums, outages] = await Promise.all([
+    Promise.all(impacts),
+    watched.quorums.length > 0 ? observeOutages(watched, names, runtime) : [],
+  ]);
+  return { quorums, outages };
+}
