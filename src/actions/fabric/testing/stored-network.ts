@@ -26,13 +26,16 @@ function identity(unit: string) {
   };
 }
 
-const signers = { orderer: identity("orderer"), peer: identity("peer") };
+/** The identities of OrdererMSP. The peer signs every transaction. */
+export const signers = { orderer: identity("orderer"), peer: identity("peer") };
 const templates = { etcdraft: raftChannel, BFT: bftChannel, kafka: genesis };
 
 /** Returns a chain with only block 0 of `mychannel`. */
 export function newChain(type: keyof typeof templates): common.Block[] {
   const { ordering, ...rest } = templates[type];
-  const organizations = ordering.organizations.map((one) => ({ ...one, caCertificate: ca.pem }));
+  const organizations = ordering.organizations.map((one) =>
+    one.mspId === signers.orderer.mspId ? { ...one, caCertificate: ca.pem } : one,
+  );
   const content: Genesis = { ...rest, channel: "mychannel", ordering: { ...ordering, organizations } };
   return [common.Block.deserializeBinary(genesisBlock(content, origin))];
 }
