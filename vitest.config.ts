@@ -42,6 +42,8 @@ const networks = [
   "fisco3",
   "machines",
   "destroy",
+  "exports",
+  "engine-settings",
   "online",
   "macos",
 ].map((name) => `test/e2e/${name}.test.ts`);

@@ -200,7 +200,10 @@ test("a bundle lists the CA servers, each with its TLS CAs", async () => {
   const plan = (await check([{ certificateFile, url, caName: "shop", tlsCaFile: "eku.pem" }, second])).valid
     ?.plan;
   assert(plan && hasFabric(plan) && plan.networks.fabric.organizations[0]);
-  const profile = connectionProfile(plan, plan.networks.fabric.organizations[0], "", "");
+  const profile = connectionProfile(plan, plan.networks.fabric.organizations[0], {
+    peers: { Org1: "" },
+    orderers: "",
+  });
   const files = sdkBundle({ ...ann, user: "ann", profile, caCertificate: "", chaincodes: {} });
   expect(JSON.parse(files["connection.json"] ?? "")).toMatchObject({
     organizations: { Org1: { certificateAuthorities: ["shop", "ca.example.com"] } },

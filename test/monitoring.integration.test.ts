@@ -100,6 +100,7 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
       series: { 'consortium_ledger_trust_returned{ledger="l",service="b"}': "1x130" },
       fires: ["trust-returned warning"],
     },
+    { series: { consortium_disk_read_only: "1x130" }, fires: ["disk-read-only critical"] },
     { series: disk("4x130"), fires: ["disk-full critical"] },
     { series: disk("10x130"), fires: ["disk-full warning"] },
     { series: disk("49-0.1x130"), minute: 70, fires: ["disk-full warning"] },

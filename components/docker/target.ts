@@ -11,7 +11,7 @@ import type { PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
 import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
 import { changesSubnet } from "../../src/topology/summary/workloads.js";
-import { ActionResource } from "../action.js";
+import { ActionResource, runCheck } from "../action.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,
@@ -28,6 +28,7 @@ import { refuseReplacement } from "../previous-state.js";
 import type { DescribeMember, Workload } from "../quorum/member.js";
 import { stopMemberHooks, withSidecarLabels } from "../quorum/sidecar.js";
 import { onlyAfterAll } from "../revision.js";
+import { failRun } from "../run-error.js";
 import { bridge } from "../server/bridge.js";
 import { type RegistryLogin, Server } from "../server/server.js";
 import { teardown } from "../server/teardown.js";
@@ -98,6 +99,18 @@ export class DockerTarget implements DeploymentTarget {
       stackResourceOptions(stateParent, "preflight"),
     );
 
+    const checkEngine = async (name: string) => {
+      const isUnchecked = (await withoutDependency(checked.result))?.unchecked?.includes(name);
+      const own = (await withoutDependency(spec))?.servers.find(({ server }) => server.name === name);
+      const runsStack = plan.services.some(
+        (one) => one.server === name && stack.previous.workloads.has(one.name),
+      );
+      if (isUnchecked && own && !runsStack)
+        await runCheck({ action: "engine-preflight", spec: own, secrets: login ? { login } : {} }).catch(
+          failRun,
+        );
+    };
+
     const registryService = plan.services.find((service) => service.role === "registry");
     const access =
       registryService &&
@@ -142,6 +155,7 @@ export class DockerTarget implements DeploymentTarget {
             ownRegistry,
             mirrorCa,
             withTeardown: this.withTeardown,
+            checkEngine: () => checkEngine(server.name),
           },
           {
             ...stackResourceOptions(stateParent, server.name),

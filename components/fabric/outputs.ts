@@ -56,11 +56,15 @@ export function fabricOutputs(
   );
   const owner =
     organizations.find(({ planned }) => planned.name === ordering.organizations[0]?.name) ?? organizations[0];
+  const tlsCas = pulumi.output({
+    peers: Object.fromEntries(members.map(({ organization, pki }) => [organization.name, pki.tlsCaBundle])),
+    orderers: ordererTlsCa,
+  });
   const profiles = members.map(({ organization, pki }) => ({
     organization: organization.name,
     pki,
-    profile: pulumi.all([pki.tlsCaBundle, ordererTlsCa, outside]).apply(([tlsCa, ordererCa, dialled]) =>
-      withExternalEndpoints(connectionProfile(plan, organization, tlsCa, ordererCa), {
+    profile: pulumi.all([tlsCas, outside]).apply(([cas, dialled]) =>
+      withExternalEndpoints(connectionProfile(plan, organization, cas), {
         ...dialled,
         ...external,
       }),

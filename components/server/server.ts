@@ -10,6 +10,7 @@ import type { MirrorCa } from "../../src/topology/context.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
 import { ActionResource, commandOnDelete, withStateCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
+import { withoutDependency } from "../outputs.js";
 import type { WithTeardown } from "../teardown.js";
 import { dockerHost, dockerSshOptions } from "./connection.js";
 import { prepareScript } from "./prepare-script.js";
@@ -31,6 +32,8 @@ export interface ServerArgs {
   readonly ownRegistry?: { readonly address: string; readonly caPem: pulumi.Input<string> } | undefined;
   readonly mirrorCa?: MirrorCa | undefined;
   readonly withTeardown: WithTeardown;
+  /** Runs after the preparation, and before anything uses the engine. @throws pulumi.RunError to prevent that */
+  readonly checkEngine?: () => Promise<void>;
 }
 
 /** A server that is prepared for containers, with a Docker provider that connects over SSH. */
@@ -90,9 +93,18 @@ export class Server extends pulumi.ComponentResource {
         sshOpts: dockerSshOptions(server.ssh),
         ...(args.registries.length > 0 ? { registryAuth: args.registries.flatMap(underAllNames) } : {}),
       },
-      { parent: this, dependsOn: [this.prepared, ...(hostsFile ? [hostsFile] : [])] },
+      {
+        parent: this,
+        dependsOn: this.#afterCheck(args, [this.prepared, ...(hostsFile ? [hostsFile] : [])]),
+      },
     );
     this.registerOutputs({ tier: args.tier, zone: server.zone, needs: server.needs });
+  }
+
+  async #afterCheck({ checkEngine }: ServerArgs, resources: pulumi.Resource[]): Promise<pulumi.Resource[]> {
+    // The ID is unknown if the preparation has failed, or was not targeted.
+    if (!pulumi.runtime.isDryRun() && (await withoutDependency(this.prepared.id))) await checkEngine?.();
+    return resources;
   }
 }
 

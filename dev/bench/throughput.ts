@@ -1,9 +1,10 @@
-/** Measures transactions per second with Hyperledger Caliper, on the batch settings of Fabric's samples and on ours. */
+/** Measures transactions per second with Hyperledger Caliper, for the settings in docs/guides/scale.md. */
 import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
 import { lastLines, run } from "../../src/runtime/process.js";
+import type { Configuration } from "../../test/e2e/support/stack.js";
 import { inventoryFile } from "../lab/lab.js";
 import {
   createBenchEnvironment,
@@ -17,60 +18,61 @@ import { median } from "./statistics.js";
 const folder = cachePath("bench", "caliper");
 
 /** `Orderer` in test-network's configtx.yaml. Its `AbsoluteMaxBytes` of 99 MB does not limit these blocks. */
-const sample = { timeout: "2s", maxMessageCount: 10, preferredMaxBytes: "512KiB" };
+const sampleBatch = { timeout: "2s", maxMessageCount: 10, preferredMaxBytes: "512KiB" };
+/** As `init` writes it for production. */
+const productionBatch = { timeout: "2s", maxMessageCount: 500, preferredMaxBytes: "2MiB" };
+/** Keeps more than 500 calls waiting for their commit, at a rate that 2 CPUs sustain. */
+const slowBatch = { timeout: "10s", maxMessageCount: 2000, preferredMaxBytes: "8MiB" };
 
-/** Each round sends for 30 s. The second sends as fast as Caliper and the nodes allow. */
-const rounds = [
-  { label: "50-per-second", rateControl: { type: "fixed-rate", opts: { tps: 50 } } },
-  {
-    label: "800-in-flight",
-    rateControl: { type: "fixed-load", opts: { transactionLoad: 800, startTps: 200 } },
-  },
-].map((round) => ({ ...round, txDuration: 30, workload: { module: "workload.js" } }));
+interface Variant {
+  readonly name: string;
+  readonly batch: object;
+  readonly overrides?: Configuration["consortium:overrides"];
+}
 
-/** Returns the report. Both settings alternate on one Raft network of 6 hosts. */
+const gatewayLimit = (limit: string) => ({
+  peer: { env: { CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE: limit } },
+});
+const sendBuffer = (size: string) => ({ orderer: { env: { ORDERER_GENERAL_CLUSTER_SENDBUFFERSIZE: size } } });
+
+/** Neighbours differ in one setting. 100 is Fabric 2.5's `SendBufferSize`, and 10 that of 2.4. */
+const variants: readonly Variant[] = [
+  { name: "SendBufferSize 10, 10 transactions per block", batch: sampleBatch, overrides: sendBuffer("10") },
+  { name: "10 transactions per block", batch: sampleBatch },
+  { name: "500 transactions per block", batch: productionBatch },
+  { name: "gateway limit 500, a block every 10 s", batch: slowBatch },
+  { name: "gateway limit 20000, a block every 10 s", batch: slowBatch, overrides: gatewayLimit("20000") },
+];
+
+/** Returns the report. The variants alternate on one Raft network of 6 hosts. Each sends through one gateway for 30 s. */
 export async function benchThroughput(runs: number): Promise<string> {
   await rejectOtherStacks([6]);
   await cp(checkoutPath("dev", "bench", "caliper"), folder, { recursive: true });
   await run(["npm", "install", "--ignore-scripts", "--no-audit", "--no-fund"], { cwd: folder });
-  const { config } = parse(await readFile(checkoutPath("Pulumi.prod.yaml"), "utf8"));
-  const settings = {
-    "Fabric's samples": sample,
-    "Pulumi.prod.yaml": config["consortium:fabric"].ordering.batch,
-  };
   const target = await createBenchEnvironment(6, console.log);
   await loadImages(target);
   const results = new Map<string, number[][]>();
   for (let nth = 0; nth < runs; nth++)
-    for (const [name, batch] of Object.entries(settings)) {
+    for (const { name, batch, overrides = {} } of variants) {
       await target.stack.configure((configuration) => {
         configuration["consortium:inventory"] = inventoryFile;
-        configuration["consortium:fabric"].ordering.batch = batch;
+        configuration["consortium:overrides"] = overrides;
+        Object.assign(configuration["consortium:fabric"].ordering, { batch });
       });
       await target.stack.up();
-      for (const organization of organizations) {
-        await rm(join(folder, organization), { recursive: true, force: true });
-        await target.stack.consortium("sdk", organization, "--out", join(folder, organization));
-      }
-      for (const round of rounds) {
-        const figures = await caliper(round);
-        const key = `${round.label} | ${name}: ${batch.maxMessageCount} transactions, ${batch.preferredMaxBytes}`;
-        results.set(key, [...(results.get(key) ?? []), figures]);
-        console.log(key, figures);
-      }
+      await rm(join(folder, organization), { recursive: true, force: true });
+      await target.stack.consortium("sdk", organization, "--out", join(folder, organization));
+      const figures = await caliper();
+      results.set(name, [...(results.get(name) ?? []), figures]);
+      console.log(name, figures);
     }
   await removeBenchEnvironment(target, console.log);
-  const rows = [...results]
-    .sort()
-    .map(([key, all]) => [
-      key,
-      ...[0, 1, 2, 3, 4].map((at) =>
-        String(Number(median(all.map((figures) => figures[at] ?? 0)).toFixed(2))),
-      ),
-    ]);
+  const rows = [...results].map(([name, all]) => [
+    name,
+    ...[0, 1, 2, 3, 4].map((at) => String(Number(median(all.map((figures) => figures[at] ?? 0)).toFixed(2)))),
+  ]);
   const headings = [
-    `round, median of ${runs}`,
-    "batch",
+    `100 per second offered, median of ${runs}`,
     "committed",
     "failed",
     "mean latency, s",
@@ -80,8 +82,14 @@ export async function benchThroughput(runs: number): Promise<string> {
   return tableOf(headings, rows);
 }
 
-/** Two organisations send, because a peer's gateway refuses more than 500 concurrent requests. */
-const organizations = ["Org1", "Org5"];
+const organization = "Org1";
+
+const round = {
+  label: "round",
+  rateControl: { type: "fixed-rate", opts: { tps: 100 } },
+  txDuration: 30,
+  workload: { module: "workload.js" },
+};
 
 /** Returns the CPU time in ms of all peers and orderers on this machine. /proc counts in ticks of 10 ms. */
 async function nodeCpuMs(): Promise<number> {
@@ -94,13 +102,13 @@ async function nodeCpuMs(): Promise<number> {
 }
 
 /** Runs a round. Returns the committed and failed transactions, the mean latency, the rate and the nodes' CPU time. */
-async function caliper(round: (typeof rounds)[number]): Promise<number[]> {
+async function caliper(): Promise<number[]> {
   const network = {
     name: "consortium",
     version: "2.0.0",
     caliper: { blockchain: "fabric" },
     channels: [{ channelName: "mychannel", contracts: [{ id: "mycc" }] }],
-    organizations: organizations.map((name) => ({
+    organizations: [organization].map((name) => ({
       mspid: `${name}MSP`,
       identities: {
         certificates: [
@@ -115,7 +123,7 @@ async function caliper(round: (typeof rounds)[number]): Promise<number[]> {
     })),
   };
   await writeFile(join(folder, "network.yaml"), stringify(network));
-  const test = { workers: { number: organizations.length }, rounds: [round] };
+  const test = { workers: { number: 1 }, rounds: [round] };
   await writeFile(join(folder, "benchmark.yaml"), stringify({ test }));
   const files = ["--caliper-networkconfig", "network.yaml", "--caliper-benchconfig", "benchmark.yaml"];
   const launch = ["launch", "manager", "--caliper-workspace", ".", "--caliper-flow-only-test", ...files];

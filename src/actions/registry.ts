@@ -16,6 +16,7 @@ export const actions = {
   "move-volumes": async () => (await import("./data-directory.js")).moveVolumes,
   "stop-member": async () => (await import("./gates/stop-member.js")).stopMember,
   "quorum:Restart": async () => (await import("./gates/restart-members.js")).restartMembers,
+  "engine-preflight": async () => (await import("./preflight/action.js")).enginePreflight,
   "gate:Preflight": async () => (await import("./preflight/action.js")).preflight,
   "server:HostsFile": async () => (await import("./server/hosts.js")).writeHosts,
   "server:Machine": async () => (await import("./server/machine.js")).firstBoot,

@@ -25,7 +25,10 @@ const { fabric, ...common } = referenceStack();
 const plan = fabricPlanOf(referenceStack(), "dev");
 const profiles = plan.networks.fabric.organizations
   .filter(({ name }) => name === "Org1")
-  .map((organization) => ["Org1", connectionProfile(plan, organization, "CA", "CA")]);
+  .map((organization) => [
+    "Org1",
+    connectionProfile(plan, organization, { peers: { Org1: "CA" }, orderers: "CA" }),
+  ]);
 const user = { certificate: "CRT", key: "SECRET" };
 const credentials = { peers: ["10.0.1.21:20200"], ca: "CA", certificate: "CRT", key: "SECRET" };
 pulumi.outputs = {

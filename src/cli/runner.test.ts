@@ -233,7 +233,10 @@ function exportCredentials(): void {
   const plan = fabricPlanOf(referenceStack(), "dev");
   const profiles = plan.networks.fabric.organizations
     .filter(({ name }) => name === "Org1")
-    .map((organization) => ["Org1", connectionProfile(plan, organization, "CA", "CA")]);
+    .map((organization) => [
+      "Org1",
+      connectionProfile(plan, organization, { peers: { Org1: "CA" }, orderers: "CA" }),
+    ]);
   stubs.pulumi.connectionProfiles = Object.fromEntries(profiles);
 }
 

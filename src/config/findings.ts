@@ -32,6 +32,8 @@ export interface RuleDescription {
   readonly needsServers?: true;
   /** Set if other rules would be misled by a value that this rule rejects. Its findings' paths must contain no names. */
   readonly invalidates?: true;
+  /** Set on a warning about an image reference that is an error unless the stack runs that image already. */
+  readonly refusesNewImage?: true;
 }
 
 /** A path in the configuration as keys and indices. */

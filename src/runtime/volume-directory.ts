@@ -12,6 +12,9 @@ export function volumeDirectory(volume: string): string {
   return `docker volume inspect --format ${directoryFormat} ${quote(volume)}`;
 }
 
+/** The empty directory beside the directories of volumes that the exporter mounts. Docker creates it. */
+export const diskProbeDirectory = ".consortium-disk";
+
 /**
  * Returns shell code that removes the volume named by `$v`, if it exists, and prints its name. Docker does not delete
  * the data of a volume with its own directory, so that directory is removed if it has the volume's name.
@@ -21,7 +24,7 @@ export function removeVolume(sudo: string): string {
   return [
     `at=$(${sudo}docker volume inspect --format ${directoryFormat} "$v" 2>/dev/null) || at=`,
     `${sudo}docker volume rm -f "$v" || exit`,
-    `case $at in */"$v") ${sudo}rm -rf "$at" ;; esac`,
+    `case $at in */"$v") ${sudo}rmdir "\${at%/*}/${diskProbeDirectory}" 2>/dev/null || :; ${sudo}rm -rf "$at" ;; esac`,
   ].join("; ");
 }
 

@@ -59,11 +59,13 @@ export function checkStack(
   const plannable = hasErrors(own) ? planValidServices : planStack;
   const resolved = withResolvedImages(settings);
   const planned = assumed.length > 0 ? undefined : plannable(resolved, options);
-  const found = [
-    ...own,
+  const ofPlan = [
     ...(planned?.findings ?? []),
     ...reported(planned ? checkPlan(planned.plan, settings) : []),
   ];
+  // A name or a domain that is used twice also gives the services' names twice.
+  const hasDuplicate = own.some(({ rule }) => rule === "name-twice" || rule === "domain-twice");
+  const found = [...own, ...ofPlan.filter(({ rule }) => !(hasDuplicate && rule === "service-twice"))];
   // An invalid `accept` may be meant to list any of the warnings.
   const all = sortFindings(
     assumed.some(([key]) => key === "accept")

@@ -23,6 +23,7 @@ import { appliedPlan } from "./model/plan.js";
 import type { CheckedUpdate } from "./network-type.js";
 import { networkTypes } from "./networks.js";
 import { sshTarget } from "./plan.js";
+import { newImageRefusals } from "./rules/index.js";
 
 /** Short image IDs by image name. */
 type ImageIds = Readonly<Record<string, string>>;
@@ -45,6 +46,7 @@ export function checkChanges(
     deployedIdentities(status),
     restoreIn(status)?.isBeforeStart ? inRestore(identities) : identities,
   );
+  findings.push(...newImageRefusals(settings, Object(status.settings?.settings).images?.references ?? {}));
   let plan = planned;
   for (const history of histories) {
     if (hasErrors(findings)) break;

@@ -237,7 +237,13 @@ describe("rules", () => {
       },
       [`${mycc}.env`]: { API_TOKEN: "[secret]", JAVA_OPTS: "-Xmx64m" },
       overrides: {
-        peer: { env: { CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE: "2000", GOGC: "200" } },
+        peer: {
+          env: {
+            CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE: "2000",
+            CORE_PEER_GATEWAY_ENDORSEMENTTIMEOUT: "5m",
+            GOGC: "200",
+          },
+        },
         orderer: { env: { ORDERER_GENERAL_CLUSTER_SENDBUFFERSIZE: "100" } },
         kafka: { env: { JAVA_TOOL_OPTIONS: "-Duser.timezone=UTC" } },
       },

@@ -12,7 +12,7 @@ const values = [
 ];
 
 /** Each spelling of each feature, in a stack that has the enclosing map. */
-const cases = unsupportedFeatures.flatMap(({ feature, paths, value: form }) =>
+const cases = unsupportedFeatures.flatMap(({ feature, paths, value: form, key: keys }) =>
   paths.flatMap((pattern) => {
     const parts = pattern.split(".");
     const parent = new RegExp(
@@ -26,8 +26,9 @@ const cases = unsupportedFeatures.flatMap(({ feature, paths, value: form }) =>
       return parent.test(own.slice(0, own.lastIndexOf("."))) && valueAt(raw, path.slice(0, -1)) !== undefined;
     });
     const value = values.find((one) => form?.test(JSON.stringify(one)) ?? true);
+    const anyKey = keys ? "txpool.limit" : pattern.includes("nodeConfig") ? "txpool" : 0;
     return (parts.at(-1) ?? "").split("|").map((key) => {
-      const path = [...(location?.path.slice(0, -1) ?? []), key === "*" ? 0 : key];
+      const path = [...(location?.path.slice(0, -1) ?? []), key === "*" ? anyKey : key];
       return {
         feature,
         path: formatPath(path),

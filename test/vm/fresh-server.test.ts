@@ -8,6 +8,7 @@ import { beforeAll, expect, test } from "vitest";
 import { renderInventory } from "../../dev/lab/inventory.js";
 import { labFolder } from "../../dev/lab/lab.js";
 import { bootMachine, type VirtualMachine } from "../../dev/lab/vm/machine.js";
+import type { PreflightReport } from "../../src/actions/preflight/report.js";
 import { tryRun } from "../../src/runtime/process.js";
 import { balances, LabStack } from "../e2e/support/stack.js";
 
@@ -17,7 +18,10 @@ let stack: LabStack;
 /** Connects to the peer from outside the server, through its firewall. */
 async function peerCertificate(): Promise<string> {
   const connect = ["-connect", `127.0.0.1:${machine.forwardedPort}`];
-  return (await tryRun(["openssl", "s_client", ...connect], { timeoutSeconds: 120 })).stdout;
+  return (
+    (await tryRun(["openssl", "s_client", ...connect], { timeoutSeconds: 60 }).catch(() => undefined))
+      ?.stdout ?? ""
+  );
 }
 
 beforeAll(async () => {
@@ -46,18 +50,26 @@ test("the server has systemd, cgroup v2, a firewall that denies inbound traffic,
   );
 });
 
-test("the rules that firewall prints can be applied", async () => {
+async function applyFirewall(format: string, ...options: string[]): Promise<void> {
   const { code, stdout, stderr } = await stack.consortiumRaw(
     "firewall",
     ...stack.stackOptions,
     "--format",
-    "ufw",
+    format,
+    ...options,
   );
   expect(code, stderr).toBe(0);
   await machine.sudo(stdout);
-});
+}
 
-test("check passes", () => stack.consortium("check"));
+test("the rules that firewall prints can be applied", () => applyFirewall("ufw"));
+
+test("check passes, and says what it cannot check without Docker", async () => {
+  const { servers } = await stack.consortium<{ servers: PreflightReport[] }>("check");
+  expect(servers[0]?.rows).toContainEqual(
+    expect.objectContaining({ check: "engine settings", verdict: "not checked" }),
+  );
+});
 
 test("the first up installs Docker and creates a network that commits a transaction", async () => {
   await stack.up();
@@ -78,3 +90,25 @@ test("after a reboot, the network starts by itself and commits a transaction", a
 });
 
 test("a second up changes nothing", () => stack.up("--expect-no-changes"));
+
+test("a running firewalld blocks the peer until it has the rules, which survive its reload", async () => {
+  await machine.sudo(
+    "ufw disable; DEBIAN_FRONTEND=noninteractive apt-get install -y firewalld; systemctl start firewalld; firewall-cmd --state",
+  );
+  expect(await peerCertificate()).toBe("");
+  await applyFirewall("firewalld");
+  expect(await peerCertificate()).toContain("peer0.org1.example.com");
+  await machine.sudo("firewall-cmd --reload; systemctl restart docker");
+  const statusCode = async () => (await stack.tryConsortium("status")).code;
+  await expect.poll(statusCode, { timeout: 1_200_000, interval: 15_000 }).toBe(0);
+  expect((await stack.tryConsortium("status")).stdout).not.toContain("not-isolated");
+  expect(await peerCertificate()).toContain("peer0.org1.example.com");
+  expect(await balances(stack, "write")).toMatchObject([{ A: 7 }]);
+});
+
+test("the nftables unit closes the peer to other clients, and its removal opens it", async () => {
+  await applyFirewall("nftables-unit", "--clients", "192.0.2.0/24");
+  expect(await peerCertificate()).toBe("");
+  await machine.sudo(`systemctl disable --now consortium-firewall-${stack.name}.service`);
+  expect(await peerCertificate()).toContain("peer0.org1.example.com");
+});

@@ -44,8 +44,13 @@ func (a accounts) Invoke(stub shim.ChaincodeStubInterface) pb.Response {
 		return answer(nil, fill(stub, args))
 	case "private":
 		return private(stub, args)
+	case "notify":
+		if len(args) != 2 {
+			return shim.Error("notify takes the name of an event and its payload")
+		}
+		return answer(nil, stub.SetEvent(args[0], []byte(args[1])))
 	}
-	return shim.Error(fmt.Sprintf("unknown function %q: use init, invoke, query, delete, fill or private", function))
+	return shim.Error(fmt.Sprintf("unknown function %q: use init, invoke, query, delete, fill, private or notify", function))
 }
 
 // private takes a collection and a key. It stores the transient field "value" if there is one, and otherwise reads.

@@ -20,6 +20,7 @@ import type {
   TlsFiles,
 } from "../../topology/monitoring/types.js";
 import type { MemberProbeResult } from "../../topology/quorum/rules.js";
+import { isReadOnly } from "../../topology/status/read-only.js";
 import type { MemberResponse } from "../gates/observe-members.js";
 import { runReadyCheck } from "../gates/ready-check.js";
 import { loadQuorumProbe } from "../probes.js";
@@ -59,6 +60,7 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
   const report = async (): Promise<ExporterReport> => ({
     services,
     signals: await readSignals(config.signals),
+    readOnly: await readDisks(config.disks),
   });
   const routes = new Map<string, () => Promise<string>>([
     ["/report", async () => JSON.stringify(await report())],
@@ -175,6 +177,12 @@ async function readSignals(directory: string): Promise<Record<string, number>> {
   return Object.fromEntries(await Promise.all(names.map(read)));
 }
 
+/** node_exporter mounts the host read-only, so its own metric always says so. */
+async function readDisks(disks: ExporterConfig["disks"] = {}): Promise<Record<string, boolean>> {
+  const mountinfo = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");
+  return Object.fromEntries(Object.entries(disks).map(([name, at]) => [name, isReadOnly(mountinfo, at)]));
+}
+
 /** Collects the reports of all exporters. @returns the function that renders the network's metrics */
 async function evaluator(
   network: MonitoredNetwork,
@@ -198,8 +206,8 @@ async function evaluator(
       if (server === own || !client) return ownReport();
       const socket = await tlsOver(await dial(host, port), host, client);
       const text = await get(socket, { host, path: "/report" }, reportBytes);
-      const { services, signals } = JSON.parse(text);
-      return { services: Object(services), signals: Object(signals) };
+      const { services, signals, readOnly } = JSON.parse(text);
+      return { services: Object(services), signals: Object(signals), readOnly: Object(readOnly) };
     };
     void repeat(async () => {
       const problem = await fetchReport().then(

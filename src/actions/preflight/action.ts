@@ -5,12 +5,14 @@ import type { Action } from "../action.js";
 import { runningUpdate } from "../running-update.js";
 import type { PreflightSpec } from "../specs.js";
 import type { PullLogin } from "./check-images.js";
-import { countReports, openReports, renderReports, worst } from "./report.js";
-import { runPreflight } from "./run.js";
+import { countReports, openReports, type PreflightReport, renderReports, worst } from "./report.js";
+import { engineChecks, runPreflights } from "./run.js";
 
 /** The servers that passed, each with the digest of its spec. The next run checks only specs that differ. */
 export interface PreflightResult extends Waiting {
   readonly passed: Readonly<Record<string, string>>;
+  /** The servers whose checks of the engine could not run. {@link enginePreflight} makes up for them. */
+  readonly unchecked?: readonly string[];
 }
 
 /**
@@ -28,20 +30,47 @@ export const preflight: Action<
     const postponed = dueServers(all, previous).filter(isExcluded);
     const servers = all.filter((one) => !postponed.includes(one));
     const due = dueServers(servers, previous);
-    const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));
-    const open = openReports(reports);
-    const table = open.length === 0 ? "" : `${renderReports(open)}\n`;
-    if (worst(reports) === "fail")
-      throw new Error(`${table}${countReports(reports)}. Nothing was changed on any server.`);
-    if (open.length > 0) logWarning(`${table}${countReports(reports)}`);
-    else if (due.length > 0) logProgress(countReports(reports));
+    const reports = await runPreflights(due, login);
+    requirePassed(reports, "Nothing was changed on any server.");
+    const unchecked = servers
+      .map(({ server }) => server.name)
+      .filter((name) => {
+        const rows = reports.find(({ server }) => server === name)?.rows;
+        return rows
+          ? rows.some(({ verdict }) => verdict === "not checked")
+          : previous?.unchecked?.includes(name);
+      });
     return {
       passed: Object.fromEntries(servers.map((spec) => [spec.server.name, digestOf(spec)])),
+      ...(unchecked.length > 0 && { unchecked }),
       // This makes the next update run the step again.
       ...(postponed.length > 0 && { waiting: [] }),
     } satisfies PreflightResult;
   },
 };
+
+/** Runs the checks of the engine on a server that the stack has just prepared. */
+export const enginePreflight: Action<PreflightSpec, { readonly login?: PullLogin }> = {
+  async run(spec, { login }) {
+    const reports = (await runPreflights([spec], login)).map(({ server, rows }) => ({
+      server,
+      rows: rows.filter(({ check }) => ["ssh", "engine", "docker API", ...engineChecks].includes(check)),
+    }));
+    requirePassed(
+      reports,
+      `Docker Engine is ready on ${spec.server.name}, but no container was started there.`,
+    );
+  },
+};
+
+/** Logs the rows that need attention. @throws Error with these rows, if one has failed */
+function requirePassed(reports: readonly PreflightReport[], consequence: string): void {
+  const open = openReports(reports);
+  const text = `${open.length === 0 ? "" : `${renderReports(open)}\n`}${countReports(reports)}`;
+  if (worst(reports) === "fail") throw new Error(`${text}. ${consequence}`);
+  if (worst(reports) === "warn") logWarning(text);
+  else if (reports.length > 0) logProgress(text);
+}
 
 /** Returns the servers whose specs differ from those that passed last time. */
 export function dueServers(

@@ -73,13 +73,18 @@ export const checks = {
     warns: "Docker Engine is not installed, and the package manager has no package lists to check",
   },
   "docker API": { passes: "if Docker Engine is running, its API responds to the SSH user" },
+  "engine settings": {
+    passes:
+      "the engine admits containers on the host's network, has no user namespace, enforces memory limits, and isolates and routes its bridge networks",
+    warns: "the server already runs the stack, or only memory limits or IP forwarding are off",
+  },
   "docker proxy": {
     passes: "if Docker Engine has an HTTP proxy, its `NO_PROXY` covers the stack's registry",
     warns: "the registry is not covered, but the server already runs the stack",
   },
   image: {
     passes:
-      "if Docker Engine is running, it can read the manifest of each image that it has yet to pull (on Docker Hub, of one image)",
+      "the engine can read the manifest of each image that it has yet to pull, within the registry's rate limit",
     warns: "the request fails for an unknown reason, or `check` needs a password that is a Pulumi secret",
   },
   "listen address": {

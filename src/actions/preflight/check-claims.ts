@@ -62,7 +62,7 @@ function coversAddress(listening: string, desired: string): boolean {
   return listening === "*" || desired === "0.0.0.0" || desired === "::" || listening === desired;
 }
 
-/** Checks whether the listener belongs to the service's own container, directly or through docker-proxy. */
+/** Checks whether the listener belongs to the service's own container, or holds a port that it publishes, as docker-proxy or dockerd do. */
 function isOwnListener(
   { stack, network }: PreflightSpec,
   { container }: PreflightService,
@@ -72,7 +72,7 @@ function isOwnListener(
   const publisher = published.find(
     ({ address, port }) => port === listener.port && address === listener.address,
   );
-  const id = listener.process === "docker-proxy" ? publisher?.container : listener.container;
+  const id = publisher?.container ?? listener.container;
   const holder = containers.find((one) => one.id === id);
   return holder?.name === container && holder.stack === stack && holder.network === network;
 }

@@ -110,6 +110,13 @@ function checkEngine(spec: PreflightSpec, facts: Facts, connection: ConnectionFa
     case "running":
       return hasVersion(facts.running ?? "", "running", upgrade);
     case "stopped":
+      if (facts.root && facts.behaviour?.socket === "none")
+        return fail(
+          "engine",
+          "running, but not on /var/run/docker.sock",
+          desired,
+          "add unix:///var/run/docker.sock to hosts in /etc/docker/daemon.json or dockerd's options, and restart Docker",
+        );
       return facts.engine === undefined
         ? warn("engine", "stopped, will be started", desired, "start Docker Engine to check its version")
         : hasVersion(facts.engine, "stopped, will be started", upgrade);

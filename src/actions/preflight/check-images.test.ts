@@ -8,7 +8,12 @@ const image = "m.internal/library/couchdb:3.4.2";
 const login = { address: "m.internal", username: "ann", password: "hunter2?>>" };
 
 /** Runs the check against an engine that has the images named `present`, and whose registry fails with `message`. */
-async function run(spec: Parameters<typeof checkImages>[0], message?: string, credentials?: PullLogin) {
+async function run(
+  spec: Parameters<typeof checkImages>[0],
+  message?: string,
+  credentials?: PullLogin,
+  onHub = new Map(),
+) {
   const requests: [string, unknown][] = [];
   const engine = createServer(({ url = "", headers }, response) => {
     if (url.startsWith("/images/")) return void response.writeHead(url.includes("present") ? 200 : 404).end();
@@ -19,21 +24,43 @@ async function run(spec: Parameters<typeof checkImages>[0], message?: string, cr
   onTestFinished(() => void engine.close());
   await once(engine, "listening");
   const { port } = engine.address() as AddressInfo;
-  return { rows: await checkImages(spec, async () => connect(port, "127.0.0.1"), credentials), requests };
+  return {
+    rows: await checkImages(spec, async () => connect(port, "127.0.0.1"), { login: credentials, onHub }),
+    requests,
+  };
 }
 
-test("only missing images are checked, one on Docker Hub, and the login goes only to its registry", async () => {
+test("every missing image is checked, and the login goes only to its registry", async () => {
   const pulls = ["docker.io/a/present:1", "docker.io/a/b:1", "docker.io/a/c:1", image];
   const { rows, requests } = await run({ pulls }, undefined, login);
   expect(rows.map(({ subject, verdict }) => `${verdict} ${subject}`)).toEqual([
     "pass docker.io/a/b:1",
+    "pass docker.io/a/c:1",
     `pass ${image}`,
   ]);
   expect(requests.sort()).toEqual([
     ["/distribution/docker.io/a/b:1/json", undefined],
+    ["/distribution/docker.io/a/c:1/json", undefined],
     [`/distribution/${image}/json`, { username: "ann", password: login.password }],
   ]);
 });
+
+test.each([
+  { first: undefined, requested: ["b"] },
+  { first: "dial tcp: i/o timeout", requested: ["b", "c"] },
+])(
+  "after the error $first of one server, another requests $requested from Docker Hub",
+  async ({ first, requested }) => {
+    const pulls = ["docker.io/a/b:1", "docker.io/a/c:1"];
+    const onHub = new Map();
+    await run({ pulls }, first, undefined, onHub);
+    const { rows, requests } = await run({ pulls }, undefined, undefined, onHub);
+    expect(rows.map(({ verdict }) => verdict)).toEqual(["pass", "pass"]);
+    expect(requests.map(([url]) => url).sort()).toEqual(
+      requested.map((name) => `/distribution/docker.io/a/${name}:1/json`),
+    );
+  },
+);
 
 const get = 'Get "https://m.internal/v2/": ';
 const untrusted = `${get}x509: certificate signed by unknown authority`;
@@ -44,6 +71,11 @@ test.each([
   { message: untrusted, verdict: "fail", remedy: "images.mirrorCaFile" },
   { message: untrusted, mirrorCa: "m.internal", verdict: "pass", remedy: "" },
   { message: "manifest unknown: manifest unknown", verdict: "fail", remedy: "copy the image" },
+  {
+    message: "toomanyrequests: You have reached your pull rate limit",
+    verdict: "fail",
+    remedy: "images.credentials, set images.mirror",
+  },
   { message: denied, verdict: "fail", remedy: "set images.credentials" },
   { message: denied, credentials: { ...login, password: undefined }, verdict: "warn", remedy: "pulumi up" },
   { message: "authorization denied by plugin opa: no", verdict: "warn", remedy: "docker pull" },

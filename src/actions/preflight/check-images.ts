@@ -14,6 +14,13 @@ export interface PullLogin {
   readonly password?: string | undefined;
 }
 
+/** What the servers of one preflight share. */
+export interface ImageAccess {
+  readonly login?: PullLogin | undefined;
+  /** The first check of each image on Docker Hub. */
+  readonly onHub: Map<string, Promise<PreflightRow>>;
+}
+
 const desired = "the engine can pull the image";
 
 /**
@@ -24,16 +31,13 @@ const desired = "the engine can pull the image";
 export async function checkImages(
   { pulls = [], mirrorCa }: Pick<PreflightSpec, "pulls" | "mirrorCa">,
   connect: () => Promise<Duplex>,
-  login?: PullLogin,
+  { login, onHub }: ImageAccess,
 ): Promise<PreflightRow[]> {
   const get = async (path: string, headers = {}) =>
     httpGetWithin(limits.commandSeconds, await connect(), path, { Host: "docker", ...headers });
   const present = await Promise.all(pulls.map((image) => get(`/images/${image}/json`)));
   const missing = pulls.filter((_, index) => present[index]?.status !== 200);
-  // Docker Hub counts each manifest request against the pull limit, so only one image is checked there.
-  const onHub = missing.filter((image) => hostOf(image) === "docker.io");
-  const checked = missing.filter((image) => onHub.indexOf(image) <= 0);
-  const rows = checked.map(async (image) => {
+  const request = async (image: string) => {
     const host = hostOf(image);
     const own = login && registryHost(login.address) === host ? login : undefined;
     const { username, password } = own ?? {};
@@ -50,9 +54,19 @@ export async function checkImages(
     // A registry could repeat the login in its error.
     const reason = password ? reasonIn(body).replaceAll(password, "[secret]") : reasonIn(body);
     return explain(sanitize(reason).slice(0, 200), host, own, host === mirrorCa);
+  };
+  // Docker Hub counts each request against the pull limit. One shows that this server reaches it, and the others are shared.
+  const [firstOnHub] = missing.filter((image) => hostOf(image) === "docker.io");
+  const rows = missing.map(async (image) => {
+    if (hostOf(image) !== "docker.io") return request(image);
+    const first = onHub.get(image);
+    if (first && image !== firstOnHub && (await first).verdict === "pass") return first;
+    const row = request(image);
+    if (!first) onHub.set(image, row);
+    return row;
   });
   return (await Promise.all(rows)).map((row, index) =>
-    withSubject(checked[index]?.replace(/@.*/, "") ?? "", row),
+    withSubject(missing[index]?.replace(/@.*/, "") ?? "", row),
   );
 }
 
@@ -72,6 +86,10 @@ function reasonIn(body: string): string {
 function explain(reason: string, host: string, login: PullLogin | undefined, hasCa: boolean): PreflightRow {
   const failure = (remedy: string) => fail("image", reason, desired, remedy);
   const warning = (remedy: string) => warn("image", reason, desired, remedy);
+  if (/toomanyrequests|too many requests|rate limit/i.test(reason))
+    return failure(
+      `${login ? "use an account with a higher limit in" : "log in with"} images.credentials, set images.mirror, or wait until ${host} resets the limit`,
+    );
   if (/unknown authority/.test(reason))
     // The preparation installs the CA after the preflight.
     return hasCa

@@ -1,8 +1,10 @@
 import { scaled } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
+import { readOnlyFunction } from "../../topology/status/read-only.js";
 import { detectEngine, findEnginePackage } from "../server/engine.js";
 import type { PreflightSpec } from "../specs.js";
+import { behaviourFacts } from "./check-engine-settings.js";
 
 /** Timeout for connecting to another server. */
 const connectTimeoutSeconds = scaled(4);
@@ -38,7 +40,8 @@ case $engine in
     echo "running $running"
     stat -L -c 'socket-group %G' /var/run/docker.sock 2>/dev/null
     docker info --format '{{if .HTTPSProxy}}proxy {{.HTTPSProxy}} {{.NoProxy}}{{end}}' 2>/dev/null ;;
-  stopped) dockerd --version 2>/dev/null | sed 's/^Docker version \\([^, ]*\\).*/engine \\1/' ;;
+  stopped) [ "$(cat "/proc/$(cat /var/run/docker.pid 2>/dev/null)/comm" 2>/dev/null)" != dockerd ] || echo "behaviour socket none"
+    dockerd --version 2>/dev/null | sed 's/^Docker version \\([^, ]*\\).*/engine \\1/' ;;
   none)
     find_engine_package
     listed=unlisted
@@ -90,9 +93,9 @@ function directoryFacts(path: string): string {
   return `[ -d ${quote(path)} ] && df -Pk ${quote(path)} | awk -v at=${quote(path)} 'NR == 2 { print "directory-kib", $2, $4, $6, at }'\n`;
 }
 
-/** Returns a line that prints a directory if it exists and root cannot write to it. @param path a shell word */
+/** Returns a line that prints a directory if it exists and cannot be written. @param path a shell word */
 const readOnlyFact = (path: string) =>
-  `[ "$(id -u)" != 0 ] || [ ! -d ${path} ] || [ -w ${path} ] || echo read-only ${path}\n`;
+  `[ "$(id -u)" != 0 ] || [ ! -d ${path} ] || { [ -w ${path} ] && ! read_only "$(stat -L -c %m ${path})"; } || echo read-only ${path}\n`;
 
 /** Prints the kernel's IPv4 routing table, without relying on tools that a server may lack. */
 const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
@@ -124,6 +127,7 @@ export function factsScript(spec: PreflightSpec): string {
   const volumes = spec.services.flatMap((service) => service.volumes.map(({ name }) => name));
   const directories = [...new Set(spec.services.flatMap((service) => service.directories ?? []))];
   return `export LC_ALL=C
+${readOnlyFunction}
 user=\${SUDO_USER:-$(id -un)} login="host=\${1:-},addr=\${1:-},laddr=\${3:-},lport=\${4:-22}"
 echo "user $user"
 [ "$(id -u)" = 0 ] && echo "root yes"
@@ -146,7 +150,7 @@ fi
 if [ -n "$running" ]; then
   docker ps -a --no-trunc --format 'container {{.ID}}|{{.Names}}|{{.State}}|{{.Label "${labelKey.stack}"}}|{{.Label "${labelKey.network}"}}'
   docker volume inspect --format 'volume {{.Name}} {{json .Labels}}' $( (docker volume ls -q --filter ${quote(`label=${labelKey.stack}=${spec.stack}`)}; printf '%s\\n' ${volumes.map(quote).join(" ")}) | sort -u) 2>/dev/null
-${spec.bridges === undefined ? "" : bridgeFacts(spec.stack)}fi
+${spec.bridges === undefined ? "" : bridgeFacts(spec.stack)}${behaviourFacts(spec)}fi
 ${spec.bridges === undefined ? "" : routes}owner=${quote(storedPaths(spec.stack).owner)}
 [ -r "$owner" ] && echo "owner $(head -n 1 "$owner")"
 { sshd -T -C "user=$user,$login" || sshd -T; } 2>/dev/null | sed -n -E 's/^(allowtcpforwarding|allowstreamlocalforwarding|disableforwarding|permitopen) /sshd &/p'

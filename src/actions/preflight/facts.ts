@@ -49,6 +49,10 @@ export interface Facts {
   readonly socketGroup?: string;
   /** The running engine's proxy for HTTPS, with any password masked by Docker, and its `NO_PROXY`. */
   readonly proxy?: { readonly url: string; readonly noProxy: string };
+  /** What the engine does, by the names in check-engine-settings.ts. */
+  readonly behaviour?: Readonly<Record<string, string>>;
+  /** The stack's Docker networks whose containers must not reach each other, but can. */
+  readonly unisolated?: readonly string[];
   /** Version of the running engine. */
   readonly running?: string;
   /** The IPv4 addresses of its interfaces, or `undefined` if they cannot be read. */
@@ -133,6 +137,8 @@ export function parseFacts(printed: string): Facts {
   const all = (word: string) =>
     lines.filter((line) => line.startsWith(`${word} `)).map((line) => line.slice(word.length + 1).trim());
   const one = (word: string) => all(word)[0] ?? "";
+  const byFirstWord = (word: string) =>
+    Object.fromEntries(all(word).map((line) => [line.replace(/ .*/, ""), line.replace(/^\S* ?/, "")]));
   const optional = <Key extends string>(key: Key, word: string) => {
     const value = all(word)[0];
     return value === undefined ? {} : ({ [key]: value } as Record<Key, string>);
@@ -171,6 +177,8 @@ export function parseFacts(printed: string): Facts {
     ...optional("socketGroup", "socket-group"),
     ...(url ? { proxy: { url, noProxy: noProxy.join(" ") } } : {}),
     ...optional("running", "running"),
+    ...(one("behaviour") === "" ? {} : { behaviour: byFirstWord("behaviour") }),
+    ...(one("unisolated") === "" ? {} : { unisolated: all("unisolated") }),
     ...(one("address") === "" ? {} : { addresses: [...new Set(all("address"))] }),
     ...(one("listeners") === "known" ? { listeners: all("listen").map(readListener) } : {}),
     containers: all("container").map((line) => {
@@ -194,12 +202,7 @@ export function parseFacts(printed: string): Facts {
     }),
     ...optional("owner", "owner"),
     sshd: Object.fromEntries(all("sshd").map((line) => line.split(" ", 2) as [string, string])),
-    reachability: Object.fromEntries(
-      all("reach").map((line) => {
-        const at = line.indexOf(" ");
-        return [line.slice(0, at), line.slice(at + 1)];
-      }),
-    ),
+    reachability: byFirstWord("reach"),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { CheckName } from "./catalogue.js";
 
-/** The result of a check. */
-export type Verdict = "pass" | "warn" | "fail";
+/** The result of a check. One that needs Docker Engine is `not checked` until the stack has prepared the server. */
+export type Verdict = "pass" | "not checked" | "warn" | "fail";
 
 /** One row of the preflight table. */
 export interface PreflightRow {
@@ -36,6 +36,13 @@ export function fail(check: CheckName, found: string, desired: string, remedy: s
   return { check, verdict: "fail", found, desired, remedy };
 }
 
+/** Creates the row of a check that cannot run yet. */
+export function notChecked(check: CheckName, reason: string): PreflightRow {
+  const remedy =
+    "pulumi up checks this after it has prepared the server, and before it starts a container there";
+  return { check, verdict: "not checked", found: reason, desired: "Docker Engine responds", remedy };
+}
+
 /** Creates a passing row if the condition holds, and otherwise a failing row with the remedy. */
 export function passIf(
   condition: boolean,
@@ -52,7 +59,7 @@ export function withSubject(subject: string | number, row: PreflightRow): Prefli
   return { ...row, subject: String(subject) };
 }
 
-const rank: Readonly<Record<Verdict, number>> = { fail: 0, warn: 1, pass: 2 };
+const rank: Readonly<Record<Verdict, number>> = { fail: 0, warn: 1, "not checked": 2, pass: 3 };
 
 /** Returns the worst verdict in the reports, or `pass` when they have no rows. */
 export function worst(reports: readonly PreflightReport[]): Verdict {
@@ -72,7 +79,7 @@ export function countReports(reports: readonly PreflightReport[]): string {
   const count = (verdict: Verdict) =>
     reports.flatMap(({ rows }) => rows).filter((row) => row.verdict === verdict).length;
   const plural = (many: number, word: string) => `${many} ${word}${many === 1 ? "" : "s"}`;
-  return `${plural(reports.length, "server")}: ${count("pass")} passed, ${plural(count("warn"), "warning")}, ${count("fail")} failed`;
+  return `${plural(reports.length, "server")}: ${count("pass")} passed, ${plural(count("warn"), "warning")}, ${count("fail")} failed${count("not checked") > 0 ? `, ${count("not checked")} not checked` : ""}`;
 }
 
 /** The columns of the table. */

@@ -3,7 +3,7 @@ import { startAgent, startServer, type TestAgent, type TestServer } from "../../
 import { haveSshd, startSshd } from "../../runtime/ssh/test-sshd.js";
 import { useLimits } from "../../runtime/testing.js";
 import { checks } from "./catalogue.js";
-import { runPreflight } from "./run.js";
+import { runPreflights } from "./run.js";
 import { spec } from "./testing.js";
 
 let agent: TestAgent;
@@ -27,6 +27,10 @@ const specOf = (ssh: typeof server.target) => ({
   ...spec,
   server: { name: "k1", address: "10.0.1.21", ssh },
   dials: [],
+});
+
+const runPreflight = async (one: Parameters<typeof runPreflights>[0][number]) => ({
+  rows: (await runPreflights([one])).flatMap(({ rows }) => rows),
 });
 
 test("all checks run on a reachable server, and each row is a documented check", async () => {

@@ -10,14 +10,33 @@ import type { PreflightSpec } from "../specs.js";
 import { checkAddress } from "./check-address.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
-import { checkImages, type PullLogin } from "./check-images.js";
+import { checkEngineSettings } from "./check-engine-settings.js";
+import { checkImages, type ImageAccess, type PullLogin } from "./check-images.js";
 import { checkMachine } from "./check-machine.js";
-import { type ConnectionFacts, parseFacts } from "./facts.js";
+import { type ConnectionFacts, type Facts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
-import { fail, type PreflightReport, type PreflightRow, pass } from "./report.js";
+import { fail, notChecked, type PreflightReport, type PreflightRow, pass } from "./report.js";
 
-/** Checks one server, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
-export async function runPreflight(spec: PreflightSpec, login?: PullLogin): Promise<PreflightReport> {
+/** Checks servers concurrently, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
+export function runPreflights(
+  specs: readonly PreflightSpec[],
+  login?: PullLogin,
+): Promise<PreflightReport[]> {
+  const access: ImageAccess = { login, onHub: new Map() };
+  return Promise.all(specs.map((spec) => checkServer(spec, access)));
+}
+
+/** The checks that need a running engine. */
+export const engineChecks = [
+  "engine settings",
+  "docker proxy",
+  "image",
+  "container",
+  "volume",
+  "docker network",
+] as const;
+
+async function checkServer(spec: PreflightSpec, access: ImageAccess): Promise<PreflightReport> {
   const server = spec.server.name;
   let connection: Connection;
   try {
@@ -41,24 +60,51 @@ export async function runPreflight(spec: PreflightSpec, login?: PullLogin): Prom
       archiveError: spec.archive && (await unreadable(spec.archive)),
     };
     const known = parseFacts(script.stdout);
+    const unchecked = uncheckedRows(spec, known, facts);
+    const isChecked = (name: string) => unchecked.every(({ check }) => check !== name);
+    const connect = () => connection.connectUnix(dockerSocket);
+    const rows = [
+      pass("ssh", describeTarget(spec.server.ssh), "login with the pinned host key"),
+      ...checkMachine(spec, known, facts),
+      ...checkDocker(spec, known, facts),
+      ...checkEngineSettings(spec, known),
+      ...(facts.dockerApi === undefined ? await checkImages(spec, connect, access) : []),
+      ...checkAddress(spec, known),
+      ...checkClaims(spec, known),
+    ];
+    // A failure needs no engine to be one, such as a subnet that overlaps a route.
     return {
       server,
-      rows: [
-        pass("ssh", describeTarget(spec.server.ssh), "login with the pinned host key"),
-        ...checkMachine(spec, known, facts),
-        ...checkDocker(spec, known, facts),
-        ...(facts.dockerApi === undefined
-          ? await checkImages(spec, () => connection.connectUnix(dockerSocket), login)
-          : []),
-        ...checkAddress(spec, known),
-        ...checkClaims(spec, known),
-      ],
+      rows: [...rows.filter(({ check, verdict }) => isChecked(check) || verdict !== "pass"), ...unchecked],
     };
   } catch (error) {
     return { server, rows: [interrupted(server, error)] };
   } finally {
     await connection.close();
   }
+}
+
+/** Returns a row for each check that applies to this server, and cannot run yet. */
+export function uncheckedRows(
+  { pulls, registry, bridges }: PreflightSpec,
+  { engineState, running }: Facts,
+  { dockerApi }: ConnectionFacts,
+): PreflightRow[] {
+  if (running !== undefined)
+    return pulls && dockerApi !== undefined
+      ? [notChecked("image", "the SSH user cannot reach the engine yet")]
+      : [];
+  const isInstalled = engineState !== "none";
+  const applies: Readonly<Record<(typeof engineChecks)[number], unknown>> = {
+    "engine settings": true,
+    "docker proxy": registry,
+    image: pulls,
+    container: isInstalled,
+    volume: isInstalled,
+    "docker network": bridges,
+  };
+  const reason = isInstalled ? "the engine is not running" : "the engine is not installed yet";
+  return engineChecks.filter((check) => applies[check]).map((check) => notChecked(check, reason));
 }
 
 function interrupted(server: string, error: unknown): PreflightRow {
@@ -91,6 +137,7 @@ function describeSshFailure({ failure }: SshError): string {
     target: "invalid SSH settings",
     "host-key": "host key mismatch",
     authentication: "rejects the SSH keys",
+    negotiation: "has no SSH algorithm in common",
   };
   return words[failure] ?? failure;
 }

@@ -49,7 +49,7 @@ function waitForBoot(name: string, ssh: MachineSpec["ssh"]): Promise<string> {
   // Until cloud-init has finished, a machine may also reject the login or have another host key.
   return pollUntil(new Deadline(bootSeconds), `the machine of ${name} to boot (${ssh.host})`, () =>
     attempt().catch((error: unknown) => {
-      if (error instanceof SshError && ["key", "target"].includes(error.failure)) throw error;
+      if (error instanceof SshError && ["key", "target", "negotiation"].includes(error.failure)) throw error;
       return failedAttempt(error);
     }),
   );

@@ -81,7 +81,12 @@ export function preflightExitStatus(reports: readonly PreflightReport[]): ExitSt
   return worst(reports) === "fail" ? 1 : 0;
 }
 
-const styles: Readonly<Record<Verdict, Style>> = { pass: "good", warn: "warn", fail: "bad" };
+const styles: Readonly<Record<Verdict, Style>> = {
+  pass: "good",
+  "not checked": "warn",
+  warn: "warn",
+  fail: "bad",
+};
 
 /** Formats the report as text. */
 export function preflightText(

@@ -200,7 +200,11 @@ test("firewall rules, hosts files and connection profiles have the partner's end
   const open = firewall?.services.filter(({ from }) => from.some(({ network }) => network === "192.0.2.7"));
   expect(open?.map(({ port }) => port)).toEqual([7050, 7051]);
   expect(plan.servers[0]?.hosts).toMatchObject({ "peer0.partner.example": "192.0.2.7" });
-  expect(connectionProfile(plan, member, "", "").peers["peer0.partner.example:7051"]).toMatchObject({
+  expect(
+    connectionProfile(plan, member, { peers: { Org1: "" }, orderers: "" }).peers[
+      "peer0.partner.example:7051"
+    ],
+  ).toMatchObject({
     url: "grpcs://192.0.2.7:7051",
     tlsCACerts: { pem: org5.tlsCaCertificate },
   });

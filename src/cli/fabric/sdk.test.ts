@@ -10,9 +10,12 @@ const plan = clusterPlan();
 const [org1] = plan.networks.fabric?.organizations ?? [];
 if (!hasFabric(plan) || !org1) throw new Error("no Org1");
 const peer = "peer0.org1.example.com";
-const profile = withExternalEndpoints(connectionProfile(plan, org1, "PEERS' CA", "ORDERERS' CA"), {
-  [peer]: "a.example:443",
-});
+const profile = withExternalEndpoints(
+  connectionProfile(plan, org1, { peers: { Org1: "PEERS' CA" }, orderers: "ORDERERS' CA" }),
+  {
+    [peer]: "a.example:443",
+  },
+);
 
 function bundleOf(users: readonly string[], organization: string, user?: string) {
   const identities = Object.fromEntries(

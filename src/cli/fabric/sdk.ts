@@ -9,7 +9,8 @@ import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-
 import type { BundleExporter } from "../command-extension.js";
 
 const help = `
-Writes the connection profile, one user's certificate and key, and the peer and orderer CA certificates.
+Writes the connection profile, one user's certificate and key, the peer and orderer CA certificates, and
+the /etc/hosts entries that an SDK needs for service discovery.
 For a user with a CSR, the stack has no key: add it as msp/keystore/key.pem.`;
 
 /** `sdk` for a Fabric network. */

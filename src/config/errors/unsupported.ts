@@ -4,6 +4,8 @@ export interface UnsupportedFeature {
   readonly feature: string;
   /** Where users write it: keys separated by dots, with `*` for any name or index and `|` between spellings. */
   readonly paths: readonly string[];
+  /** For paths that end with `*`: the last keys that ask for the feature. */
+  readonly key?: RegExp;
   /** For a key that exists: the values that ask for the feature, as a pattern over their JSON. */
   readonly value?: RegExp;
   /** Required keys of the same map that the user meant to replace. They are not reported as missing. */
@@ -21,7 +23,8 @@ export const commonUnsupported: readonly UnsupportedFeature[] = [
       "servers.*.password|sudoPassword",
       "jumpHosts.*.password",
     ],
-    remedy: "remove the key; log in with an SSH key, as root or as a user with passwordless sudo",
+    remedy:
+      "remove the key, and authorise your SSH key with ssh-copy-id USER@SERVER. The user must be root, or have passwordless sudo",
   },
   {
     feature: "SSH certificates",
@@ -53,6 +56,9 @@ export function unsupportedAt(
     );
   };
   return features.find(
-    (one) => one.paths.some(matches) && (one.value?.test(JSON.stringify(value) ?? "") ?? true),
+    (one) =>
+      one.paths.some(matches) &&
+      (one.key?.test(String(path.at(-1))) ?? true) &&
+      (one.value?.test(JSON.stringify(value) ?? "") ?? true),
   );
 }

@@ -36,6 +36,28 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key; every orderer serves every channel",
   },
   {
+    feature: "a channel's own block size or timeout",
+    paths: ["fabric.channels.*.batch|batchSize|batchTimeout"],
+    remedy: "remove the key; `fabric.ordering.batch` applies to every channel",
+  },
+  {
+    feature: "an organisation's own policies",
+    paths: [`${organization}.policies`, "fabric.ordering.organization.policies"],
+    remedy:
+      "remove the key; each has the Readers, Writers, Admins and Endorsement of Fabric's samples. Restrict access with a channel's `policies` and `acls`",
+  },
+  {
+    feature: "a chaincode on only some of a channel's organisations or peers",
+    paths: [`${chaincode}.organizations|orgs|peers`],
+    remedy:
+      "remove the key; every peer of the channel runs every chaincode. Name the endorsers in its `policy`, or use another channel",
+  },
+  {
+    feature: "an organisation with users but no peers",
+    paths: [`${organization}.clientOnly`],
+    remedy: "remove the key, and give it one peer, or add its users to an organisation that has peers",
+  },
+  {
     feature: "another owner's organisation under `organizations`",
     paths: [`${organization}.foreign|external`],
     remedy: "remove the organisation, and add it to `partners` with npx consortium org import",

@@ -15,7 +15,8 @@ const nodePort = (what: string, first: number) =>
 
 const nodeConfig = z
   .record(
-    z.string().regex(/^[a-z][a-z0-9_]*\.[a-z][a-z0-9_]*$/, "SECTION.KEY, e.g. txpool.limit"),
+    // A key may end with an IP address or a group's ID, as in flow_control.conn_outgoing_bw_limit_10.0.0.1.
+    z.string().regex(/^[a-z][a-z0-9_]*\.[a-z][\w.:-]*$/, "SECTION.KEY, e.g. txpool.limit"),
     z
       .union([z.number(), z.boolean(), z.string().regex(/^[ -~]*$/, "one line of ASCII text")], {
         error: "a number, a boolean or one line of text",

@@ -1,6 +1,8 @@
 import type { UnsupportedFeature } from "../errors/unsupported.js";
 
 const node = "fisco.agencies.*.nodes.*";
+const nodeConfigRemedy =
+  "write SECTION.KEY in `fisco.nodeConfig`, or in a node's, e.g. `nodeConfig: { txpool.limit: 30000, consensus.min_seal_time: 200 }`";
 
 /** Features of FISCO BCOS that a stack cannot have. */
 export const fiscoUnsupported: readonly UnsupportedFeature[] = [
@@ -13,7 +15,7 @@ export const fiscoUnsupported: readonly UnsupportedFeature[] = [
     feature: "the Pro and Max architectures",
     paths: ["fisco.architecture"],
     value: /^"(pro|max)"$/i,
-    remedy: "remove the key to use Air; Pro and Max need all agencies in one Tars cluster",
+    remedy: "remove the key to use Air; upstream recommends it for new chains, and has removed Max",
   },
   {
     feature: "SM (guomi) cryptography",
@@ -30,7 +32,7 @@ export const fiscoUnsupported: readonly UnsupportedFeature[] = [
   {
     feature: "a choice of storage, such as MySQL or TiKV",
     paths: ["fisco.storage|mysql", `${node}.storage|mysql`],
-    remedy: "remove the key; every node uses RocksDB",
+    remedy: "remove the key; every node uses RocksDB. Tune it in `nodeConfig`, as storage.KEY",
   },
   {
     feature: "storage encryption and the key manager",
@@ -40,6 +42,29 @@ export const fiscoUnsupported: readonly UnsupportedFeature[] = [
   {
     feature: "a choice of consensus, such as rPBFT or Raft",
     paths: ["fisco.consensus|consensusType", "fisco.genesis.consensus|consensusType|consensus_type"],
-    remedy: "remove the key; every chain uses PBFT",
+    remedy: "remove the key; every chain uses PBFT. Tune it in `nodeConfig`, as consensus.KEY",
+  },
+  {
+    feature: "keys of `config.ini` outside `nodeConfig`",
+    paths: [
+      "fisco.*",
+      "fisco.genesis|systemConfig|logs.*",
+      "fisco.agencies.*.*",
+      `${node}.*`,
+      "overrides.*.env.*",
+    ],
+    key: /^(p2p|rpc|consensus|executor|storage|txpool|sync|flow_?control)(\..+)?$|^log\.|^(config|ini|config[._]?ini|min_?seal_?time)$/i,
+    remedy: nodeConfigRemedy,
+  },
+  {
+    feature: "`nodeConfig` for an agency or a role",
+    paths: ["fisco.agencies.*.nodeConfig", "overrides.*.nodeConfig"],
+    remedy: nodeConfigRemedy,
+  },
+  {
+    feature: "sections as maps in `nodeConfig`",
+    paths: ["fisco.nodeConfig.*", `${node}.nodeConfig.*`],
+    value: /^\{/,
+    remedy: nodeConfigRemedy,
   },
 ];

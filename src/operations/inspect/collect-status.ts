@@ -40,7 +40,11 @@ export function collectStatus(
 ): Promise<StatusReport> {
   return ConnectionPool.during(async (connections) => {
     const runtime = createRuntime(connections);
-    const inspected = operationsOf(plan).inspect(connections, services, ["disks", "certificates"]);
+    const inspected = operationsOf(plan).inspect(connections, services, [
+      "disks",
+      "certificates",
+      "isolation",
+    ]);
     const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
     const examine = (hooks: CommandHooks) =>
       withVolumes(connections, "inspect", async (open) =>

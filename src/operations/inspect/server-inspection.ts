@@ -1,4 +1,5 @@
 import { X509Certificate } from "node:crypto";
+import { unisolatedNetworks } from "../../actions/server/isolation.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { inspectContainersCommand, toObservedContainer } from "../../runtime/docker/inspect.js";
 import { readContainerFiles } from "../../runtime/docker/read-files.js";
@@ -10,15 +11,19 @@ import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { networkTypes } from "../../topology/networks.js";
 import type { ObservedCertificate, ObservedDisk, ObservedServer } from "../../topology/status/observed.js";
+import { readOnlyFunction } from "../../topology/status/read-only.js";
 
 /** Optional inspection targets in addition to the containers. */
-export type InspectionSubject = "disks" | "certificates";
+export type InspectionSubject = "disks" | "certificates" | "isolation";
 
 /** Timeout per Docker call. */
 const answerSeconds = scaled(20);
 
-/** Shell function `space VOLUME PATH`, which prints the usage of the file system at that path. */
-export const spaceFunction = `space() { df -Pk "$2" 2>/dev/null | awk -v of="$1" 'NR == 2 { sub(/%/, "", $5); print "disk", of, $2, $4, $5, $6 }'; }`;
+/** Shell function `space VOLUME PATH`, which prints the usage of the file system at that path, and whether it is read-only. */
+export const spaceFunction = `${readOnlyFunction}
+space() { df -Pk "$2" 2>/dev/null | tail -n +2 | while read -r _ size _ free used mount; do
+  echo "disk $1 $size $free \${used%\\%} $mount"; ! read_only "$mount" || echo "read-only $mount"
+done; }`;
 
 /** Shell code that prints the machine's memory usage in percent, also when run in a container. */
 export const showMemory = `awk '/^MemTotal:/ { all = $2 } /^MemAvailable:/ { printf "memory %d\\n", 100 - 100 * $2 / all }' /proc/meminfo`;
@@ -67,6 +72,7 @@ export function inspectionScript(
     `[ -n "$down" ] || { said=$(${inspectContainersCommand(stack, { docker })} 2>&1 >&4); } 4>&1 || failed`,
     ...(subjects.includes("disks") ? disks : []),
     ...(subjects.includes("certificates") ? certificates : []),
+    ...(subjects.includes("isolation") ? [`[ -n "$down" ] || ${unisolatedNetworks(stack, docker)}`] : []),
     "exit 0",
     "",
   ].join("\n");
@@ -87,6 +93,8 @@ export function parseInspection(printed: string): ObservedServer {
   const disks = new Map<string, ObservedDisk>();
   const certificates: ObservedCertificate[] = [];
   const machine: { memoryPercent?: number; bootedSeconds?: number } = {};
+  const readOnly = new Set<string>();
+  const unisolated: string[] = [];
   let now = Number.NaN;
   let engineProblem: string | undefined;
   for (const line of printed.split("\n").filter((one) => one !== "")) {
@@ -95,6 +103,8 @@ export function parseInspection(printed: string): ObservedServer {
     if (word === "now") now = Number(text) * 1000;
     else if (word === "memory") machine.memoryPercent = Number(text);
     else if (word === "booted") machine.bootedSeconds = Number(text);
+    else if (word === "read-only") readOnly.add(text);
+    else if (word === "unisolated") unisolated.push(text);
     else if (word === "down") engineProblem = text.trim();
     else if (word === "container") containers.push(toObservedContainer(JSON.parse(text), now));
     else if (word === "disk") {
@@ -116,8 +126,9 @@ export function parseInspection(printed: string): ObservedServer {
   return {
     ...machine,
     containers,
-    disks: [...disks.values()],
+    disks: [...disks.values()].map((one) => (readOnly.has(one.path) ? { ...one, isReadOnly: true } : one)),
     certificates,
+    ...(unisolated.length > 0 && { unisolated }),
     ...(engineProblem === undefined ? {} : { engineProblem }),
   };
 }

@@ -45,18 +45,17 @@ export function serverOperations(plan: Plan): TargetOperations {
     summary: () => serverSummary(plan),
     async preflight(services, { images: settings }, network) {
       // These modules are loaded on demand, because only one command needs them.
-      const { runPreflight } = await import("../../actions/preflight/run.js");
+      const { runPreflights } = await import("../../actions/preflight/run.js");
       const { preflightSpec } = await import("../../actions/preflight/specs.js");
       const { images } = resolveImages({ settings, needed: neededImages(plan), archives: {} });
       const { credentials, mirror, mirrorCaFile } = settings;
       const login =
         credentials?.password === secretPlaceholder ? { ...credentials, password: undefined } : credentials;
       const mirrorCa = mirror && mirrorCaFile && registryHost(mirror);
-      return Promise.all(
-        serversOf(plan, services).map((server) =>
-          runPreflight(preflightSpec(plan, server, network, images, mirrorCa), login),
-        ),
+      const specs = serversOf(plan, services).map((server) =>
+        preflightSpec(plan, server, network, images, mirrorCa),
       );
+      return runPreflights(specs, login);
     },
     // Servers need no such checks: container names include the stack name, and a volume outlives its container.
     requireOwnership: async () => {},

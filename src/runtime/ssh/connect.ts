@@ -170,6 +170,35 @@ export async function describeSkippedKeys(socket: string): Promise<string> {
   return ` (not ${others.join(", ")}: certificates and security keys are not supported yet)`;
 }
 
+/** What both ssh2 and OpenSSH offer, without SHA-1 and CBC, by the name of sshd's option. The Docker provider runs OpenSSH. */
+const recommendedAlgorithms = {
+  KexAlgorithms: [
+    "curve25519-sha256",
+    "ecdh-sha2-nistp256",
+    "ecdh-sha2-nistp384",
+    "ecdh-sha2-nistp521",
+    "diffie-hellman-group-exchange-sha256",
+    "diffie-hellman-group16-sha512",
+  ],
+  Ciphers: ["aes256-gcm@openssh.com", "aes128-gcm@openssh.com", "aes256-ctr", "aes128-ctr"],
+  MACs: ["hmac-sha2-256-etm@openssh.com", "hmac-sha2-512-etm@openssh.com", "hmac-sha2-256", "hmac-sha2-512"],
+} as const;
+
+function negotiationRemedy(kind: string): string {
+  if (kind === "compression") return "Let sshd accept connections without compression";
+  const option = kind === "cipher" ? "Ciphers" : kind === "MAC" ? "MACs" : "KexAlgorithms";
+  return `Add one of these to ${option} in its sshd_config, and reload sshd: ${recommendedAlgorithms[option].join(", ")}`;
+}
+
+function copyIdCommand({ host, port, user, keyFile, jump }: SshTarget): string {
+  const options = [
+    ...(keyFile ? [`-i ${keyFile}`] : []),
+    ...(port === 22 ? [] : [`-p ${port}`]),
+    ...(jump ? [`-o ProxyJump=${jump.user}@${jump.host}:${jump.port}`] : []),
+  ];
+  return ["ssh-copy-id", ...options, `${user}@${host}`].join(" ");
+}
+
 /** The message with which the server disconnects after MaxAuthTries keys. */
 const tooMany = /too many authentication failures/i;
 
@@ -206,7 +235,14 @@ export function explain(
     return because(
       "authentication",
       `the server rejected all credentials (tried ${tried}). ` +
-        `Add the public key to ~${target.user}/.ssh/authorized_keys on the server, or correct the user or the key in the stack file`,
+        `Add the public key to ~${target.user}/.ssh/authorized_keys on the server, or correct the user or the key in the stack file. ` +
+        `Passwords are not supported; if you have one, run: ${copyIdCommand(target)}`,
+    );
+  const [, kind] = /no matching (?:[CS]->[CS] )?(key exchange|cipher|MAC|compression)/i.exec(text) ?? [];
+  if (kind)
+    return because(
+      "negotiation",
+      `the server allows no ${kind} algorithm that this client has. ${negotiationRemedy(kind)}`,
     );
   const late = level === "client-timeout" || /timed out while waiting for handshake/i.test(text);
   if (late && reached)

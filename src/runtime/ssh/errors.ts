@@ -14,6 +14,8 @@ export type SshFailure =
   | "slow"
   /** The connection was lost during the handshake (often sshd's MaxStartups). */
   | "handshake"
+  /** The server allows none of the client's algorithms of one kind. */
+  | "negotiation"
   /** The connection was lost while in use. */
   | "lost"
   /** The server refused a channel (session, TCP or socket forwarding). */

@@ -294,3 +294,31 @@ async function roundTrip(stream: Duplex, text: string): Promise<string> {
   stream.destroy();
   return observed;
 }
+
+test.runIf(haveSshd).each([
+  { option: "KexAlgorithms", theirs: "sntrup761x25519-sha512@openssh.com", more: [] },
+  { option: "Ciphers", theirs: "3des-cbc", more: [] },
+  { option: "MACs", theirs: "umac-128@openssh.com", more: ["Ciphers aes256-ctr"] },
+])(
+  "a failed negotiation of $option is permanent, and each listed algorithm ends it",
+  async ({ option, theirs, more }) => {
+    process.env.SSH_AUTH_SOCK = agent.socket;
+    const logIn = async (algorithms: string) => {
+      const sshd = await startSshd({
+        authorized: agent.publicKey,
+        settings: [`${option} ${algorithms}`, ...more],
+      });
+      return dial(sshd.target)
+        .then(
+          (connection) => connection.close(),
+          (error: unknown) => error,
+        )
+        .finally(() => sshd.close());
+    };
+    const error = await logIn(theirs);
+    expect(error).toMatchObject({ failure: "negotiation" });
+    const [, listed = ""] = new RegExp(`to ${option} .*sshd: (.*)`).exec(String(error)) ?? [];
+    for (const ours of listed.split(", ")) expect(await logIn(`${theirs},${ours}`), ours).toBeUndefined();
+  },
+  120_000,
+);

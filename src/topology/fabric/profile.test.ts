@@ -22,7 +22,9 @@ const plan = {
   ],
   networks: {
     fabric: {
-      organizations: [],
+      organizations: [
+        { name: "Org5", mspId: "Org5MSP", peers: ["bar.org5.example.com", "elsewhere.org5.example.com"] },
+      ],
       ordering: { organizations: [] },
       channels: [
         {
@@ -42,10 +44,28 @@ const organization = {
   peers: ["peer0.org1.example.com"],
 } as unknown as PlannedOrganization;
 
-const use = { endorsingPeer: true, chaincodeQuery: true, ledgerQuery: true, eventSource: true };
+const use = {
+  endorsingPeer: true,
+  chaincodeQuery: true,
+  ledgerQuery: true,
+  eventSource: true,
+  discover: true,
+};
+const endorser = {
+  endorsingPeer: true,
+  chaincodeQuery: false,
+  ledgerQuery: false,
+  eventSource: false,
+  discover: false,
+};
 
-test("the public profile lists the organisation's peers, the orderers and the channels, and contains no key", () => {
-  expect(connectionProfile(plan, organization, "TLS CA of Org1", "TLS CA of the orderers")).toEqual({
+test("the public profile lists the organisation's peers, the endorsers of its channels and the orderers, and contains no key", () => {
+  expect(
+    connectionProfile(plan, organization, {
+      peers: { Org1: "TLS CA of Org1", Org5: "TLS CA of Org5" },
+      orderers: "TLS CA of the orderers",
+    }),
+  ).toEqual({
     name: "dev-Org1",
     version: "1.0.0",
     client: {
@@ -54,6 +74,7 @@ test("the public profile lists the organisation's peers, the orderers and the ch
     },
     organizations: {
       Org1: { mspid: "Org1MSP", peers: ["peer0.org1.example.com"], certificateAuthorities: [] },
+      Org5: { mspid: "Org5MSP", peers: ["bar.org5.example.com"], certificateAuthorities: [] },
     },
     orderers: {
       "orderer0.example.com": {
@@ -74,18 +95,32 @@ test("the public profile lists the organisation's peers, the orderers and the ch
           hostnameOverride: "peer0.org1.example.com",
         },
       },
+      "bar.org5.example.com": {
+        url: "grpcs://10.0.1.42:7051",
+        tlsCACerts: { pem: "TLS CA of Org5" },
+        grpcOptions: {
+          "ssl-target-name-override": "bar.org5.example.com",
+          hostnameOverride: "bar.org5.example.com",
+        },
+      },
     },
     channels: {
-      mychannel: { orderers: ["orderer0.example.com"], peers: { "peer0.org1.example.com": use } },
+      mychannel: {
+        orderers: ["orderer0.example.com"],
+        peers: { "peer0.org1.example.com": use, "bar.org5.example.com": endorser },
+      },
     },
   });
 });
 
 test("the private part adds the users for the Go SDK and the admin for the other SDKs", () => {
-  const profile = privateProfile(connectionProfile(plan, organization, "a", "b"), {
-    Admin: { certificate: "admin certificate", key: "admin key" },
-    User1: { certificate: "user certificate", key: "user key" },
-  });
+  const profile = privateProfile(
+    connectionProfile(plan, organization, { peers: { Org1: "a" }, orderers: "b" }),
+    {
+      Admin: { certificate: "admin certificate", key: "admin key" },
+      User1: { certificate: "user certificate", key: "user key" },
+    },
+  );
   expect(profile.organizations.Org1).toEqual({
     mspid: "Org1MSP",
     peers: ["peer0.org1.example.com"],

@@ -61,28 +61,53 @@ interface ProfileChannel {
   readonly peers: Readonly<Record<string, Record<keyof typeof everyUse, boolean>>>;
 }
 
-const everyUse = { endorsingPeer: true, chaincodeQuery: true, ledgerQuery: true, eventSource: true } as const;
-const onlyEndorsing = { endorsingPeer: true, chaincodeQuery: false, ledgerQuery: false, eventSource: false };
+const everyUse = {
+  endorsingPeer: true,
+  chaincodeQuery: true,
+  ledgerQuery: true,
+  eventSource: true,
+  discover: true,
+};
+const onlyEndorsing = {
+  endorsingPeer: true,
+  chaincodeQuery: false,
+  ledgerQuery: false,
+  eventSource: false,
+  discover: false,
+};
+
+/** The TLS CA certificates of the stack's nodes, as PEM. */
+export interface ProfileTlsCas {
+  /** By the name of the organisation. */
+  readonly peers: Readonly<Record<string, string>>;
+  readonly orderers: string;
+}
 
 /**
- * Builds the public part of an organisation's connection profile: its own peers and the orderers, with their TLS CA
- * certificates, and the known nodes of other owners. Peers of the stack's other organisations are found by service
- * discovery.
+ * Builds the public part of an organisation's connection profile: its own peers, the orderers, and the other peers of its
+ * channels. Those only endorse, which an SDK needs if it does not use service discovery.
  */
 export function connectionProfile(
   plan: Pick<PlanWithFabric, "stack" | "services" | "networks">,
   organization: PlannedOrganization,
-  tlsCaCertificate: string,
-  orderersTlsCaCertificate: string,
+  tlsCas: ProfileTlsCas,
 ): ConnectionProfile {
-  const peers = plan.services.filter(
-    ({ name, role }) => role === "peer" && organization.peers.includes(name),
-  );
   const orderers = plan.services.filter(({ role }) => role === "orderer");
-  const peerNames = peers.map(({ name }) => name);
   const ordererNames = orderers.map(({ name }) => name);
   const { fabric } = plan.networks;
   const channels = fabric.channels.filter(({ organizations }) => organizations.includes(organization.name));
+  const others = fabric.organizations
+    .filter(({ name }) => name !== organization.name)
+    .map((one) => ({
+      ...one,
+      peers: one.peers.filter((peer) => channels.some(({ peers }) => peers.includes(peer))),
+    }))
+    .filter(({ peers }) => peers.length > 0);
+  const peersOf = ({ name, peers }: PlannedOrganization) =>
+    nodes(
+      plan.services.filter((one) => one.role === "peer" && peers.includes(one.name)),
+      tlsCas.peers[name] ?? "",
+    );
   const foreign = channels.flatMap((channel) => foreignMembers(fabric, channel));
   const foreignNodes = (role: "peers" | "orderers", members = foreign) =>
     Object.fromEntries(
@@ -110,19 +135,26 @@ export function connectionProfile(
           { mspid: mspId, peers: own, certificateAuthorities: [] },
         ]),
       ),
+      ...Object.fromEntries(
+        others.map(({ name, mspId, peers }) => [name, { mspid: mspId, peers, certificateAuthorities: [] }]),
+      ),
       [organization.name]: {
         mspid: organization.mspId,
-        peers: peerNames,
+        peers: organization.peers,
         certificateAuthorities: cas?.map(([name]) => name) ?? [],
       },
     },
     ...(cas && { certificateAuthorities: Object.fromEntries(cas) }),
-    orderers: { ...nodes(orderers, orderersTlsCaCertificate), ...foreignNodes("orderers") },
-    peers: { ...nodes(peers, tlsCaCertificate), ...foreignNodes("peers") },
+    orderers: { ...nodes(orderers, tlsCas.orderers), ...foreignNodes("orderers") },
+    peers: Object.assign({}, ...[organization, ...others].map(peersOf), foreignNodes("peers")),
     channels: Object.fromEntries(
       channels.map((channel) => {
         const members = foreignMembers(fabric, channel);
-        const own = peerNames.filter((peer) => channel.peers.includes(peer));
+        const own = organization.peers.filter((peer) => channel.peers.includes(peer));
+        const endorsers = [
+          ...channel.peers.filter((peer) => !own.includes(peer)),
+          ...Object.keys(foreignNodes("peers", members)),
+        ];
         return [
           channel.name,
           {
@@ -130,7 +162,7 @@ export function connectionProfile(
             orderers: channel.invitation ? Object.keys(foreignNodes("orderers", members)) : ordererNames,
             peers: Object.fromEntries([
               ...own.map((peer) => [peer, everyUse]),
-              ...Object.keys(foreignNodes("peers", members)).map((peer) => [peer, onlyEndorsing]),
+              ...endorsers.map((peer) => [peer, onlyEndorsing]),
             ]),
           },
         ];

@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import { mspCaFiles, nodeOUs } from "./material.js";
 import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.js";
 
@@ -25,21 +26,34 @@ export function sdkBundle(application: Application): Record<string, string> {
     peers: withInternalUrls(profile.peers),
     orderers: withInternalUrls(profile.orderers),
   };
+  const [ownPeer = ""] = profile.organizations[profile.client.organization]?.peers ?? [];
   const caTls = Object.values(profile.certificateAuthorities ?? {}).flatMap((one) => one.tlsCACerts.pem);
   return {
     "README.md": readme(application),
     "connection.json": json(profile),
     ...(hasInside(profile) ? { "connection-inside.json": json(inside) } : {}),
+    hosts: hostsFile(profile),
     "msp/config.yaml": nodeOUs,
     ...mspCaFiles(caCertificate),
     "msp/signcerts/cert.pem": certificate,
     ...(key === "" ? {} : { [keyFile]: key }),
     ...(caTls.length > 0 ? { "ca/tlsca.pem": [...new Set(caTls)].join("") } : {}),
-    "peers/tlsca.pem": Object.values(profile.peers)[0]?.tlsCACerts.pem ?? "",
+    "peers/tlsca.pem": profile.peers[ownPeer]?.tlsCACerts.pem ?? "",
     "orderers/tlsca.pem": [...new Set(Object.values(profile.orderers).map((one) => one.tlsCACerts.pem))].join(
       "",
     ),
   };
+}
+
+/** Service discovery returns nodes by the names in the channel's configuration, which may be in no DNS. */
+function hostsFile({ orderers, peers }: ConnectionProfile): string {
+  const lines = Object.values({ ...orderers, ...peers }).flatMap(
+    ({ url, grpcOptions: { hostnameOverride } }) => {
+      const { hostname } = new URL(url);
+      return isIP(hostname) && !isIP(hostnameOverride) ? `${hostname} ${hostnameOverride}\n` : [];
+    },
+  );
+  return [...new Set(lines)].join("");
 }
 
 function hasInside({ peers, orderers }: ConnectionProfile): boolean {
@@ -70,7 +84,8 @@ ${key === "" ? `Copy the private key of your CSR to \`${keyFile}\`. ` : ""}Anyon
 | File | Description |
 |-|-|
 | \`connection.json\` | the connection profile: addresses of the peers and orderers. It holds no key |
-${hasInside(profile) ? inside : ""}| \`msp/\` | the identity, in the layout for \`CORE_PEER_MSPCONFIGPATH\` |
+${hasInside(profile) ? inside : ""}| \`hosts\` | lines for /etc/hosts. Only an SDK that uses service discovery needs them, such as fabric-network or fabric-gateway-java 2.2 |
+| \`msp/\` | the identity, in the layout for \`CORE_PEER_MSPCONFIGPATH\` |
 | \`peers/tlsca.pem\` | the TLS CA certificate of the organisation's peers |
 | \`orderers/tlsca.pem\` | the TLS CA certificate of the orderers. Fabric Gateway clients do not need it |
 ${profile.certificateAuthorities ? ca : ""}
@@ -94,7 +109,7 @@ const tls = grpc.credentials.createSsl(readFileSync("peers/tlsca.pem"));
 // Use the first peer that accepts a connection.
 let client;
 for (const [peer, { eventSource }] of Object.entries(profile.channels[channel].peers)) {
-  if (!eventSource) continue; // another owner's peer
+  if (!eventSource) continue; // another organisation's peer
   client = new grpc.Client(new URL(profile.peers[peer].url).host, tls, { "grpc.ssl_target_name_override": peer });
   if (await new Promise((resolve) => client.waitForReady(Date.now() + 5000, (error) => resolve(!error)))) break;
   client.close();

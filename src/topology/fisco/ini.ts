@@ -10,7 +10,7 @@ type IniSection = Readonly<Record<string, string | number | boolean>>;
 export function iniText(sections: Readonly<Record<string, IniSection>>, overrides: IniSection = {}): string {
   const merged = { ...sections };
   for (const [path, value] of sortedEntries(overrides)) {
-    const [section = "", key = ""] = path.split(".");
+    const [section = "", key = ""] = path.split(/\.(.*)/);
     merged[section] = { ...merged[section], [key]: value };
   }
   return Object.entries(merged)

@@ -185,6 +185,13 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       ? []
       : [
           rule(
+            "disk-read-only",
+            "critical",
+            "20s",
+            "the disk of {{ $labels.disk }} on {{ $labels.server }} is read-only",
+            `consortium_disk_read_only${health} == 1`,
+          ),
+          rule(
             "node-memory",
             "warning",
             "5m",
@@ -266,6 +273,19 @@ export function ruleGroupsOf(subject: AlertSubject) {
 function panelsOf(subject: AlertSubject): Panel[] {
   const { own, health, disk, diskName, memory, cpu, unlessPlanned } = expressionsOf(subject);
   const share = { unit: "percentunit", legend: "{{server}}" } as const;
+  // Docker's interfaces would count the same traffic again.
+  const devices = `{stack="${subject.stack}",device!~"lo|docker0|br-.*|veth.*"}`;
+  const rates = (title: string, counters: Readonly<Record<string, string>>): Panel => ({
+    title,
+    expr: Object.entries(counters)
+      .map(
+        ([direction, metric]) =>
+          `label_replace(rate(${metric}${devices}[5m]), "direction", "${direction}", "", "")`,
+      )
+      .join(" or "),
+    legend: "{{server}} {{device}} {{direction}}",
+    unit: "Bps",
+  });
   return [
     {
       title: "Available channels",
@@ -292,6 +312,14 @@ function panelsOf(subject: AlertSubject): Panel[] {
       : [
           { ...share, title: "Memory usage", expr: memory },
           { ...share, title: "CPU usage", expr: cpu },
+          rates("Disk throughput", {
+            read: "node_disk_read_bytes_total",
+            written: "node_disk_written_bytes_total",
+          }),
+          rates("Network throughput", {
+            received: "node_network_receive_bytes_total",
+            sent: "node_network_transmit_bytes_total",
+          }),
         ]),
     {
       title: "Time until certificates expire",

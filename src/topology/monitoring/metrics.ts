@@ -13,6 +13,7 @@ import type { ExporterReport, MonitoredCertificate, MonitoredNetwork, ServiceLab
 /** The metrics of the evaluating exporter, with their help texts. Each has the prefix `consortium_`. */
 const help = {
   server_up: "Whether the server's exporter responds",
+  disk_read_only: "Whether a data disk accepts no writes",
   service_up: "Whether the service responds, and takes part in its quorum",
   service_maintenance: "Whether a command has announced that it stops the service",
   ledger_height: "Block height",
@@ -50,8 +51,9 @@ export interface Readings {
 /** The clock of the machine that wrote a signal may be ahead by this much. */
 const skewMs = 300_000;
 
-/** The most ledgers of one member that are exported, so that one server cannot exceed Prometheus's sample limit. */
+/** The most ledgers of one member, and disks of one server, that are exported, so that one server cannot exceed Prometheus's sample limit. */
 const maxLedgers = 1000;
+const maxDisks = 100;
 
 /** Reports are untrusted, and `Number` throws for some objects. */
 const numberIn = (value: unknown) => (typeof value === "number" ? value : Number.NaN);
@@ -74,6 +76,9 @@ export function networkMetrics(
   };
   const isPlanned = (name: string) => isAnnounced("maintenance", name);
   const samples: Sample[] = exporters.map(({ server }) => ["server_up", { server }, reports.has(server)]);
+  for (const [server, { readOnly = {} }] of reports)
+    for (const [disk, value] of Object.entries(readOnly).slice(0, maxDisks))
+      samples.push(["disk_read_only", { server, disk: disk.slice(0, 200) }, value === true]);
   const broken = new Set<string>();
   const observed: ChannelObservation["quorums"][number][] = [];
 

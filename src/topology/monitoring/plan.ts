@@ -3,11 +3,13 @@
  * operations ports stay on loopback and no node restarts. One exporter also evaluates the reports of all.
  */
 
+import { dirname } from "node:path/posix";
 import { stringify } from "yaml";
 import { limitsFor } from "../../config/tiers.js";
 import { endpoint } from "../../runtime/endpoint.js";
 import { localAddress } from "../../runtime/host.js";
 import { storedPaths } from "../../runtime/stored-names.js";
+import { diskProbeDirectory } from "../../runtime/volume-directory.js";
 import { channelsOf } from "../availability/channels.js";
 import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js";
 import { registryRole } from "../images/registry-role.js";
@@ -100,12 +102,20 @@ export function planMonitoring(
   const exporters = sites.map(({ server, probed }): PlannedService => {
     const name = onServers ? `exporter-${server}` : exporterPod;
     const tls = tlsFiles("server", monitoringMaterial.tls(name));
+    const directories = dataDirectoriesOn(server, networks.services);
     const config: ExporterConfig = {
       server,
       listen: { host: placement.listenAddress(server), port },
       tls: tls.paths,
       signals: signalsDirectory,
       services: probed.map(({ service }) => service),
+      // Docker mounts /etc/hostname from its data-root.
+      ...(onServers && {
+        disks: {
+          "data-root": "/etc/hostname",
+          ...Object.fromEntries(directories.map(({ name, path }) => [name, path])),
+        },
+      }),
       ...(server === central && { network }),
     };
     const files = [
@@ -133,7 +143,9 @@ export function planMonitoring(
       files: [...new Map(files.map((file) => [file.path, file])).values()],
       ports: [{ ...placement.sharedPort("metrics", server, port), ...callers }],
       ...(onServers && {
-        binds: [{ from: storedPaths(stack).signals, path: signalsDirectory, access: "read" }],
+        binds: [{ from: storedPaths(stack).signals, path: signalsDirectory }, ...directories].map(
+          ({ from, path }) => ({ from, path, access: "read" }),
+        ),
       }),
       ready: [{ kind: "tcp", host: placement.addressOf(server), port }],
     };
@@ -162,6 +174,15 @@ export function planMonitoring(
     services: [...exporters, ...nodeExporters, ...own],
     monitoring: { targets: targetsFrom(({ server }) => placement.addressOf(server)), runbookUrl, labels },
   };
+}
+
+/** Returns an empty directory on each disk with data outside Docker's data-root. Its mount shows the disk's state, and no data. */
+function dataDirectoriesOn(server: string, services: readonly PlannedService[]) {
+  const volumes = services.filter((one) => one.server === server).flatMap((one) => one.volumes);
+  const parents = new Set(volumes.flatMap(({ directory }) => (directory ? dirname(directory) : [])));
+  return [...parents]
+    .sort()
+    .map((name, index) => ({ name, from: `${name}/${diskProbeDirectory}`, path: `/disks/${index}` }));
 }
 
 /** On a cluster, lets the exporter connect to a service. The pod stays the same; its Service and policy change. */

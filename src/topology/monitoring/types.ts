@@ -34,6 +34,8 @@ export interface ExporterConfig {
   /** The directory of the files that commands write for monitoring. */
   readonly signals: string;
   readonly services: readonly ProbedService[];
+  /** For each data disk, by its name, a mount point in the container whose source is on that disk. */
+  readonly disks?: Readonly<Record<string, string>>;
   /** Set in the one exporter that evaluates the whole network. */
   readonly network?: MonitoredNetwork;
 }
@@ -102,6 +104,8 @@ export interface ExporterReport {
   >;
   /** Times in ms since 1970, by the names in `signalName`. */
   readonly signals: Readonly<Record<string, number>>;
+  /** Whether each data disk is read-only, by its name. */
+  readonly readOnly?: Readonly<Record<string, boolean>>;
 }
 
 /** A Prometheus alerting rule. */
@@ -124,5 +128,5 @@ export interface Panel {
   /** A Grafana template, e.g. `{{service}}`. */
   readonly legend: string;
   /** A Grafana unit. Default: a plain number. */
-  readonly unit?: "percentunit" | "s" | "ops" | "dtdurations";
+  readonly unit?: "percentunit" | "s" | "ops" | "dtdurations" | "Bps";
 }

@@ -21,6 +21,7 @@ test("exactly these warnings can be accepted", () => {
   expect(warnings.sort()).toEqual([
     "accept-unused",
     "anchor-missing",
+    "batch-pair",
     "channel-redundancy",
     "collection-without-peer",
     "compose-data-nested",
@@ -41,6 +42,7 @@ test("exactly these warnings can be accepted", () => {
     "fisco-single-server",
     "fisco-surplus",
     "fisco-untested-version",
+    "image-tag",
     "image-unpinned",
     "kafka-heap",
     "kafka-plaintext",
@@ -50,6 +52,7 @@ test("exactly these warnings can be accepted", () => {
     "overlay-missing",
     "overlay-twice",
     "override-memory",
+    "override-pair",
     "preferred-size",
     "public-address",
     "reference-unused",

@@ -142,3 +142,15 @@ export function concernsServers({ rule, path }: Finding): boolean {
 export function invalidatesValue({ rule }: Finding): boolean {
   return describedRules.some(({ id, invalidates }) => id === rule && invalidates);
 }
+
+/** Returns an error for each warning about an image that the stack does not run yet. @param deployed references by name */
+export function newImageRefusals(
+  settings: LoadedSettings,
+  deployed: Readonly<Record<string, string>>,
+): Finding[] {
+  const ids = describedRules.filter(({ refusesNewImage }) => refusesNewImage).map(({ id }) => id);
+  return checkSettings(settings)
+    .filter(({ rule }) => ids.includes(rule) && !settings.accept.includes(rule))
+    .filter(({ path, found = "" }) => !deployed[path.replace("images.references.", "")]?.includes(found))
+    .map((finding) => ({ ...finding, severity: "error" }));
+}

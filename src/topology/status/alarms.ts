@@ -67,6 +67,16 @@ export const commonAlarms = {
     cause: "the disk is almost full, usually because of ledger growth; services stop when no space is left",
     action: "expand the disk; on a cluster, increase cluster.disks.ROLE and run pulumi up",
   },
+  "disk-read-only": {
+    cause: "the kernel has made a data disk read-only, usually after an I/O error",
+    action:
+      "read dmesg on the server, repair the disk with fsck, and reboot; if its data is damaged, run npx consortium recover node",
+  },
+  "not-isolated": {
+    cause:
+      "Docker's firewall rules are missing or bypassed, so the isolation in SECURITY.md does not hold on this server",
+    action: "run npx consortium check, which names the setting",
+  },
   scheduling: {
     cause: "no node meets the pod's resource, anti-affinity and volume requirements",
     action:

@@ -66,6 +66,8 @@ export function statusOf(
       .filter(({ alarm }) => !forked || alarm !== "ledger-behind"),
     ...examined.filter((one) => !isUrgent(one)),
     ...machinesAtRisk(plan, observed),
+    ...disksReadOnly(observed),
+    ...networksUnisolated(observed),
     ...disksFull(disks),
     ...expiryFindings(certificates),
     ...unplannedContainerFindings(plan, observed),
@@ -222,6 +224,29 @@ function disksOf({ thresholds }: Plan, { servers }: Observation): DiskStatus[] {
             ? "warn"
             : "good",
     })),
+  );
+}
+
+function networksUnisolated({ servers }: Observation): StatusFinding[] {
+  return Object.entries(servers).flatMap(([server, { unisolated = [] }]) =>
+    unisolated.map((network) =>
+      finding(
+        "warn",
+        server,
+        `the containers of Docker network ${network} can reach each other`,
+        "not-isolated",
+      ),
+    ),
+  );
+}
+
+function disksReadOnly({ servers }: Observation): StatusFinding[] {
+  return Object.entries(servers).flatMap(([server, { disks }]) =>
+    disks
+      .filter(({ isReadOnly }) => isReadOnly)
+      .map(({ path }) =>
+        finding("bad", server, `${path} is read-only, so its nodes cannot commit`, "disk-read-only"),
+      ),
   );
 }
 

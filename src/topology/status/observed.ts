@@ -7,6 +7,7 @@ import type { Health, Quorum } from "../quorum/rules.js";
 
 /** Usage of a file system that holds data. */
 export interface ObservedDisk {
+  readonly isReadOnly?: true;
   /** Mount point. */
   readonly path: string;
   readonly sizeKiB: number;
@@ -45,7 +46,8 @@ export interface ObservedServer {
   readonly containers: readonly ObservedContainer[];
   readonly disks: readonly ObservedDisk[];
   readonly certificates: readonly ObservedCertificate[];
-
+  /** The Docker networks whose containers must not reach each other, but can. */
+  readonly unisolated?: readonly string[];
   /** The error if Docker does not respond. Containers and certificates are then missing. */
   readonly engineProblem?: string;
 }

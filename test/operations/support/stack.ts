@@ -121,7 +121,7 @@ export class FakeStack {
     });
     vi.spyOn(ConnectionPool.prototype, "excludeUnreachable").mockResolvedValue();
     vi.spyOn(privateData, "readGaps").mockImplementation(async () => this.gaps);
-    vi.spyOn(preflight, "runPreflight").mockResolvedValue({ server: "", rows: [] });
+    vi.spyOn(preflight, "runPreflights").mockResolvedValue([]);
     vi.spyOn(status, "collectStatus").mockResolvedValue({ findings: this.findings } as never);
   }
 

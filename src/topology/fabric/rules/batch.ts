@@ -42,3 +42,24 @@ export const batchPreferred: Rule<OrderingSettings> = {
     });
   },
 };
+
+/** A transaction has about 1 KiB, and as much for each endorsement (Fabric docs, performance.md). */
+const smallestTransaction = 2 * 1024;
+
+/** A block is cut at whichever limit comes first. */
+export const batchPair: Rule<OrderingSettings> = {
+  id: "batch-pair",
+  severity: "warning",
+  holds: "`preferredMaxBytes` must hold `maxMessageCount` transactions of 2 KiB",
+  source: "Fabric docs, performance.md",
+  check({ batch: { maxMessageCount, preferredMaxBytes } }, at) {
+    const fitting = Math.max(1, Math.floor(preferredMaxBytes / smallestTransaction));
+    if (maxMessageCount <= fitting) return [];
+    return at(["batch", "maxMessageCount"], {
+      message: "no block reaches this count, because preferredMaxBytes cuts it earlier",
+      found: `${maxMessageCount}, with ${formatSize(preferredMaxBytes)}`,
+      allowed: `at most ${fitting} for this size`,
+      remedy: `raise preferredMaxBytes to ${Math.ceil((maxMessageCount * smallestTransaction) / MiB)}MiB, or lower the count`,
+    });
+  },
+};

@@ -68,26 +68,88 @@ const expectations: readonly Expectation[] = [
   },
 ];
 
+/** Further repositories, whose incompatible versions 0.2.0 has accepted. */
+const laterExpectations: readonly Expectation[] = [
+  {
+    image: "couchdb",
+    repository: "fabric-couchdb",
+    fits: isNotHyperledgerBaseImage,
+    allowed: () => `${defaultImages.couchdb}; Hyperledger's image is CouchDB 2`,
+  },
+  {
+    image: "fabric-zookeeper",
+    repository: "zookeeper",
+    fits: ([major = 0, minor = 5]) => major > 3 || minor >= 5,
+    allowed: () => "ZooKeeper 3.5 or later; 3.4 cannot read the generated configuration",
+  },
+  ...[
+    { image: "fabric-peer", repository: "fabric-orderer" },
+    { image: "fabric-orderer", repository: "fabric-peer" },
+  ].map((swapped) => ({ ...swapped, fits: () => false, allowed: () => `an image of ${swapped.image}` })),
+];
+
+const laterWithTls: Expectation = {
+  image: "fabric-kafka",
+  repository: "kafka",
+  fits: ([major = 0, minor = 7]) => major > 2 || (major === 2 && minor >= 7),
+  allowed: () => "Kafka 2.7 or later, which TLS needs",
+};
+
+/** How much of a tag is read, and what is known about it. */
+interface Reading {
+  /** Its first group is the version. */
+  readonly version: RegExp;
+  readonly always: readonly Expectation[];
+  readonly withTls: readonly Expectation[];
+}
+
+const plain: Reading = { version: /^v?(\d+(?:\.\d+){1,2})/, always: expectations, withTls: [kafkaWithTls] };
+
+/** Also reads a major version alone, and skips an architecture, or the Scala version of a Kafka image. */
+const thorough: Reading = {
+  version: /^(?:(?:amd64|arm64|x86_64|2\.1[1-3])-)?v?(\d{1,2}(?:\.\d+){0,2})(?![\da-z])/,
+  always: [...expectations, ...laterExpectations],
+  withTls: [kafkaWithTls, laterWithTls],
+};
+
+function mismatches({ images, fabric, tier }: FabricStack, { version, always, withTls }: Reading) {
+  const tls = usesBrokers(fabric.ordering) && usesMessagingTls(tier, fabric.ordering);
+  return [...always, ...(tls ? withTls : [])].flatMap(({ image, repository, fits, allowed }) => {
+    const [, name, tag] = /(?:^|\/)([^/:@]+):([^@/]+)(?:@|$)/.exec(images.references[image] ?? "") ?? [];
+    const digits = version.exec(tag ?? "")?.[1]?.split(".") ?? [];
+    if (name !== repository || digits.length === 0 || fits(digits.map(Number), fabric.version)) return [];
+    return {
+      image,
+      message: "incompatible image version",
+      found: `${name}:${tag}`,
+      allowed: allowed(fabric.version),
+      remedy: "use a compatible image; the digest determines what runs, so change both tag and digest",
+    };
+  });
+}
+
 /** An image's tag matches the versions that the network is planned for. */
 export const imageVersion: Rule<FabricStack> = {
   id: "image-version",
   severity: "error",
   holds: "the version in an image tag must be compatible with the network",
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
-  check({ images, fabric, tier }, at) {
-    const tls = usesBrokers(fabric.ordering) && usesMessagingTls(tier, fabric.ordering);
-    const applicable = tls ? [...expectations, kafkaWithTls] : expectations;
-    return applicable.flatMap(({ image, repository, fits, allowed }) => {
-      const reference = images.references[image];
-      const [, name, tag] = /(?:^|\/)([^/:@]+):([^@/]+)(?:@|$)/.exec(reference ?? "") ?? [];
-      const digits = /^v?(\d+(?:\.\d+){1,2})/.exec(tag ?? "")?.[1]?.split(".") ?? [];
-      if (name !== repository || digits.length === 0 || fits(digits.map(Number), fabric.version)) return [];
-      return at(["images", "references", image], {
-        message: "incompatible image version",
-        found: `${name}:${tag}`,
-        allowed: allowed(fabric.version),
-        remedy: "use a compatible image; the digest determines what runs, so change both tag and digest",
-      });
-    });
+  check: (stack, at) =>
+    mismatches(stack, plain).map(({ image, ...violation }) => at(["images", "references", image], violation)),
+};
+
+/** The same for tags that a running stack may already have. */
+export const imageTag: Rule<FabricStack> = {
+  id: "image-tag",
+  severity: "warning",
+  refusesNewImage: true,
+  holds:
+    "a tag such as `amd64-1.4.4` or `2`, or of a related repository, must be compatible too. An update refuses such an image unless it is deployed already",
+  source: imageVersion.source,
+  check(stack, at) {
+    const refused = mismatches(stack, plain).map(({ image }) => image);
+    return mismatches(stack, thorough)
+      .filter(({ image }) => !refused.includes(image))
+      .map(({ image, ...violation }) => at(["images", "references", image], violation));
   },
 };

@@ -13,7 +13,7 @@ import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js"
 import { raftFindings, raftRuleGroup } from "../ordering/raft/rules.js";
 import { revocationRules } from "../pki/revocation.js";
 import { channelRedundancy } from "./availability.js";
-import { batchPreferred, batchSizes } from "./batch.js";
+import { batchPair, batchPreferred, batchSizes } from "./batch.js";
 import { certificateLifetime, clientCaServer, revokedOrganization } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
@@ -21,7 +21,7 @@ import { channelName, channelOrganizations, channelPeers } from "./channel-organ
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionReplicated, collectionShape } from "./collections.js";
 import { editionLimit } from "./edition.js";
-import { imageVersion } from "./image-version.js";
+import { imageTag, imageVersion } from "./image-version.js";
 import {
   certificateName,
   duplicateDomain,
@@ -32,6 +32,7 @@ import {
   nameReserved,
 } from "./names.js";
 import { bftQuorum, consensusVersion, consenterSurplus, ordererCount, ordererNames } from "./orderers.js";
+import { pairedOverrides } from "./paired-settings.js";
 import { invitationUsable, partnerRules } from "./partners.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 import { dataDirectoryOnCluster, explicitPortRequired, sharedServer } from "./placement.js";
@@ -46,6 +47,7 @@ const stackRules: readonly Rule<FabricStack>[] = [
   explicitPortRequired,
   dataDirectoryOnCluster,
   imageVersion,
+  imageTag,
   editionLimit,
   certificateLifetime,
   revokedOrganization,
@@ -54,7 +56,7 @@ const stackRules: readonly Rule<FabricStack>[] = [
   chaincodeBuild,
 ];
 
-const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPreferred];
+const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPreferred, batchPair];
 
 const networkRules: readonly Rule<FabricSettings>[] = [
   consensusVersion,
@@ -86,6 +88,7 @@ const planRules: readonly Rule<Plan>[] = [
   ordererNames,
   invitationUsable,
   channelRedundancy,
+  pairedOverrides,
 ];
 
 const stateRules: readonly RuleDescription[] = [

@@ -17,7 +17,7 @@ export const organizationPeers: Rule<FabricSettings> = {
           message: "the organisation has no peers",
           found: "no peers",
           allowed: "one peer or more",
-          remedy: `add a peer, e.g. peers: { peer0: SERVER }, or ${Object.keys(orderers).length === 0 ? `remove ${name}` : `remove ${name} from the channels`}`,
+          remedy: `add a peer, e.g. peers: { peer0: SERVER }, or ${Object.keys(orderers).length === 0 ? `remove ${name}. An organisation of clients only is not supported: add its users to one that has peers` : `remove ${name} from the channels`}`,
         }),
       );
   },

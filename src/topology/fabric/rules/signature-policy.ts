@@ -50,7 +50,9 @@ export function signaturePolicyFindings(
       }),
     ];
   }
-  const unknown = principals.filter(({ mspId }) => validated === "all" && !mspIds.includes(mspId));
+  // Of two organisations with the same MSP ID, one may be meant to have the unknown one.
+  const areAllKnown = validated === "all" && new Set(mspIds).size === mspIds.length;
+  const unknown = principals.filter(({ mspId }) => areAllKnown && !mspIds.includes(mspId));
   const wrongRole = principals.filter(({ mspId, role }) => mspIds.includes(mspId) && !roles.includes(role));
   const finding = (names: readonly string[], message: string, allowed: readonly string[]) =>
     names.length === 0

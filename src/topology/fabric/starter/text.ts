@@ -6,16 +6,33 @@ import { type StarterNode, starterFabric } from "./stack.js";
 /** Returns the starter stack of a Fabric network. @throws AnswerError if there are more servers than services */
 export function fabricStarter(answers: Answers): Starter {
   const placement = placeStarter(answers);
-  const lines = [...imageLines(answers), "", ...fabricLines(answers, placement)];
+  const lines = [...imageLines(answers), "", ...overrideLines(answers), ...fabricLines(answers, placement)];
   return {
     title: titleOf(answers, placement),
     servers: placement.servers,
     lines,
-    todo:
-      answers.chaincodeImage === undefined
+    todo: [
+      ...(answers.chaincodeImage === undefined
         ? ["The channel has no chaincode yet. To add one, set its path: see docs/guides/chaincode.md"]
-        : [],
+        : []),
+      ...(answers.tier === "enterprise"
+        ? [
+            "An enterprise peer has 768 MiB, as on BCS's default hosts. That guide recommends 8 GB for commercial use: see the production tier",
+          ]
+        : []),
+    ],
   };
+}
+
+/** The limit is that of Fabric's "Performance considerations". As a default, it would restart the peers of running networks. */
+function overrideLines({ tier }: Answers): string[] {
+  if (tier !== "production") return [];
+  return [
+    "  # By default, a gateway refuses more than 500 requests at once, including the waits for a commit.",
+    "  consortium:overrides:",
+    '    peer: { env: { CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE: "20000" } }',
+    "",
+  ];
 }
 
 function titleOf({ topology, organizations }: Answers, { zookeeper, kafka, orderers }: StarterPlacement) {

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { loadStack } from "../../../config/load.js";
+import { newImageRefusals } from "../../rules/index.js";
+import { referenceStack } from "../../testing/stack.js";
+
+function refusalsOf(image: string, reference: string, deployed: Record<string, string> = {}) {
+  const raw = referenceStack();
+  const images = { ...raw.images, references: { ...raw.images?.references, [image]: reference } };
+  const { settings } = loadStack({ ...raw, images }, { stack: "prod", directory: "." });
+  return newImageRefusals(settings ?? expect.unreachable(), deployed).map(({ severity }) => severity);
+}
+
+test.each([
+  ["fabric-peer", "docker.io/hyperledger/fabric-peer:amd64-1.4.4"],
+  ["fabric-peer", "docker.io/hyperledger/fabric-peer:3"],
+  ["fabric-peer", "docker.io/hyperledger/fabric-orderer:2.5.16"],
+  ["couchdb", "docker.io/library/couchdb:2"],
+  ["couchdb", "docker.io/hyperledger/fabric-couchdb:0.4.22"],
+  ["fabric-zookeeper", "docker.io/library/zookeeper:3.4.14"],
+  ["fabric-kafka", "docker.io/apache/kafka:4"],
+])("as %s, %s is refused unless it is deployed", (image, reference) => {
+  expect(refusalsOf(image, reference)).toEqual(["error"]);
+  expect(refusalsOf(image, reference, { [image]: reference })).toEqual([]);
+});
+
+test.each(["amd64-2.5.16", "2", "20260101", "7f3a9c", "latest"])("the peer's tag %s is accepted", (tag) => {
+  expect(refusalsOf("fabric-peer", `docker.io/hyperledger/fabric-peer:${tag}`)).toEqual([]);
+});

@@ -1,0 +1,92 @@
+import type { Plan } from "../../model/plan.js";
+import type { PlannedService } from "../../model/service.js";
+import type { Rule, Violation } from "../../rules/rule.js";
+
+const executeTimeout = "CORE_CHAINCODE_EXECUTETIMEOUT";
+const endorsementTimeout = "CORE_PEER_GATEWAY_ENDORSEMENTTIMEOUT";
+const gatewayLimit = "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE";
+const endorserLimit = "CORE_PEER_LIMITS_CONCURRENCY_ENDORSERSERVICE";
+const cacheSize = "CORE_LEDGER_STATE_COUCHDBCONFIG_CACHESIZE";
+
+/** From Fabric's sampleconfig/core.yaml. */
+const defaults = { timeoutSeconds: 30, endorserLimit: 2500 } as const;
+
+const unitSeconds: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, h: 3600 };
+
+/** Reads a timeout in Go's notation, such as `1m30s`. */
+function secondsIn({ env }: PlannedService, variable: string): number {
+  const parts = [...String(env[variable] ?? "").matchAll(/([\d.]+)(ms|s|m|h)/g)];
+  if (parts.length === 0) return defaults.timeoutSeconds;
+  return parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds[unit] ?? 0), 0);
+}
+
+type Pair = (peers: readonly PlannedService[]) => Omit<Violation, "allowed"> | undefined;
+
+/** The gateway of any peer calls the endorsers, and gives up after its own timeout. */
+const timeouts: Pair = (peers) => {
+  const longest = (variable: string) => Math.max(...peers.map((peer) => secondsIn(peer, variable)));
+  const execution = longest(executeTimeout);
+  const impatient = peers.filter((peer) => secondsIn(peer, endorsementTimeout) < execution);
+  if (execution > defaults.timeoutSeconds && impatient.length > 0)
+    return {
+      message: `${executeTimeout} does not help applications, because their gateway gives up earlier`,
+      found: `a shorter ${endorsementTimeout} on ${namesOf(impatient)}`,
+      remedy: `set ${endorsementTimeout}: ${execution}s for all peers`,
+    };
+  if (execution > defaults.timeoutSeconds || longest(endorsementTimeout) <= defaults.timeoutSeconds)
+    return undefined;
+  return {
+    message: `${endorsementTimeout} allows no longer call, because the peers stop a chaincode earlier`,
+    found: `${executeTimeout} is ${execution}s`,
+    remedy: `set ${executeTimeout}: ${longest(endorsementTimeout)}s for all peers`,
+  };
+};
+
+const concurrency: Pair = (peers) => {
+  const isRaised = (value: unknown) => Number(value) > defaults.endorserLimit || value === "0";
+  const limited = peers.filter(({ env }) => isRaised(env[endorserLimit]) && env[gatewayLimit] === undefined);
+  if (limited.length === 0) return undefined;
+  return {
+    message: `${endorserLimit} does not help Gateway clients, which are limited to 500 requests`,
+    found: `no ${gatewayLimit} on ${namesOf(limited)}`,
+    remedy: `set ${gatewayLimit} too`,
+  };
+};
+
+const cache: Pair = (peers) => {
+  const sized = peers.filter(({ env }) => Number(env[cacheSize]) > 0);
+  const unused = sized.filter(({ env }) => env.CORE_LEDGER_STATE_STATEDATABASE !== "CouchDB");
+  if (sized.length > 0 && unused.length === sized.length)
+    return {
+      message: `${cacheSize} has no effect without CouchDB`,
+      found: `LevelDB on ${namesOf(unused)}`,
+      remedy: "set stateDatabase: couchdb, or remove the variable",
+    };
+  const tight = sized.filter(
+    (peer) => !unused.includes(peer) && Number(peer.env[cacheSize]) > peer.limits.memoryMiB / 2,
+  );
+  if (tight.length === 0) return undefined;
+  return {
+    message: `${cacheSize} takes more than half of the memory limit, at which a peer is killed`,
+    found: `too little memory on ${namesOf(tight)}`,
+    remedy: "raise the peers' memory to at least twice the cache",
+  };
+};
+
+const namesOf = (peers: readonly PlannedService[]) => peers.map(({ name }) => name).join(", ");
+
+/** Some variables of a peer work only together with another setting. */
+export const pairedOverrides: Rule<Plan> = {
+  id: "override-pair",
+  severity: "warning",
+  holds:
+    "a peer's chaincode timeout needs the gateway's, its endorser limit the gateway's, and its CouchDB cache both CouchDB and memory",
+  source: "Fabric docs, performance.md and gateway.md",
+  check({ services }, at) {
+    const peers = services.filter(({ role }) => role === "peer");
+    if (peers.length === 0) return [];
+    return [timeouts, concurrency, cache]
+      .flatMap((pair) => pair(peers) ?? [])
+      .map((violation) => at(["overrides"], { ...violation, allowed: "both settings, or neither" }));
+  },
+};
