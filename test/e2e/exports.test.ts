@@ -80,6 +80,7 @@ test.each([
   ["fabric-network", "static"],
   ["fabric-gateway-java", "discovery"],
   ["fabric-gateway-java", "static"],
+  ["fabric-sdk-go", "discovery"],
 ])("%s commits with %s, and logs no error", async (sdk, mode) => {
   const accounts = [1, 2, 3, 4, 5].map((nth) => `${sdk}-${mode}-${nth}`);
   const prefix = mode === "discovery" ? withHosts : withoutHosts;

@@ -3,6 +3,7 @@
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { computeChecksum } from "../../../dev/tools/checksum.js";
+import { goBuild } from "../../../dev/tools/go-tools.js";
 import { fetchJars } from "../../../dev/tools/jars.js";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { run } from "../../../src/runtime/process.js";
@@ -18,7 +19,9 @@ export async function installProfileSdks(): Promise<Readonly<Record<string, read
   });
   await fetchJars(join(source, "pom.xml"), join(folder, "jars"), () => {});
   await run(["javac", "-proc:none", "-cp", "jars/*", "Submit.java"], { cwd: folder, timeoutSeconds: 120 });
+  await goBuild(join(source, "go"), ["-o", join(folder, "submit-go"), "."], () => {});
   return {
+    "fabric-sdk-go": [join(folder, "submit-go")],
     "fabric-network": [process.execPath, join(folder, "submit.cjs")],
     "fabric-gateway-java": ["java", "-XX:TieredStopAtLevel=1", "-cp", `${folder}:${folder}/jars/*`, "Submit"],
   };
