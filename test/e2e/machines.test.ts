@@ -294,12 +294,10 @@ test("one destroy leaves no machine and no resource", async () => {
   await expectNothingLeft();
 });
 
-test("a destroy with a dead machine ends after recover server", full, async () => {
+test("a dead machine does not stop a destroy", full, async () => {
   await up();
   await cloud.delete("s4");
-  expect(await shell("! pulumi destroy --yes --skip-preview")).toContain("s4");
-  await shell("npx consortium recover server s4 --accept data-loss --yes");
-  await shell("pulumi destroy --yes --skip-preview");
+  expect(await shell("pulumi destroy --yes --skip-preview")).toContain("s4 was not cleaned up");
   await expectNothingLeft();
 });
 
@@ -307,7 +305,7 @@ test("with data: keep, the machines are deleted only after a purge", full, async
   await shell("pulumi config set consortium:data keep");
   await up();
   expect(await shell("! pulumi destroy --yes --skip-preview")).toContain("protect");
-  const purge = "npx consortium network purge --yes";
+  const purge = "npx consortium network purge --stack cloud --yes";
   const [, command] = /Remove the workloads first: (.*)/.exec(await shell(`! ${purge}`)) ?? [];
   await shell(`${command} --yes --skip-preview`);
   await shell(purge);
