@@ -58,7 +58,7 @@ beforeAll(async () => {
   for (const group of ["fabric", "monitoring"] as const) await ensureImages(group, console.log);
   const lab = { promise: undefined, logProgress: console.log };
   await labUp(currentLab(), { ...lab, names: ["s1", "s2", "s3"], disk: undefined });
-  await labUp(currentLab(), { ...lab, names: ["s4"], disk: "6GiB" });
+  await labUp(currentLab(), { ...lab, names: ["s4"], disk: "21GiB" });
   await onHost(
     "s3",
     `truncate -s 4G /var/ledger.img; mkfs.ext4 -q /var/ledger.img; mkdir /mnt/ledger
@@ -83,7 +83,8 @@ test.each([
   ["fabric-sdk-go", "discovery"],
 ])("%s commits with %s, and logs no error", async (sdk, mode) => {
   const accounts = [1, 2, 3, 4, 5].map((nth) => `${sdk}-${mode}-${nth}`);
-  const prefix = mode === "discovery" ? withHosts : withoutHosts;
+  // The Java SDK discovers the orderers in both modes.
+  const prefix = mode === "discovery" || sdk.endsWith("java") ? withHosts : withoutHosts;
   const { lines, exited } = start(
     [...prefix, ...(sdks[sdk] ?? []), mode, "mychannel", "mycc", ...accounts],
     bundle,

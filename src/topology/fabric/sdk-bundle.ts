@@ -84,7 +84,7 @@ ${key === "" ? `Copy the private key of your CSR to \`${keyFile}\`. ` : ""}Anyon
 | File | Description |
 |-|-|
 | \`connection.json\` | the connection profile: addresses of the peers and orderers. It holds no key |
-${hasInside(profile) ? inside : ""}| \`hosts\` | lines for /etc/hosts. Only an SDK that uses service discovery needs them, such as fabric-network or fabric-gateway-java 2.2 |
+${hasInside(profile) ? inside : ""}| \`hosts\` | lines for /etc/hosts. fabric-network needs them for service discovery, and fabric-gateway-java 2.2 and fabric-sdk-go always. The Gateway SDKs do not |
 | \`msp/\` | the identity, in the layout for \`CORE_PEER_MSPCONFIGPATH\` |
 | \`peers/tlsca.pem\` | the TLS CA certificate of the organisation's peers |
 | \`orderers/tlsca.pem\` | the TLS CA certificate of the orderers. Fabric Gateway clients do not need it |

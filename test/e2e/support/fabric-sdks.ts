@@ -23,7 +23,14 @@ export async function installProfileSdks(): Promise<Readonly<Record<string, read
   return {
     "fabric-sdk-go": [join(folder, "submit-go")],
     "fabric-network": [process.execPath, join(folder, "submit.cjs")],
-    "fabric-gateway-java": ["java", "-XX:TieredStopAtLevel=1", "-cp", `${folder}:${folder}/jars/*`, "Submit"],
+    "fabric-gateway-java": [
+      "java",
+      "-XX:TieredStopAtLevel=1",
+      "-Dotel.traces.exporter=none",
+      "-cp",
+      `${folder}:${folder}/jars/*`,
+      "Submit",
+    ],
   };
 }
 
