@@ -86,12 +86,12 @@ async function openRows(): Promise<string[]> {
 
 const onBoth = (text: string) => hosts.map((host) => expect.stringContaining(`${host} ${text}`));
 
-function settings(config: Configuration, logLevel = "info"): void {
+function settings(config: Configuration, percent = "100"): void {
   const { ordering, organizations } = config["consortium:fabric"];
   Object.assign(ordering, { orderers: { orderer0: "s1", orderer1: "s2", orderer2: "s2" } });
   Object.assign(organizations.Org1 ?? {}, { peers: { peer0: "s1" } });
   Object.assign(organizations.Org5 ?? {}, { peers: { bar: "s2" } });
-  const env = { FABRIC_LOGGING_SPEC: logLevel };
+  const env = { GOGC: percent };
   config["consortium:overrides"] = { peer: { env }, chaincode: { env } };
 }
 
@@ -161,7 +161,7 @@ test("an image that could not be checked is reported, and checked before the fir
 test("with all compatible settings, a first update, a second one and a rebuild work", async () => {
   await setDaemon(hardened, "reboot");
   await stack.up();
-  await stack.configure((config) => settings(config, "warning"));
+  await stack.configure((config) => settings(config, "150"));
   expect((await stack.up()).summary).toHaveProperty("replaced");
   await stack.up("--refresh", "--expect-no-changes");
   for (const node of ["orderer0.example.com", "orderer1.example.com"])

@@ -58,7 +58,7 @@ function dockerFaults(
   return {
     stop: fault((container) => `docker kill ${container}`),
     "remove container": fault((container) => `docker rm -fv ${container}`),
-    prune: fault((container) => `docker kill ${container}; docker system prune -af --volumes`),
+    prune: fault((container) => `docker kill ${container} || true; docker system prune -af --volumes`),
     "lose disk": fault(
       (container) =>
         `docker rm -fv ${container}; docker volume rm $(docker volume ls -q -f name=${container}-)`,
