@@ -123,12 +123,17 @@ test.each([
   },
   { daemon: { iptables: false }, row: "fail engine settings: the engine sets no firewall rules" },
   {
+    daemon: { iptables: false },
+    how: "reboot" as const,
+    row: "fail engine settings: the engine sets no firewall rules",
+  },
+  {
     daemon: { hosts: ["tcp://127.0.0.1:2375"], tls: false },
     row: "fail engine: running, but not on /var/run/docker.sock",
   },
-])("$daemon is refused before any change", async ({ daemon, row }) => {
+])("$daemon is refused before any change", async ({ daemon, how, row }) => {
   pluginDeniesHostNetwork = true;
-  await setDaemon(daemon);
+  await setDaemon(daemon, how);
   const rows = await openRows();
   console.log(rows.join("\n"));
   expect(rows.filter((one) => one.includes(" fail "))).toEqual(onBoth(row));

@@ -16,7 +16,7 @@ const readRules = `rules=$({ iptables-save; iptables-nft-save; iptables-legacy-s
 export const managesFirewall = `{ ${readRules}
   case $(docker network inspect --format '{{index .Options "com.docker.network.bridge.enable_ip_masquerade"}}' bridge 2>/dev/null):$rules in
     false:*"! -o docker0 -j MASQUERADE"*) false ;;
-    *"-A DOCKER"*|*"table ip docker-bridges"*) true ;;
+    *"-j DOCKER-ISOLATION"*|*"-j DOCKER-FORWARD"*|*"table ip docker-bridges"*) true ;;
     *) false ;;
   esac; }`;
 
