@@ -304,11 +304,11 @@ test("a dead machine does not stop a destroy", full, async () => {
 test("with data: keep, the machines are deleted only after a purge", full, async () => {
   await shell("pulumi config set consortium:data keep");
   await up();
-  expect(await shell("! pulumi destroy --yes --skip-preview")).toContain("protect");
   const purge = "npx consortium network purge --stack cloud --yes";
   const [, command] = /Remove the workloads first: (.*)/.exec(await shell(`! ${purge}`)) ?? [];
   await shell(`${command} --yes --skip-preview`);
   await shell(purge);
+  expect(await shell("! pulumi destroy --yes --skip-preview")).toContain("protect");
   expect([...cloud.machines.keys()].sort()).toEqual(servers);
   await shell("pulumi state unprotect --all --yes && pulumi destroy --yes --skip-preview");
   await expectNothingLeft();
