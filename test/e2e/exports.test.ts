@@ -2,7 +2,7 @@
 /** The files of `sdk` and `monitoring export`, each read by the program that it is for. Needs root. */
 
 import { type ChildProcess, spawn } from "node:child_process";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -39,6 +39,8 @@ function settings(config: Configuration): void {
   Object.assign(organizations.Org5?.peers ?? {}, { foo27: { server: "s3", dataDirectory: "/mnt/ledger" } });
   config["consortium:monitoring"] = { server: "s1", externalPrometheus: true };
 }
+
+const restarting = { peer: { env: { GOGC: "150" } }, orderer: { env: { GOGC: "150" } } };
 
 /** Starts a program until the test ends. @returns its lines so far, from both streams */
 function start([program, ...args]: readonly [string, ...string[]], cwd: string) {
@@ -143,7 +145,7 @@ test("the guide's listener gets every event once, through a rolling update and i
   let isUpdating = true;
   await stack.configure((config) => {
     settings(config);
-    config["consortium:overrides"] = { peer: { env: { GOGC: "150" } }, orderer: { env: { GOGC: "150" } } };
+    config["consortium:overrides"] = restarting;
   });
   const update = stack.up().finally(() => {
     isUpdating = false;
@@ -176,6 +178,26 @@ test("the guide's listener gets every event once, through a rolling update and i
   expect(reconnects).toBeGreaterThan(0);
   // A call whose status was lost may have committed too.
   expect(received().filter((one) => acknowledged.includes(one))).toEqual(acknowledged);
+});
+
+test("where an external endpoint is out of reach, fabric-network commits with connection-inside.json", async () => {
+  await stack.configure((config) => {
+    settings(config);
+    config["consortium:overrides"] = restarting;
+    const { peers = {} } = config["consortium:fabric"].organizations.Org5 ?? {};
+    Object.assign(peers.foo27 ?? {}, { externalEndpoint: "foo27.public.example:443" });
+  });
+  await stack.up();
+  const inside = join(folder, "inside");
+  await stack.consortium("sdk", "Org5", "--out", inside);
+  expect(await readFile(join(inside, "connection.json"), "utf8")).toContain("foo27.public.example");
+  await rename(join(inside, "connection-inside.json"), join(inside, "connection.json"));
+  const submit = [...(sdks["fabric-network"] ?? []), "static", "mychannel", "mycc", "inside"];
+  const { lines, exited } = start([...withoutHosts, ...submit], inside);
+  await exited;
+  expect(lines.map(({ text }) => text).filter((text) => /committed|error/i.test(text))).toEqual([
+    "committed",
+  ]);
 });
 
 test("Prometheus scrapes with the exported files, has data for each panel, and alerts on read-only disks", async () => {
@@ -227,5 +249,8 @@ test("Prometheus scrapes with the exported files, has data for each panel, and a
     "s4",
   ]);
   expect((await stack.tryConsortium("check")).stdout.match(/"disk writable"/g)).toHaveLength(2);
-  await injectFault(currentLab(), "stop", ["s3", "s4"], {});
+  await injectFault(currentLab(), "reboot", ["s4"], {});
+  await eventually(
+    'consortium_disk_read_only{server="s4"} == 0 and on (server) consortium_service_up{role="peer"} == 1',
+  ).toHaveLength(1);
 });

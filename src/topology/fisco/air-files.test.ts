@@ -151,6 +151,14 @@ test("a node's nodeConfig takes precedence over the chain's, and both over the d
   });
 });
 
+test("a key of nodeConfig may end with an IP address or a group's ID", () => {
+  const limits = { "conn_outgoing_bw_limit_10.0.0.1": "2", "group_outgoing_bw_limit_Group-1": "5" };
+  const nodeConfig = Object.fromEntries(
+    Object.entries(limits).map(([key, value]) => [`flow_control.${key}`, value]),
+  );
+  expect(ownFiles("3.16.4", { nodeConfig })["config.ini"]).toMatchObject({ flow_control: limits });
+});
+
 test.each([
   ["3.7.3", ["1 2", "3"]],
   ["3.16.4", ["1", "1"]],
