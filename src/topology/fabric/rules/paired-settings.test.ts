@@ -14,6 +14,7 @@ const cache = (MiB: string, database = "CouchDB") => ({
 test.each<[object[], string[]]>([
   [[{}], []],
   [[execute("10s")], []],
+  [[execute("300")], ["add a unit, as in 300s"]],
   [[execute("5m")], ["set CORE_PEER_GATEWAY_ENDORSEMENTTIMEOUT: 300s for all peers"]],
   [[{ ...execute("1m30s"), ...endorse("90s") }], []],
   [

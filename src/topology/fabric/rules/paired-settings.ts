@@ -22,6 +22,19 @@ function secondsIn({ env }: PlannedService, variable: string): number {
 
 type Pair = (peers: readonly PlannedService[]) => Omit<Violation, "allowed"> | undefined;
 
+/** Viper reads a number without a unit as nanoseconds. */
+const withoutUnit: Pair = (peers) => {
+  const variable = [executeTimeout, endorsementTimeout].find((one) =>
+    peers.some(({ env }) => /^\d+$/.test(String(env[one]))),
+  );
+  if (!variable) return undefined;
+  return {
+    message: `${variable} has no unit, so a peer reads it as nanoseconds`,
+    found: "a plain number",
+    remedy: "add a unit, as in 300s",
+  };
+};
+
 /** The gateway of any peer calls the endorsers, and gives up after its own timeout. */
 const timeouts: Pair = (peers) => {
   const longest = (variable: string) => Math.max(...peers.map((peer) => secondsIn(peer, variable)));
@@ -29,7 +42,7 @@ const timeouts: Pair = (peers) => {
   const impatient = peers.filter((peer) => secondsIn(peer, endorsementTimeout) < execution);
   if (execution > defaults.timeoutSeconds && impatient.length > 0)
     return {
-      message: `${executeTimeout} does not help applications, because their gateway gives up earlier`,
+      message: `${executeTimeout} does not help applications, because the peers' Gateway service gives up earlier`,
       found: `a shorter ${endorsementTimeout} on ${namesOf(impatient)}`,
       remedy: `set ${endorsementTimeout}: ${execution}s for all peers`,
     };
@@ -85,8 +98,8 @@ export const pairedOverrides: Rule<Plan> = {
   check({ services }, at) {
     const peers = services.filter(({ role }) => role === "peer");
     if (peers.length === 0) return [];
-    return [timeouts, concurrency, cache]
+    return [withoutUnit, timeouts, concurrency, cache]
       .flatMap((pair) => pair(peers) ?? [])
-      .map((violation) => at(["overrides"], { ...violation, allowed: "both settings, or neither" }));
+      .map((violation) => at(["overrides"], { ...violation, allowed: "two settings that fit each other" }));
   },
 };

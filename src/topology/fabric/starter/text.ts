@@ -17,7 +17,7 @@ export function fabricStarter(answers: Answers): Starter {
         : []),
       ...(answers.tier === "enterprise"
         ? [
-            "An enterprise peer has 768 MiB, as on BCS's default hosts. That guide recommends 8 GB for commercial use: see the production tier",
+            "The enterprise tier copies an edition of Huawei BCS, and gives a peer only 768 MiB. Huawei recommends 8 GB for commercial use: choose the production tier for that",
           ]
         : []),
     ],
