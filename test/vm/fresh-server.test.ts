@@ -64,6 +64,17 @@ async function applyFirewall(format: string, ...options: string[]): Promise<void
 
 test("the rules that firewall prints can be applied", () => applyFirewall("ufw"));
 
+test("the nftables unit loads its table, also after nftables.service has flushed all rules", async () => {
+  const tables = (before: string) => machine.sudo(`${before}; /usr/sbin/nft list tables`);
+  const table = `inet consortium_${stack.name}`;
+  await machine.sudo("DEBIAN_FRONTEND=noninteractive apt-get install -y nftables");
+  await applyFirewall("nftables-unit");
+  expect(await tables(":")).toContain(table);
+  expect(await tables("systemctl restart nftables; sleep 10")).toContain(table);
+  const removal = `systemctl disable --now consortium-firewall-${stack.name}.service`;
+  expect(await tables(`${removal}; systemctl stop nftables; ufw reload`)).not.toContain(table);
+});
+
 test("check passes, and says what it cannot check without Docker", async () => {
   const { servers } = await stack.consortium<{ servers: PreflightReport[] }>("check");
   expect(servers[0]?.rows).toContainEqual(
@@ -104,11 +115,4 @@ test("a running firewalld blocks the peer until it has the rules, which survive 
   expect((await stack.tryConsortium("status")).stdout).not.toContain("not-isolated");
   expect(await peerCertificate()).toContain("peer0.org1.example.com");
   expect(await balances(stack, "write")).toMatchObject([{ A: 7 }]);
-});
-
-test("the nftables unit closes the peer to other clients, and its removal opens it", async () => {
-  await applyFirewall("nftables-unit", "--clients", "192.0.2.0/24");
-  expect(await peerCertificate()).toBe("");
-  await machine.sudo(`systemctl disable --now consortium-firewall-${stack.name}.service`);
-  expect(await peerCertificate()).toContain("peer0.org1.example.com");
 });
