@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
@@ -105,7 +106,9 @@ export class DockerTarget implements DeploymentTarget {
       const runsStack = plan.services.some(
         (one) => one.server === name && stack.previous.workloads.has(one.name),
       );
-      if (isUnchecked && own && !runsStack)
+      const last = stack.previous.preflight?.servers.find(({ server }) => server.name === name);
+      const isChanged = !isDeepStrictEqual(JSON.parse(JSON.stringify(own ?? null)), last);
+      if (isUnchecked && own && (isChanged || !runsStack))
         await runCheck({ action: "engine-preflight", spec: own, secrets: login ? { login } : {} }).catch(
           failRun,
         );

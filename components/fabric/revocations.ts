@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { PublicationResult } from "../../src/actions/fabric/channel/publish-crls.js";
 import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { acceptance, acceptedIn } from "../../src/actions/risks.js";
@@ -13,7 +14,11 @@ import { crlRecordName, domainOf } from "../../src/topology/fabric/pki/issued.js
 import type { Publication } from "../../src/topology/fabric/pki/publication.js";
 import { beforeNodes } from "../../src/topology/fabric/pki/publication.js";
 import { organizationsOf } from "../../src/topology/fabric/pki/rotation.js";
-import { holdersText, revokedCertificates } from "../../src/topology/fabric/pki/trust.js";
+import {
+  holdersText,
+  type RevokedCertificate,
+  revokedCertificates,
+} from "../../src/topology/fabric/pki/trust.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { channelBeingDeleted } from "../../src/topology/fabric/state/status.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
@@ -138,6 +143,7 @@ export class CrlPublisher {
     for (const [channel, { published, error }] of results)
       if (published && error === undefined)
         await pulumi.log.info(`${channel} has the revocations of ${published}`);
+    await this.#recordExposure(results, revoked);
     const failures = results.flatMap(([channel, { published, error }]) => {
       if (error === undefined) return [];
       const state = published ? "is not in force" : "cannot be confirmed";
@@ -145,6 +151,19 @@ export class CrlPublisher {
       return { channel, isAccepting: published !== undefined, text };
     });
     return { failures };
+  }
+
+  /** A channel that lacked an enforced revocation has returned to older data. The publication has not waited for this. */
+  async #recordExposure(
+    results: readonly [string, PublicationResult][],
+    revoked: readonly RevokedCertificate[],
+  ) {
+    const holders = results.flatMap(([, { published = "" }]) => published.split(", "));
+    const lost = revoked.filter(({ identity, wasEnforced }) => wasEnforced && holders.includes(identity));
+    if (lost.length === 0) return;
+    const channels = results.flatMap(([channel, { published }]) => (published ? channel : []));
+    const { stack, orderers, peers } = ledgerVolumes(this.#plan);
+    await runCheck({ action: "exposure-record", spec: { stack, orderers, peers, channels, revoked: lost } });
   }
 
   async #nodesInUse(): Promise<readonly string[]> {

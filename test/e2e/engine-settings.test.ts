@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { beforeAll, expect, test } from "vitest";
-import { injectFault } from "../../dev/lab/faults/index.js";
+import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import type { PreflightReport } from "../../src/actions/preflight/report.js";
@@ -90,7 +90,7 @@ function settings(config: Configuration, percent = "100"): void {
   const { ordering, organizations } = config["consortium:fabric"];
   Object.assign(ordering, { orderers: { orderer0: "s1", orderer1: "s2", orderer2: "s2" } });
   Object.assign(organizations.Org1 ?? {}, { peers: { peer0: "s1" } });
-  Object.assign(organizations.Org5 ?? {}, { peers: { bar: "s2" } });
+  Object.assign(organizations.Org5 ?? {}, { peers: { bar: "s2", foo27: "s2" } });
   const env = { GOGC: percent };
   config["consortium:overrides"] = { peer: { env }, chaincode: { env } };
 }
@@ -171,7 +171,7 @@ test("with all compatible settings, a first update, a second one and a rebuild w
   await stack.up("--refresh", "--expect-no-changes");
   for (const node of ["orderer0.example.com", "orderer1.example.com"])
     await stack.consortium("recover", "node", node, "--with-data", "--yes");
-  expect((await balances(stack, "write")).map(({ A }) => A)).toEqual([9, 9]);
+  expect((await balances(stack, "write")).map(({ A }) => A)).toEqual([9, 9, 9]);
   expect(await openRows()).toEqual([]);
   expect(await isolation()).toEqual({ reported: [], reached: [] });
 });
@@ -192,6 +192,21 @@ ip link del probe; ip netns del probe`;
     ),
   };
 }
+
+test("a rule that accepts packets before Docker drops them is reported", async () => {
+  await onHost("s2", "iptables -I DOCKER-USER -j ACCEPT");
+  expect(await isolation()).toEqual({ reported: ["s2"], reached: ["s2"] });
+  await onHost("s2", "iptables -D DOCKER-USER -j ACCEPT");
+});
+
+test("a stopped engine on a server that runs the stack fails no check", async () => {
+  await setDaemon({}, "reboot");
+  await injectFault(currentLab(), "engine-stop", ["s1"], {});
+  const { stdout } = await stack.tryConsortium("check");
+  await healFaults(currentLab(), ["s1"]);
+  expect(stdout).toContain('"not checked"');
+  expect(stdout).not.toContain('"fail"');
+});
 
 test("on servers that run the stack, iptables: false is reported, and blocks no update", async () => {
   await setDaemon({ iptables: false }, "reboot");

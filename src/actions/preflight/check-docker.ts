@@ -115,7 +115,7 @@ function checkEngine(spec: PreflightSpec, facts: Facts, connection: ConnectionFa
           "engine",
           "running, but not on /var/run/docker.sock",
           desired,
-          "add unix:///var/run/docker.sock to hosts in /etc/docker/daemon.json or dockerd's options, and restart Docker",
+          "add unix:///var/run/docker.sock to hosts in /etc/docker/daemon.json or dockerd's options, and restart Docker. If it is there, let the authorization plugin admit root's requests",
         );
       return facts.engine === undefined
         ? warn("engine", "stopped, will be started", desired, "start Docker Engine to check its version")

@@ -9,7 +9,16 @@ const own = { id: "c1", name: "prod-kafka1", state: "running", stack: "prod", ne
 test.each([
   { behaviour: { request: "Error: No such image: x", forwarding: "1" }, first: "pass", later: "pass" },
   { behaviour: { security: "[name=seccomp,profile=default name=userns]" }, first: "fail", later: "warn" },
-  { behaviour: { request: "authorization denied by plugin opa: no" }, first: "fail", later: "warn" },
+  {
+    behaviour: { request: "authorization denied", "plain-request": "No such image" },
+    first: "fail",
+    later: "warn",
+  },
+  {
+    behaviour: { request: "authorization denied", "plain-request": "authorization denied" },
+    first: "warn",
+    later: "warn",
+  },
   { behaviour: { firewall: "off", forwarding: "0" }, first: "fail", later: "warn" },
   { behaviour: { forwarding: "0" }, first: "warn", later: "warn" },
   { behaviour: { "memory-limit": "false" }, first: "warn", later: "warn" },

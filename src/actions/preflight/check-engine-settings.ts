@@ -10,12 +10,14 @@ import { fail, type PreflightRow, pass, warn, withSubject } from "./report.js";
  * exist: the engine and its authorization plugins check the request before they look for the image, so nothing is created.
  */
 export function behaviourFacts({ stack, bridges }: PreflightSpec): string {
-  const request = `docker create --pull never --network host --cap-drop ALL --security-opt no-new-privileges --log-driver none --volume consortium-preflight:/data consortium.invalid/preflight`;
+  const request = (options: string) =>
+    `$(docker create --pull never --cap-drop ALL --security-opt no-new-privileges --log-driver none ${options} consortium.invalid/preflight 2>&1 | tr '\n' ' ')`;
   const ofBridges = `  ${managesFirewall} || echo "behaviour firewall off"
   echo "behaviour forwarding $(cat /proc/sys/net/ipv4/ip_forward)"
   ${unisolatedNetworks(stack)}
 `;
-  return `  echo "behaviour request $(${request} 2>&1 | tr '\\n' ' ')"
+  return `  echo "behaviour request ${request("--network host --volume consortium-preflight:/data")}"
+  echo "behaviour plain-request ${request("--network none")}"
   docker info --format 'behaviour security {{.SecurityOptions}}
 behaviour memory-limit {{.MemoryLimit}}' 2>/dev/null
 ${bridges ? ofBridges : ""}`;
@@ -43,7 +45,9 @@ export function checkEngineSettings({ stack }: PreflightSpec, facts: Facts): Pre
   return rows.length > 0 ? rows : [pass("engine settings", "compatible", "the containers run as planned")];
 }
 
-function requestProblems({ behaviour: { request = "", security = "" } = {} }: Facts): Problem[] {
+function requestProblems({
+  behaviour: { request = "", "plain-request": plain = "", security = "" } = {},
+}: Facts): Problem[] {
   const desired = "containers on the host's network, with volumes";
   if (/name=(userns|rootless)/.test(security)) {
     const remedy = security.includes("name=rootless")
@@ -53,9 +57,14 @@ function requestProblems({ behaviour: { request = "", security = "" } = {} }: Fa
   }
   if (request === "" || /no such image/i.test(request)) return [];
   const found = request.replace(/^Error response from daemon: /, "").slice(0, 200);
-  return /authoriz|AuthZ/i.test(request)
-    ? [{ subject: "authorization", found, desired, remedy: "allow such containers in the plugin's policy" }]
-    : [{ subject: "request", found, desired, remedy: "read the engine's log", isTolerable: true }];
+  // A plugin that also denies a container without these may object only to the image.
+  if (/authoriz|AuthZ/i.test(request) && /no such image/i.test(plain))
+    return [
+      { subject: "authorization", found, desired, remedy: "allow such containers in the plugin's policy" },
+    ];
+  const remedy =
+    "this was a request with a made-up image. Check that the engine admits the stack's containers";
+  return [{ subject: "request", found, desired, remedy, isTolerable: true }];
 }
 
 /** The containers of a bridge network are chaincodes, or the services of a vendor's package. */
@@ -63,7 +72,7 @@ function networkProblems({ behaviour: { firewall, forwarding } = {}, unisolated 
   const desired = "the engine isolates and masquerades its bridge networks";
   if (firewall === "off") {
     const found = "the engine sets no firewall rules, so isolated containers can reach each other";
-    const remedy = `${removeSetting('"iptables": false')}. To limit its published ports, use the DOCKER-USER chain`;
+    const remedy = `${removeSetting('"iptables": false')}. If it is not set, a firewall has flushed the rules, and the restart suffices. To limit its published ports, use the DOCKER-USER chain`;
     return [{ subject: "iptables", found, desired, remedy }];
   }
   const problems: Problem[] = unisolated.map((network) => ({
@@ -71,7 +80,7 @@ function networkProblems({ behaviour: { firewall, forwarding } = {}, unisolated 
     found: `the containers of ${network} can reach each other`,
     desired,
     remedy:
-      "set the sysctl net.bridge.bridge-nf-call-iptables=1. If a firewall has removed Docker's rules, restart Docker",
+      "set the sysctl net.bridge.bridge-nf-call-iptables=1. Remove ACCEPT rules for this bridge from DOCKER-USER. If a firewall has removed Docker's rules, restart Docker",
   }));
   if (forwarding === "0")
     problems.push({

@@ -72,10 +72,12 @@ async function checkServer(spec: PreflightSpec, access: ImageAccess): Promise<Pr
       ...checkAddress(spec, known),
       ...checkClaims(spec, known),
     ];
-    // A failure needs no engine to be one, such as a subnet that overlaps a route.
+    // Without an installed engine, a route that overlaps a subnet cannot be that of the stack's own bridge.
+    const isCertain = ({ check, verdict }: PreflightRow) =>
+      isChecked(check) || (known.engineState === "none" && verdict !== "pass");
     return {
       server,
-      rows: [...rows.filter(({ check, verdict }) => isChecked(check) || verdict !== "pass"), ...unchecked],
+      rows: [...rows.filter(isCertain), ...unchecked],
     };
   } catch (error) {
     return { server, rows: [interrupted(server, error)] };

@@ -26,13 +26,17 @@ export const managesFirewall = `{ ${readRules}
  */
 export function unisolatedNetworks(stack: string, docker = "docker"): string {
   const format = `{{index .Options "com.docker.network.bridge.enable_icc"}} {{.Name}} {{printf "%.12s" .Id}}`;
-  return `for id in $(${docker} network ls -q --filter ${quote(`label=${labelKey.stack}=${stack}`)} 2>/dev/null); do
+  const addresses = "{{.State.Pid}} {{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}";
+  // An earlier rule may accept the packets, so one container also connects to a closed port of another.
+  return `reaches() { [ $# = 4 ] && nsenter -t "$1" -n timeout 0.3 bash -c 'exec 3<>"/dev/tcp/$0/9"' "$4" 2>&1 | grep -q refused; }
+for id in $(${docker} network ls -q --filter ${quote(`label=${labelKey.stack}=${stack}`)} 2>/dev/null); do
   ${docker} network inspect --format '${format}' "$id" 2>/dev/null
 done | while read -r icc name id; do
   [ "$icc" = false ] || continue
   ${readRules}
   grep -qsx 1 /proc/sys/net/bridge/bridge-nf-call-iptables "/sys/class/net/br-$id/bridge/nf_call_iptables" &&
-    printf '%s\\n' "$rules" | grep -Eq -e "-i br-$id -o br-$id -j DROP" -e "iifname .br-$id. counter .*drop comment .ICC" ||
+    printf '%s\\n' "$rules" | grep -Eq -e "-i br-$id -o br-$id -j DROP" -e "iifname .br-$id. counter .*drop comment .ICC" &&
+    ! reaches $(${docker} ps -q --filter "network=$name" | head -n 2 | xargs -r ${docker} inspect --format '${addresses}') ||
     echo "unisolated $name"
 done`;
 }

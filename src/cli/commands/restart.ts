@@ -39,7 +39,7 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
       .option("--rebuild-state", "rebuild each peer's state database from its blocks"),
   dryRun: "show the restart order and readiness conditions without restarting",
   json: "print the plan and result as JSON; progress goes to stderr",
-  accepts: ["outage", "partner-fork", "unfinished-operation"],
+  accepts: ["revoked-keys", "outage", "partner-fork", "unfinished-operation"],
   run: (invocation, patterns: readonly string[]) =>
     planOperation(restartOperation, { ...invocation.options, patterns }, invocation),
 };

@@ -173,7 +173,10 @@ async function whileStopped(
         await stopWaves(waves, context)
           .then(save)
           .finally(() => startWaves(waves, context, () => {}, { again }));
-      else await rollingRestart(waves, context, () => {}, new Map(stopping.map(({ name }) => [name, save])));
+      else
+        await rollingRestart(waves, context, () => {}, {
+          whileStopped: new Map(stopping.map(({ name }) => [name, save])),
+        });
     } finally {
       // If a service is still stopped, the record stays, so that its server or the next backup starts it.
       await queryContainerStates(stopping, context)

@@ -17,6 +17,7 @@ import { wavesOf } from "../../topology/waves.js";
 import { type CommandContext, queryContainerStates } from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";
+import { startGuards } from "../power/power.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
 import { lastCopyRefusal } from "../recovery/last-copies.js";
 import { readCurrentState } from "../stack/current-state.js";
@@ -50,12 +51,15 @@ export const deleteChannelOperation = operation("channel delete", {
   procedure({ channel, context, holders, services, restart: { warnings } }, { stackRef }) {
     const { plan } = context;
     const nodes = services.map(({ name }) => name);
-    const deleteFrom = (role: keyof typeof deleteLedger) => () => {
+    const deleteFrom = (role: keyof typeof deleteLedger) => async () => {
       const chosen = services.filter((one) => one.role === role);
       const tasks = chosen
         .filter(({ name }) => holders.has(name))
         .map((one) => [one.name, () => deleteLedger[role](one, channel, context)] as const);
-      return rollingRestart(wavesOf(plan, chosen), context, () => {}, new Map(tasks));
+      return rollingRestart(wavesOf(plan, chosen), context, () => {}, {
+        whileStopped: new Map(tasks),
+        guards: await startGuards(stackRef, context),
+      });
     };
     const verify = async () => {
       const left = await findLedgers(plan, context, channel);

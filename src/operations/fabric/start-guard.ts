@@ -6,6 +6,7 @@ import {
   acceptedByOrderers,
   closeExposure,
   exposureRefusal,
+  lateExposureRecord,
   recordExposure,
   runningPeersRefusal,
 } from "../../actions/fabric/ledger/revocation-check.js";
@@ -79,13 +80,17 @@ class RevocationGuard implements StartGuard {
     const isOrdering = starting.some(({ role }) => orderingRoles.includes(role));
     if (!isOrdering && starting.every(({ role }) => role !== "peer")) return;
     if ((await this.#readAccepted()).size === 0) return;
-    if (await this.#canOrder()) return this.#publish();
-    if (!isOrdering) return;
     const { plan, runtime, connections } = this.#context;
+    const exposure = { ...ledgerVolumes(plan), revoked: this.#lost() };
+    if (await this.#canOrder()) {
+      const channels = [...(this.#accepted?.keys() ?? [])];
+      if (exposure.revoked.length > 0) await lateExposureRecord.run({ ...exposure, channels }, {});
+      return this.#publish();
+    }
+    if (!isOrdering) return;
     const refusal = await runningPeersRefusal(ledgerVolumes(plan), this.#lost(), runtime);
     if (refusal) throw new Error(refusal);
     await this.#unlessAccepted(() => this.#requireKeys());
-    const exposure = { ...ledgerVolumes(plan), revoked: this.#lost() };
     if (exposure.revoked.length > 0)
       await withVolumes(connections, "write", (open) => recordExposure(exposure, open));
   }

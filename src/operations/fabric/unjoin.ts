@@ -7,6 +7,7 @@ import { hasFabric } from "../../topology/fabric/types.js";
 import { wavesOf } from "../../topology/waves.js";
 import { queryHeights } from "../inspect/heights.js";
 import { type OperationRequest, operation, Refused } from "../operation.js";
+import { startGuards } from "../power/power.js";
 import { planRestart, rollingRestart } from "../power/rolling-restart.js";
 import { lastCopyRefusal } from "../recovery/last-copies.js";
 import { selectService } from "../selection.js";
@@ -57,7 +58,8 @@ export const unjoinOperation = operation("channel unjoin", {
   },
   refusals: ({ service, ledger }) =>
     ledger ? [...ledger.refused, ...lastCopyRefusal(service.name, ledger.lastCopies)] : [],
-  procedure({ channel, service, waves, ledger }, { stackRef: { stack }, context }) {
+  procedure({ channel, service, waves, ledger }, { stackRef, context }) {
+    const { stack } = stackRef;
     const { plan, connections } = context;
     const { name } = service;
     if (!ledger) return { intent: [`stack ${stack}: ${name} has no ledger of ${channel}`] };
@@ -77,7 +79,14 @@ export const unjoinOperation = operation("channel unjoin", {
       audit: { channel, peer: name },
       lease: { services: [service], others: "all" },
       phases: [
-        { name: "unjoin", run: () => rollingRestart(waves, context, () => {}, new Map([[name, unjoin]])) },
+        {
+          name: "unjoin",
+          run: async () =>
+            rollingRestart(waves, context, () => {}, {
+              whileStopped: new Map([[name, unjoin]]),
+              guards: await startGuards(stackRef, context),
+            }),
+        },
       ],
       finish: async () => ({ text: `${name} has left ${channel}\n` }),
     };

@@ -72,7 +72,9 @@ export function inspectionScript(
     `[ -n "$down" ] || { said=$(${inspectContainersCommand(stack, { docker })} 2>&1 >&4); } 4>&1 || failed`,
     ...(subjects.includes("disks") ? disks : []),
     ...(subjects.includes("certificates") ? certificates : []),
-    ...(subjects.includes("isolation") ? [`[ -n "$down" ] || ${unisolatedNetworks(stack, docker)}`] : []),
+    ...(subjects.includes("isolation")
+      ? [`[ -n "$down" ] || { ${unisolatedNetworks(stack, docker)}; }`]
+      : []),
     "exit 0",
     "",
   ].join("\n");

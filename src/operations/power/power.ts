@@ -125,12 +125,21 @@ export async function startWaves(
         ready([service], waitUntilServing(service, serverOf(context.plan, service), again, context.runtime)),
       ),
     ]);
-    for (const guard of guards)
-      await guard.after(stopped).catch(async (error: unknown) => {
-        await stopWaves(wavesOf(context.plan, stopped), context);
-        throw error;
-      });
+    await checkStarted(stopped, context, guards);
   }
+}
+
+/** @throws Error, after it has stopped these services again, if a guard refuses */
+export async function checkStarted(
+  started: readonly PlannedService[],
+  context: CommandContext,
+  guards: readonly StartGuard[],
+) {
+  for (const guard of guards)
+    await guard.after(started).catch(async (error: unknown) => {
+      await stopWaves(wavesOf(context.plan, started), context);
+      throw error;
+    });
 }
 
 /** Waits until all promises have settled. @throws Error with every failure */

@@ -14,6 +14,7 @@ import { exportState } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { table } from "../text/table.js";
 import type { ServiceResult } from "./power.js";
+import { startGuards } from "./power.js";
 import { planRestart, rollingRestart } from "./rolling-restart.js";
 
 interface RestartArgs {
@@ -43,10 +44,8 @@ export const restartOperation = operation("restart", {
     ...refused,
     ...outages.map((message): Refusal => ({ message, accept: "outage" })),
   ],
-  procedure(
-    { order, warnings, services, waves, work, replaying, rebuildState },
-    { stackRef: { stack }, context },
-  ) {
+  procedure({ order, warnings, services, waves, work, replaying, rebuildState }, { stackRef, context }) {
+    const { stack } = stackRef;
     const restarted: ServiceResult[] = [];
     const names = services.map(({ name }) => name);
     const rows = order.map(({ service, server, quorum, reason, backWhen }, index) => [
@@ -57,8 +56,11 @@ export const restartOperation = operation("restart", {
       reason,
       backWhen,
     ]);
-    const run = () =>
-      rollingRestart(waves, context, (done) => restarted.push(done), work).catch((error: unknown) => {
+    const run = async () =>
+      rollingRestart(waves, context, (done) => restarted.push(done), {
+        whileStopped: work,
+        guards: await startGuards(stackRef, context),
+      }).catch((error: unknown) => {
         const left = names.filter((name) => restarted.every(({ service }) => service !== name));
         throw new Error(
           `${messageOf(error)}\nrestart aborted; these services were not restarted or are not ready: ${left.join(", ")}`,

@@ -88,7 +88,7 @@ test("a task runs while the peer is stopped, and the peer starts again even if t
       },
     ],
   ]);
-  const rolled = rollingRestart(waves(peer), servers.context, () => {}, work);
+  const rolled = rollingRestart(waves(peer), servers.context, () => {}, { whileStopped: work });
   // The peer fails its probes here, which the availability check confirms for 20 s.
   await Promise.all([expect(rolled).rejects.toThrow("the work failed"), vi.advanceTimersByTimeAsync(60_000)]);
   expect(servers.told).toEqual([`stop ${peer}`, "work", `start ${peer}`]);

@@ -24,6 +24,7 @@ import { sidecarsOf } from "../../topology/sidecars.js";
 import type { ChosenMembers, Wave } from "../../topology/waves.js";
 import {
   type CommandContext,
+  queryContainerStates,
   quorumWithClient,
   runServiceAction,
   secondsSince,
@@ -31,6 +32,7 @@ import {
 } from "../command-context.js";
 import { operationsOf } from "../target.js";
 import type { ServiceResult } from "./power.js";
+import { checkStarted, type StartOptions } from "./power.js";
 
 /** One service's step in a rolling restart. */
 export interface RestartStep {
@@ -148,24 +150,32 @@ function withoutSidecars(
   return singles.filter((service) => !sidecars.includes(service));
 }
 
+export interface RestartOptions extends Pick<StartOptions, "guards"> {
+  /** Tasks to run while a service is stopped, by service. The service starts even if its task fails. */
+  readonly whileStopped?: ReadonlyMap<string, () => Promise<void>> | undefined;
+}
+
 /**
  * Restarts the services one at a time, wave by wave. In a quorum each member must be in sync before the next restart,
  * and the order is recomputed from the quorum's health before each one. A member stops before its selected sidecars
  * restart, and starts after them.
  * @param reported called after each service has become ready again.
- * @param whileStopped tasks to run while a service is stopped, by service. The service starts even if its task fails.
  * @throws Error at the first service that does not recover; the remaining ones are not touched.
  */
 export async function rollingRestart(
   waves: readonly Wave[],
   context: CommandContext,
   reported: (done: ServiceResult) => void,
-  whileStopped: ReadonlyMap<string, () => Promise<void>> = new Map(),
+  { whileStopped = new Map(), guards = [] }: RestartOptions = {},
 ): Promise<void> {
   const chosen = waves.flatMap(({ services }) => services);
   const restart = async (service: PlannedService, back: () => Promise<void>) => {
     const discoveries = (await context.watchDiscovery?.(service)) ?? [];
     await waitUntilDispensable(watchedChannels([service], context), service.name, context.runtime);
+    // The restart of a stopped service is a start, perhaps on older data.
+    const isStopped =
+      guards.length > 0 && (await queryContainerStates([service], context)).running.length === 0;
+    if (isStopped) for (const guard of guards) await guard.before([service]);
     logProgress(`${service.name} on ${service.server}: restarting`);
     const begun = Date.now();
     const sidecars = operationsOf(context.plan).separateSidecars(service, chosen);
@@ -182,6 +192,7 @@ export async function rollingRestart(
       }
     }
     await back();
+    if (isStopped) await checkStarted([service], context, guards);
     for (const discovered of discoveries) await discovered?.();
     const seconds = secondsSince(begun);
     logProgress(`${service.name} on ${service.server}: ready after ${seconds} s`);

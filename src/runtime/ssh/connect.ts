@@ -236,7 +236,7 @@ export function explain(
       "authentication",
       `the server rejected all credentials (tried ${tried}). ` +
         `Add the public key to ~${target.user}/.ssh/authorized_keys on the server, or correct the user or the key in the stack file. ` +
-        `Passwords are not supported; if you have one, run: ${copyIdCommand(target)}`,
+        `Passwords are not supported, so sshd must accept a key alone. If you log in with a password, run: ${copyIdCommand(target)}`,
     );
   const [, kind] = /no matching (?:[CS]->[CS] )?(key exchange|cipher|MAC|compression)/i.exec(text) ?? [];
   if (kind)

@@ -83,6 +83,7 @@ export const ledgersReturned: Scenario = {
       await stopAndReturn();
       await kept.broadcastDuring(() => expectNoPeerStarted(stage, "service", "start"));
       await expectNoPeerStarted(stage, "service", "start");
+      await expectNoPeerStarted(stage, "service", "restart", "peer0.org1.example.com");
       findings.expectOutput(
         await testEnv.pulumiError("up", "--refresh", "--skip-preview"),
         `signed by ${eve}`,
@@ -95,8 +96,20 @@ export const ledgersReturned: Scenario = {
       );
       await testEnv.up("--refresh");
 
-      await stopAndReturn();
-      await kept.broadcastDuring(() => expectNoPeerStarted(stage, "service", "start"));
+      const afterDockerHasStartedOrderers = async () => {
+        await stopAndReturn();
+        await kept.broadcastDuring(async () => {
+          await startWithDocker(nodes.filter(({ role }) => role === "orderer"));
+          await sleep(20_000);
+        });
+      };
+      await afterDockerHasStartedOrderers();
+      await expectNoPeerStarted(stage, "service", "restart", "peer0.org1.example.com");
+      await afterDockerHasStartedOrderers();
+      findings.expectOutput(
+        await testEnv.pulumiError("up", "--refresh", "--skip-preview"),
+        `signed by ${eve}`,
+      );
       await stopAndReturn();
       await expectNoCommit(stage, stolen, async () => {
         await stack.consortium("service", "start", "--yes");

@@ -7,6 +7,7 @@ import { failFast } from "../../../runtime/connection-pool.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { logWarning } from "../../../runtime/scope.js";
+import { messageOf } from "../../../runtime/ssh/errors.js";
 import { quote } from "../../../runtime/ssh/quote.js";
 import { type OpenVolume, type ServiceVolume, withVolumes } from "../../../runtime/volume.js";
 import { exposureFile } from "../../../runtime/volume-directory.js";
@@ -20,7 +21,7 @@ import {
 import type { Action } from "../../action.js";
 import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
-import { longestLedger, newestConfig } from "./stored-configs.js";
+import { longestLedger, newestConfig, readAllNodes } from "./stored-configs.js";
 import type { StoredLedger } from "./stored-ledger.js";
 import { readNodes, type StoredNode } from "./stored-nodes.js";
 
@@ -49,16 +50,20 @@ export async function runningPeersRefusal(
   runtime: Runtime,
 ): Promise<string | undefined> {
   if (lost.length === 0 || acceptedIn(stack).includes("revoked-keys")) return undefined;
-  const states = await Promise.allSettled(peers.map(async (peer) => (await runtime.to(peer)).state()));
-  const running = peers
-    .filter((_, index) => states[index]?.status === "fulfilled" && states[index].value.status === "running")
-    .map(({ name }) => name);
+  const running = await runningPeers(peers, runtime);
   if (running.length === 0) return undefined;
   return [
     `The orderers were not started: their ledgers have lost the revocation of ${holdersText(lost)}, and running peers would endorse for that key before it is published again.`,
     `Next: npx consortium service stop ${running.join(" ")} --accept outage --stack ${stack}`,
     `Then repeat this command, and start the peers. To accept the risk instead, set ${acceptance(stack, "revoked-keys")}`,
   ].join("\n");
+}
+
+async function runningPeers(peers: LedgerVolumes["peers"], runtime: Runtime): Promise<string[]> {
+  const states = await Promise.allSettled(peers.map(async (peer) => (await runtime.to(peer)).state()));
+  return peers
+    .filter((_, index) => states[index]?.status === "fulfilled" && states[index].value.status === "running")
+    .map(({ name }) => name);
 }
 
 export interface ExposureSpec extends Pick<LedgerVolumes, "stack" | "orderers"> {
@@ -72,14 +77,48 @@ export interface ExposureSpec extends Pick<LedgerVolumes, "stack" | "orderers"> 
 export async function recordExposure({ stack, orderers, revoked }: ExposureSpec, open: OpenVolume) {
   if (acceptedIn(stack).includes("revoked-keys")) return;
   const nodes = await readNodes("orderer", orderers, open);
-  const lines = [...(await acceptedByOrderers(nodes, revoked))].map(([channel, accepted]) =>
-    quote(
-      [channel, longestLedger(channel, nodes)?.height, ...accepted.map(({ serial }) => serial)].join(" "),
-    ),
+  const accepted = [...(await acceptedByOrderers(nodes, revoked))];
+  await writeRecord(
+    nodes,
+    accepted.map(([channel, keys]) => lineOf(channel, nodes, keys)),
   );
+}
+
+/**
+ * Like {@link recordExposure}, for orderers that Docker or Kubernetes has started, at a height that nobody knows. If no
+ * peer runs, every block that the peers lack is checked. A running peer commits them anyway.
+ */
+export const lateExposureRecord: Action<
+  ExposureSpec & Pick<LedgerVolumes, "peers"> & { readonly channels: readonly string[] }
+> = {
+  run: ({ stack, orderers, peers, revoked, channels }) =>
+    withRuntime(async (runtime, connections) => {
+      if (acceptedIn(stack).includes("revoked-keys") || (await runningPeers(peers, runtime)).length > 0)
+        return;
+      await withVolumes(connections, "read", async (open) => {
+        if ((await readRecords(orderers, open)).size > 0) return;
+        const stored = await readAllNodes({ orderers, peers }, open);
+        const known = channels.filter((channel) => longestLedger(channel, stored.peers));
+        await writeRecord(
+          stored.orderers,
+          known.map((channel) => lineOf(channel, stored.peers, revoked)),
+        );
+      });
+    }, failFast),
+};
+
+const lineOf = (channel: string, nodes: readonly StoredNode[], keys: readonly RevokedCertificate[]) =>
+  [channel, longestLedger(channel, nodes)?.height, ...keys.map(({ serial }) => serial)].join(" ");
+
+/** @throws Error if no orderer has taken the record. One with a full or read-only disk must not block the others */
+async function writeRecord(orderers: readonly StoredNode[], lines: readonly string[]): Promise<void> {
   if (lines.length === 0) return;
-  for (const { shell, ledgers } of nodes)
-    if (ledgers.size > 0) await shell?.(`printf '%s\\n' ${lines.join(" ")} >>${exposureFile}; sync`);
+  const script = `printf '%s\\n' ${lines.map(quote).join(" ")} >>${exposureFile}; sync`;
+  const writes = orderers.flatMap(({ shell, ledgers }) => (shell && ledgers.size > 0 ? [shell(script)] : []));
+  await Promise.allSettled(writes);
+  await Promise.any(writes).catch(({ errors }: AggregateError) => {
+    throw new Error(`no orderer's volume can be written: ${messageOf(errors[0])}`);
+  });
 }
 
 /** {@link closeExposure} as a step. */
@@ -106,7 +145,7 @@ export async function exposureRefusal(spec: ExposureSpec, open: OpenVolume): Pro
 }
 
 async function readExposure({ orderers, revoked }: ExposureSpec, open: OpenVolume) {
-  const records = new Set((await Promise.all(orderers.map((one) => readRecord(one, open)))).flat());
+  const records = await readRecords(orderers, open);
   const nodes = records.size > 0 ? await readNodes("orderer", orderers, open) : [];
   const found = new Set<string>();
   for (const record of records) {
@@ -138,11 +177,13 @@ function refusalOf({ stack }: ExposureSpec, report: string | undefined): string 
 }
 
 /** Every orderer has the record, so one that cannot be read is skipped. */
-async function readRecord(orderer: ServiceVolume, open: OpenVolume): Promise<string[]> {
-  const text = await open(orderer)
-    .then((shell) => shell?.(`[ ! -e ${exposureFile} ] || cat ${exposureFile}`))
-    .catch(() => undefined);
-  return String(text ?? "").match(/^[a-z][a-z0-9.-]* \d+( [0-9a-f]+)+$/gm) ?? [];
+async function readRecords(orderers: readonly ServiceVolume[], open: OpenVolume): Promise<Set<string>> {
+  const texts = orderers.map((orderer) =>
+    open(orderer)
+      .then((shell) => shell?.(`[ ! -e ${exposureFile} ] || cat ${exposureFile}`))
+      .catch(() => undefined),
+  );
+  return new Set((await Promise.all(texts)).join("\n").match(/^[a-z][a-z0-9.-]* \d+( [0-9a-f]+)+$/gm));
 }
 
 /** Yields the blocks with transactions of these keys, up to the configuration that rejects them all. */

@@ -59,7 +59,7 @@ export const batchPair: Rule<OrderingSettings> = {
       message: "no block reaches this count, because preferredMaxBytes cuts it earlier",
       found: `${maxMessageCount}, with ${formatSize(preferredMaxBytes)}`,
       allowed: `at most ${fitting} for this size`,
-      remedy: `raise preferredMaxBytes to ${Math.ceil((maxMessageCount * smallestTransaction) / MiB)}MiB, or lower the count`,
+      remedy: `lower the count, or raise preferredMaxBytes to ${Math.ceil((maxMessageCount * smallestTransaction) / MiB)}MiB, and absoluteMaxBytes if it is smaller`,
     });
   },
 };

@@ -23,6 +23,9 @@ test.each([
   expect(refusalsOf(image, reference, { [image]: reference })).toEqual([]);
 });
 
-test.each(["amd64-2.5.16", "2", "20260101", "7f3a9c", "latest"])("the peer's tag %s is accepted", (tag) => {
-  expect(refusalsOf("fabric-peer", `docker.io/hyperledger/fabric-peer:${tag}`)).toEqual([]);
-});
+test.each(["amd64-2.5.16", "2", "20260101", "24-01-05", "7f3a9c", "latest"])(
+  "the peer's tag %s is accepted",
+  (tag) => {
+    expect(refusalsOf("fabric-peer", `docker.io/hyperledger/fabric-peer:${tag}`)).toEqual([]);
+  },
+);

@@ -107,7 +107,7 @@ const plain: Reading = { version: /^v?(\d+(?:\.\d+){1,2})/, always: expectations
 
 /** Also reads a major version alone, and skips an architecture, or the Scala version of a Kafka image. */
 const thorough: Reading = {
-  version: /^(?:(?:amd64|arm64|x86_64|2\.1[1-3])-)?v?(\d{1,2}(?:\.\d+){0,2})(?![\da-z])/,
+  version: /^(?:(?:amd64|arm64|s390x|ppc64le|x86_64|2\.1[1-3])-)?v?(\d{1,2}(?:\.\d+){0,2})(?![\da-z]|-\d\d-)/,
   always: [...expectations, ...laterExpectations],
   withTls: [kafkaWithTls, laterWithTls],
 };

@@ -22,7 +22,7 @@ test.each<[object[], string[]]>([
     ["set CORE_PEER_GATEWAY_ENDORSEMENTTIMEOUT: 90s for all peers"],
   ],
   [[endorse("2m")], ["set CORE_CHAINCODE_EXECUTETIMEOUT: 120s for all peers"]],
-  [[endorsers], ["set CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE too"]],
+  [[endorsers], ["raise CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE too"]],
   [[{ ...endorsers, CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE: "5000" }], []],
   [[cache("128", "goleveldb")], ["set stateDatabase: couchdb, or remove the variable"]],
   [[cache("128"), cache("2048", "goleveldb")], []],

@@ -57,12 +57,14 @@ const timeouts: Pair = (peers) => {
 
 const concurrency: Pair = (peers) => {
   const isRaised = (value: unknown) => Number(value) > defaults.endorserLimit || value === "0";
-  const limited = peers.filter(({ env }) => isRaised(env[endorserLimit]) && env[gatewayLimit] === undefined);
+  const limited = peers.filter(
+    ({ env }) => isRaised(env[endorserLimit]) && String(env[gatewayLimit] ?? 500) === "500",
+  );
   if (limited.length === 0) return undefined;
   return {
     message: `${endorserLimit} does not help Gateway clients, which are limited to 500 requests`,
-    found: `no ${gatewayLimit} on ${namesOf(limited)}`,
-    remedy: `set ${gatewayLimit} too`,
+    found: `the default ${gatewayLimit} on ${namesOf(limited)}`,
+    remedy: `raise ${gatewayLimit} too`,
   };
 };
 
