@@ -137,7 +137,7 @@ test("the peer CLI reads a block with msp/ and the orderers' CA, and queries wit
   ).toMatch(/^\d+$/m);
 });
 
-test("the guide's listener gets every event once, through a rolling update and its own restart", async () => {
+test("the listener in applications.md gets every event once, through a rolling update and its own restart", async () => {
   const guide = await readFile(checkoutPath("docs/guides/applications.md"), "utf8");
   await writeFile(join(bundle, "listen.mjs"), /```js\n(.*?)```/s.exec(guide)?.[1] ?? "");
   const listen = () => start([...withoutHosts, process.execPath, "listen.mjs", "mychannel", "mycc"], bundle);
