@@ -117,6 +117,8 @@ export const ledgersReturned: Scenario = {
       });
       findings.expect(!(await kept.isCommitted()), "the transaction from before the revocation is committed");
       await stack.consortium("status");
+      // The refused refresh has recorded the peers as stopped.
+      await testEnv.up();
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
     }),
 };
