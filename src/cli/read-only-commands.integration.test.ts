@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../runtime/ssh/test-server.js";
-import { freePort } from "../runtime/ssh/test-sshd.js";
+import { freePort } from "../runtime/testing/ports.js";
 import { selecting, spawnCli, writeStackFile } from "./testing.js";
 
 /*

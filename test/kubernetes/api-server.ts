@@ -1,20 +1,11 @@
 import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { mkdtemp, readFile, writeFile } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ensurePrograms } from "../../dev/lab/kubernetes/programs.js";
 import { Deadline, pollUntil } from "../../src/runtime/poll.js";
 import { run, tryRun } from "../../src/runtime/process.js";
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
-}
+import { freePort } from "../../src/runtime/testing/ports.js";
 
 /**
  * Starts a real API server with etcd on loopback, without controllers or nodes. Its directory holds `tls.crt`, `tls.key`

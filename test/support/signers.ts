@@ -4,13 +4,13 @@ import { spawn } from "node:child_process";
 import { createPublicKey, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { ensureCondaPackages } from "../../dev/tools/conda.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { run } from "../../src/runtime/process.js";
+import { freePort } from "../../src/runtime/testing/ports.js";
 import { statusIn } from "../../src/state/status.js";
 import { domainOf } from "../../src/topology/fabric/pki/issued.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
@@ -40,10 +40,7 @@ export async function startVault(): Promise<Vault> {
   const tools = join(await ensureCondaPackages("vault", ["vault=2.0.1"], () => {}), "bin");
   process.env.PATH = `${tools}${delimiter}${process.env.PATH}`;
   const directory = await mkdtemp(join(tmpdir(), "consortium-vault-"));
-  const probe = createServer().listen(0, "127.0.0.1");
-  await once(probe, "listening");
-  const address = `127.0.0.1:${(probe.address() as AddressInfo).port}`;
-  await once(probe.close(), "close");
+  const address = `127.0.0.1:${await freePort()}`;
   const root = randomBytes(16).toString("hex");
   // Vault would listen on the next port too, which may be in use.
   await writeFile(join(directory, "vault.hcl"), "disable_clustering = true\n");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { cachePath } from "../../../src/cli/checkout.js";
 import { lastLines, run, tryRun } from "../../../src/runtime/process.js";
-import { freePort } from "../../../src/runtime/ssh/test-sshd.js";
+import { freePort } from "../../../src/runtime/testing/ports.js";
 import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { machineMirror } from "../debian-base.js";
 import { ensureIdentity } from "../identity.js";

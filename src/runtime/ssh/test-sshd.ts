@@ -2,12 +2,13 @@ import { execFile, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { connect, createServer } from "node:net";
+import { connect } from "node:net";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { run } from "../process.js";
+import { freePort } from "../testing/ports.js";
 import type { TestServer } from "./test-server.js";
 
 /** Path of OpenSSH's server on Debian and most other systems. */
@@ -120,20 +121,6 @@ export async function startSshAgent(
       await rm(directory, { recursive: true, force: true });
     },
   };
-}
-
-/** Returns a free port on loopback. */
-export function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => {
-      const address = server.address();
-      server.close(() =>
-        address && typeof address === "object" ? resolve(address.port) : reject(new Error("no port")),
-      );
-    });
-  });
 }
 
 function acceptsConnections(port: number): Promise<boolean> {

@@ -9,9 +9,9 @@ import { build } from "esbuild";
 import { z } from "zod";
 import { ChannelClient } from "../../../dev/lab/stubs/fisco/channel-client.js";
 import { type CnsEntry, cnsAddress, encodeInsert } from "../../../dev/lab/stubs/fisco/cns.js";
-import { freePorts } from "../../../dev/lab/stubs/testing/chain.js";
 import { nodeBundle } from "../../../dev/tools/bundle.js";
 import { root } from "../../../src/cli/checkout.js";
+import { freePorts } from "../../../src/runtime/testing/ports.js";
 import { fiscoMaterial } from "../../../src/topology/fisco/material.js";
 import {
   generateFiscoMaterial,

@@ -5,7 +5,8 @@ import { ensureHostImage } from "../../../dev/lab/host-image.js";
 import { checkoutPath } from "../../../src/cli/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import type { SshTarget } from "../../../src/runtime/ssh/target.js";
-import { freePort, sshdConfig } from "../../../src/runtime/ssh/test-sshd.js";
+import { sshdConfig } from "../../../src/runtime/ssh/test-sshd.js";
+import { freePort } from "../../../src/runtime/testing/ports.js";
 import { sha256 } from "../../../src/topology/formats/sha256.js";
 
 // The name is unique per checkout and worker, because leftover containers are removed by name.

@@ -1,8 +1,9 @@
 /** Writes the node directories of small test chains, in the layout of upstream's build_chain.sh. */
+
 import { createPublicKey } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { join } from "node:path";
+import { freePorts } from "../../../../src/runtime/testing/ports.js";
 import { nodeIdOf } from "../fisco/certificates.js";
 import { type CertificateOptions, type Issued, issue } from "./certificates.js";
 
@@ -180,24 +181,4 @@ timestamp=${base}
 [evm]
 enable_free_storage=false
 `;
-}
-
-/** Finds currently free loopback ports. */
-export async function freePorts(count: number): Promise<number[]> {
-  const servers = await Promise.all(
-    Array.from(
-      { length: count },
-      () =>
-        new Promise<ReturnType<typeof createServer>>((resolve) => {
-          const server = createServer();
-          server.listen(0, "127.0.0.1", () => resolve(server));
-        }),
-    ),
-  );
-  const ports = servers.map((server) => {
-    const address = server.address();
-    return typeof address === "object" && address ? address.port : 0;
-  });
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
-  return ports;
 }

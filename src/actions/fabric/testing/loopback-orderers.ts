@@ -1,13 +1,14 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { type AddressInfo, connect, createServer, type Server } from "node:net";
+import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { cachePath } from "../../../cli/checkout.js";
 import type { Runtime } from "../../../runtime/runtime.js";
+import { freePorts } from "../../../runtime/testing/ports.js";
 import type { Genesis, SigningIdentity } from "../../../topology/fabric/blocks/index.js";
 import { raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
@@ -204,14 +205,6 @@ export class LoopbackOrderers {
   #read(organization: Organization, ...below: readonly string[]): string {
     return readFileSync(this.#path(organization, ...below), "utf8");
   }
-}
-
-async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, host));
-  await Promise.all(servers.map((server) => once(server, "listening")));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => once(server.close(), "close")));
-  return ports;
 }
 
 function slowLink(port: number, bytesPerSecond: number): Server {

@@ -8,12 +8,13 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hash } from "bcryptjs";
 import { readArchive } from "../../../artifacts/images/archive.js";
+import { freePort } from "../../../runtime/testing/ports.js";
 import { digestOf, mediaTypes } from "../../../topology/images/manifest.js";
 import { RegistryClient } from "../registry-client.js";
 import { readPart } from "../source.js";
 import { TunnelAgent } from "../tunnel-agent.js";
 import { serverIdentity } from "./certificates.js";
-import { freePort, registryBinary } from "./real-registry.js";
+import { registryBinary } from "./real-registry.js";
 
 /** A running registry that tests use as `images.mirror`. */
 export interface Mirror {

@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { hash } from "bcryptjs";
+import { freePort } from "../../../runtime/testing/ports.js";
 import { registryMaterial } from "../../../topology/images/registry.js";
 import type { PlannedService } from "../../../topology/model/service.js";
 import { serverIdentity } from "./certificates.js";
@@ -61,14 +61,4 @@ export async function realRegistry(
       await rm(directory, { recursive: true });
     },
   };
-}
-
-/** Returns a port that is free on loopback. */
-export function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const probe = createServer().listen(0, "127.0.0.1", () => {
-      const { port } = probe.address() as AddressInfo;
-      probe.close(() => resolve(port));
-    });
-  });
 }

@@ -10,11 +10,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { build } from "esbuild";
 import { z } from "zod";
 import { root } from "../../../../../src/cli/checkout.js";
+import { freePorts } from "../../../../../src/runtime/testing/ports.js";
 import { nodeBundle } from "../../../../tools/bundle.js";
 import { bytesOf, keccak } from "../../fisco/abi.js";
 import { accountOf } from "../../fisco/signature.js";
 import { issue } from "../../testing/certificates.js";
-import { freePorts } from "../../testing/chain.js";
 import { encodeTransaction, hashOf, type TransactionFields } from "../tars-transaction.js";
 
 /** A program with its leading arguments. */
