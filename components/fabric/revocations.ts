@@ -1,5 +1,4 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { PublicationResult } from "../../src/actions/fabric/channel/publish-crls.js";
 import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { acceptance, acceptedIn } from "../../src/actions/risks.js";
@@ -14,11 +13,7 @@ import { crlRecordName, domainOf } from "../../src/topology/fabric/pki/issued.js
 import type { Publication } from "../../src/topology/fabric/pki/publication.js";
 import { beforeNodes } from "../../src/topology/fabric/pki/publication.js";
 import { organizationsOf } from "../../src/topology/fabric/pki/rotation.js";
-import {
-  holdersText,
-  type RevokedCertificate,
-  revokedCertificates,
-} from "../../src/topology/fabric/pki/trust.js";
+import { holdersText, revokedCertificates } from "../../src/topology/fabric/pki/trust.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { channelBeingDeleted } from "../../src/topology/fabric/state/status.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
@@ -97,9 +92,9 @@ export class CrlPublisher {
     const { failures } = await this.#publishMissing(Object.fromEntries(own));
     // The last step of an ordinary update reports a new revocation. A recovery cannot tell a new one from a lost one.
     const isPending = !currentMode() && this.#publication.unpublished.revocations.length > 0;
-    const isFatal = ({ channel, isAccepting }: (typeof failures)[number]) =>
-      isAccepting
-        ? !isPending
+    const isFatal = ({ channel, accepted }: (typeof failures)[number]) =>
+      accepted
+        ? !isPending || accepted.some(({ wasEnforced }) => wasEnforced)
         : currentMode() && networks.fabric.channels.some(({ name }) => name === channel);
     const text = sanitizeLines(failures.map((one) => one.text).join("\n"));
     if (failures.some(isFatal) && !acceptedIn(stack).includes("revoked-keys"))
@@ -138,32 +133,19 @@ export class CrlPublisher {
     const organizations = this.#organizations.map((one) => withCrlsOf(listed, one));
     const deadlineSeconds =
       currentMode() || revoked.some((one) => !one.wasEnforced) ? firstAttemptSeconds : recheckSeconds;
-    const spec = { ...channels, genesisHashes, organizations, revoked, deadlineSeconds };
+    const ledgers = ledgerVolumes(this.#plan);
+    const spec = { ...channels, genesisHashes, organizations, revoked, ledgers, deadlineSeconds };
     const results = Object.entries(await runAction({ action: "publish-crls-first", spec, secrets }));
-    for (const [channel, { published, error }] of results)
-      if (published && error === undefined)
-        await pulumi.log.info(`${channel} has the revocations of ${published}`);
-    await this.#recordExposure(results, revoked);
-    const failures = results.flatMap(([channel, { published, error }]) => {
+    for (const [channel, { accepted, error }] of results)
+      if (accepted && error === undefined)
+        await pulumi.log.info(`${channel} has the revocations of ${holdersText(accepted)}`);
+    const failures = results.flatMap(([channel, { accepted, error }]) => {
       if (error === undefined) return [];
-      const state = published ? "is not in force" : "cannot be confirmed";
-      const text = `the revocation of ${published ?? holdersText(revoked)} ${state} in ${channel}: ${error}`;
-      return { channel, isAccepting: published !== undefined, text };
+      const state = accepted ? "is not in force" : "cannot be confirmed";
+      const text = `the revocation of ${holdersText(accepted ?? revoked)} ${state} in ${channel}: ${error}`;
+      return { channel, accepted, text };
     });
     return { failures };
-  }
-
-  /** A channel that lacked an enforced revocation has returned to older data. The publication has not waited for this. */
-  async #recordExposure(
-    results: readonly [string, PublicationResult][],
-    revoked: readonly RevokedCertificate[],
-  ) {
-    const holders = results.flatMap(([, { published = "" }]) => published.split(", "));
-    const lost = revoked.filter(({ identity, wasEnforced }) => wasEnforced && holders.includes(identity));
-    if (lost.length === 0) return;
-    const channels = results.flatMap(([channel, { published }]) => (published ? channel : []));
-    const { stack, orderers, peers } = ledgerVolumes(this.#plan);
-    await runCheck({ action: "exposure-record", spec: { stack, orderers, peers, channels, revoked: lost } });
   }
 
   async #nodesInUse(): Promise<readonly string[]> {

@@ -32,7 +32,6 @@ export const fabricActions = {
     "fabric:ChaincodeApproval": async () => (await import("./chaincode/approve.js")).approveChaincode,
     "fabric:ChaincodeDefinition": async () => (await import("./chaincode/commit.js")).commitChaincode,
     "start-check": async () => (await import("./ledger/start-check.js")).startCheck,
-    "exposure-record": async () => (await import("./ledger/revocation-check.js")).lateExposureRecord,
     "exposure-check": async () => (await import("./ledger/revocation-check.js")).exposureCheck,
     "read-discovery": async () => (await import("./probes/discovery.js")).readDiscovery,
     "await-discovery": async () => (await import("./probes/discovery.js")).awaitDiscovery,

@@ -3,14 +3,13 @@
 import { publishCrlsFirst } from "../../actions/fabric/channel/publish-crls.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import {
-  acceptedByOrderers,
+  type AcceptedKeys,
+  acceptedAtStart,
   closeExposure,
-  exposureRefusal,
-  lateExposureRecord,
+  lostRevocations,
   recordExposure,
-  runningPeersRefusal,
+  requirePeersStopped,
 } from "../../actions/fabric/ledger/revocation-check.js";
-import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
 import { observe } from "../../actions/gates/observe.js";
 import { checkSigners } from "../../actions/networks.js";
 import { acceptedIn } from "../../actions/risks.js";
@@ -61,7 +60,7 @@ class RevocationGuard implements StartGuard {
   readonly #status: Status;
   readonly #revoked: readonly RevokedCertificate[];
   /** What the orderers' ledgers accept, by channel. Emptied by the publication. */
-  #accepted: ReadonlyMap<string, readonly RevokedCertificate[]> | undefined;
+  #accepted: AcceptedKeys | undefined;
 
   constructor(
     stackRef: StackRef,
@@ -79,18 +78,17 @@ class RevocationGuard implements StartGuard {
   async before(starting: readonly PlannedService[]): Promise<void> {
     const isOrdering = starting.some(({ role }) => orderingRoles.includes(role));
     if (!isOrdering && starting.every(({ role }) => role !== "peer")) return;
-    if ((await this.#readAccepted()).size === 0) return;
     const { plan, runtime, connections } = this.#context;
-    const exposure = { ...ledgerVolumes(plan), revoked: this.#lost() };
-    if (await this.#canOrder()) {
-      const channels = [...(this.#accepted?.keys() ?? [])];
-      if (exposure.revoked.length > 0) await lateExposureRecord.run({ ...exposure, channels }, {});
-      return this.#publish();
-    }
+    const volumes = ledgerVolumes(plan);
+    this.#accepted ??= await withVolumes(connections, "read", (open) =>
+      acceptedAtStart({ ...volumes, revoked: this.#revoked }, open),
+    );
+    if (this.#accepted.size === 0) return;
+    if (await this.#canOrder()) return this.#publish();
     if (!isOrdering) return;
-    const refusal = await runningPeersRefusal(ledgerVolumes(plan), this.#lost(), runtime);
-    if (refusal) throw new Error(refusal);
+    await requirePeersStopped(volumes, this.#accepted, runtime);
     await this.#unlessAccepted(() => this.#requireKeys());
+    const exposure = { ...volumes, revoked: lostRevocations(this.#accepted) };
     if (exposure.revoked.length > 0)
       await withVolumes(connections, "write", (open) => recordExposure(exposure, open));
   }
@@ -100,22 +98,6 @@ class RevocationGuard implements StartGuard {
     if (!started.some(({ role }) => role === "peer" || orderingRoles.includes(role))) return;
     if (this.#accepted?.size === 0) await this.#closeExposure();
     else if (await this.#canOrder()) await this.#publish();
-  }
-
-  async #readAccepted() {
-    const { plan, connections } = this.#context;
-    const volumes = ledgerVolumes(plan);
-    this.#accepted ??= await withVolumes(connections, "read", async (open) => {
-      const refusal = await exposureRefusal({ ...volumes, revoked: this.#revoked }, open);
-      if (refusal) throw new Error(refusal);
-      return acceptedByOrderers(await readNodes("orderer", volumes.orderers, open), this.#revoked);
-    });
-    return this.#accepted;
-  }
-
-  /** Returns the revocations that were in force, and no longer are. */
-  #lost(): RevokedCertificate[] {
-    return [...(this.#accepted?.values() ?? [])].flat().filter(({ wasEnforced }) => wasEnforced);
   }
 
   async #canOrder(): Promise<boolean> {
@@ -151,12 +133,13 @@ class RevocationGuard implements StartGuard {
         ),
         organizations: isComplete ? latest : enforced,
         revoked: this.#revoked.filter(({ wasEnforced }) => wasEnforced || isComplete),
+        ledgers: ledgerVolumes(plan),
         deadlineSeconds: publicationSeconds,
       };
       const results = await publishCrlsFirst.run(spec, { ...administrators, stack, clients: {} });
-      const errors = Object.entries(results).flatMap(([channel, { published, error }]) => {
-        if (published && error === undefined)
-          logProgress(`${channel} has the revocations of ${published} again`);
+      const errors = Object.entries(results).flatMap(([channel, { accepted, error }]) => {
+        if (accepted && error === undefined)
+          logProgress(`${channel} has the revocations of ${holdersText(accepted)} again`);
         return error === undefined ? [] : `${channel}: ${error}`;
       });
       if (errors.length > 0) throw new Error(errors.join("\n"));
@@ -184,10 +167,13 @@ class RevocationGuard implements StartGuard {
   /** Runs a part of the publication. Its failure stops the start only if a revocation that was in force is lost. */
   async #unlessAccepted(work: () => Promise<unknown>): Promise<void> {
     await work().catch((error: unknown) => {
-      const channels = [...(this.#accepted?.keys() ?? [])].join(", ");
-      const accepted = holdersText([...(this.#accepted?.values() ?? [])].flat());
-      const text = `the revocation of ${accepted} is not in force in ${channels}, and cannot be published: ${messageOf(error)}`;
-      if (this.#lost().length === 0 || acceptedIn(this.#context.plan.stack).includes("revoked-keys"))
+      const accepted: AcceptedKeys = this.#accepted ?? new Map();
+      const channels = [...accepted.keys()].join(", ");
+      const text = `the revocation of ${holdersText([...accepted.values()].flat())} is not in force in ${channels}, and cannot be published: ${messageOf(error)}`;
+      if (
+        lostRevocations(accepted).length === 0 ||
+        acceptedIn(this.#context.plan.stack).includes("revoked-keys")
+      )
         return logWarning(`${text}\nRun pulumi up as soon as possible`);
       throw new Error(
         `${text}\nTo start the nodes although these keys can commit, pass --accept revoked-keys. Then run pulumi up`,

@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { common } from "@hyperledger/fabric-protos";
 import {
@@ -27,7 +28,7 @@ import { direct, LoopbackOrderers } from "../testing/loopback-orderers.js";
 import { TestChannel } from "../testing/test-channel.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { adminPortOf } from "./participation.js";
-import { addCrls } from "./publish-crls.js";
+import { addCrls, publishMissing } from "./publish-crls.js";
 
 describe("against real orderers", () => {
   let network: LoopbackOrderers;
@@ -86,6 +87,35 @@ describe("against real orderers", () => {
       false,
       true,
     ]);
+  });
+
+  test.each([
+    { revocation: "new", wasEnforced: false, record: "fails", records: [], isPublished: true },
+    { revocation: "lost", wasEnforced: true, record: "succeeds", records: [true], isPublished: true },
+    { revocation: "lost", wasEnforced: true, record: "fails", records: [true], isPublished: false },
+  ])("a $revocation revocation, if the record of heights $record: published $isPublished", async (row) => {
+    const channel = await created();
+    const { mspId, certificate } = org1("User1");
+    const serial = new X509Certificate(certificate).serialNumber.toLowerCase().replace(/^0+/, "");
+    const revoked = [{ identity: "User1", mspId, serial, cas: [], wasEnforced: row.wasEnforced }];
+    const spec = {
+      ...revoking("User1"),
+      revoked,
+      orderers: network.orderers.slice(0, 1),
+      genesisHashes: { [channel.name]: channel.genesisHash },
+      deadlineSeconds: 50,
+    };
+    const acceptedAtRecords: boolean[] = [];
+    const record = async () => {
+      acceptedAtRecords.push(await channel.canRead(org1("User1")));
+      if (row.record === "fails") throw new Error("killed");
+    };
+    expect(await publishMissing(channel.name, spec, record, network.secrets, direct)).toEqual({
+      accepted: revoked,
+      error: row.isPublished ? undefined : "killed",
+    });
+    expect(acceptedAtRecords).toEqual(row.records);
+    expect(await channel.canRead(org1("User1"))).toBe(!row.isPublished);
   });
 
   test("a revocation does not need the signer of the ordering organisation", async () => {

@@ -10,7 +10,7 @@ import { configOf } from "../../../topology/fabric/blocks/index.js";
 import { type PublicOrganization, withCrls } from "../../../topology/fabric/blocks/msp.js";
 import type { CaDatabase } from "../../../topology/fabric/pki/issued.js";
 import type { RevokedCertificate } from "../../../topology/fabric/pki/trust.js";
-import { holdersText, notInForce } from "../../../topology/fabric/pki/trust.js";
+import { notInForce } from "../../../topology/fabric/pki/trust.js";
 import type { ConfigureChannelSpec, Relays } from "../../../topology/fabric/state/specs.js";
 import { downMembers } from "../../../topology/quorum/health.js";
 import type { Action } from "../../action.js";
@@ -19,6 +19,8 @@ import { observeMembers } from "../../gates/observe-members.js";
 import { waitForHealth } from "../../gates/wait-for-health.js";
 import { SignerError } from "../../signer-error.js";
 import type { WatchedQuorum } from "../../specs.js";
+import type { LedgerVolumes } from "../ledger/ledger-volumes.js";
+import { recordLateExposure } from "../ledger/revocation-check.js";
 import { channelClients, OrdererClient } from "../orderer-client.js";
 import { ordererProbe } from "../probes/ledger.js";
 import type { ConfigureChannelSecrets } from "../specs.js";
@@ -98,10 +100,14 @@ export const nodesInUse: Action<
 
 /** What {@link publishCrlsFirst} has found and done in a channel. */
 export interface PublicationResult {
-  /** The holders of the certificates that the channel accepted, if it could be read and there were any. */
-  readonly published?: string;
+  /** The certificates that the channel accepted, if it could be read and there were any. */
+  readonly accepted?: readonly RevokedCertificate[];
   /** Set if it may still accept them. */
   readonly error?: string;
+}
+
+interface MissingCrlsSpec extends Omit<PublishCrlsSpec, "managed" | "serials"> {
+  readonly revoked: readonly RevokedCertificate[];
 }
 
 /**
@@ -109,44 +115,85 @@ export interface PublicationResult {
  * else, so it is safe after any return to older data.
  */
 export const publishCrlsFirst: Action<
-  Omit<PublishCrlsSpec, "managed" | "serials"> & { readonly revoked: readonly RevokedCertificate[] },
+  MissingCrlsSpec & { readonly ledgers: LedgerVolumes },
   ConfigureChannelSecrets,
   Record<string, PublicationResult>
 > = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
-      const channels = Object.keys(spec.genesisHashes);
-      const results = await inParallel(4, channels, async (channel) => {
-        const result: { published?: string; error?: string } = {};
-        const publish = async (revoked: readonly RevokedCertificate[]): Promise<void> => {
-          const mspIds = [...new Set(revoked.map(({ mspId }) => mspId))];
-          try {
-            const orderers = await orderersOf(channel, spec, secrets, runtime);
-            for (;;) {
-              const { config, root } = configOf(await orderers.configBlock());
-              const accepted = notInForce(revoked, root);
-              if (accepted.length === 0) return;
-              result.published ??= holdersText(accepted);
-              const lacking = spec.organizations.filter((one) =>
-                accepted.some(({ mspId }) => mspId === one.mspId),
-              );
-              const to = withCrls(root, lacking);
-              if (!to) throw new Error("it trusts an earlier CA, for which the stack can sign no CRL");
-              await orderers.change(config, { what: "CRLs change", to });
-            }
-          } catch (error) {
-            // The other organisations do not need the signer that failed.
-            if (error instanceof SignerError && mspIds.length > 1)
-              for (const one of mspIds) await publish(revoked.filter(({ mspId }) => mspId === one));
-            else result.error = messageOf(error);
-          }
-        };
-        await publish(spec.revoked);
-        return [channel, result] as const;
+      // One channel at a time: on Kubernetes, all would use the same helper pods.
+      let recording: Promise<unknown> = Promise.resolve();
+      const record: RecordLoss = (channel, lost) => {
+        const recorded = recording.then(() => recordLateExposure(spec.ledgers, channel, lost));
+        recording = recorded.catch(() => {});
+        return recorded;
+      };
+      const results = await inParallel(4, Object.keys(spec.genesisHashes), async (channel) => {
+        return [channel, await publishMissing(channel, spec, record, secrets, runtime)] as const;
       });
       return Object.fromEntries(results);
     }, failFast),
 };
+
+type RecordLoss = (channel: string, lost: readonly RevokedCertificate[]) => Promise<void>;
+
+/**
+ * {@link publishCrlsFirst} for one channel.
+ * @param record runs before revocations that were in force are published again, because afterwards nothing shows that the
+ * channel had lost them. A new revocation alone does not wait for it
+ */
+export async function publishMissing(
+  channel: string,
+  spec: MissingCrlsSpec,
+  record: RecordLoss,
+  secrets: ConfigureChannelSecrets,
+  runtime: Runtime,
+): Promise<PublicationResult> {
+  const connect = () => orderersOf(channel, spec, secrets, runtime);
+  let accepted: RevokedCertificate[] = [];
+  try {
+    let orderers = await connect();
+    accepted = notInForce(spec.revoked, configOf(await orderers.configBlock()).root);
+    if (accepted.length === 0) return {};
+    const lost = accepted.filter(({ wasEnforced }) => wasEnforced);
+    if (lost.length > 0) {
+      await record(channel, lost);
+      // The deadline starts again.
+      orderers = await connect();
+    }
+    await revoke(accepted, orderers, spec.organizations).catch(async (error: unknown) => {
+      const mspIds = new Set(accepted.map(({ mspId }) => mspId));
+      if (!(error instanceof SignerError) || mspIds.size === 1) throw error;
+      // The other organisations do not need the signer that failed.
+      const errors: unknown[] = [];
+      for (const own of mspIds) {
+        const keys = accepted.filter(({ mspId }) => mspId === own);
+        await revoke(keys, await connect(), spec.organizations).catch((one: unknown) => errors.push(one));
+      }
+      if (errors.length > 0) throw errors[0];
+    });
+    return { accepted };
+  } catch (error) {
+    return { ...(accepted.length > 0 && { accepted }), error: messageOf(error) };
+  }
+}
+
+/** Adds CRLs until the channel rejects all of these certificates. */
+async function revoke(
+  revoked: readonly RevokedCertificate[],
+  orderers: ChannelOrderers,
+  organizations: readonly PublicOrganization[],
+): Promise<void> {
+  for (;;) {
+    const { config, root } = configOf(await orderers.configBlock());
+    const accepted = notInForce(revoked, root);
+    if (accepted.length === 0) return;
+    const lacking = organizations.filter((one) => accepted.some(({ mspId }) => mspId === one.mspId));
+    const to = withCrls(root, lacking);
+    if (!to) throw new Error("it trusts an earlier CA, for which the stack can sign no CRL");
+    await orderers.change(config, { what: "CRLs change", to });
+  }
+}
 
 /** Adds the CRLs to each channel. @throws Error that lists the failed channels, after all channels have been tried */
 export async function publishTo(

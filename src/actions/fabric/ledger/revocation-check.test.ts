@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
 import { withAccepted } from "../../risks.js";
 import { blockFile, extended, newChain, signers, storedNetwork } from "../testing/stored-network.js";
-import { closeExposure, exposureRefusal, recordExposure } from "./revocation-check.js";
+import { acceptedAtStart, closeExposure, recordExposure } from "./revocation-check.js";
 
 const saved = extended(newChain("etcdraft"), 2);
 
@@ -13,14 +13,14 @@ async function startedWith(revokedKey: keyof typeof signers) {
   const serial = new X509Certificate(certificate).serialNumber.toLowerCase().replace(/^0+/, "");
   const exposure = { ...spec, revoked: [{ identity: "Eve", mspId, serial, cas: [], wasEnforced: true }] };
   await recordExposure(exposure, open);
-  expect(await exposureRefusal(exposure, open)).toBeUndefined();
+  await acceptedAtStart(exposure, open);
   write("o1/chains/mychannel/blockfile_000000", blockFile(extended(saved, 2)));
   return { exposure, open };
 }
 
 test("only the blocks after the recorded height count against a revoked key", async () => {
   const { exposure, open } = await startedWith("peer");
-  expect((await exposureRefusal(exposure, open))?.match(/block \d+: .*/g)).toEqual([
+  expect(String(await acceptedAtStart(exposure, open).catch(String)).match(/block \d+: .*/g)).toEqual([
     "block 3: signed by Eve",
     "block 4: signed by Eve",
   ]);
@@ -30,9 +30,9 @@ test("the refusal stays, also after another start, until the risk is accepted", 
   const { exposure, open } = await startedWith("peer");
   await expect(closeExposure(exposure, open)).rejects.toThrow("CONSORTIUM_ACCEPT=prod:revoked-keys");
   await recordExposure(exposure, open);
-  expect(await exposureRefusal(exposure, open)).toContain("block 3");
+  await expect(acceptedAtStart(exposure, open)).rejects.toThrow("block 3");
   await withAccepted("prod", ["revoked-keys"], () => closeExposure(exposure, open));
-  expect(await exposureRefusal(exposure, open)).toBeUndefined();
+  await acceptedAtStart(exposure, open);
 });
 
 test("the transactions of other keys refuse nothing", async () => {

@@ -25,11 +25,24 @@ import { longestLedger, newestConfig, readAllNodes } from "./stored-configs.js";
 import type { StoredLedger } from "./stored-ledger.js";
 import { readNodes, type StoredNode } from "./stored-nodes.js";
 
-/** Returns the revoked certificates that the orderers' longest ledgers accept, by channel. */
-export async function acceptedByOrderers(
+/** Revoked certificates that the orderers' longest ledgers accept, by channel. */
+export type AcceptedKeys = ReadonlyMap<string, readonly RevokedCertificate[]>;
+
+/** Returns the revocations that were in force, and no longer are. */
+export const lostRevocations = (accepted: AcceptedKeys) =>
+  [...accepted.values()].flat().filter(({ wasEnforced }) => wasEnforced);
+
+/** Reads the orderers' ledgers before a node starts. @throws Error if a revoked key has signed since a recorded height */
+export async function acceptedAtStart(spec: ExposureSpec, open: OpenVolume): Promise<AcceptedKeys> {
+  if (spec.revoked.length === 0) return new Map();
+  requireNoReport(spec, (await readExposure(spec, open)).report);
+  return acceptedByOrderers(await readNodes("orderer", spec.orderers, open), spec.revoked);
+}
+
+async function acceptedByOrderers(
   orderers: readonly StoredNode[],
   revoked: readonly RevokedCertificate[],
-): Promise<Map<string, RevokedCertificate[]>> {
+): Promise<AcceptedKeys> {
   const accepted = new Map<string, RevokedCertificate[]>();
   for (const channel of new Set(orderers.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
     const root = await newestConfig(channel, orderers);
@@ -40,23 +53,25 @@ export async function acceptedByOrderers(
 }
 
 /**
- * Returns why the orderers must not start yet: no peer may endorse or commit until they have the CRLs. Afterwards they
- * reject the key, also while a peer is still catching up.
- * @param lost the revocations that their ledgers have lost
+ * No peer may endorse or commit until the orderers have the CRLs. Afterwards they reject the key, also while a peer is
+ * still catching up.
+ * @throws Error if the orderers must not start yet
  */
-export async function runningPeersRefusal(
+export async function requirePeersStopped(
   { stack, peers }: Pick<LedgerVolumes, "stack" | "peers">,
-  lost: readonly RevokedCertificate[],
+  accepted: AcceptedKeys,
   runtime: Runtime,
-): Promise<string | undefined> {
-  if (lost.length === 0 || acceptedIn(stack).includes("revoked-keys")) return undefined;
+): Promise<void> {
+  const lost = lostRevocations(accepted);
+  if (lost.length === 0 || acceptedIn(stack).includes("revoked-keys")) return;
   const running = await runningPeers(peers, runtime);
-  if (running.length === 0) return undefined;
-  return [
+  if (running.length === 0) return;
+  const lines = [
     `The orderers were not started: their ledgers have lost the revocation of ${holdersText(lost)}, and running peers would endorse for that key before it is published again.`,
     `Next: npx consortium service stop ${running.join(" ")} --accept outage --stack ${stack}`,
     `Then repeat this command, and start the peers. To accept the risk instead, set ${acceptance(stack, "revoked-keys")}`,
-  ].join("\n");
+  ];
+  throw new Error(lines.join("\n"));
 }
 
 async function runningPeers(peers: LedgerVolumes["peers"], runtime: Runtime): Promise<string[]> {
@@ -88,24 +103,23 @@ export async function recordExposure({ stack, orderers, revoked }: ExposureSpec,
  * Like {@link recordExposure}, for orderers that Docker or Kubernetes has started, at a height that nobody knows. If no
  * peer runs, every block that the peers lack is checked. A running peer commits them anyway.
  */
-export const lateExposureRecord: Action<
-  ExposureSpec & Pick<LedgerVolumes, "peers"> & { readonly channels: readonly string[] }
-> = {
-  run: ({ stack, orderers, peers, revoked, channels }) =>
-    withRuntime(async (runtime, connections) => {
-      if (acceptedIn(stack).includes("revoked-keys") || (await runningPeers(peers, runtime)).length > 0)
-        return;
-      await withVolumes(connections, "read", async (open) => {
-        if ((await readRecords(orderers, open)).size > 0) return;
-        const stored = await readAllNodes({ orderers, peers }, open);
-        const known = channels.filter((channel) => longestLedger(channel, stored.peers));
-        await writeRecord(
-          stored.orderers,
-          known.map((channel) => lineOf(channel, stored.peers, revoked)),
-        );
-      });
-    }, failFast),
-};
+export async function recordLateExposure(
+  { stack, orderers, peers }: Pick<LedgerVolumes, "stack" | "orderers" | "peers">,
+  channel: string,
+  lost: readonly RevokedCertificate[],
+): Promise<void> {
+  if (acceptedIn(stack).includes("revoked-keys")) return;
+  await withRuntime(async (runtime, connections) => {
+    if ((await runningPeers(peers, runtime)).length > 0) return;
+    await withVolumes(connections, "read", async (open) => {
+      const records = [...(await readRecords(orderers, open))];
+      if (records.some((line) => line.startsWith(`${channel} `))) return;
+      const stored = await readAllNodes({ orderers, peers }, open);
+      if (longestLedger(channel, stored.peers))
+        await writeRecord(stored.orderers, [lineOf(channel, stored.peers, lost)]);
+    });
+  }, failFast);
+}
 
 const lineOf = (channel: string, nodes: readonly StoredNode[], keys: readonly RevokedCertificate[]) =>
   [channel, longestLedger(channel, nodes)?.height, ...keys.map(({ serial }) => serial)].join(" ");
@@ -130,18 +144,12 @@ export const exposureCheck: Action<ExposureSpec> = {
     ),
 };
 
-/** Ends {@link recordExposure}, after the publication. @throws Error, and keeps the record, as {@link exposureRefusal} says */
+/** Ends {@link recordExposure}, after the publication. @throws Error, and keeps the record, as {@link acceptedAtStart} does */
 export async function closeExposure(spec: ExposureSpec, open: OpenVolume): Promise<void> {
   const { nodes, report } = await readExposure(spec, open);
-  const refusal = refusalOf(spec, report);
-  if (refusal) throw new Error(refusal);
+  requireNoReport(spec, report);
   if (report) logWarning(report);
   await Promise.allSettled(nodes.map(({ shell }) => shell?.(`rm -f ${exposureFile}`)));
-}
-
-/** Returns why no node may start, if a revoked key has signed a transaction since the recorded height. */
-export async function exposureRefusal(spec: ExposureSpec, open: OpenVolume): Promise<string | undefined> {
-  return refusalOf(spec, (await readExposure(spec, open)).report);
 }
 
 async function readExposure({ orderers, revoked }: ExposureSpec, open: OpenVolume) {
@@ -166,14 +174,15 @@ async function readExposure({ orderers, revoked }: ExposureSpec, open: OpenVolum
   return { nodes, report: found.size > 0 ? lines.join("\n") : undefined };
 }
 
-function refusalOf({ stack }: ExposureSpec, report: string | undefined): string | undefined {
-  if (!report || acceptedIn(stack).includes("revoked-keys")) return undefined;
-  return [
+function requireNoReport({ stack }: ExposureSpec, report: string | undefined): void {
+  if (!report || acceptedIn(stack).includes("revoked-keys")) return;
+  const lines = [
     report,
     "No peer was started, because it would commit these blocks.",
     "Next: close the orderers' ports to clients. Then stop all nodes and return their volumes to the older data again, or repeat backup restore with --discard-data.",
     `If the same blocks are reported again, they were submitted before that data was saved. To commit them, set ${acceptance(stack, "revoked-keys")}`,
-  ].join("\n");
+  ];
+  throw new Error(lines.join("\n"));
 }
 
 /** Every orderer has the record, so one that cannot be read is skipped. */

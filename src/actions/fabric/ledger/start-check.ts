@@ -15,12 +15,7 @@ import { highest } from "../../../topology/quorum/heights.js";
 import type { Action } from "../../action.js";
 import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
-import {
-  acceptedByOrderers,
-  exposureRefusal,
-  recordExposure,
-  runningPeersRefusal,
-} from "./revocation-check.js";
+import { acceptedAtStart, recordExposure, requirePeersStopped } from "./revocation-check.js";
 import { isLogged } from "./stored-ledger.js";
 import { findGap, type Gap, hasEntry, readNodes, type StoredNode } from "./stored-nodes.js";
 
@@ -53,26 +48,19 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     const needsConfirmation =
       spec.hasPartners && running.length === 0 && !acceptedIn(spec.stack).includes("partner-fork");
     const exposure = { ...spec, revoked: access === "read" ? (spec.revoked ?? []) : [] };
-    let accepted: RevokedCertificate[] = [];
-    const revocationRefusal = async (open: OpenVolume) => {
-      if (exposure.revoked.length === 0) return undefined;
-      const orderers = await readNodes("orderer", spec.orderers, open);
-      accepted = [...(await acceptedByOrderers(orderers, exposure.revoked)).values()].flat();
-      const lost = accepted.filter(({ wasEnforced }) => wasEnforced);
-      return (await exposureRefusal(exposure, open)) ?? runningPeersRefusal(spec, lost, runtime);
-    };
-    const refusal = await withVolumes(
-      connections,
-      access,
-      async (open) =>
-        (await startRefusal(spec, open)) ??
-        (await revocationRefusal(open)) ??
-        (needsConfirmation ? partnerRefusal(spec, open) : undefined),
-    );
-    if (refusal !== undefined) throw new Error(refusal);
-    if (accepted.length > 0)
-      await withVolumes(connections, "write", (open) => recordExposure(exposure, open));
+    const accepted = await withVolumes(connections, access, async (open) => {
+      refuse(await startRefusal(spec, open));
+      const keys = await acceptedAtStart(exposure, open);
+      await requirePeersStopped(spec, keys, runtime);
+      if (needsConfirmation) refuse(await partnerRefusal(spec, open));
+      return keys;
+    });
+    if (accepted.size > 0) await withVolumes(connections, "write", (open) => recordExposure(exposure, open));
   }, interactiveDialPolicy);
+}
+
+function refuse(refusal: string | undefined): void {
+  if (refusal !== undefined) throw new Error(refusal);
 }
 
 /** Returns the reason why the orderers must not start, with a remedy, or undefined when they may. */

@@ -45,6 +45,10 @@ export class TestChannel {
     this.#firstBlock = Buffer.from(genesisBlock(this.genesis, origin));
   }
 
+  get genesisHash(): string {
+    return readBlock(this.#firstBlock).hash;
+  }
+
   /** Runs the steps `managed` and `configure-channel` for a stack file with these edits. */
   async up(edits: Partial<Genesis> = {}, siblings: readonly string[] = []): Promise<this> {
     const file = { kind: "application", desired: { ...this.genesis, ...edits } } as const;
@@ -62,7 +66,7 @@ export class TestChannel {
         siblings,
         orderers,
         channel: this.name,
-        genesisHash: readBlock(this.#firstBlock).hash,
+        genesisHash: this.genesisHash,
         deadlineSeconds: 50,
       },
       {
