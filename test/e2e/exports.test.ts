@@ -3,7 +3,7 @@
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { readFile, rename, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
@@ -14,7 +14,7 @@ import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
 import { run } from "../../src/runtime/process.js";
-import { freePort } from "../../src/runtime/ssh/test-sshd.js";
+import { freePort } from "../../src/runtime/testing/ports.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
 import { documented } from "../support/guides.js";
 import { installProfileSdks, resolvingOnly } from "./support/fabric-sdks.js";
@@ -99,6 +99,21 @@ test.each([
   );
   expect({ code, commits: commits.length, errors }).toEqual({ code: 0, commits: 5, errors: [] });
   await stack.consortium("chaincode", "query", "mycc", "query", accounts.at(-1) ?? "", "--org", "Org1");
+});
+
+test("the fabric-network program in applications.md commits", async () => {
+  const guide = await readFile(checkoutPath("docs/guides/applications.md"), "utf8");
+  await writeFile(join(bundle, "submit.cjs"), /```cjs\n(.*?)```/s.exec(guide)?.[1] ?? "");
+  const modules = join(dirname(sdks["fabric-network"]?.[1] ?? ""), "node_modules");
+  const submit = ["submit.cjs", "mychannel", "mycc", "init", "guide", "7"];
+  const { exited } = start(
+    [...withHosts, "env", `NODE_PATH=${modules}`, process.execPath, ...submit],
+    bundle,
+  );
+  expect(await exited).toBe(0);
+  expect(await stack.consortium("chaincode", "query", "mycc", "query", "guide", "--org", "Org5")).toMatch(
+    /^7$/m,
+  );
 });
 
 test("the Gateway SDK commits with the program in the bundle's README", () => callWithBundle(stack));

@@ -81,7 +81,10 @@ export async function planReport(
   const conflicts = hasErrors(refusals)
     ? refusals
     : [...refusals, ...genesisRefusals(plan, previous), ...droppedMachines(plan, previous, machines ?? [])];
-  findings.push(...planned.warnings, ...conflicts);
+  // The deployed state can turn a warning into an error.
+  const isRaised = ({ rule, path }: Finding) =>
+    conflicts.some((one) => one.rule === rule && one.path === path);
+  findings.push(...planned.warnings.filter((one) => !isRaised(one)), ...conflicts);
   if (hasErrors(conflicts)) return onlySettings("the update is refused");
   if (planned.missing.length > 0)
     unknown.push(

@@ -106,8 +106,8 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
         "key",
         `${describeTarget(target)}: keyFile ${target.keyFile} ` +
           (encrypted
-            ? `has a passphrase. Add it to an agent: eval "$(ssh-agent)" && ssh-add ${target.keyFile}`
-            : `is not an Ed25519, ECDSA or RSA private key in OpenSSH format. Use the file without .pub, or convert a PKCS #8 key: ssh-keygen -p -f ${target.keyFile}`),
+            ? `has a passphrase. Add it to an agent: eval "$(ssh-agent)" && ssh-add ${pathForShell(target.keyFile)}`
+            : `is not an Ed25519, ECDSA or RSA private key in OpenSSH format. Use the file without .pub, or convert a PKCS #8 key: ssh-keygen -p -f ${pathForShell(target.keyFile)}`),
       );
   }
   if (agent === undefined || agent === "")
@@ -192,12 +192,15 @@ function negotiationRemedy(kind: string): string {
 
 function copyIdCommand({ host, port, user, keyFile, jump }: SshTarget): string {
   const options = [
-    ...(keyFile ? [`-i ${keyFile}`] : []),
+    ...(keyFile ? [`-i ${pathForShell(keyFile)}`] : []),
     ...(port === 22 ? [] : [`-p ${port}`]),
     ...(jump ? [`-o ProxyJump=${jump.user}@${jump.host}:${jump.port}`] : []),
   ];
   return ["ssh-copy-id", ...options, `${user}@${host}`].join(" ");
 }
+
+/** Escapes a key file's path for a command to copy. `~` and `${NAME}` are left for the shell to expand. */
+const pathForShell = (keyFile: string) => keyFile.replaceAll(/[ '"()&;|<>*?\\]/g, "\\$&");
 
 /** The message with which the server disconnects after MaxAuthTries keys. */
 const tooMany = /too many authentication failures/i;
