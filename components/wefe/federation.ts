@@ -7,6 +7,7 @@ import { actionCommand } from "../../src/state/steps.js";
 import { consoleProgram } from "../../src/topology/fisco/plan.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { externalEndpoint } from "../../src/topology/placement/addresses.js";
 import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/contracts.js";
 import { isPackageSecret } from "../../src/topology/wefe/secrets.js";
 import type {
@@ -140,7 +141,8 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     this.registerOutputs({});
     return {
       endpoints: {
-        union: wefe.union.url,
+        // The URL that other owners' members use.
+        union: wefe.union.url.replace(/(?<=\/\/)[^/]+/, (endpoint) => externalEndpoint(this.#plan, endpoint)),
         ...Object.fromEntries(
           wefe.members.map(({ name, server }) => [
             name,

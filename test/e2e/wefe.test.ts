@@ -125,6 +125,18 @@ describe("the first up", () => {
     expect(output).not.toContain("data already exists");
   });
 
+  test("makes the kernel end flow's processes before a database", async () => {
+    const scoreOf = async (name: string) =>
+      Number(
+        await onHost(
+          "m1",
+          `cat /proc/$(docker inspect -f '{{.State.Pid}}' ${stack.name}-${name})/oom_score_adj`,
+        ),
+      );
+    expect(await scoreOf("alpha-wefe-flow")).toBe(1000);
+    expect(await scoreOf("alpha-mysql")).toBeLessThanOrEqual(0);
+  });
+
   test("deploys all 15 contracts, each once", async () => {
     const found = await onHost(
       "u1",

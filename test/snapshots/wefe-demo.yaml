@@ -22,7 +22,7 @@ consortium:gate:InSync:
   node0-in-sync: b30a21a2e4106bd0
   node1-in-sync: 7c732b1c7eff0fe7
 consortium:gate:Preflight:
-  preflight: bb87e378fe1d14d9
+  preflight: 381da7182f60c445
 consortium:gate:Ready:
   fisco-ready: a16fe0b262f97555
 consortium:gate:Registry:
@@ -65,7 +65,7 @@ docker:index/container:Container:
   wefe-demo-alpha-redis: 374f9fa5ac069e96 spec 62847dc29dcccfe9
   wefe-demo-alpha-wefe-board-service: 70fe96e98eb60a05 spec ce3f1f42ecff68f9
   wefe-demo-alpha-wefe-board-website: 46ea2b48c53dbd7f spec 1f04d52c67d7eb4e
-  wefe-demo-alpha-wefe-flow: 5a102156db8d9d23 spec d79ba2807392ba1d
+  wefe-demo-alpha-wefe-flow: 7fa8c18382278ad4 spec c97106d773956529
   wefe-demo-alpha-wefe-gateway: 36c51bf975103776 spec 81db226958b4033d
   wefe-demo-alpha-wefe-serving-service: 3c3c0cc094a03cb9 spec 414e3dd98c0106cb
   wefe-demo-alpha-wefe-serving-website: 150538ea4d26aa8f spec 32e3e37b3bfa6b9f

@@ -31,7 +31,7 @@ consortium:gate:InSync:
   node2-in-sync: 7c896a405cc5924f
   node3-in-sync: a97a4771fc6377ab
 consortium:gate:Preflight:
-  preflight: bf13d22ecf0f9f1d
+  preflight: 1ff2c7e800ab55a9
 consortium:gate:Ready:
   fisco-ready: f5a87eb54d71c4b6
 consortium:gate:Registry:
@@ -105,7 +105,7 @@ docker:index/container:Container:
   wefe-prod-alpha-redis: 8e0abf47d00a9530 spec 0fb450a54712a27e
   wefe-prod-alpha-wefe-board-service: abd1044b4dbb99d4 spec 0620a68106cc4e7d
   wefe-prod-alpha-wefe-board-website: 52844982103edc75 spec f78dc76e5ae55026
-  wefe-prod-alpha-wefe-flow: 69db224df947b1a1 spec cf0ea178eb1590b7
+  wefe-prod-alpha-wefe-flow: b582c12f1b5b637d spec 6d3e14ccf0e17f48
   wefe-prod-alpha-wefe-fusion-service: f2594502a29af3d2 spec d38c10ac18b942b5
   wefe-prod-alpha-wefe-fusion-website: 12103ff5f7473ad9 spec 35ad00612047845e
   wefe-prod-alpha-wefe-gateway: a0aa62a47f74ef0b spec 4c6d30e3ae2e51d9
@@ -121,7 +121,7 @@ docker:index/container:Container:
   wefe-prod-beta-redis: 9d37266be1c00e2c spec ac89573b6afd5a0d
   wefe-prod-beta-wefe-board-service: a857bfe76a16ecc3 spec 7c1cf8d4a7f5319e
   wefe-prod-beta-wefe-board-website: 5291bd927f3c3b04 spec 90615bb2f3cceba7
-  wefe-prod-beta-wefe-flow: bde8a008e4620be5 spec 2bbc6fca37f8bf84
+  wefe-prod-beta-wefe-flow: fb6969fcbc487ce8 spec 912ff84ae8cf54d0
   wefe-prod-beta-wefe-gateway: 4214426eee56dd05 spec e230ad528edcbae1
   wefe-prod-beta-welab-gateway: 53ef4530563ab55e spec b09ae5b23ad32d5a
   wefe-prod-beta-welab-iam: 5120bcd356cd0052 spec b0db560098982e23
@@ -134,7 +134,7 @@ docker:index/container:Container:
   wefe-prod-gamma-redis: edf9b8c9106664ba spec c2bd27d1fa8a94a6
   wefe-prod-gamma-wefe-board-service: f11cd72b064a4553 spec 848ad067723f8ef4
   wefe-prod-gamma-wefe-board-website: db708708ae8d5722 spec e98110bb22839790
-  wefe-prod-gamma-wefe-flow: b2e013e675ee7d88 spec 41f828c67e30c0f0
+  wefe-prod-gamma-wefe-flow: 5ca5ca45e1848dab spec 95df671e258f7b39
   wefe-prod-gamma-wefe-gateway: f488b41cf47e3d37 spec 8e2b92ecca5600e9
   wefe-prod-gamma-welab-gateway: abeb88382b52406b spec cea73dbb2c8b4f01
   wefe-prod-gamma-welab-iam: d8e1465224a7bb8b spec e86308b7143c1577

@@ -45,7 +45,7 @@ async function imported(name: string) {
 }
 
 /** The containers whose replacement the changelog announces. */
-const announced = /^sim-(exporter-s\d|prometheus)$/;
+const announced = /^sim-(exporter-s\d|prometheus|\w+-wefe-flow)$/;
 
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
@@ -98,6 +98,9 @@ test("one update both upgrades WeFe from 0.2.0 and moves it into a program", {
     'import { Consortium } from "consortium";\nawait Consortium.fromStackFile("wefe");\n',
   );
   const { text } = await stack.up();
-  expect(await lost(), text).toEqual([]);
-  expect(text).not.toMatch(/\d+ (replaced|deleted)/);
+  expect(
+    (await lost()).map((one) => JSON.parse(one).name),
+    text,
+  ).toEqual([expect.stringMatching(/-wefe-flow$/)]);
+  expect(text.match(/\d+ (replaced|deleted)/g)).toEqual(["1 replaced"]);
 });

@@ -49,10 +49,9 @@ test("a server with the union and a member needs the larger requirement (at leas
 test.each(tiers.flatMap((tier) => sides.map((side) => [tier, side] as const)))(
   "the %s %s reserves 1/16 of the memory for the system",
   (tier, side) => {
-    const given = sharedServices(side).reduce(
-      (sum, service) => sum + wefeLimits(tier, side, service).memoryMiB,
-      0,
-    );
+    const given = sharedServices(side)
+      .map((service) => wefeLimits(tier, side, service))
+      .reduce((sum, { memoryMiB, reservedMiB = memoryMiB }) => sum + reservedMiB, 0);
     const { memoryMiB } = wefeHardware(tier, side);
     // The union's chain nodes are sized separately, but their memory also comes out of the union's total.
     expect(given).toBeLessThanOrEqual((memoryMiB * 15) / 16);
@@ -69,7 +68,8 @@ test.each(sides)(
 
 test("wefe-flow gets the largest share of a member's resources", () => {
   expect(wefeLimits("economy", "member", "wefe-flow")).toMatchObject({
-    memoryMiB: 12288,
+    memoryMiB: 40960,
+    reservedMiB: 12288,
     cpus: 10,
     cpuWeight: 320,
   });

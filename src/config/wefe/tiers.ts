@@ -58,6 +58,8 @@ export function wefeNeeds(
 /** A service's share of its side's memory and CPUs, in sixteenths, with the rationale. */
 interface Share {
   readonly memory: number;
+  /** The memory limit, if the service may also use what the others leave free. Default: `memory`. */
+  readonly memoryLimit?: number;
   readonly cpus: number;
   readonly why: string;
 }
@@ -94,7 +96,12 @@ const shares: Readonly<Record<WefeSide, Readonly<Record<string, Share>>>> = {
       cpus: 1.25,
       why: "JVM; the 2.x package has -Xmx3072m commented out in its start command",
     },
-    "wefe-flow": { memory: 3, cpus: 5, why: "Python model training, with Spark" },
+    "wefe-flow": {
+      memory: 3,
+      memoryLimit: 10,
+      cpus: 5,
+      why: "training jobs; WeFe 2.5 gives Spark's driver 15 GB of 32. Only 3/16 of the memory is reserved",
+    },
   },
 };
 
@@ -131,6 +138,8 @@ export function chainNodeMiB(tier: CommonTier, nodes: number): number {
 export interface WefeLimits {
   /** Memory limit. */
   readonly memoryMiB: number;
+  /** The service's share of the memory, if its limit is higher. */
+  readonly reservedMiB?: number;
   /** Planned CPUs. */
   readonly cpus: number;
   /** Relative CPU weight, as in Docker's `--cpu-shares`. A weight of 1024 corresponds to the whole server. */
@@ -149,9 +158,11 @@ export function sharedServices(side: WefeSide): readonly string[] {
  */
 export function wefeLimits(tier: CommonTier, side: WefeSide, service: string): WefeLimits {
   const row = wefeHardware(tier, side);
-  const { memory, cpus, why } = shares[side][service] ?? optionalShare;
+  const { memory, memoryLimit, cpus, why } = shares[side][service] ?? optionalShare;
+  const mebibytes = (sixteenths: number) => Math.floor((row.memoryMiB * sixteenths) / 16 / 64) * 64;
   return {
-    memoryMiB: Math.floor((row.memoryMiB * memory) / 16 / 64) * 64,
+    memoryMiB: mebibytes(memoryLimit ?? memory),
+    ...(memoryLimit === undefined ? {} : { reservedMiB: mebibytes(memory) }),
     cpus: (row.cpus * cpus) / 16,
     cpuWeight: 64 * cpus,
     why,

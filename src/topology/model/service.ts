@@ -160,6 +160,8 @@ export interface ContainerOptions {
 
 export interface Limits {
   readonly memoryMiB: number;
+  /** The memory that the server must have for the service, if its default limit is higher. */
+  readonly reservedMiB?: number;
   /** Reserved CPUs. The reservations on a server must not exceed its CPUs. */
   readonly cpus: number;
   /** Maximum CPUs, as in Docker's `--cpus`. Default: no limit. */

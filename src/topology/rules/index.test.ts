@@ -66,6 +66,7 @@ test("exactly these warnings can be accepted", () => {
     "wefe-database-image",
     "wefe-default-credentials",
     "wefe-directory-writable",
+    "wefe-memory",
     "wefe-root-organization",
     "wefe-shared-server",
     "zone-majority",

@@ -16,6 +16,8 @@ export interface UnionChain {
 /** The addresses that a federation's services connect to. */
 export interface FederationAddresses {
   readonly addressOf: (server: string) => string;
+  /** Returns the address at which other owners reach a server. */
+  readonly externalAddressOf: (server: string) => string;
   /** The union, if this stack deploys it. */
   readonly union?: DeployedSide;
   readonly unionUrl: string;
@@ -29,17 +31,19 @@ const unionPath = "/union-service/";
 
 /** Resolves a federation's addresses from the stack file and the chain's plan. */
 export function resolveFederationAddresses(
-  { wefe, settings, placement: { addressOf } }: WefeContext,
+  { wefe, settings, placement }: WefeContext,
   union: DeployedSide | undefined,
   services: readonly SideService[],
   fisco: FiscoPlan | undefined,
 ): FederationAddresses {
+  const { addressOf } = placement;
+  const externalAddressOf = (server: string) => placement.externalAddress(server) ?? addressOf(server);
   const unionExisting = unionMiddleware(wefe);
-  if (!union) return { addressOf, unionExisting, unionUrl: wefe.union.url ?? "" };
+  if (!union) return { addressOf, externalAddressOf, unionExisting, unionUrl: wefe.union.url ?? "" };
   const unionUrl = `http://${endpoint(addressOf(union.server), publishedUnionPort(services))}${unionPath}`;
   const ownChain = unionExisting.chain === undefined ? fisco : undefined;
   const chain = ownChain && chainOf(ownChain, union.server, settings.fisco?.console?.agency);
-  return { addressOf, unionExisting, unionUrl, union, ...(chain ? { chain } : {}) };
+  return { addressOf, externalAddressOf, unionExisting, unionUrl, union, ...(chain ? { chain } : {}) };
 }
 
 /** Returns the published port of the union service, by default 8086. */

@@ -91,7 +91,7 @@ function memberSteps(
   add(
     "Board, 企业设置 (enterprise settings)",
     "Set Gateway Uri to this value. Then join the federation, which registers the member with the union.",
-    endpoint(own, 50_052),
+    endpoint(federation.externalAddressOf(server), 50_052),
   );
   if (!federation.union)
     add(

@@ -1,5 +1,5 @@
 import { unionSpareMemoryMiB, type WefeSide, wefeNeeds } from "../../config/wefe/tiers.js";
-import type { PlannedService } from "../model/service.js";
+import type { Limits, PlannedService } from "../model/service.js";
 import type { NeedRow, OwnNeeds } from "../network-type.js";
 import { servicesOn } from "../services-on.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
@@ -56,16 +56,21 @@ function overridden(sides: readonly WefeSidePlan[], services: readonly PlannedSe
   const own = services.filter(
     ({ name, role, limits }) => limits.defaults && role.startsWith("wefe-") && !optional.includes(name),
   );
-  const added = (of: "cpus" | "memoryMiB") =>
+  const added = (of: (limits: Limits) => number) =>
     Math.max(
       0,
-      own.reduce((sum, { limits }) => sum + limits[of] - (limits.defaults?.[of] ?? 0), 0),
+      own.reduce((sum, { limits }) => sum + of(limits), 0),
     );
+  const cpus = added((limits) => limits.cpus - (limits.defaults?.cpus ?? 0));
   const diskMiB = own.reduce((sum, { limits }) => sum + (limits.diskMiB ?? 0), 0);
   const name = `overrides of ${own.map((service) => service.name).join(", ")}`;
-  return own.length === 0
-    ? []
-    : [{ name, count: 1, cpus: added("cpus"), memoryMiB: added("memoryMiB"), diskMiB }];
+  return own.length === 0 ? [] : [{ name, count: 1, cpus, memoryMiB: added(addedMiB), diskMiB }];
+}
+
+/** Between a service's reservation and its default limit, another limit changes nothing that the server must have. */
+function addedMiB({ memoryMiB, reservedMiB, defaults }: Limits): number {
+  const limit = defaults?.memoryMiB ?? 0;
+  return Math.max(0, memoryMiB - limit) + Math.min(0, memoryMiB - (reservedMiB ?? limit));
 }
 
 /** Returns what the chain, console and registry need beyond the union's sizing. Their default CPUs are shared. */

@@ -15,6 +15,7 @@ import { wefeAvailability } from "./availability.js";
 import { contractFilesOf } from "./contract-files.js";
 import { packageChanges } from "./data.js";
 import { wefePlanRules } from "./findings.js";
+import { memoryFits } from "./memory-settings.js";
 import { deployedSides, wefeNeedsOf } from "./needs.js";
 import { packageRules } from "./package/findings.js";
 import { wefePlanner } from "./plan.js";
@@ -70,7 +71,7 @@ export const wefeNetworkType: NetworkType = {
   availability: wefeAvailability,
   rules: {
     groups: [
-      { title: "WeFe federations", rules: wefeStackRules },
+      { title: "WeFe federations", rules: [...wefeStackRules, memoryFits] },
       {
         title: "Vendor packages (image archives are checked only by pulumi preview and up)",
         rules: [...packageRules, ...wefePlanRules],
@@ -79,6 +80,7 @@ export const wefeNetworkType: NetworkType = {
     settings(settings) {
       return settings.wefe ? runRules(wefeStackRules, settings as WefeStack) : [];
     },
+    plan: (plan) => runRules([memoryFits], plan),
   },
   servers: () => [],
   images: () => [],

@@ -11,6 +11,7 @@ import { contractFilesOf } from "./contract-files.js";
 import { contractsStep } from "./contracts.js";
 import { serviceFinding, settingFinding } from "./findings.js";
 import { manualSteps } from "./manual-steps.js";
+import { mountedMemorySettings } from "./memory-settings.js";
 import { cycleFindings, orderOf } from "./order.js";
 import { packageFinding } from "./package/findings.js";
 import { type NeededVendorImage, vendorImageFindings } from "./package/images.js";
@@ -86,6 +87,9 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
     changes: [...subnet.changes, ...planned.flatMap(({ changes }) => changes)].map(hideInChange),
     rootOrganizations: roots.named,
     byHand: manualSteps(sides, where, namedMembers),
+    memorySettings: planned.flatMap(({ service, sources }) =>
+      mountedMemorySettings(vendorPackage.files, service.name, sources),
+    ),
   };
   return {
     services: services.map(({ shown }) => ({

@@ -55,7 +55,9 @@ export function planService(context: WefeContext, one: SideService, where: Feder
   const { role, phase } = roles[catalogue.stage];
   const stopSeconds =
     catalogue.stage === "data" ? Math.max(vendor.stopSeconds, dataStopSeconds) : vendor.stopSeconds;
-  const healthcheck = healthcheckOf(vendor);
+  const limits = limitsOf(one);
+  const healthcheck =
+    limits.reservedMiB === undefined ? healthcheckOf(vendor) : killedFirst(healthcheckOf(vendor));
   const network = networkOf(context, one);
   return {
     origin: one,
@@ -73,7 +75,7 @@ export function planService(context: WefeContext, one: SideService, where: Feder
       volumes: volumesOf(context, one),
       files: [],
       ports: ports.ports,
-      limits: limitsOf(one),
+      limits,
       stopSeconds,
       ...(network.bridge ? { bridge: network.bridge } : {}),
       ...(healthcheck ? { healthcheck } : {}),
@@ -217,6 +219,8 @@ function limitsOf({ vendor, side, catalogue }: SideService): Limits {
   const { memoryMiB = share.memoryMiB, cpus, openFiles: written } = vendor.limits;
   return {
     memoryMiB: Math.min(memoryMiB, share.memoryMiB),
+    ...(share.reservedMiB !== undefined &&
+      memoryMiB > share.reservedMiB && { reservedMiB: share.reservedMiB }),
     // The CPU share is applied as a weight, not as a limit. If the vendor's file sets a CPU limit, that limit is kept.
     ...(cpus === undefined ? { cpus: share.cpus, cpuWeight: share.cpuWeight } : { cpus, cpuLimit: cpus }),
     openFiles: written ?? openFilesFor(side.tier),
@@ -226,6 +230,21 @@ function limitsOf({ vendor, side, catalogue }: SideService): Limits {
 function healthcheckOf({ healthcheck }: VendorService): Healthcheck | undefined {
   if (healthcheck !== "disabled") return healthcheck;
   return { test: ["NONE"], intervalSeconds: 0, timeoutSeconds: 0, retries: 0, startSeconds: 0 };
+}
+
+const raiseOomScores = "for file in /proc/[0-9]*/oom_score_adj; do echo 1000 >$file; done 2>/dev/null";
+
+/**
+ * Makes the kernel end this container's processes first, so that a job which exhausts the server's memory costs no database.
+ * The Docker provider has no `oomScoreAdj`, and the image's entrypoint is unknown here. Docker runs the health check in
+ * the container after every start, and new processes inherit the score.
+ */
+function killedFirst(vendor: Healthcheck | undefined): Healthcheck {
+  const [form, ...words] = vendor?.test ?? [];
+  const prefix = ["CMD", "sh", "-c", `${raiseOomScores}; exec "$@"`, "sh"];
+  if (vendor && form === "CMD") return { ...vendor, test: [...prefix, ...words] };
+  if (vendor && form === "CMD-SHELL") return { ...vendor, test: [...prefix, "sh", "-c", ...words] };
+  return { test: [...prefix, "true"], intervalSeconds: 15, timeoutSeconds: 30, retries: 3, startSeconds: 0 };
 }
 
 function networkOf(context: WefeContext, { vendor }: SideService) {

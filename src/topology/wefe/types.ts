@@ -109,6 +109,17 @@ export interface WefePlan {
   readonly rootOrganizations: readonly WefeRootOrganization[];
   readonly changes: readonly WefeChange[];
   readonly byHand: readonly WefeManualStep[];
+  /** Absent in the applied plans of 0.2.0. */
+  readonly memorySettings?: readonly MemorySetting[];
+}
+
+/** A heap or cache size in a file of the package that a service mounts. */
+export interface MemorySetting {
+  readonly service: string;
+  readonly file: string;
+  /** As written, e.g. `-Xmx3072m`. */
+  readonly setting: string;
+  readonly memoryMiB: number;
 }
 
 declare module "../model/plan.js" {
