@@ -10,6 +10,7 @@ import { ruleGroups } from "../../src/topology/rules/index.js";
 import { rulesReference } from "../../src/topology/rules/reference.js";
 import { alarms } from "../../src/topology/status/evaluate.js";
 import { composeKeysReference } from "../../src/topology/wefe/package/compose/reference.js";
+import { featureMatrix } from "../../test/faults/matrix.js";
 import { code, markdownTable } from "./markdown.js";
 
 /** Returns the expected content of the generated files, by path relative to the project. */
@@ -24,6 +25,7 @@ export function generatedFiles(): Readonly<Record<string, string>> {
       "shares of a row",
       wefeTierTable(),
     ),
+    "docs/reference/tested.md": withPart("docs/reference/tested.md", "features", featureTable()),
     "docs/reference/alarms.md": withPart("docs/reference/alarms.md", "alarms", alarmTable()),
     "docs/reference/checks.md": withPart(
       "docs/reference/checks.md",
@@ -31,6 +33,13 @@ export function generatedFiles(): Readonly<Record<string, string>> {
       `### Servers\n\n${checkTable({ ...checks, ...vendorChecks })}\n\n### Clusters\n\n${checkTable(clusterChecks)}`,
     ),
   };
+}
+
+function featureTable(): string {
+  const { header, rows } = featureMatrix(
+    JSON.parse(readFileSync(checkoutPath("test", "faults", "results.json"), "utf8")),
+  );
+  return markdownTable(header, rows).trimEnd();
 }
 
 function alarmTable(): string {

@@ -5,7 +5,13 @@ export async function currentCommit(cwd: string): Promise<string> {
   const head = await tryRun(["git", "rev-parse", "--short=12", "HEAD"], { cwd });
   if (head.code !== 0) return "unknown";
   // A scenario in another lab may have imported a partner's files.
-  const paths = [".", ":!test/faults/results.json", ":!test/faults/RESULTS.md", ":!partners/faults-*"];
+  const paths = [
+    ".",
+    ":!test/faults/results.json",
+    ":!test/faults/RESULTS.md",
+    ":!docs/reference/tested.md",
+    ":!partners/faults-*",
+  ];
   const changes = await run(["git", "status", "--porcelain", "--", ...paths], { cwd });
   return `${head.stdout.trim()}${changes.trim() === "" ? "" : "-dirty"}`;
 }

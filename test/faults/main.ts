@@ -5,6 +5,7 @@ import { availableParallelism, totalmem } from "node:os";
 import { join } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { requireEngine } from "../../dev/lab/docker.js";
+import { generatedFiles } from "../../dev/scripts/generated.js";
 import { ensureProgramsBundle } from "../../dev/scripts/setup/programs-bundle.js";
 import { withLock } from "../../dev/tools/lock.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
@@ -21,12 +22,14 @@ import { seededRandom } from "./seeded-random.js";
 import { selectScenarios, shardsOf } from "./select.js";
 import { artifactDirectory, TestEnvironment } from "./test-environment.js";
 
+const testedPage = "docs/reference/tested.md";
 const rawFile = checkoutPath("test", "faults", "results.json");
 const reportFile = checkoutPath("test", "faults", "RESULTS.md");
 
 const details = `
 Requires the lab (npm run setup). Each scenario recreates its lab hosts or the lab cluster, and fails if another stack
-runs on them. Results are merged by name into test/faults/results.json and test/faults/RESULTS.md.
+runs on them. Results are merged by scenario and program into test/faults/results.json, test/faults/RESULTS.md and
+the matrix in docs/reference/tested.md.
 
 The FISCO BCOS scenarios run on a stub, unless CONSORTIUM_FISCO3_IMAGE names the archive of a node image.
 CONSORTIUM_FISCO3_UPGRADE_IMAGE may name that of a newer version.
@@ -112,13 +115,21 @@ async function main(options: Options): Promise<void> {
 }
 
 /** Runs a scenario on new hosts, so that it cannot affect the next one. */
-async function runScenario(scenario: Scenario, { seed, steps, keep }: Options): Promise<ScenarioResult> {
+async function runScenario(
+  scenario: Scenario,
+  { seed, steps, keep }: Options,
+): Promise<ScenarioResult & Pick<RecordedResult, "program">> {
   logProgress(`== ${scenario.name}: ${scenario.title}`);
   const findings = new Findings((line) => logProgress(`   ${line}`));
   let testEnv: TestEnvironment | undefined;
+  let program = environmentSpecs[scenario.testEnv].program ?? "Fabric";
   try {
     testEnv = await TestEnvironment.create(scenario.testEnv, logProgress);
-    if (environmentSpecs[scenario.testEnv].network === "fisco") findings.note((await labNode()).description);
+    if (environmentSpecs[scenario.testEnv].network === "fisco") {
+      const node = await labNode();
+      findings.note(node.description);
+      program = node.program;
+    }
     if (scenario.starts === "network") {
       await testEnv.up();
       await testEnv.waitUntilHealthy();
@@ -134,7 +145,7 @@ async function runScenario(scenario: Scenario, { seed, steps, keep }: Options): 
   }
   if (testEnv) await copyFile(testEnv.stack.log, join(artifactDirectory, `${scenario.name}.log`));
   if (!keep) await testEnv?.remove();
-  return findings.result(scenario.name, seed);
+  return { ...findings.result(scenario.name, seed), program };
 }
 
 async function record(results: readonly RecordedResult[]): Promise<void> {
@@ -142,6 +153,7 @@ async function record(results: readonly RecordedResult[]): Promise<void> {
   const merged = merge(scenarios, earlier, results);
   await writeFile(rawFile, `${JSON.stringify(merged, undefined, 2)}\n`);
   await writeFile(reportFile, renderReport(scenarios, merged));
+  await writeFile(checkoutPath(testedPage), generatedFiles()[testedPage] ?? "");
 }
 
 function describeMachine(): string {

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
+import { describeCell, matrixScenarios } from "./matrix.js";
 import { merge, renderReport } from "./report.js";
 import { Findings, type RecordedResult } from "./result.js";
+import { scenarios as allScenarios } from "./scenarios.js";
 
 const scenarios = [
   { name: "cut", title: "a host is cut off", holds: "nothing is lost", testEnv: "kafka" },
@@ -11,6 +13,7 @@ const scenarios = [
 const result = (name: string, more: Partial<RecordedResult> = {}): RecordedResult => ({
   name,
   at: "2026-01-02T03:04:05.000Z",
+  program: "Fabric",
   commit: "abc-dirty",
   seed: 7,
   seconds: 90,
@@ -36,9 +39,11 @@ test("the report shows each result with its commit, and lists the scenarios with
     result("cut", { load, rerun: "nothing", notes: ["whole after 12 s"] }),
     result("key", { commit: "unknown", addedIn: "def", problems: ["it was | not\nrefused"] }),
   ]);
-  expect(report).toContain("1 of 2 survived; 1 more");
-  expect(report).toContain("| a host is cut off | yes | 120 | 0 | 7 | 21.3 | nothing | abc-dirty |");
-  expect(report).toContain("| wrong key | **no** | - | - | - | - | no re-run | unknown (added in def) |");
+  expect(report).toContain("1 of 2 survived, 0 of them on stubs; 1 more");
+  expect(report).toContain("| a host is cut off | Fabric | yes | 120 | 0 | 7 | 21.3 | nothing | abc-dirty |");
+  expect(report).toContain(
+    "| wrong key | Fabric | **no** | - | - | - | - | no re-run | unknown (added in def) |",
+  );
   expect(report).toContain("## Scenarios without a result\n\n- `sshd`: stock sshd\n");
   expect(report).toContain("- whole after 12 s");
   expect(report).toContain("- **problem**: it was | not / refused");
@@ -52,6 +57,31 @@ test("a later result replaces the earlier result of the same scenario, and other
     ["cut", 2],
     ["sshd", 90],
   ]);
+});
+
+test("a run on a stub never replaces one on the real program", () => {
+  const merged = merge(scenarios, [result("cut")], [result("cut", { program: "stub of Fabric" })]);
+  expect(merged.map(({ program }) => program)).toEqual(["Fabric", "stub of Fabric"]);
+});
+
+const newer = { at: "2026-02-02T00:00:00.000Z" };
+
+test.each([
+  { results: [], byHand: undefined, text: "untested" },
+  { results: [result("cut", { program: "stub of Fabric" })], byHand: undefined, text: "stub" },
+  {
+    results: [result("cut", { program: "stub of Fabric", ...newer })],
+    byHand: "2026-01-01",
+    text: "2026-01-01",
+  },
+  { results: [result("cut"), result("key", newer)], byHand: "2026-01-01", text: "2026-01-02" },
+  { results: [result("cut", { problems: ["lost"] })], byHand: "2026-01-01", text: "**failed** 2026-01-02" },
+])("the matrix shows the newest run on a real program: $text", ({ results, byHand, text }) => {
+  expect(describeCell([...(byHand ? [byHand] : []), "cut"], results)).toBe(text);
+});
+
+test("the matrix names only scenarios that exist", () => {
+  expect(matrixScenarios.filter((one) => allScenarios.every(({ name }) => name !== one))).toEqual([]);
 });
 
 test("lost transactions are recorded as a problem", () => {

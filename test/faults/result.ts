@@ -40,6 +40,8 @@ export interface ScenarioResult {
 
 /** A result in `results.json`. */
 export interface RecordedResult extends ScenarioResult {
+  /** The nodes' program, such as `Fabric` or `FISCO BCOS 3.16.4`. That of a stub starts with `stub of`. */
+  readonly program: string;
   /** The commit that ran, with `-dirty` if the checkout had changes, or `unknown`. */
   readonly commit: string;
   /** If that commit is unknown, the one that added the result. */
@@ -47,6 +49,8 @@ export interface RecordedResult extends ScenarioResult {
   /** The CPUs and memory of the lab's machine, if they were recorded. */
   readonly machine?: string;
 }
+
+export const isStub = ({ program }: RecordedResult) => program.startsWith("stub of");
 
 /** Collects a scenario's findings. A problem does not abort the scenario, so the remaining metrics are collected. */
 export class Findings {

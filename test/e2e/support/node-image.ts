@@ -7,6 +7,8 @@ import { onHost } from "./hosts.js";
 /** What a FISCO BCOS node image contains. */
 export interface NodeImage {
   readonly version: string;
+  /** As fault results name it. */
+  readonly program: string;
   /** One line for a report, which distinguishes the stub from a real node. */
   readonly description: string;
 }
@@ -26,5 +28,10 @@ docker image inspect --format 'Image : {{.Id}}' ${image}; docker rmi ${image} >/
   const version = field("FISCO BCOS Version");
   if (version === undefined) throw new Error(`${archive}: ${nodeBinary} -v prints no version: ${printed}`);
   const kind = printed.includes("stub") ? "the stub of" : "a real node of";
-  return { version, description: `${kind} FISCO BCOS ${version}, image ${field("Image")?.slice(0, 19)}` };
+  const program = `${printed.includes("stub") ? "stub of " : ""}FISCO BCOS ${version}`;
+  return {
+    version,
+    program,
+    description: `${kind} FISCO BCOS ${version}, image ${field("Image")?.slice(0, 19)}`,
+  };
 }
