@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeTransaction as decodeRlp } from "../dev/lab/stubs/fisco/rlp-transaction.js";
 import { decodeTransaction as decodeTars } from "../dev/lab/stubs/fisco-air/tars-transaction.js";
-import { chainKey } from "../src/topology/fisco/keys.js";
+import { chainKey, curveOf } from "../src/topology/fisco/keys.js";
 import { free, observer } from "../src/topology/fisco/membership.js";
 import {
   accountAddress,
@@ -28,7 +28,7 @@ const inputs = fc.record({
   text: fc.string({ unit: "grapheme", maxLength: 100, size: "max" }),
   nonce: upToBits(256),
   blockLimit: upToBits(40).map(Number),
-  key: fc.uint8Array({ minLength: 32, maxLength: 32 }).map(chainKey),
+  random: fc.uint8Array({ minLength: 32, maxLength: 32 }),
 });
 type Inputs = typeof inputs extends fc.Arbitrary<infer Value> ? Value : never;
 
@@ -83,6 +83,13 @@ test.each([
   },
   { chain: "3.x", sdk: airSdkVersion, chains: air(false), decode: decodeTars, expected: direct },
   {
+    chain: "3.x with SM",
+    sdk: airSdkVersion,
+    chains: air(false).map((chain) => ({ ...chain, crypto: "sm" as const })),
+    decode: undefined,
+    expected: direct,
+  },
+  {
     chain: "3.x with permission control",
     sdk: airSdkVersion,
     chains: air(true),
@@ -97,13 +104,15 @@ test.each([
     }),
   },
 ])(
-  "transactions for $chain equal those of Java SDK $sdk byte for byte, and the stub decodes them",
+  "transactions for $chain equal those of Java SDK $sdk byte for byte, and a stub decodes those with ECDSA",
   async ({ sdk, chains, decode, expected }) => {
     const cases = fc.sample(fc.tuple<[ChainIdentity, Inputs]>(chains, inputs), 12).flatMap(([chain, given]) =>
       Object.entries(callsOf(chain, given)).flatMap(([kind, call]) => {
         const [method, ...values] = expected(given)[kind as keyof Expected] ?? [];
         if (method === undefined) return [];
-        const { nonce, blockLimit, key } = given;
+        const { nonce, blockLimit, random } = given;
+        const key = chainKey(random, curveOf(chain));
+        const signed = signTransaction(chain, { ...call, nonce, blockLimit }, key);
         const request = {
           ...chain,
           method,
@@ -112,9 +121,10 @@ test.each([
           nonce: String(nonce),
           gas: 30_000_000_000,
           privateKey: hex(key.scalar),
+          ...(chain.crypto === "sm" && { signature: signed.data.slice(-256) }),
         };
         const ours = {
-          ...signTransaction(chain, { ...call, nonce, blockLimit }, key),
+          ...signed,
           input: `0x${hex(call.input)}`,
           from: accountAddress(key),
         };
@@ -124,6 +134,7 @@ test.each([
     const theirs = await (await FiscoSdk.build(sdk)).sign(cases.map(({ request }) => request));
     for (const [index, { request, ours }] of cases.entries()) {
       expect(ours, JSON.stringify(request)).toEqual(theirs[index]);
+      if (!decode) continue;
       const { hash, from, input: data } = ours;
       expect(decode(ours.data)).toMatchObject({
         hash,

@@ -3,8 +3,13 @@ import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
 import type { Status } from "../../src/state/status.js";
 import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
-import { certificateId, keyResources, planKeys } from "../../src/topology/fisco/certificates/planned.js";
-import { keyPem, nodeId } from "../../src/topology/fisco/keys.js";
+import {
+  certificateId,
+  isTlsKey,
+  keyResources,
+  planKeys,
+} from "../../src/topology/fisco/certificates/planned.js";
+import { curveOf, keyPem, nodeId } from "../../src/topology/fisco/keys.js";
 import { planMaterial } from "../../src/topology/fisco/material.js";
 import { isAir } from "../../src/topology/fisco/release.js";
 import { accountAddress } from "../../src/topology/fisco/transactions.js";
@@ -55,21 +60,21 @@ export class ChainKeys extends pulumi.ComponentResource {
     const sources = new Map(
       all.map(({ id, key, permanent, resource }) => {
         // The phase after `trust` deletes the agencies' CAs.
-        const isReplaced =
-          plan.caRotation?.phase === "trust" && key === "rsa-2048" && id !== certificateId.chain;
+        const isReplaced = plan.caRotation?.phase === "trust" && isTlsKey(id) && id !== certificateId.chain;
         const own = { parent: this, protect: protect && permanent && !isReplaced };
         const source =
-          key === "secp256k1"
-            ? new random.RandomBytes(resource, { length: 32 }, trackedKey(resource, own)).hex
-            : new tls.PrivateKey(resource, { algorithm: "RSA", rsaBits: 2048 }, trackedKey(resource, own))
-                .privateKeyPem;
+          key === "rsa-2048"
+            ? new tls.PrivateKey(resource, { algorithm: "RSA", rsaBits: 2048 }, trackedKey(resource, own))
+                .privateKeyPem
+            : new random.RandomBytes(resource, { length: 32 }, trackedKey(resource, own)).hex;
         return [id, source];
       }),
     );
     this.#sources = new Map(
       planKeys(plan).map(({ id }) => [id, requireMaterial(sources, current(id), name)]),
     );
-    const chainKeyOf = (id: string) => this.#only([id]).apply((known) => keyFrom(known, id));
+    const curve = curveOf(plan);
+    const chainKeyOf = (id: string) => this.#only([id]).apply((known) => keyFrom(known, id, curve));
     this.nodeIds = pulumi.unsecret(
       pulumi.output(
         Object.fromEntries(
@@ -81,7 +86,7 @@ export class ChainKeys extends pulumi.ComponentResource {
       .filter(({ id, owner }) => id === certificateId.node(owner))
       .map(({ id, owner, hex }) => ({
         isPlanned: planned.some((key) => key.id === id),
-        entry: [owner.replace(/@\d+$/, ""), nodeId(keyFrom({ random: { [id]: hex } }, id))] as const,
+        entry: [owner.replace(/@\d+$/, ""), nodeId(keyFrom({ random: { [id]: hex } }, id, curve))] as const,
       }));
     this.storedIds = Object.fromEntries(ids.filter(({ isPlanned }) => isPlanned).map(({ entry }) => entry));
     this.formerIds = ids.flatMap(({ isPlanned, entry }) => (isPlanned ? [] : [entry])).sort();

@@ -231,12 +231,18 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     return found;
   }
 
-  #sdk({ peers, material }: FiscoSdk) {
+  #sdk({ peers, material, encryption }: FiscoSdk) {
     return {
       peers: peers.map((peer) => externalEndpoint(this.#plan, peer)),
       ca: this.#content(material.ca),
       certificate: this.#content(material.certificate),
       key: this.#content(material.key),
+      ...(encryption && {
+        encryption: {
+          certificate: this.#content(encryption.certificate),
+          key: this.#content(encryption.key),
+        },
+      }),
     };
   }
 }

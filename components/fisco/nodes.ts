@@ -78,7 +78,7 @@ type Chain = ReturnType<typeof describeChain>;
 /** Returns the chain with the inputs that its steps share. */
 function describeChain(args: ChainNodesArgs, update: NodeUpdate) {
   const { plan, fisco, keys, target, previous } = args;
-  const { version, chainId, groupId, genesis, nodes } = fisco;
+  const { version, crypto, chainId, groupId, genesis, nodes } = fisco;
   const quorum = defined(
     plan.quorums.find(({ name }) => name === sealerQuorum),
     "the chain's nodes",
@@ -90,7 +90,13 @@ function describeChain(args: ChainNodesArgs, update: NodeUpdate) {
     (was) => planned.find(({ name }) => name === was.name && name !== update.moving?.name) ?? was,
   );
   const membershipOf = (members: readonly GateMember[], idOf: (name: string) => pulumi.Input<string>) => ({
-    chain: { version, chainId, groupId, permissionControl: genesis.permissionControl },
+    chain: {
+      version,
+      ...(crypto && { crypto }),
+      chainId,
+      groupId,
+      permissionControl: genesis.permissionControl,
+    },
     quorum: {
       name: quorum.name,
       kind: quorum.kind,
@@ -172,7 +178,7 @@ class Sealers extends Quorum {
 /** Returns the step that moves a node, rotates keys and checks the data, before any node starts. */
 function preparation(chain: Chain): ActionCall {
   const { fisco, quorum, target, material, update, planned, applied, secrets } = chain;
-  const { version, chainId, groupId, sdkCertificate, nodes } = fisco;
+  const { version, crypto, chainId, groupId, sdkCertificate, nodes } = fisco;
   // It receives each node's image and files, because a node may have data but no container.
   const sources = quorum.members.map((service) => {
     const files = service.files.map((file) => [file.path, contentOf(file, material)]);
@@ -192,7 +198,7 @@ function preparation(chain: Chain): ActionCall {
   return {
     action: "fisco-prepare",
     spec: {
-      chain: { version, chainId, groupId, sdkCertificate, nodes },
+      chain: { version, ...(crypto && { crypto }), chainId, groupId, sdkCertificate, nodes },
       membership: inProgress(chain.desired, chain),
       rekeyed: update.rekeyed,
       ...(update.hasOtherOwners

@@ -1,7 +1,8 @@
+import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { afterEach, describe, expect, test } from "vitest";
-import { exchange, httpGet, httpGetUpTo, httpPost, shortReason } from "./exchange.js";
+import { exchange, httpGet, httpGetUpTo, httpPost, persistentPost, shortReason } from "./exchange.js";
 import { useLimits } from "./testing.js";
 
 let server: Server | undefined;
@@ -165,4 +166,49 @@ test("the error for a refused port forward is shortened, and other errors are re
   );
   expect(shortReason(refused)).toBe("connection refused");
   expect(shortReason(new Error("no response within 5 s"))).toBe("no response within 5 s");
+});
+
+describe("a persistent connection", () => {
+  useLimits({ answerSeconds: 1 });
+  const ok = (header = "") => `HTTP/1.1 200 OK\r\n${header}Content-Length: 2\r\n\r\nok`;
+
+  /** Returns the client, and the connections that it has opened. @param respond gets the number of the connection */
+  function posting(respond: (socket: Duplex, nth: number) => void) {
+    const sockets: Duplex[] = [];
+    const post = persistentPost("node", async () => {
+      const nth = sockets.length;
+      const socket: Duplex = new Duplex({
+        read() {},
+        write(chunk: Buffer, _encoding, done) {
+          if (chunk.includes("{}")) setImmediate(respond, socket, nth);
+          done();
+        },
+      });
+      sockets.push(socket);
+      return socket;
+    });
+    return { sockets, post: async () => (await post("{}")).body };
+  }
+
+  test("serves consecutive and overlapping calls, and is closed once idle", async () => {
+    const { sockets, post } = posting((socket) => socket.push(ok()));
+    expect([await post(), ...(await Promise.all([post(), post()]))]).toEqual(["ok", "ok", "ok"]);
+    expect(sockets).toHaveLength(1);
+    await once(sockets[0] ?? expect.unreachable(), "close");
+    expect(await post()).toBe("ok");
+  });
+
+  test("is opened again if the server closes it after each response", async () => {
+    const { sockets, post } = posting((socket) => socket.push(ok("Connection: close\r\n")));
+    expect(await Promise.all([post(), post()])).toEqual(["ok", "ok"]);
+    expect(sockets).toHaveLength(2);
+  });
+
+  test("costs one timeout on a frozen server, and the next call starts again", async () => {
+    const { sockets, post } = posting((socket, nth) => nth > 0 && socket.push(ok()));
+    const errors = await Promise.all([post().catch(String), post().catch(String)]);
+    expect(errors).toEqual(Array(2).fill("Error: no response within 1 s"));
+    expect(sockets.map(({ destroyed }) => destroyed)).toEqual([true]);
+    expect(await post()).toBe("ok");
+  });
 });

@@ -35,11 +35,15 @@ export function exchange(
 }
 
 /** Runs one request within the response timeout, and closes the connection. */
-async function useOnce<T>(
-  socket: Duplex,
-  send: () => Promise<T>,
-  seconds = limits.answerSeconds,
-): Promise<T> {
+async function useOnce<T>(socket: Duplex, send: () => Promise<T>, seconds?: number): Promise<T> {
+  try {
+    return await inTime(send, seconds);
+  } finally {
+    close(socket);
+  }
+}
+
+async function inTime<T>(send: () => Promise<T>, seconds = limits.answerSeconds): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`no response within ${seconds} s`)), seconds * 1000);
@@ -48,9 +52,10 @@ async function useOnce<T>(
     return await Promise.race([send(), timeout]);
   } finally {
     clearTimeout(timer);
-    socket.on("error", () => {}).destroy();
   }
 }
+
+const close = (socket: Duplex) => void socket.on("error", () => {}).destroy();
 
 function tooLarge(maxBytes: number = limits.outputBytes): Error {
   return new Error(`the response is larger than ${maxBytes / 1024 / 1024} MiB`);
@@ -105,26 +110,75 @@ export function httpPost(
   body: string | Uint8Array,
   type = "application/json",
 ): Promise<HttpResponse> {
-  const headers = { Host: host, "Content-Type": type, "Content-Length": Buffer.byteLength(body) };
+  const headers = { Host: host, ...contentHeaders(body, type) };
   return http(socket, { method: "POST", path, headers }, body);
 }
+
+/**
+ * Returns a function that posts JSON to `/`, like {@link httpPost}. Calls that overlap, or follow each other directly, are
+ * sent in turn over one connection, which saves their TLS handshakes. If one fails, so do those that wait for it.
+ */
+export function persistentPost(host: string, connect: () => Promise<Duplex>) {
+  const open = async () => (await connect()).on("error", () => {});
+  /** Resolves to the connection once the last call has ended. */
+  let last: Promise<Duplex> | undefined;
+  const send = async (earlier: Promise<Duplex> | undefined, body: string) => {
+    const kept = await earlier;
+    if (kept && !kept.writable) close(kept);
+    const socket = kept?.writable ? kept : await open();
+    const headers = { Host: host, Connection: "keep-alive", ...contentHeaders(body, "application/json") };
+    try {
+      return { socket, response: await inTime(() => roundTrip(socket, { method: "POST", headers }, body)) };
+    } catch (error) {
+      close(socket);
+      throw error;
+    }
+  };
+  return async (body: string): Promise<HttpResponse> => {
+    const sent = send(last, body);
+    const own = sent.then(({ socket }) => socket);
+    last = own;
+    const release = (socket?: Duplex) => {
+      if (last !== own) return;
+      last = undefined;
+      if (socket) close(socket);
+    };
+    own.then(
+      (socket) => setImmediate(release, socket),
+      () => release(),
+    );
+    return (await sent).response;
+  };
+}
+
+const contentHeaders = (body: string | Uint8Array, type: string) => ({
+  "Content-Type": type,
+  "Content-Length": Buffer.byteLength(body),
+});
 
 /** Sends one DELETE, like {@link httpGet}. */
 export function httpDelete(socket: Duplex, host: string, path: string): Promise<HttpResponse> {
   return http(socket, { method: "DELETE", path, headers: { Host: host } });
 }
 
+type HttpOptions = RequestOptions & { readonly maxBytes?: number };
+
 function http(
   socket: Duplex,
-  { maxBytes, ...options }: RequestOptions & { readonly maxBytes?: number },
+  options: HttpOptions,
   body?: string | Uint8Array,
   seconds?: number,
 ): Promise<HttpResponse> {
-  const send = async () => {
-    const response = await responseTo(request({ ...options, createConnection: () => socket }).end(body));
-    return { status: response.statusCode ?? 0, body: await readBody(response, maxBytes) };
-  };
-  return useOnce(socket, send, seconds);
+  return useOnce(socket, () => roundTrip(socket, options, body), seconds);
+}
+
+async function roundTrip(
+  socket: Duplex,
+  { maxBytes, ...options }: HttpOptions,
+  body?: string | Uint8Array,
+): Promise<HttpResponse> {
+  const response = await responseTo(request({ ...options, createConnection: () => socket }).end(body));
+  return { status: response.statusCode ?? 0, body: await readBody(response, maxBytes) };
 }
 
 /**

@@ -66,7 +66,7 @@ async function removeObserver(account: "admin" | "another account"): Promise<num
   const [id = ""] = (await node.state()).observers;
   const call = membershipCall({ ...chain, ...chain.genesis }, { id, from: observer, to: free });
   const scalar = Buffer.from(createPrivateKey(admin).export({ format: "jwk" }).d ?? "", "base64url");
-  const sent = submit(node, chain, call, account === "admin" ? chainKey(scalar) : undefined);
+  const sent = submit(node, chain, call, account === "admin" ? chainKey(scalar, "secp256k1") : undefined);
   return (await sent.finally(() => node.close())).status;
 }
 

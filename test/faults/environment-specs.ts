@@ -19,6 +19,8 @@ export interface EnvironmentSpec {
   readonly hosts: readonly string[];
   /** The network type. Default: Fabric. */
   readonly network?: "fisco";
+  /** The nodes' program in the results, unless its image tells. Default: `Fabric`. */
+  readonly program?: string;
   /** The capacity that the hosts report. Default: this machine's. */
   readonly capacity?: SimulatedCapacity;
   /** Number of lab cluster nodes, if the stack runs on the cluster instead of hosts. */
@@ -84,6 +86,7 @@ const fisco: EnvironmentSpec = {
   stack: "faults-fisco",
   file: "examples/Pulumi.fisco3.yaml",
   network: "fisco",
+  program: "unknown FISCO BCOS",
   hosts: chainHosts,
   capacity: { cpus: 8, memory: "12GiB", disk: "200GiB" },
   prepare: prepareChain,
@@ -156,7 +159,23 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     missingPrerequisite: checkMicromamba,
   },
   fisco,
+  fiscoSm: {
+    ...fisco,
+    stack: "faults-sm",
+    missingPrerequisite: () =>
+      process.env.CONSORTIUM_FISCO3_IMAGE
+        ? undefined
+        : "the stub has no SM; set CONSORTIUM_FISCO3_IMAGE to a real node",
+    async prepare(logProgress) {
+      const adapt = await prepareChain(logProgress);
+      return (config) => {
+        adapt(config);
+        config["consortium:fisco"].crypto = "sm";
+      };
+    },
+  },
   fisco2: {
+    program: "stub of FISCO BCOS 2.9",
     stack: "fisco4",
     file: "examples/Pulumi.fisco4.yaml",
     hosts: ["f1", "f2", "f3", "f4"],
@@ -165,6 +184,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     prepare: (logProgress) => ensureImages("fisco", logProgress).then(() => () => {}),
   },
   wefe: {
+    program: "stub of WeFe 3.8",
     stack: "faults-wefe",
     file: "examples/Pulumi.wefe-demo.yaml",
     hosts: ["u1", "m1"],

@@ -12,6 +12,7 @@ export const environmentDescriptions = {
   signer: "Fabric on Raft with SoftHSM, Vault and Fabric CA, 2 hosts",
   partners: "Fabric with several owners, 3 hosts and a cluster of 1 node",
   fisco: "FISCO BCOS 3.x Air, 6 hosts",
+  fiscoSm: "FISCO BCOS 3.x Air with SM cryptography, 6 hosts",
   fisco2: "FISCO BCOS 2.9 stubs, 4 hosts",
   wefe: "a WeFe union with FISCO BCOS 2.9 and one member, 2 hosts",
   kubernetes: "Fabric on Raft with CouchDB, a cluster of 3 nodes",

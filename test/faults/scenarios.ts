@@ -3,6 +3,7 @@ import { fiscoNodeKilled } from "./fisco/node-killed.js";
 import { fiscoPartners } from "./fisco/partners.js";
 import { fiscoRotated } from "./fisco/rotated.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
+import { fiscoSm } from "./fisco/sm.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
 import { fisco2Scenarios } from "./fisco/version2.js";
 import { dishonestPartner } from "./partners/dishonest.js";
@@ -102,6 +103,7 @@ export const scenarios: readonly Scenario[] = [
   fiscoMoveFailed,
   fiscoUpgraded,
   fiscoRotated,
+  fiscoSm,
   fiscoPartners,
   randomFisco,
   fiscoServerLost,

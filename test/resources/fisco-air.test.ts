@@ -29,8 +29,12 @@ const servers = serversOf(Object.fromEntries([..."abcdef"].map((name) => [name, 
 const bank = { nodes: { n1: "a", n2: "b", n3: "c", n4: "d" } };
 
 /** Runs the components of a 3.x chain with `data: keep`, on the state that an earlier run left. */
-async function update(agencies: FiscoInput["agencies"], previous: readonly StoredResource[] = []) {
-  const plan = planNetwork(settingsOf({ version: "3.7.3", agencies }, { servers, data: "keep" }), {
+async function update(
+  agencies: FiscoInput["agencies"],
+  previous: readonly StoredResource[] = [],
+  chain: Partial<FiscoInput> = {},
+) {
+  const plan = planNetwork(settingsOf({ version: "3.7.3", agencies, ...chain }, { servers, data: "keep" }), {
     stack: "prod",
   });
   const image = {
@@ -147,7 +151,7 @@ describe("the private keys", () => {
     );
   const ecForms = (id: string) => {
     const hex = sha256(`BYTES of fisco-keys-${id}`);
-    return [hex, keyPem(chainKey(Buffer.from(hex, "hex"))).split("\n")[1]];
+    return [hex, keyPem(chainKey(Buffer.from(hex, "hex"), "secp256k1")).split("\n")[1]];
   };
   const forms = {
     ca: rsaForms(caKey),
@@ -185,5 +189,48 @@ describe("the private keys", () => {
     const report = fullDriftReport("prod", added.all);
     expect(report).toContain("/data/conf/node.pem");
     expect(found(report)).toEqual([]);
+  });
+});
+
+describe("an SM chain", () => {
+  const sm = { version: "3.16.4", crypto: "sm" } as const;
+  const keysOf = ({ all }: Awaited<ReturnType<typeof update>>) =>
+    names(all.filter(({ type }) => /:(RandomBytes|PrivateKey)$/.test(type))).filter((name) =>
+      name.startsWith("fisco-keys-"),
+    );
+  let first: Awaited<ReturnType<typeof update>>;
+  beforeAll(async () => {
+    first = await update({ bank }, [], sm);
+  }, 180_000);
+
+  test("has upstream's files", () => {
+    const uploads = revealed(first.containers[0]?.inputs.uploads) as { file: string }[];
+    expect(
+      uploads
+        .map(({ file }) => file)
+        .filter((file) => /\.(crt|key|pem)$/.test(file))
+        .sort(),
+    ).toEqual(
+      ["node.pem", "sm_ca.crt", "sm_enssl.crt", "sm_enssl.key", "sm_ssl.crt", "sm_ssl.key"].map(
+        (name) => `/data/conf/${name}`,
+      ),
+    );
+  });
+
+  test("keeps only its node IDs and its admin account through a CA rotation", async () => {
+    let last = first;
+    for (const phase of ["trust", "reissue", "complete"] as const)
+      last = await update({ bank }, last.state, {
+        ...sm,
+        caRotation: { generation: 2, phase, date: "2026-03-02T00:00:00Z" },
+      });
+    expect(keysOf(last).filter((name) => keysOf(first).includes(name))).toEqual(
+      ["admin", "node-n1", "node-n2", "node-n3", "node-n4"].map((id) => `fisco-keys-${id}`),
+    );
+    expect(keysOf(last)).toHaveLength(keysOf(first).length);
+  }, 180_000);
+
+  test("cannot change to ECDSA", async () => {
+    await expect(update({ bank }, first.state, { version: sm.version })).rejects.toThrow("revert to: sm");
   });
 });

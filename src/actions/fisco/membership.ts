@@ -6,7 +6,7 @@ import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Waiting } from "../../state/steps.js";
 import type { Receipt } from "../../topology/fisco/health/rpc.js";
-import { chainKey } from "../../topology/fisco/keys.js";
+import { chainKey, curveOf } from "../../topology/fisco/keys.js";
 import { changeText, type DesiredMember } from "../../topology/fisco/membership.js";
 import type { WaitingNode } from "../../topology/fisco/partners/admission.js";
 import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
@@ -199,7 +199,7 @@ export async function applyChange(
   { text, subject, call }: { readonly text: string; readonly subject?: string; readonly call: Call },
 ): Promise<number> {
   requireLease();
-  const key = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"));
+  const key = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"), curveOf(chain));
   const change = `"${text}"${subject ? ` (${subject})` : ""}`;
   if (key) await recordSignature(quorum, { signers: ["admin"], change: text });
   const receipt = await submit(rpcOf(await runtime.to(sender), sender), chain, call, key).catch(

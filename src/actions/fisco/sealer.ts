@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import { httpPost, shortReason } from "../../runtime/exchange.js";
+import { type HttpResponse, httpPost, persistentPost, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { scopedCache } from "../../runtime/scope.js";
 import { outputOf } from "../../runtime/shell.js";
@@ -7,11 +7,13 @@ import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
 import { type NodeRpc, rpc29, rpcAir } from "../../topology/fisco/health/rpc.js";
 import type { SealerResponse } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
-import { nodeDirectory } from "../../topology/fisco/release.js";
+import { catTlsFiles, nodeDirectory } from "../../topology/fisco/release.js";
+import { sm2ScalarIn } from "../../topology/fisco/sm.js";
 import { trustId } from "../../topology/monitoring/trust.js";
 import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 import { type TlsClient, tlsOver } from "../tls-over.js";
+import { smTlsOver } from "./sm-tls.js";
 
 /** Each node's earlier responses since it started or became reachable. Progress is measured against the first. */
 const baselines = scopedCache<readonly { readonly state: FiscoNodeState; readonly at: number }[]>();
@@ -67,15 +69,20 @@ function keyOf({ server, container }: GateMember): string {
 export function rpcOf(service: ServiceHandle, member: GateMember): NodeRpc {
   const { name, id, operations } = member;
   if (!operations) throw new Error(`${name}: the health check requires an RPC port`);
-  const transport = async (request: string) => {
-    const client = id === undefined ? (member.client ?? (await credentialsOf(service, member))) : undefined;
-    const socket = await service.dial(operations.host, operations.port);
-    const stream = client ? await tlsOver(socket, name, client) : socket;
-    const { status, body } = await httpPost(stream, operations.host, "/", request);
-    if (status !== 200) throw new Error(`the RPC port returned status ${status}`);
-    return body;
-  };
-  return id === undefined ? rpcAir(transport) : rpc29(transport, id);
+  const { host, port } = operations;
+  const dial = () => service.dial(host, port);
+  if (id !== undefined)
+    return rpc29(async (request) => bodyOf(await httpPost(await dial(), host, "/", request)), id);
+  const post = persistentPost(host, async () => {
+    const client = member.client ?? (await credentialsOf(service, member));
+    return (sm2ScalarIn(client.key ?? "") ? smTlsOver : tlsOver)(await dial(), name, client);
+  });
+  return rpcAir(async (request) => bodyOf(await post(request)));
+}
+
+function bodyOf({ status, body }: HttpResponse): string {
+  if (status !== 200) throw new Error(`the RPC port returned status ${status}`);
+  return body;
 }
 
 /**
@@ -84,17 +91,16 @@ export function rpcOf(service: ServiceHandle, member: GateMember): NodeRpc {
  */
 function credentialsOf(service: ServiceHandle, member: GateMember): Promise<Required<TlsClient>> {
   const read = async () => {
-    const files = ["ca.crt", "ssl.crt", "ssl.key"].map((file) => `${nodeDirectory}/conf/${file}`);
     const text = outputOf(
       member.server.name,
       "reading the node's TLS files",
-      await service.run(["cat", ...files]),
+      await service.run(catTlsFiles("ca.crt", "ssl.crt", "ssl.key")),
     );
-    const [first = "", ...rest] = text.match(/-----BEGIN [^-]+-----[^-]+-----END [^-]+-----/g) ?? [];
-    const key = rest.pop() ?? "";
-    // During a CA rotation, ca.crt has a second root. The node's own chain starts with a leaf.
-    const second = rest.length > 1 && new X509Certificate(rest[0] ?? "").ca ? rest.splice(0, 1) : [];
-    return { ca: [first, ...second].join("\n"), key, certificate: rest.join("\n") };
+    const blocks: string[] = text.match(/-----BEGIN [^-]+-----[^-]+-----END [^-]+-----/g) ?? [];
+    const key = blocks.pop() ?? "";
+    // ca.crt may have several CAs. The node's own chain starts with a leaf.
+    const leaf = blocks.findIndex((pem, index) => index > 0 && !new X509Certificate(pem).ca);
+    return { ca: blocks.slice(0, leaf).join("\n"), key, certificate: blocks.slice(leaf).join("\n") };
   };
   const known = credentials().get(keyOf(member)) ?? read();
   credentials().set(keyOf(member), known);

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
 import { type NodeRpc, type Receipt, RpcError } from "../../topology/fisco/health/rpc.js";
-import { type ChainKey, chainKey } from "../../topology/fisco/keys.js";
+import { type ChainKey, chainKey, curveOf } from "../../topology/fisco/keys.js";
 import { type Call, type ChainIdentity, signTransaction } from "../../topology/fisco/transactions.js";
 
 /** The number of blocks for which a transaction is valid. The value is the Java SDK's; a node accepts up to 1000. */
@@ -19,7 +19,7 @@ export async function submit(
   node: NodeRpc,
   chain: ChainIdentity,
   call: Call,
-  key: ChainKey = chainKey(randomBytes(32)),
+  key: ChainKey = chainKey(randomBytes(32), curveOf(chain)),
 ): Promise<Receipt> {
   const { height } = await node.state();
   const nonce = BigInt(`0x${randomBytes(16).toString("hex")}`);

@@ -12,6 +12,7 @@ are allowed only in the trial tier.`;
 
 interface FiscoInitOptions {
   readonly fiscoVersion?: string;
+  readonly crypto?: "ecdsa" | "sm";
   readonly agencies?: string;
   readonly acceptNoFaultTolerance?: true;
 }
@@ -29,6 +30,7 @@ export const fiscoInitializer: Initializer<FiscoInitOptions> = {
   options: [
     // `--version` belongs to the program.
     new Option("--fisco-version <version>", `${acceptedVersions.text} [${defaults.version}]`),
+    new Option("--crypto <suite>", "sm selects SM2, SM3 and SM TLS [ecdsa]").choices(["ecdsa", "sm"]),
     new Option("--agencies <list>", `comma-separated names [${defaults.agencies}]`),
     new Option("--accept-no-fault-tolerance", "in the trial tier, allow fewer than 4 servers or zones"),
   ],
@@ -54,7 +56,13 @@ export const fiscoInitializer: Initializer<FiscoInitOptions> = {
       });
     return async (common) => {
       const accepted = common.tier === "trial" && !canTolerateFault(common) && (await accept()) === "yes";
-      return fiscoStarter({ ...common, version, agencies, acceptNoFaultTolerance: accepted });
+      return fiscoStarter({
+        ...common,
+        version,
+        crypto: options.crypto ?? "ecdsa",
+        agencies,
+        acceptNoFaultTolerance: accepted,
+      });
     };
   },
 };

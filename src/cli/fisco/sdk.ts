@@ -46,7 +46,7 @@ export const fiscoBundleExporter: BundleExporter<{ readonly admin?: true }> = {
       subject: `the SDK certificate of ${agency}${admin ? ` and the admin account ${admin.address}` : ""}`,
       identity: { organization: agency, ...(admin ? { admin: admin.address } : {}) },
       files: sdkBundle(chain, agency, credentials, admin),
-      secrets: Object.values(keyFiles),
+      secrets: keyFiles(chain),
       ...(admin ? { adminPowers: "add and remove the chain's nodes" } : {}),
     };
   },

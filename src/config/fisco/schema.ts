@@ -217,7 +217,10 @@ export const fisco = z.strictObject({
   }),
   systemConfig,
   architecture: z.enum(["air"]).optional().meta({ description: "Only `air`, the default, is supported." }),
-  crypto: z.enum(["ecdsa"]).optional().meta({ description: "Only `ecdsa`, the default, is supported." }),
+  crypto: z.enum(["ecdsa", "sm"]).optional().meta({
+    description:
+      "`sm` selects SM2, SM3 and SM TLS. It needs 3.16.0 or later and a single owner. Default: `ecdsa`. Immutable.",
+  }),
   archive: z
     .literal(false)
     .optional()

@@ -18,10 +18,10 @@ export const fiscoUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key to use Air; upstream recommends it for new chains, and has removed Max",
   },
   {
-    feature: "SM (guomi) cryptography",
-    paths: ["fisco.crypto", "fisco.guomi|sm|smCrypto|sm_crypto"],
-    value: /^("(sm2?|gm|guomi)"|true)$/i,
-    remedy: "remove the key to use ECDSA; SM certificates need TASSL",
+    feature: "other switches for SM (guomi) cryptography",
+    paths: ["fisco.crypto", "fisco.guomi|sm|smCrypto|sm_crypto|smSsl|sm_ssl"],
+    value: /^("(sm2|gm|guomi)"|true)$/i,
+    remedy: "write `crypto: sm`, which selects SM for the chain, P2P and RPC together",
   },
   {
     feature: "the data archive service",

@@ -5,7 +5,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import type { Status } from "../../state/status.js";
 import type { ChainMembers } from "../../topology/fisco/health/readings.js";
 import { standingOf } from "../../topology/fisco/membership.js";
-import { nodeDirectory } from "../../topology/fisco/release.js";
+import { catTlsFiles } from "../../topology/fisco/release.js";
 import { deployedChain, membershipName } from "../../topology/fisco/state.js";
 import { certificatesIn, summarize } from "../../topology/formats/certificate-summary.js";
 import type { StatusFinding } from "../../topology/status/report.js";
@@ -47,7 +47,7 @@ export async function returnedCas(
   const isCurrent = (key: string) => certificates.some((one) => one.key === key && one.date === undefined);
   const retired = certificates.map(({ key }) => key).filter((key) => !isCurrent(key));
   const found = members.map(async (member): Promise<StatusFinding[]> => {
-    const { stdout } = await (await runtime.to(member)).run(["cat", `${nodeDirectory}/conf/ca.crt`]);
+    const { stdout } = await (await runtime.to(member)).run(catTlsFiles("ca.crt"));
     const next = "npx consortium recover update";
     return certificatesIn(stdout)
       .map(summarize)

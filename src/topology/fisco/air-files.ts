@@ -8,15 +8,29 @@ import { iniText, nodeKeys } from "./ini.js";
 import { isOlder } from "./release.js";
 import type { FiscoNode, FiscoPlan, NodeEndpoint } from "./types.js";
 
+const tlsFiles = {
+  ecdsa: { ca_cert: "ca.crt", node_key: "ssl.key", node_cert: "ssl.crt" },
+  sm: {
+    sm_ca_cert: "sm_ca.crt",
+    sm_node_key: "sm_ssl.key",
+    sm_node_cert: "sm_ssl.crt",
+    sm_ennode_key: "sm_enssl.key",
+    sm_ennode_cert: "sm_enssl.crt",
+  },
+};
+
 /** Renders `config.ini`. */
-export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: FiscoNode): string {
+export function airConfigFile(
+  { version, crypto }: Pick<FiscoPlan, "version" | "crypto">,
+  node: FiscoNode,
+): string {
   const { listenAddress = node.address } = node;
   const since37 = <Keys>(keys: Keys) => (isOlder(version, "3.7.0") ? {} : keys);
   const defaults = {
     p2p: {
       listen_ip: listenAddress,
       listen_port: node.p2pPort,
-      sm_ssl: false,
+      sm_ssl: crypto === "sm",
       nodes_path: "./",
       nodes_file: "nodes.json",
     },
@@ -27,13 +41,11 @@ export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: Fis
       listen_ip: node.rpcAddress === node.address ? listenAddress : node.rpcAddress,
       listen_port: node.rpcPort,
       thread_count: 4,
-      sm_ssl: false,
+      sm_ssl: crypto === "sm",
     },
     cert: {
       ca_path: "./conf",
-      ca_cert: "ca.crt",
-      node_key: "ssl.key",
-      node_cert: "ssl.crt",
+      ...tlsFiles[crypto ?? "ecdsa"],
       ...since37({ multi_ca_path: "multiCaPath" }),
     },
     security: { private_key_path: "conf/node.pem", ...since37({ enable_hsm: false }) },
@@ -70,11 +82,11 @@ export function peersFile(dialled: readonly NodeEndpoint[]): string {
  * @param sealers the weights of block 0's sealers, as [ID, weight]
  */
 export function airGenesisFile(
-  { version, chainId, groupId, genesis, admin = "" }: FiscoGenesisSettings,
+  { version, crypto, chainId, groupId, genesis, admin = "" }: FiscoGenesisSettings,
   sealers: readonly (readonly [string, number])[],
 ): string {
   return iniText({
-    chain: { sm_crypto: false, group_id: groupId, chain_id: chainId },
+    chain: { sm_crypto: crypto === "sm", group_id: groupId, chain_id: chainId },
     consensus: {
       consensus_type: "pbft",
       block_tx_count_limit: genesis.maxTransactions,

@@ -6,6 +6,7 @@ import {
   type FiscoGenesisSettings,
 } from "./genesis-record.js";
 import { isAir } from "./release.js";
+import type { FiscoPlan } from "./types.js";
 
 /** Rejects changes that are incompatible with a running chain's data. */
 export const fiscoGenesisRule = {
@@ -37,6 +38,7 @@ export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: Des
   // The other settings have different defaults in 2.9 and 3.x, so comparing them would only add errors.
   if (isAir(recorded) !== isAir(desired))
     return [compare("version", version, newChain, "2.9 and 3.x cannot read each other's ledgers")].flat();
+  if (recorded.crypto !== desired.crypto) return changedCrypto(recorded, desired);
   if (recorded.joins !== desired.joins)
     return [
       compare(
@@ -78,6 +80,18 @@ export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: Des
     ),
     changedKey("fisco", "the admin account", recorded.admin, desired.admin),
   ].flat();
+}
+
+/** Refuses a change of `crypto`. An update checks this before it registers a key, because the key types differ. */
+export function changedCrypto(
+  recorded: Pick<FiscoPlan, "crypto"> | undefined,
+  { crypto: is }: Pick<FiscoPlan, "crypto">,
+): Finding[] {
+  if (!recorded || recorded.crypto === is) return [];
+  const was = recorded.crypto ?? "ecdsa";
+  const message = "cannot change on a running chain: it determines every hash, signature and node ID";
+  const remedy = `revert to: ${was}; a different value requires a new chain`;
+  return [refuse("fisco.crypto", message, is ?? "ecdsa", was, remedy)];
 }
 
 function changedKey(path: string, owner: string, was: string | undefined, is: string | undefined): Finding[] {

@@ -2,7 +2,7 @@ import { isOlder, knownCompatibility } from "./release.js";
 import type { FiscoPlan } from "./types.js";
 
 /** A chain's immutable genesis settings. Stored with the keys, so that a change is detected during preview. */
-export interface FiscoGenesisSettings extends Pick<FiscoPlan, "chainId" | "groupId" | "genesis"> {
+export interface FiscoGenesisSettings extends Pick<FiscoPlan, "crypto" | "chainId" | "groupId" | "genesis"> {
   /** The version that created the chain: `supported_version` in 2.9 and `compatibility_version` in 3.x. */
   readonly version: string;
   /** The nodes at the time of block 0. Later changes of membership are not recorded here. */
@@ -49,6 +49,7 @@ export function desiredFiscoGenesis(plan: FiscoPlan): DesiredFiscoGenesis {
   ]);
   return {
     version,
+    ...(plan.crypto && { crypto: plan.crypto }),
     chainId,
     groupId,
     genesis,

@@ -31,7 +31,7 @@ describe("the key derived from 32 random bytes", () => {
       scalar: "3717939056ee94b1054210ce2b27284d9a8ac5e2880e326d53feb8d4cbb89907",
     },
   ])("$what", ({ random, scalar }) => {
-    expect(Buffer.from(chainKey(bytes(random)).scalar).toString("hex")).toBe(scalar);
+    expect(Buffer.from(chainKey(bytes(random), "secp256k1").scalar).toString("hex")).toBe(scalar);
   });
 });
 
@@ -42,7 +42,7 @@ test("a key always has 64 digits, even if the random input starts with zero byte
       fc.uint8Array({ minLength: 32, maxLength: 32 }),
       (zeros, random) => {
         random.fill(0, 0, zeros);
-        const { scalar } = chainKey(random);
+        const { scalar } = chainKey(random, "secp256k1");
         expect(scalar.length).toBe(32);
         expect(scalar[0]).not.toBe(0);
       },
@@ -52,11 +52,13 @@ test("a key always has 64 digits, even if the random input starts with zero byte
 });
 
 test("the input must be exactly 32 bytes", () => {
-  expect(() => chainKey(new Uint8Array(31))).toThrow("32 random bytes");
+  expect(() => chainKey(new Uint8Array(31), "secp256k1")).toThrow("32 random bytes");
 });
 
 test("the same bytes produce the same key, and different bytes a different key", () => {
-  const [one, again, other] = ["11", "11", "12"].map((byte) => nodeId(chainKey(bytes(byte.repeat(32)))));
+  const [one, again, other] = ["11", "11", "12"].map((byte) =>
+    nodeId(chainKey(bytes(byte.repeat(32)), "secp256k1")),
+  );
   expect(one).toBe(again);
   expect(one).not.toBe(other);
 });
@@ -69,7 +71,7 @@ describe("openssl reads the key", () => {
   };
 
   test.each(["11".repeat(32), "00".padEnd(64, "7"), "0f".repeat(32)])("%s", (random) => {
-    const key = chainKey(bytes(random));
+    const key = chainKey(bytes(random), "secp256k1");
     const text = openssl(["pkey", "-in", "node.key", "-text", "-noout"], { "node.key": keyPem(key) });
     expect(text).toContain("ASN1 OID: secp256k1");
     expect(printed(text, "priv")).toBe(Buffer.from(key.scalar).toString("hex"));
@@ -79,7 +81,7 @@ describe("openssl reads the key", () => {
   });
 
   test("the file has the format of openssl genpkey", () => {
-    const pem = keyPem(chainKey(bytes("11".repeat(32))));
+    const pem = keyPem(chainKey(bytes("11".repeat(32)), "secp256k1"));
     expect(openssl(["pkcs8", "-topk8", "-nocrypt", "-in", "node.key"], { "node.key": pem })).toBe(pem);
   });
 });

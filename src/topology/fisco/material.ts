@@ -6,11 +6,11 @@ import {
   type ValidityPeriod,
 } from "./certificates/certificate.js";
 import { issueAll, type KeySources, keyFrom } from "./certificates/issue.js";
-import { agencySubject, certificateId } from "./certificates/planned.js";
+import { agencySubject, certificateId, trustedId } from "./certificates/planned.js";
 import { rsaSigner } from "./certificates/signer.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
 import { iniText, nodeKeys } from "./ini.js";
-import { keyPem, nodeId } from "./keys.js";
+import { curveOf, keyPem, nodeId } from "./keys.js";
 import { invitationOf } from "./partners/plan.js";
 import { isAir } from "./release.js";
 import type { FiscoPlan, PlannedFiscoCertificate } from "./types.js";
@@ -48,7 +48,10 @@ export interface PlannedMaterial {
 
 /** Lists a chain's material, except its genesis file. No file contains the key of a CA. */
 export function planMaterial(
-  plan: Pick<FiscoPlan, "version" | "certificates" | "nodes" | "validityDays" | "partners" | "invitation">,
+  plan: Pick<
+    FiscoPlan,
+    "version" | "crypto" | "agencies" | "certificates" | "nodes" | "validityDays" | "partners" | "invitation"
+  >,
 ): PlannedMaterial[] {
   const invitation = invitationOf(plan);
   const withIssuers = (id: string): PlannedFiscoCertificate[] =>
@@ -56,9 +59,10 @@ export function planMaterial(
       if (one.id !== id) return [];
       return one.issuer === id ? [one] : [...withIssuers(one.issuer), one];
     });
+  const trusted = [certificateId.chain, ...plan.agencies.map(({ name }) => trustedId(plan, name))];
   const ofCertificates = plan.certificates.flatMap(({ id, use }) => {
-    // The file of the chain's CA lists every trusted root.
-    const ids = id === certificateId.chain ? [id, certificateId.otherChain] : [id];
+    // During a CA rotation, a file of trusted CAs has both roots.
+    const ids = trusted.includes(id) ? [id, certificateId.otherChain] : [id];
     const path = ids.flatMap(withIssuers);
     const part = (name: string, field: "bundle" | "key"): PlannedMaterial => ({
       name,
@@ -81,11 +85,13 @@ export function planMaterial(
       name: fiscoMaterial.nodeId(name),
       secret: false,
       keys: [id],
-      generate: (keys) => nodeId(keyFrom(keys, id)),
+      generate: (keys) => nodeId(keyFrom(keys, id, curveOf(plan))),
     };
     // In 3.x, the consensus key has no certificate.
     const key = { ...own, name: fiscoMaterial.key(id), secret: true };
-    return isAir(plan) ? [own, { ...key, generate: (keys) => keyPem(keyFrom(keys, id)) }] : [own];
+    return isAir(plan)
+      ? [own, { ...key, generate: (keys) => keyPem(keyFrom(keys, id, curveOf(plan))) }]
+      : [own];
   });
   return [...ofCertificates, ...ofNodes, ...exchangedMaterial(plan)];
 }

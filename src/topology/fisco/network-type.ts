@@ -6,7 +6,7 @@ import { placedOn } from "../placed-on.js";
 import { referenced, runRules } from "../rules/rule.js";
 import { groupedBy } from "../services-on.js";
 import { fiscoChangeRule, unsupportedChanges } from "./changes.js";
-import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
+import { changedCrypto, fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
 import { withHistory } from "./history.js";
 import { nodeImages } from "./image.js";
 import { certificateIdIn, certificateName } from "./material.js";
@@ -21,6 +21,7 @@ import { isAir } from "./release.js";
 import { fiscoRoles } from "./roles.js";
 import { fiscoStackRules } from "./rules/index.js";
 import type { FiscoStack } from "./rules/subject.js";
+import { deployedChain } from "./state.js";
 import { fiscoStatus } from "./status/status.js";
 import { fiscoSources, predictFisco } from "./summary.js";
 
@@ -109,7 +110,10 @@ export const fiscoNetworkType: NetworkType = {
     checkUpdate(plan, status, now) {
       const { fisco } = plan.networks;
       if (!fisco) return { plan, findings: [] };
-      const refused = refusedFiles(fisco, status, now);
+      const refused = [
+        ...changedCrypto(deployedChain(status).genesis, fisco),
+        ...refusedFiles(fisco, status, now),
+      ];
       if (refused.length > 0) return { plan, findings: refused };
       return { plan: withHistory(plan, fisco, status), findings: unsupportedChanges(plan, fisco, status) };
     },

@@ -1,7 +1,7 @@
 import { containerOf, dataVolume, inDirectory, limitsOf } from "../context.js";
 import type { PlannedFile, PlannedService } from "../model/service.js";
 import { airConfigFile, peersFile } from "./air-files.js";
-import { certificateId } from "./certificates/planned.js";
+import { certificateId, trustedId } from "./certificates/planned.js";
 import { iniText } from "./ini.js";
 import { fiscoMaterial } from "./material.js";
 import { nodeConfigFile } from "./node-config.js";
@@ -16,7 +16,7 @@ export const sealerQuorum = "fisco";
 export const nodeBinary = "/usr/local/bin/fisco-bcos";
 
 /** The settings that determine a node's files. */
-export type NodeChain = Pick<FiscoPlan, "version" | "chainId" | "groupId" | "sdkCertificate">;
+export type NodeChain = Pick<FiscoPlan, "version" | "crypto" | "chainId" | "groupId" | "sdkCertificate">;
 
 /** Returns the node's command line, which runs in {@link nodeDirectory}. */
 export function nodeProgram(chain: Pick<NodeChain, "version" | "groupId">): string[] {
@@ -65,8 +65,7 @@ export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNod
         chain.nodes.filter(({ name }) => node.dials.includes(name)),
       ),
       { ...text("run.sh", script), mode: "0755" },
-      material("conf/ca.crt", "0644", fiscoMaterial.certificate(certificateId.chain)),
-      ...(isAir(chain) ? airKeyFiles(node) : keyFiles(node)),
+      ...(isAir(chain) ? airKeyFiles(chain, node) : keyFiles(node)),
       material("conf/node.nodeid", "0644", fiscoMaterial.nodeId(node.name)),
       material(genesisPath(chain), "0644", fiscoMaterial.genesis),
       ...(isAir(chain) ? [] : [text(`conf/group.${chain.groupId}.ini`, groupConfigFile())]),
@@ -103,16 +102,24 @@ export function networkFiles(
     : [text("config.ini", nodeConfigFile(chain, node, dialled))];
 }
 
-function airKeyFiles({ name }: FiscoNode): PlannedFile[] {
+function airKeyFiles(chain: FiscoPlan, { name, agency }: FiscoNode): PlannedFile[] {
+  const prefix = chain.crypto === "sm" ? "conf/sm_" : "conf/";
+  const pair = (file: string, id: string) => [
+    material(`${prefix}${file}.crt`, "0644", fiscoMaterial.certificate(id)),
+    material(`${prefix}${file}.key`, "0600", fiscoMaterial.key(id)),
+  ];
+  const own = certificateId.tls(name);
   return [
-    material("conf/ssl.crt", "0644", fiscoMaterial.certificate(certificateId.tls(name))),
-    material("conf/ssl.key", "0600", fiscoMaterial.key(certificateId.tls(name))),
+    material(`${prefix}ca.crt`, "0644", fiscoMaterial.certificate(trustedId(chain, agency))),
+    ...pair("ssl", own),
+    ...(chain.crypto === "sm" ? pair("enssl", certificateId.encryption(own)) : []),
     material("conf/node.pem", "0600", fiscoMaterial.key(certificateId.node(name))),
   ];
 }
 
 function keyFiles({ name }: FiscoNode): PlannedFile[] {
   return [
+    material("conf/ca.crt", "0644", fiscoMaterial.certificate(certificateId.chain)),
     material("conf/node.crt", "0644", fiscoMaterial.certificate(certificateId.node(name))),
     material("conf/node.key", "0600", fiscoMaterial.key(certificateId.node(name))),
   ];

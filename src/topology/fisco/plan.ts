@@ -4,7 +4,7 @@ import type { PlannedFile, PlannedService } from "../model/service.js";
 import { byName, sortedEntries } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import { secondaryPort } from "../ports.js";
-import { certificateId, planCertificates } from "./certificates/planned.js";
+import { certificateId, planCertificates, trustedId } from "./certificates/planned.js";
 import { fiscoMaterial } from "./material.js";
 import { planNode, sealerQuorum } from "./node.js";
 import { pending } from "./partners/files.js";
@@ -50,8 +50,9 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
   const air = isAir(fisco);
   const { version, sdkCertificate = "rsa" } = fisco;
   const rotation = fisco.caRotation ? { caRotation: fisco.caRotation } : {};
+  const suite = air && fisco.crypto === "sm" ? { crypto: fisco.crypto } : {};
   const owners = air ? planOwners(context) : {};
-  const sdks = agencies.map(({ name }) => planSdk(name, { version, sdkCertificate, nodes }));
+  const sdks = agencies.map(({ name }) => planSdk(name, { version, ...suite, sdkCertificate, nodes }));
   const consoleSdk = sdks.find(({ agency }) => agency === fisco.console?.agency);
   const console = !air && fisco.console && consoleSdk && planConsole(context, fisco.console, consoleSdk);
   // The defaults are those of each release's build_chain.sh, except for permission control.
@@ -62,6 +63,7 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
   }).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]]));
   const chain: FiscoPlan = {
     version,
+    ...suite,
     ...(system.length > 0 && { systemConfig: Object.fromEntries(system) }),
     chainId: fisco.chainId ?? (air ? "chain0" : 1),
     groupId: fisco.groupId ?? (air ? "group0" : 1),
@@ -76,7 +78,7 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
       ...(air ? { permissionControl: fisco.genesis.permissionControl ?? true } : {}),
     },
     sdkCertificate,
-    certificates: planCertificates({ version, agencies, sdkCertificate, ...rotation, ...owners }),
+    certificates: planCertificates({ version, ...suite, agencies, sdkCertificate, ...rotation, ...owners }),
     ...rotation,
     ...(fisco.rotatedKeys ? { rotatedKeys: fisco.rotatedKeys } : {}),
     validityDays: fisco.certificates.validityDays,
@@ -131,9 +133,14 @@ function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNo
 }
 
 /** Plans an agency's SDK certificates and endpoints. A 2.9 node accepts only SDKs of its own agency. */
-function planSdk(agency: string, chain: Pick<FiscoPlan, "version" | "sdkCertificate" | "nodes">): FiscoSdk {
+function planSdk(
+  agency: string,
+  chain: Pick<FiscoPlan, "version" | "crypto" | "sdkCertificate" | "nodes">,
+): FiscoSdk {
   const ownCa = !isAir(chain) && chain.sdkCertificate === "rsa";
-  const ca = ownCa ? certificateId.channelAuthority(agency) : certificateId.chain;
+  const ca = ownCa ? certificateId.channelAuthority(agency) : trustedId(chain, agency);
+  const pair = (id: string) => ({ certificate: fiscoMaterial.certificate(id), key: fiscoMaterial.key(id) });
+  const id = certificateId.sdk(agency);
   const own = chain.nodes.filter((node) => node.agency === agency && node.role !== "free");
   // An observer of 3.16 responds to a transaction with an empty receipt, which reports success even if it failed.
   const sealers = [own, chain.nodes]
@@ -144,11 +151,8 @@ function planSdk(agency: string, chain: Pick<FiscoPlan, "version" | "sdkCertific
     peers: (sealers && !isOlder(chain.version, "3.16.0") ? sealers : own).map(({ address, channelPort }) =>
       endpoint(address, channelPort),
     ),
-    material: {
-      ca: fiscoMaterial.certificate(ca),
-      certificate: fiscoMaterial.certificate(certificateId.sdk(agency)),
-      key: fiscoMaterial.key(certificateId.sdk(agency)),
-    },
+    material: { ca: fiscoMaterial.certificate(ca), ...pair(id) },
+    ...(chain.crypto === "sm" && { encryption: pair(certificateId.encryption(id)) }),
   };
 }
 

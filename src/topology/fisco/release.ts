@@ -52,3 +52,9 @@ export function isOlder(version: string, other: string): boolean {
 
 /** The node's directory in its container, as with `build_chain.sh -d`. */
 export const nodeDirectory = "/data";
+
+/** Returns the command that prints these TLS files in a node's container. Those of an SM node have a prefix. */
+export function catTlsFiles(...names: readonly string[]): [string, ...string[]] {
+  const files = names.map((name) => `\${p}${name}`).join(" ");
+  return ["sh", "-ec", `cd ${nodeDirectory}/conf; p=; [ ! -e sm_ca.crt ] || p=sm_; cat ${files}`];
+}

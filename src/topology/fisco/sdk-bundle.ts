@@ -8,6 +8,8 @@ export interface SdkCredentials {
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;
+  /** SM only. */
+  readonly encryption?: { readonly certificate: string; readonly key: string };
 }
 
 /** The stack output `chainAdmin`. */
@@ -17,25 +19,37 @@ export interface AdminAccount {
   readonly key: string;
 }
 
-type Chain = Pick<FiscoPlan, "version" | "groupId" | "sdkCertificate">;
+type Chain = Pick<FiscoPlan, "version" | "crypto" | "groupId" | "sdkCertificate">;
 
-/** The secret files of a bundle. Both are in `conf/`, so that one `cp` installs a bundle in the console. */
-export const keyFiles = { sdk: "conf/sdk.key", admin: "conf/admin.pem" } as const;
+/** Returns the path of a TLS file. All keys are in `conf/`, so that one `cp` installs a bundle in the console. */
+const tlsPath = ({ crypto }: Chain, name: string) => `conf/${crypto === "sm" ? "sm_" : ""}${name}`;
+
+const adminPath = "conf/admin.pem";
+
+/** Returns the paths of the secret files that a bundle can have. */
+export function keyFiles(chain: Chain): string[] {
+  const keys = chain.crypto === "sm" ? ["sdk.key", "ensdk.key"] : ["sdk.key"];
+  return [...keys.map((name) => tlsPath(chain, name)), adminPath];
+}
 
 /** Returns the files of an agency's application by path. With `admin`, it signs with that account. */
 export function sdkBundle(
   chain: Chain,
   agency: string,
-  { peers, ca, certificate, key }: SdkCredentials,
+  { peers, ca, certificate, key, encryption }: SdkCredentials,
   admin: AdminAccount | undefined,
 ): Record<string, string> {
   return {
     "README.md": readme(chain, agency, admin),
-    "config.toml": sdkConfigFile(chain, peers, admin && keyFiles.admin),
-    "conf/ca.crt": ca,
-    "conf/sdk.crt": certificate,
-    [keyFiles.sdk]: key,
-    ...(admin ? { [keyFiles.admin]: admin.key } : {}),
+    "config.toml": sdkConfigFile(chain, peers, admin && adminPath),
+    [tlsPath(chain, "ca.crt")]: ca,
+    [tlsPath(chain, "sdk.crt")]: certificate,
+    [tlsPath(chain, "sdk.key")]: key,
+    ...(encryption && {
+      [tlsPath(chain, "ensdk.crt")]: encryption.certificate,
+      [tlsPath(chain, "ensdk.key")]: encryption.key,
+    }),
+    ...(admin ? { [adminPath]: admin.key } : {}),
   };
 }
 
@@ -45,13 +59,13 @@ export function sdkBundle(
  * @param accountFile the PEM file of the account that signs. Default: the SDK generates an account
  */
 export function sdkConfigFile(
-  chain: Pick<Chain, "version" | "groupId">,
+  chain: Pick<Chain, "version" | "crypto" | "groupId">,
   peers: readonly string[],
   accountFile?: string,
 ): string {
   const air = isAir(chain);
   const sections = {
-    cryptoMaterial: { certPath: "conf", ...(air ? { useSMCrypto: "false" } : {}) },
+    cryptoMaterial: { certPath: "conf", ...(air ? { useSMCrypto: String(chain.crypto === "sm") } : {}) },
     network: { ...(air ? { messageTimeout: "10000", defaultGroup: chain.groupId } : {}), peers },
     account: {
       keyStoreDir: "account",
@@ -72,7 +86,7 @@ function readme(chain: Chain, agency: string, admin: AdminAccount | undefined): 
     ? ["3.8.0", "org.fisco.bcos.sdk.v3", ""]
     : ["2.9.1", "org.fisco.bcos.sdk", chain.groupId];
   const account = admin
-    ? `Anyone with \`${keyFiles.admin}\` can act as the admin account ${admin.address}, which can remove sealers. Do not give it to an application.`
+    ? `Anyone with \`${adminPath}\` can act as the admin account ${admin.address}, which can remove sealers. Do not give it to an application.`
     : "The SDK signs with a new random account. To use your own, set `accountFilePath` under `[account]` in `config.toml`.";
   const curve =
     !isAir(chain) && chain.sdkCertificate === "ec"
@@ -80,7 +94,7 @@ function readme(chain: Chain, agency: string, admin: AdminAccount | undefined): 
       : "";
   return `# Agency ${agency}, group ${chain.groupId} of a FISCO BCOS ${chain.version} chain
 
-Anyone with \`${keyFiles.sdk}\` can connect to the chain as ${agency}. Keep it secret.
+Anyone with \`${tlsPath(chain, "sdk.key")}\` can connect to the chain as ${agency}. Keep it secret.
 
 ${account}
 

@@ -5,6 +5,8 @@ import { imageLines, type Starter, word } from "../starter/text.js";
 /** The inputs of a starter stack with a chain. */
 export interface ChainAnswers extends CommonAnswers {
   readonly version: string;
+  /** Default: ECDSA. */
+  readonly crypto?: "ecdsa" | "sm";
   readonly agencies: readonly string[];
   /** Takes effect only in the trial tier. */
   readonly acceptNoFaultTolerance: boolean;
@@ -72,6 +74,9 @@ export function starterChain(answers: ChainAnswers, servers: readonly string[], 
   const lines = [
     "  consortium:fisco:",
     `    version: "${version}"`,
+    ...(answers.crypto === "sm"
+      ? ["    # SM2, SM3 and SM TLS. This cannot change later.", "    crypto: sm"]
+      : []),
     ...(tolerant
       ? [`    # Of the ${sealers} sealers, one may be down.`]
       : [

@@ -85,8 +85,9 @@ export interface CompletedMembership extends ChainStepSpec, Pick<FiscoPlan, "caR
 /** A key from which a node's ID or an agency's CA is derived. */
 interface StoredKey {
   readonly resource: string;
+  /** An SM2 key has the same kind of source as a secp256k1 key. */
   readonly key: "secp256k1" | "rsa-2048";
-  /** The source of a secp256k1 key. Secret; only the program has it. */
+  /** The source of an elliptic curve key. Secret; only the program has it. */
   readonly hex: string;
 }
 

@@ -2,13 +2,14 @@
 import { RLP } from "@ethereumjs/rlp";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { keccak_256 } from "@noble/hashes/sha3.js";
-import type { ChainKey } from "./keys.js";
+import { type ChainKey, curveOf } from "./keys.js";
 import type { Change } from "./membership.js";
 import { isAir } from "./release.js";
-import type { FiscoPlan } from "./types.js";
+import { sm2Sign, sm3 } from "./sm.js";
+import type { Curve, FiscoPlan } from "./types.js";
 
 /** The settings that determine how a chain's transactions are encoded. */
-export type ChainIdentity = Pick<FiscoPlan, "version" | "chainId" | "groupId"> & {
+export type ChainIdentity = Pick<FiscoPlan, "version" | "crypto" | "chainId" | "groupId"> & {
   readonly permissionControl?: boolean | undefined;
 };
 
@@ -34,6 +35,25 @@ export interface SignedTransaction {
   readonly hash: string;
 }
 
+/** The algorithms that go with a curve. */
+interface Suite {
+  /** For transactions, addresses and function selectors. */
+  hash(data: Uint8Array): Uint8Array;
+  /** Returns the signature of a 3.x transaction, from which a node also learns the sender. */
+  sign(hash: Uint8Array, key: ChainKey): Uint8Array;
+}
+
+const suites: Readonly<Record<Curve, Suite>> = {
+  secp256k1: {
+    hash: keccak_256,
+    sign(hash, { scalar }) {
+      const signature = secp256k1.sign(hash, scalar);
+      return join(signature.toBytes("compact"), [signature.recovery]);
+    },
+  },
+  sm2: { hash: sm3, sign: (hash, { scalar, point }) => join(sm2Sign(scalar, hash), point.subarray(1)) },
+};
+
 const address = (number: number) => number.toString(16).padStart(40, "0");
 
 /** System contracts (FISCO-BCOS PrecompiledTypeDef.h in 3.x, libprecompiled/Common.h in 2.9). */
@@ -57,18 +77,19 @@ export function membershipCall(
   if (chain.permissionControl) {
     const input =
       to.role === "free"
-        ? encodeCall("createRmNodeProposal(string,uint256)", id, proposalBlocks)
+        ? encodeCall(chain, "createRmNodeProposal(string,uint256)", id, proposalBlocks)
         : encodeCall(
+            chain,
             "createSetConsensusWeightProposal(string,uint32,bool,uint256)",
             ...[id, to.weight, reweights ? 0 : 1, proposalBlocks],
           );
     return { to: contracts.committee, input };
   }
   const direct = (input: Uint8Array) => ({ to: contracts.consensus, input });
-  if (to.role === "free") return direct(encodeCall("remove(string)", id));
-  if (to.role === "observer") return direct(encodeCall("addObserver(string)", id));
-  if (!isAir(chain)) return direct(encodeCall("addSealer(string)", id));
-  return direct(encodeCall(`${reweights ? "setWeight" : "addSealer"}(string,uint256)`, id, to.weight));
+  if (to.role === "free") return direct(encodeCall(chain, "remove(string)", id));
+  if (to.role === "observer") return direct(encodeCall(chain, "addObserver(string)", id));
+  if (!isAir(chain)) return direct(encodeCall(chain, "addSealer(string)", id));
+  return direct(encodeCall(chain, `${reweights ? "setWeight" : "addSealer"}(string,uint256)`, id, to.weight));
 }
 
 /** Returns the call that changes a system setting. */
@@ -76,21 +97,31 @@ export function systemConfigCall(chain: ChainIdentity, key: string, value: strin
   return chain.permissionControl
     ? {
         to: contracts.committee,
-        input: encodeCall("createSetSysConfigProposal(string,string,uint256)", key, value, proposalBlocks),
+        input: encodeCall(
+          chain,
+          "createSetSysConfigProposal(string,string,uint256)",
+          key,
+          value,
+          proposalBlocks,
+        ),
       }
-    : { to: contracts.system, input: encodeCall("setValueByKey(string,string)", key, value) };
+    : { to: contracts.system, input: encodeCall(chain, "setValueByKey(string,string)", key, value) };
 }
 
 /** Returns a call that any account may send and that changes no contract's state. */
 export function hashCall(chain: ChainIdentity, text: string): Call {
   return {
     to: isAir(chain) ? contracts.crypto : contracts.crypto2,
-    input: encodeCall("keccak256Hash(bytes)", text),
+    input: encodeCall(chain, "keccak256Hash(bytes)", text),
   };
 }
 
 /** Encodes a call in the Solidity ABI. Text is a string or bytes; a number is an integer or a boolean. */
-function encodeCall(signature: string, ...values: readonly (string | number)[]): Uint8Array {
+function encodeCall(
+  chain: ChainIdentity,
+  signature: string,
+  ...values: readonly (string | number)[]
+): Uint8Array {
   let tail = join();
   const head = values.map((value) => {
     if (typeof value === "number") return bigEndian(value, 32);
@@ -98,12 +129,12 @@ function encodeCall(signature: string, ...values: readonly (string | number)[]):
     tail = join(tail, bigEndian(length, 32), value, Buffer.alloc((32 - (length % 32)) % 32));
     return bigEndian(offset, 32);
   });
-  return join(keccak_256(Buffer.from(signature)).subarray(0, 4), ...head, tail);
+  return join(suites[curveOf(chain)].hash(Buffer.from(signature)).subarray(0, 4), ...head, tail);
 }
 
 /** Returns the address of a key's account, with `0x`. */
-export function accountAddress({ point }: ChainKey): string {
-  return hex(keccak_256(point.subarray(1)).subarray(12));
+export function accountAddress({ curve, point }: ChainKey): string {
+  return hex(suites[curve].hash(point.subarray(1)).subarray(12));
 }
 
 /** Signs a transaction. Deterministic (RFC 6979). */
@@ -137,14 +168,13 @@ function signTars(
   key: ChainKey,
 ): SignedTransaction {
   const [chain, group, unique] = [String(chainId), String(groupId), String(nonce)];
-  const hash = keccak_256(join(bigEndian(0, 4), chain, group, bigEndian(blockLimit, 8), unique, to, input));
-  const signature = secp256k1.sign(hash, key.scalar);
+  const suite = suites[key.curve];
+  const hash = suite.hash(join(bigEndian(0, 4), chain, group, bigEndian(blockLimit, 8), unique, to, input));
   const fields = join(
     ...[tars.text(2, chain), tars.text(3, group), tars.integer(4, blockLimit)],
     ...[tars.text(5, unique), tars.text(6, to), tars.bytes(7, input)],
   );
-  const proof = join(signature.toBytes("compact"), [signature.recovery]);
-  const data = join(tars.struct(1, fields), tars.bytes(2, hash), tars.bytes(3, proof));
+  const data = join(tars.struct(1, fields), tars.bytes(2, hash), tars.bytes(3, suite.sign(hash, key)));
   return { data: hex(data), hash: hex(hash) };
 }
 

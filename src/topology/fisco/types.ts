@@ -105,10 +105,14 @@ export interface FiscoSdk {
   readonly peers: readonly string[];
   /** Names of the generated contents of `ca.crt`, `sdk.crt` and `sdk.key`. */
   readonly material: { readonly ca: string; readonly certificate: string; readonly key: string };
+  /** SM: the same for `sm_ensdk.crt` and `sm_ensdk.key`. */
+  readonly encryption?: { readonly certificate: string; readonly key: string };
 }
 
 /** The purpose of a certificate. certificates/certificate.ts defines the extensions for each. */
-export type CertificateUse = "authority" | "node" | "channel";
+export type CertificateUse = "authority" | "node" | "channel" | "signing" | "encryption";
+
+export type Curve = "secp256k1" | "sm2";
 
 /** A distinguished name in build_chain.sh's form: `/CN=…/O=…/OU=…`, in this order. */
 export interface SubjectName {
@@ -123,7 +127,7 @@ export interface PlannedFiscoCertificate {
   readonly id: string;
   readonly subject: SubjectName;
   readonly use: CertificateUse;
-  readonly key: "secp256k1" | "rsa-2048";
+  readonly key: Curve | "rsa-2048";
   /** Id of the certificate whose key signs it. Its own id when it is self-signed. */
   readonly issuer: string;
 }
@@ -140,6 +144,8 @@ export interface GenesisSettings {
 export interface FiscoPlan {
   /** Version of the nodes. In 2.9, it is also `supported_version`, and immutable. */
   readonly version: string;
+  /** Set if the chain uses SM2, SM3 and SM TLS. Immutable. */
+  readonly crypto?: "sm" | undefined;
   /** The chain and group IDs are integers in 2.9 and names in 3.x. */
   readonly chainId: number | string;
   readonly groupId: number | string;

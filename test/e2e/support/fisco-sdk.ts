@@ -5,6 +5,7 @@ import { computeChecksum } from "../../../dev/tools/checksum.js";
 import { fetchJars } from "../../../dev/tools/jars.js";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { type ProcessResult, run, tryRun } from "../../../src/runtime/process.js";
+import { sm3 } from "../../../src/topology/fisco/sm.js";
 
 /** Returns the directory with the pom and the test programs of an SDK version. */
 const toolsOf = (version: string) =>
@@ -43,6 +44,9 @@ export interface SignRequest {
   readonly gas: number;
   /** 64 hex digits. */
   readonly privateKey: string;
+  readonly crypto?: "sm" | undefined;
+  /** The SDK's SM2 signatures are random, so it verifies this one and encodes it instead. */
+  readonly signature?: string;
 }
 
 /** The ABI-encoded call, the signed transaction, its hash and its sender, in hex with `0x`. */
@@ -58,9 +62,11 @@ const greeting = z.object({
 /** One version of the FISCO BCOS Java SDK, with its test programs. */
 export class FiscoSdk {
   readonly #classPath: string;
+  readonly #jars: string;
 
-  private constructor(classPath: string) {
-    this.#classPath = classPath;
+  private constructor(classes: string, jars: string) {
+    this.#classPath = `${classes}:${jars}/*`;
+    this.#jars = jars;
   }
 
   /** Downloads the SDK and compiles the test programs. The result is cached by version and source checksum. */
@@ -80,7 +86,7 @@ export class FiscoSdk {
       await run(["javac", ...options, ...sources.map((name) => join(folder, name))], { timeoutSeconds: 120 });
       await run(["mv", partial, classes]);
     }
-    return new FiscoSdk(`${classes}:${jars}/*`);
+    return new FiscoSdk(classes, jars);
   }
 
   /**
@@ -98,9 +104,22 @@ export class FiscoSdk {
    * @throws Error with the SDK's output if it cannot connect or a transaction fails
    */
   async useContract(location: string, text: string): Promise<z.infer<typeof greeting>> {
-    const { abi, bytecode } = await compileHelloWorld();
-    const command = this.#java([], "UseContract", "config.toml", abi, bytecode, text);
+    const { abi, bytecode, smBytecode } = await compileHelloWorld();
+    const isSm = (await readFile(join(location, "config.toml"), "utf8")).includes('useSMCrypto = "true"');
+    const command = this.#java([], "UseContract", "config.toml", abi, isSm ? smBytecode : bytecode, text);
     return greeting.parse(lastLine(await run(command, { cwd: location, timeoutSeconds: 300 })));
+  }
+
+  /** 3.x only. Returns the command of `sm-proxy.py`, which serves SM TLS with a node's files and the SDK's own TLS code. */
+  async smProxy(conf: string, targetPort: number): Promise<string[]> {
+    const jar = (await readdir(this.#jars)).find((name) => name.startsWith("bcos-sdk-jni")) ?? "";
+    return [
+      "python3",
+      join(toolsOf(airSdkVersion), "sm-proxy.py"),
+      join(this.#jars, jar),
+      conf,
+      String(targetPort),
+    ];
   }
 
   /** Encodes and signs transactions without a chain. */
@@ -123,20 +142,24 @@ function lastLine(output: string): unknown {
   return JSON.parse(output.trimEnd().split("\n").at(-1) ?? "");
 }
 
-async function compileHelloWorld(): Promise<{ readonly abi: string; readonly bytecode: string }> {
+async function compileHelloWorld(): Promise<Readonly<Record<"abi" | "bytecode" | "smBytecode", string>>> {
   const { default: solc } = await import("solc");
   const content = await readFile(join(toolsOf(airSdkVersion), "HelloWorld.sol"), "utf8");
   // The EVM of FISCO BCOS 3.2 lacks the instructions of later Ethereum releases.
   const settings = {
     evmVersion: "london",
-    outputSelection: { "*": { "*": ["abi", "evm.bytecode.object"] } },
+    outputSelection: { "*": { "*": ["abi", "evm.bytecode.object", "evm.methodIdentifiers"] } },
   };
   const { contracts, errors } = JSON.parse(
     solc.compile(JSON.stringify({ language: "Solidity", sources: { source: { content } }, settings })),
   );
   if (!contracts) throw new Error(`HelloWorld.sol does not compile: ${JSON.stringify(errors)}`);
   const { abi, evm } = contracts.source.HelloWorld;
-  return { abi: JSON.stringify(abi), bytecode: evm.bytecode.object };
+  // Upstream's SM compiler derives the function selectors with SM3. This contract has no other constant that is a hash.
+  let smBytecode: string = evm.bytecode.object;
+  for (const [signature, selector] of Object.entries<string>(evm.methodIdentifiers))
+    smBytecode = smBytecode.replace(selector, sm3(Buffer.from(signature)).toString("hex", 0, 4));
+  return { abi: JSON.stringify(abi), bytecode: evm.bytecode.object, smBytecode };
 }
 
 async function requireJava(): Promise<void> {

@@ -43,7 +43,10 @@ async function keysOf({ stack }: Owner) {
     const { privateKeyPem: pem, hex } = Object(revealSecrets(outputs));
     // These lines hold private numbers. The first ones hold the public key.
     if (type === "random:index/randomBytes:RandomBytes")
-      return { name: nameIn(urn), parts: [hex, line(keyPem(chainKey(Buffer.from(hex, "hex"))), 2)] };
+      return {
+        name: nameIn(urn),
+        parts: [hex, line(keyPem(chainKey(Buffer.from(hex, "hex"), "secp256k1")), 2)],
+      };
     if (type !== "tls:index/privateKey:PrivateKey") return [];
     const key = createPrivateKey(pem);
     const index = key.asymmetricKeyType === "rsa" ? 10 : 2;

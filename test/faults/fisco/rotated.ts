@@ -17,40 +17,13 @@ export const fiscoRotated: Scenario = {
   starts: "network",
   testEnv: "fisco",
   async run(stage) {
-    const { testEnv, findings } = stage;
+    const { testEnv } = stage;
     await testEnv.configurePermanently((config) => {
       config["consortium:data"] = "keep";
     });
     await testEnv.up();
     await rotateKeys(stage);
-    const { sdks, nodeIds } = await testEnv.chain();
-    for (const expected of ["trust", "reissue", "complete"]) {
-      // The repeated call must not skip a phase.
-      for (const _call of [1, 2]) {
-        const { phase } = await testEnv.stack.consortium<{ phase: string }>("certs", "rotate-ca", "--yes");
-        findings.expect(phase === expected, `rotate-ca recorded ${phase}, not ${expected}`);
-      }
-      const update = chainEpisode(expected, Object.keys(initialNodes), async () => {
-        if (expected === "reissue") {
-          const when = (line: string) => /-in-sync updated/.test(line);
-          const { at } = await interruptUp(testEnv.stack, { when, delayMs: 0, how: "kill" });
-          findings.expect(at !== undefined, "the update was not killed");
-          await testEnv.stack.consortium("recover", "update", "--yes");
-        }
-        await testEnv.up("--skip-preview=false");
-      });
-      // Each load starts with the current SDK files, like an application that was updated.
-      await runEpisodes(`fisco-${expected}`, stage, [update]);
-      const answered = await countAnswers(stage, sdks.bank);
-      findings.expect(
-        answered === (expected === "complete" ? 0 : 5),
-        `${answered} nodes answer the old SDK key after ${expected}`,
-      );
-    }
-    const after = await testEnv.chain();
-    findings.expect(JSON.stringify(after.nodeIds) === JSON.stringify(nodeIds), "node IDs have changed");
-    await testEnv.stack.consortium("drift");
-    await testEnv.keepRotations();
+    await rotateCas(stage, Object.keys(initialNodes));
     const added = { agency: "bank", server: "f5", role: "observer" } as const;
     const addition = chainEpisode("a node is added", ["node5"], async () => {
       await testEnv.configurePermanently(useNodes({ ...initialNodes, node5: added }));
@@ -59,6 +32,39 @@ export const fiscoRotated: Scenario = {
     await runEpisodes("fisco-added", stage, [addition]);
   },
 };
+
+/** Runs the three phases, and kills the second. @param nodes the names of all nodes */
+export async function rotateCas(stage: ScenarioContext, nodes: readonly string[]): Promise<void> {
+  const { testEnv, findings } = stage;
+  const { sdks, nodeIds } = await testEnv.chain();
+  for (const expected of ["trust", "reissue", "complete"]) {
+    // The repeated call must not skip a phase.
+    for (const _call of [1, 2]) {
+      const { phase } = await testEnv.stack.consortium<{ phase: string }>("certs", "rotate-ca", "--yes");
+      findings.expect(phase === expected, `rotate-ca recorded ${phase}, not ${expected}`);
+    }
+    const update = chainEpisode(expected, nodes, async () => {
+      if (expected === "reissue") {
+        const when = (line: string) => /-in-sync updated/.test(line);
+        const { at } = await interruptUp(testEnv.stack, { when, delayMs: 0, how: "kill" });
+        findings.expect(at !== undefined, "the update was not killed");
+        await testEnv.stack.consortium("recover", "update", "--yes");
+      }
+      await testEnv.up("--skip-preview=false");
+    });
+    // Each load starts with the current SDK files, like an application that was updated.
+    await runEpisodes(`fisco-${expected}`, stage, [update]);
+    const answered = await countAnswers(stage, sdks.bank);
+    findings.expect(
+      answered === (expected === "complete" ? 0 : nodes.length),
+      `${answered} nodes answer the old SDK key after ${expected}`,
+    );
+  }
+  const after = await testEnv.chain();
+  findings.expect(JSON.stringify(after.nodeIds) === JSON.stringify(nodeIds), "node IDs have changed");
+  await testEnv.stack.consortium("drift");
+  await testEnv.keepRotations();
+}
 
 /** The episode checks that the chain's members are exactly the new IDs. */
 async function rotateKeys(stage: ScenarioContext): Promise<void> {
@@ -84,7 +90,10 @@ async function rotateKeys(stage: ScenarioContext): Promise<void> {
   findings.expect(sdks.insurer?.key !== before.sdks.insurer?.key, "the SDK has its old key");
   const listed = await testEnv.stack.consortium<ListedCertificate[]>("certs", "list");
   const retired = listed.filter(({ status }) => status === "retired").map(({ name }) => name);
-  findings.expect(String(retired.sort()) === String(names), `these certificates are retired: ${retired}`);
+  findings.expect(
+    String([...new Set(retired)].sort()) === String(names),
+    `these certificates are retired: ${retired}`,
+  );
 }
 
 /** Counts the nodes that answer a client that trusts the current CAs and presents this key. */

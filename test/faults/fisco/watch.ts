@@ -1,5 +1,6 @@
 import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/resources.js";
-import { chainKey, nodeId } from "../../../src/topology/fisco/keys.js";
+import { chainKey, curveOf, nodeId } from "../../../src/topology/fisco/keys.js";
+import type { Curve } from "../../../src/topology/fisco/types.js";
 import { connectToChain } from "../../support/load/fisco.js";
 import { duplicateMembers, quorumLosses, type RequiredMembers } from "../random/quorum-history.js";
 import { watchContainers } from "../random/watch.js";
@@ -9,11 +10,14 @@ import type { TestEnvironment } from "../test-environment.js";
 const sampleMs = 1500;
 
 /** Reads the node IDs from the state, because an update that was interrupted has not updated the stack's outputs. */
-async function nodeIds({ stack }: TestEnvironment): Promise<(readonly [name: string, id: string])[]> {
+async function nodeIds(
+  { stack }: TestEnvironment,
+  curve: Curve,
+): Promise<(readonly [name: string, id: string])[]> {
   const { stdout } = await stack.pulumiUnlogged("stack", "export", "--show-secrets", "--stack", stack.name);
   return resourcesOf(JSON.parse(stdout)).flatMap(({ urn, outputs }) => {
     const [, name] = /^\w+-keys-node-(node\d+)(@\d+)?$/.exec(nameIn(urn)) ?? [];
-    const id = () => nodeId(chainKey(Buffer.from(String(revealSecrets(outputs?.hex)), "hex")));
+    const id = () => nodeId(chainKey(Buffer.from(String(revealSecrets(outputs?.hex)), "hex"), curve));
     return name ? [[name, id()] as const] : [];
   });
 }
@@ -31,7 +35,8 @@ export async function watchChain(
   testEnv: TestEnvironment,
   commands: () => Promise<unknown>,
 ): Promise<ChainHistory> {
-  const nodes = connectToChain(await testEnv.chain());
+  const chain = await testEnv.chain();
+  const nodes = connectToChain(chain);
   const samples: Promise<
     { readonly timeMs: number; readonly sealers: Readonly<Record<string, number>> }[]
   >[] = [];
@@ -52,7 +57,7 @@ export async function watchChain(
     const { running, events } = await watchContainers(testEnv, commands);
     sample();
     const observed = (await Promise.all(samples)).flat();
-    const ids = await nodeIds(testEnv);
+    const ids = await nodeIds(testEnv, curveOf(chain.plan));
     // A chain that has lost its quorum cannot change its sealers, so the next sample is the relevant one.
     const quorumsAt = (timeMs: number): RequiredMembers[] => {
       const { sealers } = observed.find((one) => one.timeMs >= timeMs) ?? {};

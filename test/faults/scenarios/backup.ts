@@ -398,6 +398,13 @@ export const backupScenarios: readonly Scenario[] = [
     killRestoreAt: /^applying the key rotations/,
     prepare: dataDiskAndRotation,
   }),
+  backupScenario({
+    name: "fisco-sm-backup",
+    testEnv: "fiscoSm",
+    killAt: /^node.*: restarting/,
+    node: "node4",
+    prepare: dataDiskAndRotation,
+  }),
   restoreRestarted,
   restoredWithoutState,
   restoredInNamespace,

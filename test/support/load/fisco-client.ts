@@ -3,7 +3,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { z } from "zod";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { RpcError } from "../../../src/topology/fisco/health/rpc.js";
-import { chainKey } from "../../../src/topology/fisco/keys.js";
+import { chainKey, curveOf } from "../../../src/topology/fisco/keys.js";
 import {
   type ChainIdentity,
   hashCall,
@@ -55,7 +55,7 @@ export class FiscoClient implements Application {
     this.name = name;
     this.#nodes = new PeerSelector(nodes);
     this.#height = chain.height;
-    const key = chainKey(randomBytes(32));
+    const key = chainKey(randomBytes(32), curveOf(chain));
     let number = 0;
     this.#timer = setInterval(() => {
       if (this.#pending.size >= maxPending) return;

@@ -1,7 +1,10 @@
-import { Agent, request } from "node:https";
-import type { TlsClient } from "../../../src/actions/tls-over.js";
+import { Agent, request } from "node:http";
+import { connect } from "node:net";
+import { smTlsOver } from "../../../src/actions/fisco/sm-tls.js";
+import { type TlsClient, tlsOver } from "../../../src/actions/tls-over.js";
 import { readBody, responseTo } from "../../../src/runtime/exchange.js";
 import { type NodeRpc, rpcAir } from "../../../src/topology/fisco/health/rpc.js";
+import { sm2ScalarIn } from "../../../src/topology/fisco/sm.js";
 import type { FiscoNode } from "../../../src/topology/fisco/types.js";
 
 /** Timeout of a request. It exceeds the consensus timeout, because a node responds to a transaction after the commit. */
@@ -15,19 +18,24 @@ export interface NodeConnection extends NodeRpc {
 }
 
 /** Connects to a node with an agency's SDK certificate. */
-export function connectToNode(
-  { name, address, channelPort }: FiscoNode,
-  { ca, certificate, key }: TlsClient,
-): NodeConnection {
-  // A 3.2.0 node responds to an attempt to resume a TLS session with the alert "internal error".
-  const agent = new Agent({
-    ca,
-    cert: certificate,
-    key,
-    servername: name,
-    keepAlive: true,
-    maxCachedSessions: 0,
+export function connectToNode({ name, address, channelPort }: FiscoNode, client: TlsClient): NodeConnection {
+  const secure = sm2ScalarIn(client.key ?? "") ? smTlsOver : tlsOver;
+  // The default hooks need a TCP socket, and SM TLS is a plain stream.
+  const agent = Object.assign(new Agent({ keepAlive: true }), {
+    keepSocketAlive: () => true,
+    reuseSocket() {},
   });
+  agent.createConnection = (_options, done) => {
+    const socket = connect({ host: address, port: channelPort, noDelay: true });
+    const timer = setTimeout(() => socket.destroy(new Error("no TLS handshake")), requestMs);
+    secure(socket, name, client)
+      .then(
+        (stream) => done?.(null, stream),
+        (error: Error) => done?.(error, socket),
+      )
+      .finally(() => clearTimeout(timer));
+    return undefined;
+  };
   const post = async (body: string) => {
     const signal = AbortSignal.timeout(requestMs);
     const outgoing = request({ agent, host: address, port: channelPort, method: "POST", signal });

@@ -126,12 +126,14 @@ function nameOf({ commonName, organization, organizationalUnit }: SubjectName): 
   ]);
 }
 
-/** RFC 5758, 3.2: no parameters for ECDSA; RFC 4055, 5: NULL for RSA. */
-function algorithmOf({ algorithm }: Signer): x509.AlgorithmIdentifier {
-  return algorithm === "ecdsa-with-sha256"
-    ? new x509.AlgorithmIdentifier({ algorithm: "1.2.840.10045.4.3.2" })
-    : new x509.AlgorithmIdentifier({ algorithm: "1.2.840.113549.1.1.11", parameters: null });
-}
+/** RFC 5758, 3.2 and GM/T 0015: no parameters for ECDSA and SM2; RFC 4055, 5: NULL for RSA. */
+const algorithms = {
+  "ecdsa-with-sha256": { algorithm: "1.2.840.10045.4.3.2" },
+  "rsa-with-sha256": { algorithm: "1.2.840.113549.1.1.11", parameters: null },
+  "sm2-with-sm3": { algorithm: "1.2.156.10197.1.501" },
+};
+
+const algorithmOf = ({ algorithm }: Signer) => new x509.AlgorithmIdentifier(algorithms[algorithm]);
 
 /** RFC 5280, 4.2.1.2, method 1: SHA-1 of the public key's bits. */
 function keyIdentifier(publicKey: Uint8Array): ArrayBuffer {
@@ -150,7 +152,15 @@ interface CertificateProfile {
   readonly keyUsage: KeyUsage;
 }
 
-const { keyCertSign, cRLSign, digitalSignature, nonRepudiation, keyEncipherment } = KeyUsageFlags;
+const {
+  keyCertSign,
+  cRLSign,
+  digitalSignature,
+  nonRepudiation,
+  keyEncipherment,
+  keyAgreement,
+  dataEncipherment,
+} = KeyUsageFlags;
 
 /**
  * Extensions by use. build_chain.sh has `v4_req` (CA:TRUE) for agencies and `v3_req` (CA:FALSE, nonRepudiation,
@@ -172,4 +182,13 @@ const profiles: Readonly<Record<CertificateUse, CertificateProfile>> = {
     keyUsage: new KeyUsage(nonRepudiation | digitalSignature | keyEncipherment),
   },
   channel: { keyUsage: new KeyUsage(digitalSignature | keyEncipherment) },
+  // SM TLS has two certificates for each side: `v3_req` and `v3enc_req` in build_chain.sh.
+  signing: {
+    basicConstraints: new BasicConstraints({ cA: false }),
+    keyUsage: new KeyUsage(nonRepudiation | digitalSignature),
+  },
+  encryption: {
+    basicConstraints: new BasicConstraints({ cA: false }),
+    keyUsage: new KeyUsage(keyAgreement | keyEncipherment | dataEncipherment),
+  },
 };

@@ -207,7 +207,7 @@ describe("openssl verifies", () => {
     const { fisco } = planOf(settingsOf(fourNodes));
     const random = keySources(fisco).random["node/node0"] ?? "";
     const der = Buffer.from(fromKey.replace(/-----[^-]+-----/g, ""), "base64").toString("hex");
-    expect(der.endsWith(`04${nodeId(chainKey(Buffer.from(random, "hex")))}`)).toBe(true);
+    expect(der.endsWith(`04${nodeId(chainKey(Buffer.from(random, "hex"), "secp256k1"))}`)).toBe(true);
   });
 });
 

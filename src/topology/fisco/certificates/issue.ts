@@ -1,12 +1,12 @@
 import { createPrivateKey } from "node:crypto";
 import { type ChainKey, chainKey, keyPem } from "../keys.js";
-import type { PlannedFiscoCertificate } from "../types.js";
+import type { Curve, PlannedFiscoCertificate } from "../types.js";
 import { issueCertificate, type ValidityPeriod } from "./certificate.js";
 import { ecSigner, rsaSigner, type Signer } from "./signer.js";
 
 /** Key material of a chain, by certificate ID. Secret. */
 export interface KeySources {
-  /** For keys on secp256k1: 32 random bytes, 64 hex digits. */
+  /** For elliptic curve keys: 32 random bytes, 64 hex digits. */
   readonly random: Readonly<Record<string, string>>;
   /** For RSA keys: the key itself, PEM. */
   readonly rsa: Readonly<Record<string, string>>;
@@ -68,15 +68,15 @@ function holderOf({ id, key }: PlannedFiscoCertificate, { random, rsa }: KeySour
       key: createPrivateKey(pem).export({ type: "pkcs8", format: "pem" }).toString(),
     };
   }
-  const own = keyFrom({ random }, id);
+  const own = keyFrom({ random }, id, key);
   return { signer: ecSigner(own), key: keyPem(own) };
 }
 
-/** Returns the secp256k1 key with this ID. @throws Error when its source is missing or malformed */
-export function keyFrom({ random }: Pick<KeySources, "random">, id: string): ChainKey {
+/** Returns the elliptic curve key with this ID. @throws Error when its source is missing or malformed */
+export function keyFrom({ random }: Pick<KeySources, "random">, id: string, curve: Curve): ChainKey {
   const hex = sourceOf(random, id);
   if (!/^[0-9a-f]{64}$/i.test(hex)) throw new Error(`key ${id}: expected 64 hex digits`);
-  return chainKey(Buffer.from(hex, "hex"));
+  return chainKey(Buffer.from(hex, "hex"), curve);
 }
 
 function sourceOf(sources: Readonly<Record<string, string>>, id: string): string {

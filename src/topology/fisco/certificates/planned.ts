@@ -1,5 +1,6 @@
 import type { Status } from "../../../state/status.js";
 import { caGenerations, caLabel } from "../../ca-rotation.js";
+import { curveOf } from "../keys.js";
 import { isAir } from "../release.js";
 import { deployedChain } from "../state.js";
 import type { FiscoPlan, PlannedFiscoCertificate, SubjectName } from "../types.js";
@@ -21,11 +22,22 @@ export const certificateId = {
   /** A node's certificate on its RSA channel. */
   channelNode: (node: string) => `channel-node/${node}`,
   sdk: (agency: string) => `sdk/${agency}`,
+  /** SM: the encryption certificate that goes with a node's or an SDK's signing certificate. */
+  encryption: (signing: string) => `en${signing}`,
 } as const;
+
+/** Checks whether a CA rotation replaces a key. Node IDs and the admin account stay. */
+export const isTlsKey = (id: string) => id !== certificateId.admin && !id.startsWith(certificateId.node(""));
+
+/** Returns the certificate whose file has all CAs that an agency's 3.x nodes and SDKs trust. */
+export function trustedId({ crypto }: Pick<FiscoPlan, "crypto">, agency: string): string {
+  // An SM node reads only the first certificate of its own file, and takes the CA that it presents from the trusted ones.
+  return crypto === "sm" ? certificateId.agency(agency) : certificateId.chain;
+}
 
 /** Returns the name by which `certs` knows the holder of a 3.x node's or SDK's key. Undefined for any other key. */
 export function holderOf(id: string): string | undefined {
-  const [, kind, name] = /^(node|tls|sdk)\/(.+)$/.exec(id) ?? [];
+  const [, kind, name] = /^(?:en)?(node|tls|sdk)\/(.+)$/.exec(id) ?? [];
   return kind === "sdk" ? `sdk@${name}` : name;
 }
 
@@ -34,7 +46,7 @@ export function holderOf(id: string): string | undefined {
  * RSA channel CA, so an SDK can connect only to its own agency's nodes.
  */
 export function planCertificates(
-  chain: Pick<FiscoPlan, "version" | "agencies" | "sdkCertificate" | "caRotation" | "invitation">,
+  chain: Pick<FiscoPlan, "version" | "crypto" | "agencies" | "sdkCertificate" | "caRotation" | "invitation">,
 ): PlannedFiscoCertificate[] {
   const { agencies, sdkCertificate } = chain;
   if (isAir(chain)) return planAirCertificates(chain);
@@ -56,15 +68,16 @@ export function planCertificates(
 }
 
 /**
- * In 3.x, all certificates are RSA. Each agency has an intermediate CA for its nodes and its SDK. A stack that joins a
+ * In 3.x, all certificates are RSA or SM2. Each agency has an intermediate CA for its nodes and its SDK. A stack that joins a
  * chain has no chain CA. Its agency's CA is planned as self-signed, and the invitation replaces that certificate.
  */
 function planAirCertificates({
+  crypto,
   agencies,
   caRotation,
   invitation,
-}: Pick<FiscoPlan, "agencies" | "caRotation" | "invitation">): PlannedFiscoCertificate[] {
-  const key = "rsa-2048";
+}: Pick<FiscoPlan, "crypto" | "agencies" | "caRotation" | "invitation">): PlannedFiscoCertificate[] {
+  const key = crypto === "sm" ? "sm2" : "rsa-2048";
   const { issuing, other } = caGenerations(caRotation);
   const root = (id: string, generation: number) =>
     planCa(id, key, subjectName(caLabel("chain", generation), "chain"), id);
@@ -73,11 +86,17 @@ function planAirCertificates({
     ...(other === undefined ? [] : [root(certificateId.otherChain, other)]),
     ...agencies.flatMap(({ name, nodes }): PlannedFiscoCertificate[] => {
       const issuer = certificateId.agency(name);
-      const leaf = (id: string, subject: SubjectName) => ({ id, key, subject, use: "node", issuer }) as const;
+      const leaves = (id: string, subject: SubjectName): PlannedFiscoCertificate[] =>
+        crypto === "sm"
+          ? [
+              { id, key, subject, use: "signing", issuer },
+              { id: certificateId.encryption(id), key, subject, use: "encryption", issuer },
+            ]
+          : [{ id, key, subject, use: "node", issuer }];
       return [
         planCa(issuer, key, agencySubject(caLabel(name, issuing)), invitation ? issuer : certificateId.chain),
-        ...nodes.map((node) => leaf(certificateId.tls(node), subjectName(node, "node"))),
-        leaf(certificateId.sdk(name), subjectName("sdk", "sdk")),
+        ...nodes.flatMap((node) => leaves(certificateId.tls(node), subjectName(node, "node"))),
+        ...leaves(certificateId.sdk(name), subjectName("sdk", "sdk")),
       ];
     }),
   ];
@@ -91,7 +110,7 @@ export interface PlannedKey extends Pick<PlannedFiscoCertificate, "id" | "key"> 
 
 /** Lists a chain's keys. */
 export function planKeys(
-  chain: Pick<FiscoPlan, "version" | "agencies" | "certificates" | "invitation">,
+  chain: Pick<FiscoPlan, "version" | "crypto" | "agencies" | "certificates" | "invitation">,
 ): PlannedKey[] {
   const nodes = chain.agencies.flatMap((agency) => agency.nodes.map(certificateId.node));
   const agencies = chain.agencies
@@ -99,7 +118,7 @@ export function planKeys(
     .map(({ name }) => certificateId.agency(name));
   const permanent = [certificateId.chain, certificateId.admin, ...agencies, ...nodes];
   const uncertified = isAir(chain) ? [...(chain.invitation ? [] : [certificateId.admin]), ...nodes] : [];
-  return [...chain.certificates, ...uncertified.map((id) => ({ id, key: "secp256k1" as const }))].map(
+  return [...chain.certificates, ...uncertified.map((id) => ({ id, key: curveOf(chain) }))].map(
     ({ id, key }) => ({ id, key, permanent: permanent.includes(id) }),
   );
 }
@@ -125,10 +144,9 @@ export function keyResources(name: string, plan: FiscoPlan, status: Status) {
   };
   const planned = planKeys(plan).map((key) => ({ ...key, id: current(key.id) }));
   const keys = new Map<string, PlannedKey>([...stored, ...planned].map((key) => [key.id, key]));
-  // Each rotation has its own RSA keys. The secp256k1 keys of 3.x are node IDs and an account, which stay.
-  const resourceOf = ({ id, key }: PlannedKey) => {
+  const resourceOf = ({ id }: PlannedKey) => {
     const [generation, own] = id === certificateId.otherChain ? [other, certificateId.chain] : [issuing, id];
-    const prefix = key === "rsa-2048" && generation !== 1 ? `${name}-${generation}` : name;
+    const prefix = isTlsKey(id) && generation !== 1 ? `${name}-${generation}` : name;
     return `${prefix}-${own.replaceAll("/", "-")}`;
   };
   return {

@@ -2,13 +2,14 @@ import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "../../formats/sha256.js";
 import { type ChainKey, keyPem } from "../keys.js";
+import { derSignature, sm2PublicKey, sm2Sign } from "../sm.js";
 
 /** A signing key for certificates. Signatures are deterministic. */
 export interface Signer {
   /** SubjectPublicKeyInfo, DER. */
   readonly publicKey: Uint8Array;
-  readonly algorithm: "ecdsa-with-sha256" | "rsa-with-sha256";
-  /** Returns a DER-encoded ECDSA signature, or a raw RSA signature. */
+  readonly algorithm: "ecdsa-with-sha256" | "rsa-with-sha256" | "sm2-with-sm3";
+  /** Returns a DER-encoded ECDSA or SM2 signature, or a raw RSA signature. */
   sign(content: Uint8Array): Uint8Array;
 }
 
@@ -17,8 +18,14 @@ const publicKeyOf = (pem: string): Uint8Array => {
   return key.export({ type: "spki", format: "der" });
 };
 
-/** Signs on secp256k1 with RFC 6979: OpenSSL's random nonce would produce a different certificate each time. */
+/** Signs with a derived nonce, as in RFC 6979: OpenSSL's random nonce would produce a different certificate each time. */
 export function ecSigner(key: ChainKey): Signer {
+  if (key.curve === "sm2")
+    return {
+      publicKey: sm2PublicKey(key.point),
+      algorithm: "sm2-with-sm3",
+      sign: (content) => derSignature(sm2Sign(key.scalar, content)),
+    };
   return {
     publicKey: publicKeyOf(keyPem(key)),
     algorithm: "ecdsa-with-sha256",

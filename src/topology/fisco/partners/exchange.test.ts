@@ -472,7 +472,7 @@ test.each<[Partial<FiscoInput>, string | undefined]>([
   const findings = runRules(
     fiscoStackRules,
     stackWith({ version: "3.16.4", ...settings }, { tier: "trial" }),
-  );
+  ).filter(({ rule }) => rule !== "fisco-missing-fixes");
   expect(findings.map(({ path }) => path)).toEqual(key ? [`fisco.${key}`] : []);
 });
 

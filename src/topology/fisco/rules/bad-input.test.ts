@@ -46,6 +46,7 @@ function findingsOf(changes: Changes, severity: "error" | "warning") {
 const noSealer = Object.fromEntries([..."abcd"].map((zone) => [`${zone}0`, observer(`${zone}0`)]));
 const sevenSealers = { a1: "a1", b1: "b1", c1: "c1" };
 const accepting = { "fisco.acceptNoFaultTolerance": true };
+const release316 = { "fisco.version": "3.16.4", "images.references": { "fisco-bcos-air": image("3.16.4") } };
 const release29 = { "fisco.version": "2.9.1", "images.references": { "fisco-bcos": image("2.9.1") } };
 
 test("the unchanged stack has no finding", () => {
@@ -54,6 +55,31 @@ test("the unchanged stack has no finding", () => {
 
 /** The mistake, its changes, the rule, a part of its remedy, and further changes that each follow the remedy. */
 test.each<[string, Changes, string, string, Changes[]]>([
+  [
+    "SM on 3.7",
+    { "fisco.crypto": "sm" },
+    "sm",
+    'use version "3.16.4"',
+    [{ "fisco.crypto": undefined }, release316],
+  ],
+  [
+    "SM on 2.9",
+    { ...release29, "fisco.crypto": "sm" },
+    "sm",
+    "remove the setting",
+    [{ "fisco.crypto": undefined }],
+  ],
+  [
+    "SM with partners",
+    {
+      ...release316,
+      "fisco.crypto": "sm",
+      "fisco.partners": { shop: { request: "shop.json", fingerprint: "0".repeat(64) } },
+    },
+    "sm",
+    "list all agencies in one stack",
+    [{ "fisco.partners": undefined }],
+  ],
   ["too few sealers", { d0: observer("d0") }, "quorum", "configure 4 sealers", [{ d1: "d1" }, accepting]],
   [
     "no sealer",
@@ -179,7 +205,7 @@ test.each<[string, Changes, string[]]>([
 ])("%s is a warning, except in the trial tier", (_what, changes, rules) => {
   expect(findingsOf(changes, "error")).toEqual([]);
   expect(findingsOf(changes, "warning").map(({ rule }) => rule)).toEqual(rules);
-  expect(findingsOf({ ...changes, tier: "trial", accept: [] }, "warning")).toEqual([]);
+  expect(findingsOf({ ...changes, tier: "trial" }, "warning")).toEqual([]);
 });
 
 test.each([

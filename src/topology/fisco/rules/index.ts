@@ -17,6 +17,7 @@ import {
   missingFixes,
   nodeConfigKeys,
   releaseSettings,
+  smSupported,
   supportedFiscoVersion,
   untestedVersion,
 } from "./release.js";
@@ -205,6 +206,7 @@ export const imageVersion: Rule<FiscoStack> = {
 /** Rules about a FISCO BCOS chain. Their subject is the whole stack, so they run without a base path. */
 export const fiscoStackRules: readonly Rule<FiscoStack>[] = [
   supportedFiscoVersion,
+  smSupported,
   untestedVersion,
   missingFixes,
   nodeConfigKeys,

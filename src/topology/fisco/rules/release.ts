@@ -60,13 +60,12 @@ export const untestedVersion: Rule<FiscoStack> = {
 export const missingFixes: Rule<FiscoStack> = {
   id: "fisco-missing-fixes",
   severity: "warning",
-  holds: "outside the trial tier, a 3.x chain should have upstream's security fixes",
+  holds: "a 3.x chain should have upstream's security fixes",
   source: "FISCO-BCOS pull requests 4228, 4519 and 5392, and issue 5588",
-  check({ tier, fisco }, at) {
+  check({ fisco }, at) {
     const { version } = fisco;
     const missing = securityFixes.filter(({ since }) => isOlder(version, since));
-    if (tier === "trial" || !isAir(fisco) || !acceptedVersions.includes(version) || missing.length === 0)
-      return [];
+    if (!isAir(fisco) || !acceptedVersions.includes(version) || missing.length === 0) return [];
     return at(["fisco", "version"], {
       message: `this release lacks security fixes: ${missing.map(({ defect }) => defect).join("; ")}`,
       found: version,
@@ -74,6 +73,30 @@ export const missingFixes: Rule<FiscoStack> = {
       remedy:
         'upgrade (see "Choose a version" in docs/networks/fisco-3.md), or add fisco-missing-fixes to consortium:accept',
     });
+  },
+};
+
+/** A WeFe union needs 2.9, so this rule covers it. */
+export const smSupported: Rule<FiscoStack> = {
+  id: "fisco-sm",
+  invalidates: true,
+  severity: "error",
+  holds: `an SM chain must run ${currentSeries} or later, and have a single owner`,
+  source: "project rule: 2.9 needs a third set of certificates, and the partners' files hold RSA keys",
+  check({ fisco: { crypto, version, partners = {}, invitation } }, at) {
+    if (crypto !== "sm" || !acceptedVersions.includes(version)) return [];
+    const refuse = (message: string, remedy: string) =>
+      at(["fisco", "crypto"], { message, found: crypto, allowed: "ecdsa", remedy });
+    if (isOlder(version, currentSeries))
+      return refuse(
+        `SM is not supported on FISCO BCOS ${version}`,
+        `use version "${newestTested}", or remove the setting. A WeFe union needs 2.9, and therefore ECDSA`,
+      );
+    if (invitation === undefined && Object.keys(partners).length === 0) return [];
+    return refuse(
+      "SM is not supported on a chain with several owners",
+      "list all agencies in one stack, or remove the setting",
+    );
   },
 };
 

@@ -6,7 +6,7 @@ import { PortPlan } from "../../ports.js";
 import { type KeySources, keyFrom } from "../certificates/issue.js";
 import { certificateId, planKeys } from "../certificates/planned.js";
 import { desiredFiscoGenesis, type FiscoGenesisSettings, withNodeIds } from "../genesis-record.js";
-import { nodeId } from "../keys.js";
+import { curveOf, nodeId } from "../keys.js";
 import { fiscoMaterial, genesisFile, planMaterial } from "../material.js";
 import { claimPorts, planFisco } from "../plan.js";
 import { isAir } from "../release.js";
@@ -94,13 +94,15 @@ function rsaKeys(): readonly string[] {
 }
 
 /** Returns test key material for a plan: a digest of each ID, or one of two RSA keys. */
-export function keySources(plan: Pick<FiscoPlan, "version" | "agencies" | "certificates">): KeySources {
+export function keySources(
+  plan: Pick<FiscoPlan, "version" | "crypto" | "agencies" | "certificates">,
+): KeySources {
   const { certificates } = plan;
   const [ca = "", other = ""] = rsaKeys();
   return {
     random: Object.fromEntries(
       planKeys(plan)
-        .filter(({ key }) => key === "secp256k1")
+        .filter(({ key }) => key !== "rsa-2048")
         .map(({ id }) => [id, sha256(`test ${id}`)]),
     ),
     rsa: Object.fromEntries(
@@ -128,8 +130,13 @@ export interface FiscoSources {
 
 /** Returns the genesis record of a new chain, as the component does. */
 export function genesisRecordOf(plan: FiscoPlan, keys = keySources(plan)): FiscoGenesisSettings {
-  const ids = plan.nodes.map(({ name }) => [name, nodeId(keyFrom(keys, certificateId.node(name)))]);
-  const admin = isAir(plan) ? { admin: accountAddress(keyFrom(keys, certificateId.admin)) } : {};
+  const ids = plan.nodes.map(({ name }) => [
+    name,
+    nodeId(keyFrom(keys, certificateId.node(name), curveOf(plan))),
+  ]);
+  const admin = isAir(plan)
+    ? { admin: accountAddress(keyFrom(keys, certificateId.admin, curveOf(plan))) }
+    : {};
   return withNodeIds({ ...desiredFiscoGenesis(plan), ...admin }, Object.fromEntries(ids));
 }
 
