@@ -4,6 +4,7 @@ It loads a node's files with the calls of FISCO BCOS 3.16.4 (bcos-boostssl, Cont
 Arguments: the JAR of bcos-sdk-jni, the node's conf directory, the port to forward to.
 """
 
+import contextlib
 import ctypes
 import platform
 import select
@@ -60,6 +61,11 @@ def serve(client):
                 forward(ssl, client, backend)
             tassl.SSL_shutdown(ssl)
         tassl.SSL_free(ssl)
+        # Closing with unread data would reset the connection, and the client could miss the alert.
+        with contextlib.suppress(OSError):
+            client.shutdown(socket.SHUT_WR)
+            while client.recv(4096):
+                pass
 
 
 with socket.create_server(("127.0.0.1", 0)) as listener:

@@ -76,6 +76,9 @@ export class Records {
   }
 
   send(type: number, data: Buffer): void {
+    // One write for all records of a flight. Otherwise a server that rejects the first breaks the pipe before its alert is read.
+    this.#socket.cork();
+    process.nextTick(() => this.#socket.uncork());
     for (let start = 0; start < data.length; start += maxContentBytes) {
       const content = data.subarray(start, start + maxContentBytes);
       const body = this.outgoing?.encrypt(type, content) ?? content;

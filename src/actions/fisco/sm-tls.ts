@@ -4,13 +4,12 @@
  */
 import { randomBytes, timingSafeEqual, X509Certificate } from "node:crypto";
 import { Duplex } from "node:stream";
-import { AsnConvert } from "@peculiar/asn1-schema";
-import { Certificate } from "@peculiar/asn1-x509";
 import { ByteQueue } from "../../runtime/bytes.js";
 import { limits } from "../../runtime/limits.js";
 import {
   derSignature,
   hmacSm3,
+  isSignedWith,
   sm2Encrypt,
   sm2ScalarIn,
   sm2Sign,
@@ -239,18 +238,11 @@ const isCurrent = ({ validFrom, validTo }: X509Certificate) =>
 /** `X509Certificate.verify` does not pass SM2's user ID, and rejects valid signatures. */
 function hasSigned(issuer: X509Certificate, certificate: X509Certificate): boolean {
   if (!issuer.ca || issuer.subject !== certificate.issuer || !isCurrent(issuer)) return false;
-  const { tbsCertificateRaw = new ArrayBuffer(0), signatureValue } = AsnConvert.parse(
-    certificate.raw,
-    Certificate,
-  );
-  return sm2Verify(pointOf(issuer), new Uint8Array(tbsCertificateRaw), new Uint8Array(signatureValue));
+  return isSignedWith(pointOf(issuer), certificate.raw);
 }
 
-function pointOf({ raw }: X509Certificate): Uint8Array {
-  return new Uint8Array(
-    AsnConvert.parse(raw, Certificate).tbsCertificate.subjectPublicKeyInfo.subjectPublicKey,
-  );
-}
+const pointOf = ({ publicKey }: X509Certificate) =>
+  publicKey.export({ type: "spki", format: "der" }).subarray(-65);
 
 /** The pseudorandom function of RFC 5246, 5, with SM3. */
 function prf(secret: Buffer, label: string, seed: Buffer, length: number): Buffer {

@@ -64,6 +64,19 @@ export function sm2Verify(point: Uint8Array, message: Uint8Array, signature: Uin
   }
 }
 
+/** Verifies the signature of a certificate in DER. It needs no ASN.1 library, which would double the exporter's script. */
+export function isSignedWith(point: Uint8Array, certificate: Uint8Array): boolean {
+  const sequence = (der: Uint8Array) => DER._tlv.decode(0x30, der);
+  try {
+    const fields = sequence(certificate).v;
+    const afterContent = sequence(fields).l;
+    const bitString = DER._tlv.decode(0x03, sequence(afterContent).l).v;
+    return sm2Verify(point, fields.subarray(0, -afterContent.length), bitString.subarray(1));
+  } catch {
+    return false;
+  }
+}
+
 /** Encrypts in the ASN.1 form of GM/T 0009. */
 export const sm2Encrypt = (point: Uint8Array, message: Uint8Array): Buffer =>
   bytesOf(sm2.doEncrypt(message, hex(point), 1, { asn1: true }));
