@@ -10,6 +10,9 @@ import type { FiscoNode } from "../../../src/topology/fisco/types.js";
 /** Timeout of a request. It exceeds the consensus timeout, because a node responds to a transaction after the commit. */
 const requestMs = 5000;
 
+/** An agent calls these on an idle connection, and SM TLS is a plain stream. */
+const socketMethods = { setKeepAlive() {}, setTimeout() {}, ref() {}, unref() {} };
+
 /** A direct connection to a 3.x node's RPC port. */
 export interface NodeConnection extends NodeRpc {
   readonly name: string;
@@ -20,17 +23,13 @@ export interface NodeConnection extends NodeRpc {
 /** Connects to a node with an agency's SDK certificate. */
 export function connectToNode({ name, address, channelPort }: FiscoNode, client: TlsClient): NodeConnection {
   const secure = sm2ScalarIn(client.key ?? "") ? smTlsOver : tlsOver;
-  // The default hooks need a TCP socket, and SM TLS is a plain stream.
-  const agent = Object.assign(new Agent({ keepAlive: true }), {
-    keepSocketAlive: () => true,
-    reuseSocket() {},
-  });
+  const agent = new Agent({ keepAlive: true });
   agent.createConnection = (_options, done) => {
     const socket = connect({ host: address, port: channelPort, noDelay: true });
     const timer = setTimeout(() => socket.destroy(new Error("no TLS handshake")), requestMs);
     secure(socket, name, client)
       .then(
-        (stream) => done?.(null, stream),
+        (stream) => done?.(null, Object.assign(stream, socketMethods)),
         (error: Error) => done?.(error, socket),
       )
       .finally(() => clearTimeout(timer));
