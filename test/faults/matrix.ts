@@ -57,7 +57,15 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
   "External signer": ["CI", [], [], [], "n/a", "n/a", "n/a"],
   "Client CAs": [["2027-01-01"], [], [], [], "n/a", "n/a", "n/a"],
   "Other owners": ["CI", [], [], ["three-owners"], ["fisco-partners"], "n/a", ["wefe-partners"]],
-  Alerts: ["CI", ["kafka-monitored"], ["bft-monitored"], "stub", ["2027-01-01"], "stub", "stub"],
+  Alerts: [
+    "CI",
+    ["kafka-monitored"],
+    ["bft-monitored"],
+    "stub",
+    ["2027-01-01", "fisco-sm-monitored"],
+    "stub",
+    "stub",
+  ],
   Dashboard: ["CI", [], [], [], "stub", "stub", []],
 };
 

@@ -102,4 +102,21 @@ const bftMonitored: Scenario = {
     }),
 };
 
-export const monitoringScenarios: readonly Scenario[] = [kafkaMonitored, bftMonitored];
+/** The exporters reach these nodes with our own TLS client. */
+const smMonitored: Scenario = {
+  name: "fisco-sm-monitored",
+  title: "monitoring is enabled on an SM chain; one sealer fails, then another",
+  holds,
+  starts: "network",
+  testEnv: "fiscoSm",
+  run: (stage) =>
+    withMonitoring(stage, "f6", async (webhook) => {
+      const kill = killing(stage, webhook);
+      await webhook.expectQuiet("a healthy chain", () => sleep(30_000));
+      const restart = await kill(["node1"], "unhealthy node1", "no-fault-tolerance fisco");
+      await (await kill(["node2"], "quorum-lost fisco"))();
+      await restart();
+    }),
+};
+
+export const monitoringScenarios: readonly Scenario[] = [kafkaMonitored, bftMonitored, smMonitored];
