@@ -111,9 +111,8 @@ test("the fabric-network program in applications.md commits", async () => {
     bundle,
   );
   expect(await exited).toBe(0);
-  expect(await stack.consortium("chaincode", "query", "mycc", "query", "guide", "--org", "Org5")).toMatch(
-    /^7$/m,
-  );
+  const query = ["chaincode", "query", "mycc", "query", "guide", "--org", "Org5"];
+  expect(await stack.consortium(...query)).toMatchObject({ result: "7" });
 });
 
 test("the Gateway SDK commits with the program in the bundle's README", () => callWithBundle(stack));
