@@ -3,6 +3,7 @@
 config:
   consortium:tier: trial
   consortium:data: delete
+  consortium:accept: [fisco-missing-fixes]
   # Relative to the project; written by: npm run lab -- up --hosts 4 --promise disk=60GiB
   consortium:inventory: .cache/lab/inventory.yaml
   consortium:images:

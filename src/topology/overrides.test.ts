@@ -137,13 +137,13 @@ describe("resources", () => {
 
   test("overrides of vendor services and chain nodes apply, and add to the server's requirements", async () => {
     const overrides = {
-      "alpha-wefe-flow": { cpus: 5, memory: "16GiB", env: { TZ: "UTC" } },
+      "alpha-wefe-flow": { cpus: 5, memory: "30GiB", env: { TZ: "UTC" } },
       "fisco-node": { memory: "8GiB" },
     };
     const { plan, findings } = await planOf(wefeStack({}, { overrides }));
     expect(findings).toEqual([]);
     expect(serviceIn(plan, "alpha-wefe-flow")).toMatchObject({
-      limits: { cpuWeight: 640, memoryMiB: 16_384 },
+      limits: { cpuWeight: 640, memoryMiB: 30_720 },
       env: { TZ: "UTC" },
     });
     expect(plan.servers.find(({ name }) => name === "m1")?.needs).toMatchObject({

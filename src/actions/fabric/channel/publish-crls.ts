@@ -106,7 +106,7 @@ export interface PublicationResult {
   readonly error?: string;
 }
 
-interface MissingCrlsSpec extends Omit<PublishCrlsSpec, "managed" | "serials"> {
+export interface MissingCrlsSpec extends Omit<PublishCrlsSpec, "managed" | "serials"> {
   readonly revoked: readonly RevokedCertificate[];
 }
 
