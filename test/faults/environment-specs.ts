@@ -1,16 +1,15 @@
-import { existsSync } from "node:fs";
 import { buildFabricImageSet, ensureImages } from "../../dev/lab/images/build.js";
 import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import type { SimulatedCapacity } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
-import { cachePath } from "../../src/cli/checkout.js";
 import { fabricCaPrograms } from "../support/fabric-ca.js";
 import { importOnAllNodes } from "./cluster.js";
 import { type Edit, mychannelOf, organizationOf, redefineChaincode, useArchives } from "./edits.js";
 import type { EnvironmentName } from "./environments.js";
 import { chainHosts, prepareChain } from "./fisco/environment.js";
+import { fabricArchives, missingFabricImages, useFabric } from "./releases.js";
 
 /** The specification of a test environment. */
 export interface EnvironmentSpec {
@@ -35,8 +34,13 @@ export interface EnvironmentSpec {
 
 const onKafka = { file: "examples/Pulumi.kafka.yaml", hosts: ["b1", "b2", "b3", "b4"] };
 const onRaft = { file: "Pulumi.dev.yaml", hosts: ["s1", "s2", "s3", "s4"] };
+const onBft = { ...onRaft, file: "test/snapshots/stacks/bft.yaml" };
 
-const onCluster = { hosts: [], missingPrerequisite: checkMicromamba };
+const onCluster = {
+  file: "examples/Pulumi.kubernetes.yaml",
+  hosts: [],
+  missingPrerequisite: checkMicromamba,
+};
 
 function checkMicromamba(): string | undefined {
   return hasMicromamba() ? undefined : "install micromamba, which downloads packages from conda-forge";
@@ -92,6 +96,15 @@ const fisco: EnvironmentSpec = {
   prepare: prepareChain,
 };
 
+const wefe: EnvironmentSpec = {
+  program: "stub of WeFe 3.8",
+  stack: "faults-wefe",
+  file: "examples/Pulumi.wefe-demo.yaml",
+  hosts: ["u1", "m1"],
+  capacity: { cpus: 9, memory: "38GiB", disk: "310GiB" },
+  prepare: (logProgress) => ensureWefePackage(logProgress).then(() => () => {}),
+};
+
 /** The specifications of all test environments. */
 export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
@@ -126,15 +139,17 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     missingPrerequisite: checkMicromamba,
     prepare: withCouchdb,
   },
-  bft: {
-    ...onRaft,
-    stack: "faults-bft",
-    file: "test/snapshots/stacks/bft.yaml",
-    missingPrerequisite: () =>
-      existsSync(cachePath("images", "fabric-3.1"))
-        ? undefined
-        : "build the Fabric 3.1 images: npm run lab -- images --fabric-programs FOLDER",
+  fabric24: {
+    ...onBft,
+    stack: "faults-upgrade",
+    missingPrerequisite: () => checkMicromamba() ?? missingFabricImages("2.4", "3.1"),
+    prepare: async () => (config) => {
+      useFabric("2.4")(config);
+      Object.assign(config["consortium:fabric"].ordering, { type: "etcdraft" });
+      config["consortium:data"] = "keep";
+    },
   },
+  bft: { ...onBft, stack: "faults-bft", missingPrerequisite: () => missingFabricImages("3.1") },
   kafkaTls: {
     ...onKafka,
     stack: "faults-tls",
@@ -183,25 +198,29 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     capacity: { cpus: undefined, memory: undefined, disk: "60GiB" },
     prepare: (logProgress) => ensureImages("fisco", logProgress).then(() => () => {}),
   },
-  wefe: {
-    program: "stub of WeFe 3.8",
-    stack: "faults-wefe",
-    file: "examples/Pulumi.wefe-demo.yaml",
-    hosts: ["u1", "m1"],
-    capacity: { cpus: 9, memory: "38GiB", disk: "310GiB" },
-    prepare: (logProgress) => ensureWefePackage(logProgress).then(() => () => {}),
-  },
+  wefe,
+  wefeLarge: { ...wefe, stack: "faults-wefe-large", hosts: [...wefe.hosts, "m2", "d1"] },
   kubernetes: {
     ...onCluster,
     stack: "faults-k8s",
-    file: "examples/Pulumi.kubernetes.yaml",
     nodes: 3,
     prepare: withCouchdb,
+  },
+  kubernetesRaft: { ...onCluster, stack: "faults-k8s-raft", nodes: 3 },
+  kubernetesFabric24: {
+    ...onCluster,
+    stack: "faults-k8s-upgrade",
+    nodes: 3,
+    missingPrerequisite: () => checkMicromamba() ?? missingFabricImages("2.4", "3.1"),
+    async prepare() {
+      for (const image of ["fabric-orderer", "fabric-peer"])
+        await importOnAllNodes(fabricArchives["2.4"], image);
+      return useFabric("2.4");
+    },
   },
   kubernetesSmall: {
     ...onCluster,
     stack: "faults-k8s-small",
-    file: "examples/Pulumi.kubernetes.yaml",
     nodes: 1,
     prepare: async () => (config) => {
       minimal(config);

@@ -45,11 +45,13 @@ import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
 import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
-import { rotated } from "./scenarios/rotated.js";
+import { podsRotated, rotated } from "./scenarios/rotated.js";
 import { signer } from "./scenarios/signer.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { totalLoss } from "./scenarios/total-loss.js";
+import { fabricUpgraded, podsUpgraded } from "./scenarios/upgraded.js";
 import { wefeBackup } from "./scenarios/wefe-backup.js";
+import { wefeChanged } from "./scenarios/wefe-changed.js";
 import { wefePartners } from "./scenarios/wefe-partners.js";
 
 /** All scenarios in execution order. */
@@ -84,6 +86,7 @@ export const scenarios: readonly Scenario[] = [
   ownRoot,
   signer,
   bftChanged,
+  fabricUpgraded,
   kafkaExpired,
   kafkaRevoked,
   kafkaMigrated,
@@ -92,6 +95,8 @@ export const scenarios: readonly Scenario[] = [
   podsProtected,
   podQuorumLost,
   imagesChanged,
+  podsUpgraded,
+  podsRotated,
   alarmsRaised,
   kafkaInPods,
   additionsReverted,
@@ -117,6 +122,7 @@ export const scenarios: readonly Scenario[] = [
   ...overlapScenarios,
   ...backupScenarios,
   wefeBackup,
+  wefeChanged,
   wefePartners,
   ...monitoringScenarios,
   kubernetesMonitored,

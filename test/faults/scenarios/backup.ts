@@ -9,7 +9,6 @@ import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import { documented } from "../../support/guides.js";
 import { kubectlInNamespace } from "../cluster.js";
 import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
-import type { EnvironmentName } from "../environments.js";
 import { disks, initialNodes, useNodes } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
 import { interruptCommand } from "../interrupt.js";
@@ -30,7 +29,6 @@ import { expectAccess, steal } from "./revoked.js";
 /** What a network type adds to the scenario. */
 interface Variant {
   readonly name: string;
-  readonly testEnv: EnvironmentName;
   /** The line of `backup create` at which it is killed. */
   readonly killAt: RegExp;
   /** The line of `restore` at which it is killed a second time. */
@@ -43,61 +41,58 @@ interface Variant {
   ): Promise<(restoreNode: () => Promise<unknown>) => Promise<() => Promise<void>>>;
 }
 
-function backupScenario({
-  name,
-  testEnv: environment,
-  killAt,
-  killRestoreAt,
-  node,
-  prepare,
-}: Variant): Scenario {
+function backupScenario(variant: Variant & Pick<Scenario, "testEnv">): Scenario {
   return {
-    name,
+    name: variant.name,
     title:
       "a backup is created under load; one node is restored; all hosts and the state are lost; the backup is restored at other addresses",
     holds:
       "killed commands converge; no node starts on an empty volume; the hashes match; every transaction from before the backup is present",
     starts: "network",
-    testEnv: environment,
-    run: (stage) =>
-      withBackups(stage, async (backend) => {
-        const { testEnv, findings } = stage;
-        const afterBackup = await prepare(stage);
-        let created: Awaited<ReturnType<typeof backUp>> | undefined;
-        const record = await underLoad(name, stage, async () => {
-          created = await backUp(stage, backend, killAt);
-        });
-        if (!created) return;
-        const { begun, manifest } = created;
-        findings.expect(manifest.blocks.length > 0, "the manifest has no block hash");
-        await checkProjectFiles(stage, backend, manifest);
-        await checkDamage(stage, backend, manifest);
-        const left = await onHosts("docker ps --all --quiet --filter name=-restic", testEnv.hosts);
-        if (testEnv.onCluster)
-          left.pods = await kubectlInNamespace("get pods -l consortium.role=restic -o name");
-        findings.expect(Object.values(left).join("").trim() === "", "restic containers remain");
-        const afterRestore = await afterBackup(() =>
-          underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node)),
-        );
-
-        await loseAndRestore(stage, killRestoreAt);
-        await afterRestore();
-        await underLoad(`${name}-after`, stage, async (load) => {
-          const transactions = record.transactions.filter(({ ended }) => ended < begun);
-          const { lost, differing } = await load.audit({ ...record, transactions }, 60);
-          const committed = transactions.filter(({ outcome }) => outcome === "committed").length;
-          findings.note(
-            `${committed} transactions were committed before the backup; ${lost.length} are missing`,
-          );
-          findings.expect(
-            committed > 0 && lost.length + differing.length === 0,
-            "the restored ledgers lack transactions",
-          );
-        });
-        findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
-        await testEnv.stack.consortium("drift");
-      }),
+    testEnv: variant.testEnv,
+    run: (stage) => backUpAndRestore(stage, variant),
   };
+}
+
+/** Creates a backup under load, restores one node, and then restores the network after the loss of everything. */
+export function backUpAndRestore(
+  stage: ScenarioContext,
+  { name, killAt, killRestoreAt, node, prepare }: Variant,
+): Promise<void> {
+  return withBackups(stage, async (backend) => {
+    const { testEnv, findings } = stage;
+    const afterBackup = await prepare(stage);
+    let created: Awaited<ReturnType<typeof backUp>> | undefined;
+    const record = await underLoad(name, stage, async () => {
+      created = await backUp(stage, backend, killAt);
+    });
+    if (!created) return;
+    const { begun, manifest } = created;
+    findings.expect(manifest.blocks.length > 0, "the manifest has no block hash");
+    await checkProjectFiles(stage, backend, manifest);
+    await checkDamage(stage, backend, manifest);
+    const left = await onHosts("docker ps --all --quiet --filter name=-restic", testEnv.hosts);
+    if (testEnv.onCluster) left.pods = await kubectlInNamespace("get pods -l consortium.role=restic -o name");
+    findings.expect(Object.values(left).join("").trim() === "", "restic containers remain");
+    const afterRestore = await afterBackup(() =>
+      underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node)),
+    );
+
+    await loseAndRestore(stage, killRestoreAt);
+    await afterRestore();
+    await underLoad(`${name}-after`, stage, async (load) => {
+      const transactions = record.transactions.filter(({ ended }) => ended < begun);
+      const { lost, differing } = await load.audit({ ...record, transactions }, 60);
+      const committed = transactions.filter(({ outcome }) => outcome === "committed").length;
+      findings.note(`${committed} transactions were committed before the backup; ${lost.length} are missing`);
+      findings.expect(
+        committed > 0 && lost.length + differing.length === 0,
+        "the restored ledgers lack transactions",
+      );
+    });
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+    await testEnv.stack.consortium("drift");
+  });
 }
 
 /** Writes a private value before the backup, and revokes a user after it. */

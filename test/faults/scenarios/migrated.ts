@@ -126,7 +126,7 @@ export const kafkaMigrated: Scenario = {
 };
 
 /** Returns an episode after which every orderer must retain its earlier blocks and agree on the later ones. */
-function preservingBlocks(title: string, work: (stage: ScenarioContext) => Promise<void>): Episode {
+export function preservingBlocks(title: string, work: (stage: ScenarioContext) => Promise<void>): Episode {
   return {
     title,
     interrupts: true,

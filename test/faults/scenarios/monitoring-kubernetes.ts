@@ -1,13 +1,18 @@
-import { writeFile } from "node:fs/promises";
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { mkdtemp, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
-import { kubectl } from "../../../dev/lab/kubernetes/kubectl.js";
+import { ensureCurrentPackage } from "../../../dev/lab/current-packages.js";
+import { kubectl, kubectlLine } from "../../../dev/lab/kubernetes/kubectl.js";
 import { serverOf } from "../../../src/actions/gates/member.js";
 import { tlsOver } from "../../../src/actions/tls-over.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
 import { httpGet } from "../../../src/runtime/exchange.js";
 import { poll } from "../../../src/runtime/poll.js";
+import { freePort } from "../../../src/runtime/testing/ports.js";
+import { retryUntil } from "../../support/load/load.js";
 import { importOnAllNodes, kubectlInNamespace } from "../cluster.js";
-import type { Scenario } from "../scenario.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { addMonitoringImages } from "./monitoring-steps.js";
 
@@ -52,12 +57,77 @@ async function scrape(testEnv: TestEnvironment): Promise<string[]> {
   });
 }
 
+/**
+ * Runs Prometheus with the deployed PrometheusRule on the metrics of the node's kubelet.
+ * @returns the volumes for which `disk-full` is critical within 90 s, which is 30 s more than its rule waits
+ */
+async function fullVolumes({ stack }: TestEnvironment): Promise<string[]> {
+  const directory = await mkdtemp(join(stack.temporary, "prometheus-"));
+  const proxy = await freePort();
+  const web = await freePort();
+  const scraped = {
+    job_name: "kubelet",
+    metrics_path: "/api/v1/nodes/n1/proxy/metrics",
+    static_configs: [{ targets: [`127.0.0.1:${proxy}`] }],
+  };
+  const config = { global: { scrape_interval: "5s" }, rule_files: ["rules.yml"], scrape_configs: [scraped] };
+  await writeFile(join(directory, "prometheus.yml"), JSON.stringify(config));
+  await writeFile(
+    join(directory, "rules.yml"),
+    await kubectlInNamespace("get prometheusrules --output=jsonpath={.items[0].spec}"),
+  );
+  const prometheus = join(await ensureCurrentPackage("prometheus", () => {}), "usr/bin/prometheus");
+  const children = [
+    kubectlLine(["proxy", `--port=${proxy}`]),
+    [
+      prometheus,
+      "--config.file=prometheus.yml",
+      "--storage.tsdb.path=data",
+      `--web.listen-address=127.0.0.1:${web}`,
+    ],
+  ].map(([program = "", ...args]) => spawn(program, args, { cwd: directory, stdio: "ignore" }));
+  const claimsOf = async (query: string) => {
+    const response = await fetch(`http://127.0.0.1:${web}/api/v1/query?${new URLSearchParams({ query })}`);
+    const { data } = (await response.json()) as { data: { result: { metric: Record<string, string> }[] } };
+    return data.result.map(({ metric }) => metric.persistentvolumeclaim ?? "");
+  };
+  try {
+    await retryUntil(Date.now() + 150_000, async () =>
+      assert.ok((await claimsOf("kubelet_volume_stats_used_bytes")).length > 0),
+    );
+    return await poll(
+      { pauseMs: 3000 },
+      () => claimsOf('ALERTS{alertname="disk-full",severity="critical",alertstate="firing"}'),
+      (claims, elapsedMs) => claims.length > 0 || elapsedMs > 90_000,
+    );
+  } finally {
+    for (const child of children) child.kill();
+  }
+}
+
+/** The lab's volumes share this machine's disk, which is more than 2 % full. */
+async function lowerDiskThreshold({ testEnv, findings }: ScenarioContext): Promise<void> {
+  findings.expect((await fullVolumes(testEnv)).length === 0, "disk-full fires with the default threshold");
+  await testEnv.configure((config) =>
+    Object.assign(config, { "consortium:thresholds": { diskWarning: 1, diskCritical: 2 } }),
+  );
+  await testEnv.up();
+  const full = await fullVolumes(testEnv);
+  findings.note(`with a threshold of 2 %, disk-full fires for ${full.join(", ")}`);
+  findings.expect(full.length > 0, "disk-full does not fire with a threshold of 2 %");
+  const { code, stdout } = await testEnv.stack.tryConsortium("status");
+  findings.expect(code === 1 && stdout.includes("disk-full"), `status ignores the threshold: ${stdout}`);
+  await testEnv.configure();
+  await testEnv.up();
+  await testEnv.stack.consortium("status");
+}
+
 export const kubernetesMonitored: Scenario = {
   name: "kubernetes-monitored",
   title:
-    "monitoring is enabled without and with stubs of the Prometheus Operator's CRDs; the only orderer is stopped",
+    "monitoring is enabled without and with stubs of the Prometheus Operator's CRDs; the only orderer is stopped; the disk threshold is lowered",
   holds:
-    "a missing CRD is an error; no pod restarts; the PodMonitor's endpoints serve metrics that follow the quorum",
+    "a missing CRD is an error; no pod restarts; the PodMonitor's endpoints serve metrics that follow the quorum; Prometheus and status report the volumes above the new threshold",
   starts: "network",
   testEnv: "kubernetesSmall",
   async run(stage) {
@@ -108,5 +178,6 @@ export const kubernetesMonitored: Scenario = {
     );
     await testEnv.stack.consortium("service", "start", "orderer0.example.com", "--yes");
     await expectMetrics(/tolerance\{quorum="orderers"\} 0/, /planned_outage\{quorum="orderers"\} 0/);
+    await lowerDiskThreshold(stage);
   },
 };

@@ -17,18 +17,19 @@ const admin = "Admin@org5.example.com";
 const peer = "foo27.org5.example.com";
 const orderers = ["orderer1.example.com", "orderer2.example.com"];
 
-export const rotated: Scenario = {
-  name: "rotated",
+/** @param killAt the progress line at which the update of the phase `reissue` is killed */
+const rotation = (name: string, testEnv: Scenario["testEnv"], killAt: RegExp): Scenario => ({
+  name,
   title:
     "two orderers, a peer and an admin get new keys; then the CAs of the orderers and of Org5 are rotated, with one kill, and a peer is added",
   holds:
     "nothing is lost; the old identities and the old TLS client are refused; the new peer replicates from block 0",
   starts: "network",
-  testEnv: "raftKept",
+  testEnv,
   async run(stage) {
     await rotateKeys(stage);
     const before = await adminPortClient(stage.testEnv);
-    await rotateCas(stage, /-orderer\d\S* created replacement/);
+    await rotateCas(stage, killAt);
     const { ca } = await adminPortClient(stage.testEnv);
     for (const [client, expected] of [
       [{ ...before, ca }, /alert|hang up|closed|ECONNRESET/i],
@@ -38,7 +39,14 @@ export const rotated: Scenario = {
       stage.findings.expect(expected.test(answer), `the admin port answered ${answer}, not ${expected}`);
     }
   },
-};
+});
+
+export const rotated: Scenario = rotation("rotated", "raftKept", /-orderer\d\S* created replacement/);
+export const podsRotated: Scenario = rotation(
+  "kubernetes-rotated",
+  "kubernetesRaft",
+  /StatefulSet \S*orderer\d\S* updating/,
+);
 
 async function rotateKeys(stage: ScenarioContext): Promise<void> {
   const { testEnv, findings } = stage;
@@ -65,7 +73,6 @@ async function rotateKeys(stage: ScenarioContext): Promise<void> {
   findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
 }
 
-/** @param killAt the progress line at which the update of the phase `reissue` is killed */
 async function rotateCas(stage: ScenarioContext, killAt: RegExp): Promise<void> {
   const { testEnv, findings } = stage;
   const stolen = await steal(testEnv, [admin, "User1@org5.example.com", `${peer}-identity`]);
@@ -132,16 +139,23 @@ export async function servedCertificates(
   testEnv: TestEnvironment,
   isReachable = (_node: string) => true,
 ): Promise<Map<string, X509Certificate>> {
-  const { orderers: ordering, organizations } = await testEnv.operations();
-  const served = new Map<string, X509Certificate>();
-  for (const { name, address, port } of [...ordering.nodes, ...organizations.flatMap(({ peers }) => peers)]) {
-    if (!isReachable(name)) continue;
-    const socket = connect({ host: address, port, ALPNProtocols: ["h2"], rejectUnauthorized: false });
-    await once(socket, "secureConnect");
-    served.set(name, new X509Certificate(socket.getPeerCertificate().raw));
-    socket.destroy();
-  }
-  return served;
+  return testEnv.withContext(async ({ plan, runtime }) => {
+    const served = new Map<string, X509Certificate>();
+    for (const service of plan.services) {
+      if (!["orderer", "peer"].includes(service.role) || !isReachable(service.name)) continue;
+      const { host, port } = endpointOf(service, "grpc");
+      const handle = await runtime.to({ ...service, server: serverOf(plan, service) });
+      const socket = connect({
+        socket: await handle.dial(host, port),
+        ALPNProtocols: ["h2"],
+        rejectUnauthorized: false,
+      });
+      await once(socket, "secureConnect");
+      served.set(service.name, new X509Certificate(socket.getPeerCertificate().raw));
+      socket.destroy();
+    }
+    return served;
+  });
 }
 
 async function adminPortClient(testEnv: TestEnvironment): Promise<TlsClient> {

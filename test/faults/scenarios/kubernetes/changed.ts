@@ -1,15 +1,17 @@
 import { buildFabricImageSet } from "../../../../dev/lab/images/build.js";
 import { couchdbImage } from "../../../../dev/lab/images/couchdb/image.js";
 import { fabricOrderer } from "../../../../dev/lab/images/fabric-orderer/image.js";
-import type { LabImage } from "../../../../dev/lab/images/image.js";
 import type { WakeReport } from "../../../../src/operations/power/hibernation.js";
 import { applyChange, chaincodeUpgraded } from "../../changes.js";
 import { importOnAllNodes, kubectlInNamespace, podNamed } from "../../cluster.js";
-import { changeOrdererLogLevel, useArchives } from "../../edits.js";
+import { changeOrdererLogLevel, useArchives, withMycc } from "../../edits.js";
 import { type Episode, episodeScenario } from "../../episodes.js";
 import { findOrdererLeader } from "../../orderers.js";
+import { withCommand } from "../../releases.js";
 import type { Scenario } from "../../scenario.js";
+import { fromBinary } from "../../source.js";
 import { podDeleted } from "./lost.js";
+import { withRegistry } from "./registry.js";
 import { waitForHealthyStatus } from "./status.js";
 
 /** Returns the name and UID of each pod in a quorum, oldest first. */
@@ -72,17 +74,7 @@ const hibernated: Episode = {
 };
 
 /** An orderer image that exits immediately because its MSP directory is missing. */
-const brokenOrderer: LabImage = {
-  ...fabricOrderer,
-  version: "broken",
-  async content(onLine) {
-    const { config, layers } = await fabricOrderer.content(onLine);
-    return {
-      layers,
-      config: { ...config, command: ["env", "ORDERER_GENERAL_LOCALMSPDIR=/nowhere", "orderer"] },
-    };
-  },
-};
+const brokenOrderer = withCommand(fabricOrderer, ["env", "ORDERER_GENERAL_LOCALMSPDIR=/nowhere", "orderer"]);
 
 const rolledBack: Episode = {
   title: "a new orderer image fails to start and is rolled back",
@@ -131,17 +123,38 @@ const upgraded: Episode = {
   },
 };
 
+const builtFromSource: Episode = {
+  title: "the chaincode is built from source and pushed to a registry; its source is then edited",
+  run: ({ testEnv, findings }) =>
+    withRegistry(testEnv, async (address) => {
+      const repository = `${address}/apps/mycc`;
+      const deployed = new Set<string>();
+      for (const variant of ["cluster", "cluster-edited"]) {
+        await testEnv.configurePermanently(withMycc(fromBinary(variant, { repository })));
+        await testEnv.up("--skip-preview=false");
+        const images = await kubectlInNamespace(
+          "get deployments --output=jsonpath={.items[*].spec.template.spec.containers[0].image}",
+        );
+        for (const image of images.split(" ")) deployed.add(image);
+      }
+      findings.expect(
+        deployed.size === 2 && [...deployed].every((image) => image.startsWith(repository)),
+        `the chaincodes ran ${[...deployed].join(", ")}`,
+      );
+    }),
+};
+
 /** Covers table 2-8 of the Huawei BCS user guide: update and rollback. */
 export const imagesChanged: Scenario = episodeScenario(
   {
     name: "kubernetes-upgraded",
     title:
-      "an orderer image fails to start and is rolled back; orderers, CouchDB and the chaincode are updated; the network hibernates",
+      "an orderer image fails to start and is rolled back; orderers and CouchDB are updated; the chaincode is built from source and upgraded; the network hibernates",
     holds:
       "the rolling update stops at the first member and shows that member's log, the leader is replaced last, and nothing is lost",
     testEnv: "kubernetes",
   },
-  [rolledBack, orderersRolled, upgraded, applyChange(chaincodeUpgraded), hibernated],
+  [rolledBack, orderersRolled, upgraded, builtFromSource, applyChange(chaincodeUpgraded), hibernated],
 );
 
 const onKafka = episodeScenario(

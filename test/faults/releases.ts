@@ -1,0 +1,37 @@
+import { existsSync } from "node:fs";
+import type { LabImage } from "../../dev/lab/images/image.js";
+import { checkoutPath } from "../../src/cli/checkout.js";
+import type { MinorVersion } from "../../src/topology/fabric/versions.js";
+import { type Edit, useArchives } from "./edits.js";
+
+/** The directory of each Fabric version's archives, relative to the checkout. The set-up builds only 2.5. */
+export const fabricArchives: Readonly<Record<MinorVersion, string>> = {
+  "2.4": ".cache/images/fabric-2.4",
+  "2.5": ".cache/images",
+  "3.1": ".cache/images/fabric-3.1",
+};
+
+/** Returns how to build the images of the first version that lacks them. */
+export function missingFabricImages(...versions: readonly MinorVersion[]): string | undefined {
+  const missing = versions.find((version) => !existsSync(checkoutPath(fabricArchives[version])));
+  return missing && `build the Fabric ${missing} images: npm run lab -- images --fabric-programs FOLDER`;
+}
+
+export const useFabric =
+  (version: MinorVersion, archives = fabricArchives[version]): Edit =>
+  (config) => {
+    config["consortium:fabric"].version = version;
+    useArchives(config, archives);
+  };
+
+/** Returns an image with another command and its own tag. */
+export function withCommand(image: LabImage, command: readonly string[]): LabImage {
+  return {
+    ...image,
+    version: "broken",
+    async content(onLine) {
+      const { config, layers } = await image.content(onLine);
+      return { layers, config: { ...config, command } };
+    },
+  };
+}
