@@ -76,7 +76,7 @@ config:
   # consortium:images: { mirror: HOST/PATH }
 
   consortium:fisco:
-    version: "3.16.4"
+    version: "3.16.3"
     # (*) A node is a sealer with weight 1 by default. An agency's applications send transactions to its sealer.
     # To keep a ledger on its own disk: { server: a1, dataDirectory: /mnt/disk2 }
     agencies:

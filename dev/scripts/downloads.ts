@@ -2,7 +2,7 @@ import { RemoteImage } from "../../src/cli/images/remote-image.js";
 import defaultImages from "../../src/config/default-images.json" with { type: "json" };
 import { publishedImage } from "../../src/topology/fabric/versions.js";
 import { releaseUrl } from "../../src/topology/fisco/image.js";
-import { newestTested } from "../../src/topology/fisco/release.js";
+import { recommendedVersion } from "../../src/topology/fisco/release.js";
 import type { PublishedImage } from "../../src/topology/rules/rule.js";
 import { debianBases } from "../lab/debian-base.js";
 import { packageNames, packageVersion } from "../providers/build.js";
@@ -27,7 +27,7 @@ export async function defaultDownloads(): Promise<Download[]> {
   });
   const urls = [pulumiChecksumsUrl, pulumiArchiveUrl("x64"), pulumiArchiveUrl("arm64")];
   for (const arch of architectures) {
-    urls.push(releaseUrl(newestTested, arch), releaseUrl("2.9.1", arch));
+    urls.push(releaseUrl(recommendedVersion, arch), releaseUrl("2.9.1", arch));
     for (const name of packageNames) {
       const version = `v${await packageVersion(name)}`;
       urls.push(

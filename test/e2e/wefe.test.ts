@@ -113,6 +113,13 @@ describe("the first up", () => {
       expect(created(after), `${after} after ${before}`).toBeGreaterThan(created(before));
   });
 
+  test.each(["alpha-wefe-board-service", "alpha-wefe-gateway"])(
+    "%s reaches ClickHouse at its only attempt",
+    async (name) => {
+      expect(await onHost("m1", `docker logs ${stack.name}-${name} 2>&1`)).toContain("storage: ready");
+    },
+  );
+
   test("starts the union service after data-sync has caught up, so it can be restarted at once", async () => {
     const union = "union-wefe-union-service";
     const log = await onHost("u1", `docker logs -t ${stack.name}-union-wefe-blockchain-data-sync 2>&1`);

@@ -24,14 +24,14 @@ export const useFabric =
     useArchives(config, archives);
   };
 
-/** Returns an image with another command and its own tag. */
-export function withCommand(image: LabImage, command: readonly string[]): LabImage {
+/** Returns an image whose node exits at its start, because this variable names a missing MSP directory. */
+export function withoutMsp(image: LabImage, variable: string): LabImage {
   return {
     ...image,
     version: "broken",
     async content(onLine) {
       const { config, layers } = await image.content(onLine);
-      return { layers, config: { ...config, command } };
+      return { layers, config: { ...config, entrypoint: ["env", `${variable}=/nowhere`] } };
     },
   };
 }

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
@@ -5,6 +6,7 @@ import { notInSync, plannedAfter, rolloutBlockers } from "../../topology/quorum/
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import type { Action } from "../action.js";
+import { loadQuorumProbe } from "../probes.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import { isBootstrapping, readStoredState } from "../records/stored-state.js";
 import type { InSyncSpec, WatchedQuorum } from "../specs.js";
@@ -47,7 +49,15 @@ export interface MemberRecovery {
 }
 
 /** Waits until a member has recovered and the next ones can stop safely. @throws Error with the unmet conditions */
-export async function waitUntilRecovered(
+export async function waitUntilRecovered(recovery: MemberRecovery, runtime: Runtime): Promise<void> {
+  await waitUntilCaughtUp(recovery, runtime);
+  const { reconnectMs } = (await loadQuorumProbe(recovery.quorum.kind)).rules;
+  if (reconnectMs === undefined) return;
+  await pause(reconnectMs);
+  await waitUntilCaughtUp(recovery, runtime);
+}
+
+async function waitUntilCaughtUp(
   { quorum, member, after, before = {}, again }: MemberRecovery,
   runtime: Runtime,
 ): Promise<void> {

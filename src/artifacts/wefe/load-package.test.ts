@@ -34,6 +34,16 @@ test("loading a pinned package returns only the services of the deployed union a
   expect(vendorPackage?.archives).toBeUndefined();
 });
 
+test("the package, its archives and its checksums may have absolute paths", async () => {
+  const checksums = join(directory, "absolute.sha256");
+  writeFileSync(checksums, `${digest}  wefe.tar\n${sha256("no archive")}  images.tar\n`);
+  const images = { amd64: [{ path: join(directory, "images.tar") }] };
+  const settings = { path: join(directory, "wefe.tar"), sha256: undefined, checksums, images };
+  expect((await load(settings, "package and images")).findings).toMatchObject([
+    { message: expect.stringContaining("images.tar cannot be used") },
+  ]);
+});
+
 test("a missing package, or one with a different checksum, is rejected", async () => {
   expect((await load({ path: "other.tar" })).findings.map(({ rule }) => rule)).toEqual(["package-missing"]);
   const changed = await load({ sha256: "0".repeat(64) });

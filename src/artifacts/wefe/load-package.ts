@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import type { Finding } from "../../config/findings.js";
 import type { PackageDepth } from "../../topology/context.js";
 import type { VendorArchive } from "../../topology/images/archive-image.js";
@@ -30,7 +30,7 @@ export function loadVendorPackage(
   return withDigestCache(join(directory, digestCacheFile), async (cache) => {
     const settings = stack.wefe.package;
     const pins = await readPins(settings, directory, depth);
-    const reading = await readPackage(join(directory, settings.path), cache);
+    const reading = await readPackage(resolve(directory, settings.path), cache);
     if (!reading.ok) return { findings: [...pins.findings, ...reading.findings] };
     const parts = { kind: reading.files.kind, files: reading.files, pins };
     if (depth === "package") return vendorPackageOf(stack, parts);
@@ -43,7 +43,11 @@ async function loadArchives({ images }: PackageSettings, pins: Pins, directory: 
   const findings: Finding[] = [];
   for (const arch of ["amd64", "arm64"] as const)
     for (const { path } of images[arch]) {
-      const { sha256, archive, findings: own } = await readVendorArchive(path, join(directory, path), cache);
+      const {
+        sha256,
+        archive,
+        findings: own,
+      } = await readVendorArchive(path, resolve(directory, path), cache);
       findings.push(...own);
       // A missing pin has already been reported.
       if (sha256 !== undefined)
@@ -70,7 +74,7 @@ export async function readPins(
   const requested = depth === "package" ? { ...settings, images: { amd64: [], arm64: [] } } : settings;
   if (file === undefined) return pinsOf(requested, directory, { lines: [], unreadable: [] });
   try {
-    return pinsOf(requested, directory, parseChecksums(await readFile(join(directory, file), "utf8")));
+    return pinsOf(requested, directory, parseChecksums(await readFile(resolve(directory, file), "utf8")));
   } catch (error) {
     const found = error instanceof Error ? error.message : String(error);
     return {

@@ -12,8 +12,10 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { CliCommand } from "../command.js";
 
 const details = `
-Standard input, output and error are passed through unchanged. No TTY is allocated. If you press Ctrl-C or the output
-pipe closes, the command disconnects, but the program might keep running in the container.
+Standard input, output and error are passed through unchanged. If you press Ctrl-C or the output pipe closes, the
+command disconnects, but the program might keep running in the container.
+
+No TTY is allocated, because docker exec -it and kubectl exec -it already handle terminals. Use them for a shell.
 
 The audit log (npx consortium audit) records the service and the program name, but not the arguments.
 ${selectionHelp}

@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import { newestTested } from "../../topology/fisco/release.js";
+import { recommendedVersion } from "../../topology/fisco/release.js";
 import { acceptedVersions } from "../../topology/fisco/rules/release.js";
 import { canTolerateFault, fiscoStarter } from "../../topology/fisco/starter.js";
 import { AnswerError, oneOf, parseNames } from "../../topology/starter/answers.js";
@@ -17,7 +17,7 @@ interface FiscoInitOptions {
   readonly acceptNoFaultTolerance?: true;
 }
 
-const defaults = { version: newestTested, agencies: "agency1,agency2,agency3,agency4" };
+const defaults = { version: recommendedVersion, agencies: "agency1,agency2,agency3,agency4" };
 
 /** `init` for a FISCO BCOS chain. */
 export const fiscoInitializer: Initializer<FiscoInitOptions> = {

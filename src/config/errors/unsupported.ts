@@ -16,7 +16,7 @@ export interface UnsupportedFeature {
 /** Unsupported features that do not belong to a network type. */
 export const commonUnsupported: readonly UnsupportedFeature[] = [
   {
-    feature: "SSH and sudo passwords",
+    feature: "SSH and sudo passwords, which would put a root password into the state",
     paths: [
       "ssh.password|sudoPassword",
       "servers.*.ssh.password|sudoPassword",

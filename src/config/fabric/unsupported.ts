@@ -24,6 +24,17 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: 'write "etcdraft"; the trial tier allows a single orderer',
   },
   {
+    feature: "SM (guomi) cryptography on Fabric, which upstream Fabric does not have",
+    paths: ["fabric.crypto|guomi|sm"],
+    remedy: "remove the key. For SM, use FISCO BCOS with `crypto: sm`",
+  },
+  {
+    feature: "a REST endpoint, which would hold an organisation's key behind a login of its own",
+    paths: ["fabric.rest|restApi|plugins", `${organization}.rest|restApi`],
+    remedy:
+      "remove the key, and connect applications to the peer's gateway with the files from npx consortium sdk",
+  },
+  {
     feature: "several organisations under `ordering`",
     paths: ["fabric.ordering.organizations|orgs"],
     replaces: ["organization", "orderers"],

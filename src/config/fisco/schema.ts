@@ -192,16 +192,16 @@ export const fisco = z.strictObject({
     .meta({
       description:
         "Node version: 3.16.0 or a later 3.x, 3.7.3, 3.2.0 to 3.2.7, 2.9.0 or 2.9.1. Raising it upgrades the nodes of a 3.x chain.",
-      examples: ["3.16.4"],
+      examples: ["3.16.3"],
     }),
   compatibilityVersion: z
     .string()
-    .regex(/^3(\.(0|[1-9]\d?)){2}$/, 'a three-part version, e.g. "3.16.4"')
+    .regex(/^3(\.(0|[1-9]\d?)){2}$/, 'a three-part version, e.g. "3.16.3"')
     .optional()
     .meta({
       description:
-        "3.x only: the chain's `compatibility_version`. Raising it enables the fixes of a newer release, and is irreversible. Default: unchanged; a new chain starts with its nodes' version, at most 3.16.4. Nodes of 3.7.3 use at most 3.7.2.",
-      examples: ["3.16.4"],
+        "3.x only: the chain's `compatibility_version`. Raising it enables the fixes of a newer release, and is irreversible. Default: unchanged; a new chain starts with its nodes' version, at most 3.16.3. Nodes of 3.7.3 use at most 3.7.2.",
+      examples: ["3.16.3"],
     }),
   releaseArchive: z
     .strictObject({ amd64: archiveFor("amd64"), arm64: archiveFor("arm64") })

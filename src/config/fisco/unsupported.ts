@@ -27,12 +27,20 @@ export const fiscoUnsupported: readonly UnsupportedFeature[] = [
     feature: "the data archive service",
     paths: ["fisco.archive"],
     value: /^true$/,
-    remedy: "remove the key; the service deletes blocks that new nodes need to synchronise",
+    remedy:
+      "remove the key, and use npx consortium backup. The service saves no state, and deletes blocks that new nodes need, over HTTP without a login",
   },
   {
     feature: "a choice of storage, such as MySQL or TiKV",
     paths: ["fisco.storage|mysql", `${node}.storage|mysql`],
-    remedy: "remove the key; every node uses RocksDB. Tune it in `nodeConfig`, as storage.KEY",
+    remedy:
+      "remove the key; every node uses RocksDB, and upstream has removed TiKV. Tune it in `nodeConfig`, as storage.KEY",
+  },
+  {
+    feature: "key escrow",
+    paths: ["fisco.keyEscrow"],
+    remedy:
+      "remove the key; the encrypted state holds all keys, and npx consortium sdk exports those of applications",
   },
   {
     feature: "storage encryption and the key manager",

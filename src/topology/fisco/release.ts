@@ -1,24 +1,56 @@
-/** The newest release that this project has run, and the default of `init`. */
-export const newestTested = "3.16.4";
+/** The newest release that this project has run. */
+const newestTested = "3.16.4";
+
+/** The default of `init`: the newest tested release without a fatal defect. */
+export const recommendedVersion = "3.16.3";
+
+/** The releases of the current series that this project has run. */
+export const testedVersions: readonly string[] = [recommendedVersion, newestTested];
 
 /** The accepted versions. 3.2 and 3.7 are upstream's earlier production series. */
 export const supportedVersions = {
   includes: (version: string) =>
     /^(2\.9\.[01]|3\.2\.[0-7]|3\.7\.3)$/.test(version) ||
-    (/^3\.[1-9]\d*\.(0|[1-9]\d*)$/.test(version) && !isOlder(version, newestTested)),
-  text: `2.9.0, 2.9.1, 3.2.0 to 3.2.7, 3.7.3, or ${newestTested} or a later 3.x`,
+    (/^3\.[1-9]\d*\.(0|[1-9]\d*)$/.test(version) && !isOlder(version, recommendedVersion)),
+  text: `2.9.0, 2.9.1, 3.2.0 to 3.2.7, 3.7.3, or ${recommendedVersion} or a later 3.x`,
 } as const;
 
-/** Upstream's security fixes in 3.x, each with the first release that has it and its number in FISCO-BCOS/FISCO-BCOS. */
-export const securityFixes = [
-  { since: "3.2.7", defect: "the RPC accepts a forged sender (#4228)" },
+/** A security defect of 3.x. */
+interface Defect {
+  /** Its effect, with its number in FISCO-BCOS/FISCO-BCOS. */
+  readonly effect: string;
+  /** The first release that has it. Default: 3.0.0. */
+  readonly introduced?: string;
+  /** The first release that has the fix. */
+  readonly fixed: string;
+  /** Set if a chain outside the trial tier must not start to use such a release. */
+  readonly isFatal?: true;
+}
+
+const defects: readonly Defect[] = [
+  { effect: "the RPC accepts a forged sender (#4228)", fixed: "3.2.7", isFatal: true },
   {
-    since: "3.12.3",
-    defect: "any client can send transactions as any account, including the governor (#4519)",
+    effect: "any client can send transactions as any account, including the governor (#4519)",
+    fixed: "3.12.3",
   },
-  { since: "3.17.0", defect: "the findings of an audit of the pool, PBFT and P2P are open (#5392)" },
-  { since: "3.17.1", defect: "a malformed signature can abort a node (#5588)" },
-] as const;
+  // The pool resumes the client's request twice (MemoryStorage.cpp, since #5039).
+  {
+    effect:
+      "a node can crash if a client sends it a transaction that it already has from another node (#5091)",
+    introduced: "3.16.4",
+    fixed: "3.17.0",
+    isFatal: true,
+  },
+  { effect: "the findings of an audit of the pool, PBFT and P2P are open (#5392)", fixed: "3.17.0" },
+  { effect: "a malformed signature can abort a node (#5588)", fixed: "3.17.1" },
+];
+
+/** Returns the known security defects of a release, in the order of their fixes. */
+export function defectsOf(version: string): Defect[] {
+  return defects.filter(
+    ({ introduced = "3.0.0", fixed }) => !isOlder(version, introduced) && isOlder(version, fixed),
+  );
+}
 
 /** The releases that must not run a chain whose `compatibility_version` is their own number, with the highest safe value. */
 const lowerCompatibility: Readonly<Record<string, string>> = {

@@ -133,6 +133,11 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   readonly newMembersLast?: true;
   /** Set if `pulumi up` replaces the leader last, as each election interrupts the service. Default: planned order. */
   readonly leaderLast?: true;
+  /**
+   * Set if a member can catch up before the others have reconnected to it, and no probe shows that. It counts as
+   * recovered once it has caught up again after this many milliseconds.
+   */
+  readonly reconnectMs?: number;
   /** Overrides how a backup saves the members of its role. */
   readonly backup?: "one member";
   /** Returns the ledgers in which a live member is not yet a voter. Absent if voting is not per ledger. */

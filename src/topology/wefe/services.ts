@@ -120,15 +120,16 @@ export const wefeServices: readonly WefeService[] = [
   member("data", "nacos", { dataPaths: ["/home/nacos/data"] }),
   member("services", "welab-iam", { needs: accountStores }),
   member("services", "welab-gateway", { needs: accountStores }),
+  // The board and the gateway connect to ClickHouse only at their start (PersistentStorage.java).
   member("services", "wefe-board-service", {
-    needs: ["mysql"],
+    needs: ["mysql", "clickhouse"],
     dataProperty: uploads,
     // AliveApi.java
     health: { kind: "http", path: "/board-service/service/alive" },
   }),
   // Exits if it cannot load its settings from MySQL (InitListener.java).
   member("services", "wefe-gateway", {
-    needs: ["mysql"],
+    needs: ["mysql", "clickhouse"],
     // MemberCache.java
     health: { kind: "joined", port: 50_052, words: "member information has not been initialized" },
     portNames: { 50051: "gateway-internal", 50052: "gateway" },

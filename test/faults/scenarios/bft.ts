@@ -14,6 +14,14 @@ const leaderStopped: Episode = {
     testEnv.stack.consortium("service", "stop", await findOrdererLeader(testEnv), "--yes"),
 };
 
+const orderersRestarted: Episode = {
+  title: "all orderers restart in turn",
+  interrupts: true,
+  // The heartbeat timeout is 10 s. A leader that returns before it stalls the channel for 25 s or more.
+  maxGapSeconds: 20,
+  run: ({ testEnv }) => testEnv.stack.consortium("service", "restart", "role:orderer", "--yes"),
+};
+
 const startedAgain: Episode = {
   title: "the stopped orderer is started",
   run: ({ testEnv }) => testEnv.stack.consortium("service", "start", "role:orderer"),
@@ -69,11 +77,12 @@ export const bftChanged: Scenario = episodeScenario(
   {
     name: "bft-changed",
     title:
-      "the BFT leader is stopped, a lost orderer is swapped, then a consenter and a peer are added under load",
+      "the BFT orderers restart, the leader is stopped, a lost orderer is swapped, then a consenter and a peer are added under load",
     holds: "nothing is lost, and the new peer accepts every block from block 0",
     testEnv: "bft",
   },
   [
+    orderersRestarted,
     leaderStopped,
     startedAgain,
     diskLost,

@@ -3,7 +3,7 @@ import { type Episode, episodeScenario } from "../episodes.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 
 /** Runs `pulumi up`, and unprotects each resource that the preview refuses to delete (docs/guides/changes.md). */
-async function upUnprotecting({ testEnv, findings }: ScenarioContext): Promise<void> {
+export async function upUnprotecting({ testEnv, findings }: ScenarioContext): Promise<void> {
   let rounds = 0;
   for (; rounds < 10; rounds += 1) {
     const named = [...(await testEnv.pulumiError("preview")).matchAll(/pulumi state unprotect '([^']+)'/g)];

@@ -6,15 +6,16 @@ import type { MinorVersion } from "../../../src/topology/fabric/versions.js";
 import { documented } from "../../support/guides.js";
 import { applyChange } from "../changes.js";
 import { importOnAllNodes } from "../cluster.js";
-import { type Edit, organizationOf } from "../edits.js";
+import { organizationOf } from "../edits.js";
 import { type Episode, episodeScenario, runEpisodes } from "../episodes.js";
 import { interruptUp } from "../interrupt.js";
 import { fetchChannelConfigs } from "../orderers.js";
-import { fabricArchives, useFabric, withCommand } from "../releases.js";
+import { fabricArchives, useFabric, withoutMsp } from "../releases.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 import { backUpAndRestore } from "./backup.js";
 import { preservingBlocks } from "./migrated.js";
+import { upUnprotecting } from "./reverted.js";
 import { expectAccess, steal } from "./revoked.js";
 
 /** Checks the version of the program in each node, and the capabilities on each orderer. */
@@ -49,13 +50,7 @@ const failedUpgrade: Episode = {
   interrupts: true,
   async run(stage) {
     const { testEnv, findings } = stage;
-    const broken = withCommand(fabricPeer, [
-      "env",
-      "CORE_PEER_MSPCONFIGPATH=/nowhere",
-      "peer",
-      "node",
-      "start",
-    ]);
+    const broken = withoutMsp(fabricPeer, "CORE_PEER_MSPCONFIGPATH");
     const archives = await buildFabricImageSet(
       `broken-peer-${testEnv.lab.name}`,
       [broken],
@@ -117,21 +112,25 @@ const stackFileSwitched = applyChange({
   shows: ({ ordering }) => ordering.type === "BFT",
 });
 
-const withEve: Edit = (config) => {
-  organizationOf(config, "Org5").users = ["User1", "Eve"];
-};
-
-/** Revokes a consenter, a peer and an admin before the backup, and a user after it. */
+/** Replaces and revokes a consenter, and revokes a peer and an admin before the backup, and a user after it. */
 async function revocations(stage: ScenarioContext) {
   const { testEnv } = stage;
   const admin = "Admin@org5.example.com";
   const peer = "foo27.org5.example.com";
   const user = "Eve@org5.example.com";
-  await testEnv.configurePermanently(withEve);
-  await testEnv.up();
+  const orderer = "orderer1.example.com";
+  const refused = await testEnv.stack.tryConsortium("certs", "revoke", orderer, "--yes");
+  stage.findings.expectOutput(refused.stderr, "replace the orderer by one with another name");
+  await testEnv.configurePermanently((config) => {
+    organizationOf(config, "Org5").users = ["User1", "Eve"];
+    const { orderers } = config["consortium:fabric"].ordering;
+    delete orderers.orderer1;
+    orderers.orderer8 = { server: "s2", port: 7150 };
+  });
+  await underLoad("fabric-upgraded-replaced", stage, () => upUnprotecting(stage));
   const stolen = await steal(testEnv, [admin, `${peer}-identity`]);
   await expectAccess(stage, stolen, ["mychannel"], "granted");
-  for (const identity of ["orderer1.example.com", peer, admin])
+  for (const identity of [orderer, peer, admin])
     await testEnv.stack.consortium("certs", "revoke", identity, "--yes");
   await underLoad("fabric-upgraded-revoked", stage, async () => void (await testEnv.up()));
   await expectAccess(stage, stolen, ["mychannel"], "denied");

@@ -86,6 +86,7 @@ async function waitForDependency(
       return;
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
+      if (need.kind === "storage") return log("ERROR", `storage clickhouse init failed: ${why}`);
       if (Date.now() > until) throw new Error(`${need.kind}: ${why}`);
       if (tries === 0 || isEndless) log("INFO", `${need.kind}: waiting, ${why}`);
       await new Promise((resolve) => setTimeout(resolve, isEndless ? 3000 : 1000));
@@ -127,7 +128,7 @@ async function check(need: Dependency, properties: Properties): Promise<void> {
       );
     case "nacos":
       return requirePage(`http://${value("nacos.server-addr")}/nacos/v1/console/health/readiness`, "OK");
-    case "clickhouse":
+    case "storage":
       return requirePage(
         `http://${value("db.storage.clickhouse.host", "clickhouse.service")}:${value("db.storage.clickhouse.http.port", "8123")}/ping`,
         "Ok.",

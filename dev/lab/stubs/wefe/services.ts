@@ -6,7 +6,8 @@ export type Dependency =
   | { readonly kind: "mongo"; readonly keys: readonly string[] }
   | { readonly kind: "redis" }
   | { readonly kind: "nacos" }
-  | { readonly kind: "clickhouse" }
+  /** ClickHouse. WeFe 2.5 connects only once, and stays alive without it. */
+  | { readonly kind: "storage" }
   | { readonly kind: "chain"; readonly contracts: readonly string[] }
   /** Waits for the member id without a timeout, as WeFe's flow service does. */
   | { readonly kind: "member id" }
@@ -72,13 +73,13 @@ export const services: Readonly<Record<string, Service>> = {
   },
   "wefe-board-service": {
     keys: [...mysqlKeys, "wefe.union.base-url"],
-    needs: [{ kind: "mysql", tables: ["global_config"] }],
+    needs: [{ kind: "mysql", tables: ["global_config"] }, { kind: "storage" }],
     afterwards: "create member id",
     listens: [http("/board-service/service/alive")],
   },
   "wefe-gateway": {
     keys: [...mysqlKeys, "wefe.union.base-url", "grpc.server.internal.port", "grpc.server.external.port"],
-    needs: [{ kind: "mysql", tables: ["global_config"] }, { kind: "membership" }],
+    needs: [{ kind: "mysql", tables: ["global_config"] }, { kind: "storage" }, { kind: "membership" }],
     afterwards: "nothing",
     listens: [
       { kind: "tcp", port: 50051 },
@@ -87,7 +88,7 @@ export const services: Readonly<Record<string, Service>> = {
   },
   "wefe-flow": {
     keys: mysqlKeys,
-    needs: [{ kind: "mysql", tables: ["global_config"] }, { kind: "clickhouse" }, { kind: "member id" }],
+    needs: [{ kind: "mysql", tables: ["global_config"] }, { kind: "member id" }],
     afterwards: "nothing",
     listens: [{ kind: "http", port: 5000, alive: "/service/alive" }],
   },

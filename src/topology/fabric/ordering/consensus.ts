@@ -2,8 +2,10 @@ import type { PlannedQuorum } from "../../model/quorum.js";
 import type { PlannedFile, PlannedService } from "../../model/service.js";
 import type { OrderingPlan } from "../types.js";
 
-/** An orderer's consensus-specific variables and files. */
+/** An orderer's consensus-specific command, variables and files. */
 export interface ConsensusPart {
+  /** Default: the image's command. */
+  readonly command?: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   /** Variables that must come after all others. The order of variables is part of the container's hash. */
   readonly lastEnv: Readonly<Record<string, string>>;

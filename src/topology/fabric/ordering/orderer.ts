@@ -63,7 +63,7 @@ function planOrderer(
     phase: "orderer",
     server,
     image: "fabric-orderer",
-    command: [],
+    command: part.command ?? [],
     env: {
       FABRIC_LOGGING_SPEC: logLevel,
       ORDERER_GENERAL_LISTENADDRESS: address,

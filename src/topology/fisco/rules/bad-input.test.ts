@@ -46,7 +46,7 @@ function findingsOf(changes: Changes, severity: "error" | "warning") {
 const noSealer = Object.fromEntries([..."abcd"].map((zone) => [`${zone}0`, observer(`${zone}0`)]));
 const sevenSealers = { a1: "a1", b1: "b1", c1: "c1" };
 const accepting = { "fisco.acceptNoFaultTolerance": true };
-const release316 = { "fisco.version": "3.16.4", "images.references": { "fisco-bcos-air": image("3.16.4") } };
+const release316 = { "fisco.version": "3.16.3", "images.references": { "fisco-bcos-air": image("3.16.3") } };
 const release29 = { "fisco.version": "2.9.1", "images.references": { "fisco-bcos": image("2.9.1") } };
 
 test("the unchanged stack has no finding", () => {
@@ -59,7 +59,7 @@ test.each<[string, Changes, string, string, Changes[]]>([
     "SM on 3.7",
     { "fisco.crypto": "sm" },
     "sm",
-    'use version "3.16.4"',
+    'use version "3.16.3"',
     [{ "fisco.crypto": undefined }, release316],
   ],
   [

@@ -10,7 +10,7 @@ export const severalOwners: Rule<FiscoStack> = {
   id: "fisco-owners",
   severity: "error",
   holds:
-    "a chain with several owners must run 3.16.4 or later, with permission control and without a CA rotation in progress, and a stack that joins one must have one agency and no partners, genesis or system settings, or rotated node keys",
+    "a chain with several owners must run 3.16.3 or later, with permission control and without a CA rotation in progress, and a stack that joins one must have one agency and no partners, genesis or system settings, or rotated node keys",
   source: "project rule: the founder's stack holds the chain's CA and its only governor",
   check({ fisco }, at) {
     const joins = fisco.invitation !== undefined;
@@ -19,14 +19,14 @@ export const severalOwners: Rule<FiscoStack> = {
       at(["fisco", ...key.split(".")], { message, found: String(found), allowed, remedy });
     const absent = (key: string, message: string, remedy = "remove it") =>
       reject(key, message, "a value", "no value", remedy);
-    if (isOlder(fisco.version, "3.16.4"))
+    if (isOlder(fisco.version, "3.16.3"))
       return reject(
         joins ? "invitation" : "partners",
         isAir(fisco)
           ? "in this release, any agency can act as the governor, even after its removal (FISCO-BCOS#4519)"
           : "2.9 has no governor here, so any agency could remove the others' sealers",
         `version ${fisco.version}`,
-        "3.16.4 or later",
+        "3.16.3 or later",
         "use such a version, or list all agencies in one stack",
       );
     const agencies = Object.keys(fisco.agencies);

@@ -2,23 +2,24 @@ import type { Path } from "../../../config/findings.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
 import {
+  defectsOf,
   highestCompatibility,
   isAir,
   isOlder,
-  newestTested,
-  securityFixes,
+  recommendedVersion,
   supportedVersions,
+  testedVersions,
 } from "../release.js";
 import { nodeKind } from "../roles.js";
 import type { FiscoStack } from "./subject.js";
 
-/** The first release of the series of `newestTested`. */
+/** The first release of the series of `recommendedVersion`. */
 const currentSeries = "3.16.0";
 
 /** The supported versions, and the earlier ones of the current series, so that a missing archive has a near alternative. */
 export const acceptedVersions = {
-  includes: (version: string) => supportedVersions.includes(version) || /^3\.16\.[0-3]$/.test(version),
-  text: `${supportedVersions.text} (3.16.0 to 3.16.3 with a warning)`,
+  includes: (version: string) => supportedVersions.includes(version) || /^3\.16\.[0-2]$/.test(version),
+  text: `${supportedVersions.text} (3.16.0 to 3.16.2 with a warning)`,
 } as const;
 
 /** Rejects other versions, whose files differ or which have known defects. */
@@ -34,7 +35,7 @@ export const supportedFiscoVersion: Rule<FiscoStack> = {
       message: `FISCO BCOS ${version} is not supported`,
       found: version,
       allowed: acceptedVersions.text,
-      remedy: `use "${newestTested}", or "2.9.1" for a WeFe union`,
+      remedy: `use "${recommendedVersion}", or "2.9.1" for a WeFe union`,
     });
   },
 };
@@ -43,15 +44,19 @@ export const supportedFiscoVersion: Rule<FiscoStack> = {
 export const untestedVersion: Rule<FiscoStack> = {
   id: "fisco-untested-version",
   severity: "warning",
-  holds: `from ${currentSeries} on, the chain's version should be ${newestTested}`,
+  holds: `from ${currentSeries} on, the chain's version should be ${testedVersions.join(" or ")}`,
   source: "project rule: another release may change its configuration files or its RPC",
   check({ fisco: { version } }, at) {
-    if (!acceptedVersions.includes(version) || isOlder(version, currentSeries) || version === newestTested)
+    if (
+      !acceptedVersions.includes(version) ||
+      isOlder(version, currentSeries) ||
+      testedVersions.includes(version)
+    )
       return [];
     return at(["fisco", "version"], {
-      message: `this tool was not tested with FISCO BCOS ${version}, and writes the files of ${newestTested}`,
+      message: `this tool was not tested with FISCO BCOS ${version}, and writes the files of ${recommendedVersion}`,
       found: version,
-      allowed: newestTested,
+      allowed: recommendedVersion,
       remedy: "try the version on a test chain, then add fisco-untested-version to consortium:accept",
     });
   },
@@ -61,15 +66,14 @@ export const missingFixes: Rule<FiscoStack> = {
   id: "fisco-missing-fixes",
   severity: "warning",
   holds: "a 3.x chain should have upstream's security fixes",
-  source: "FISCO-BCOS pull requests 4228, 4519 and 5392, and issue 5588",
-  check({ fisco }, at) {
-    const { version } = fisco;
-    const missing = securityFixes.filter(({ since }) => isOlder(version, since));
-    if (!isAir(fisco) || !acceptedVersions.includes(version) || missing.length === 0) return [];
+  source: "FISCO-BCOS pull requests 4228, 4519, 5091 and 5392, and issue 5588",
+  check({ fisco: { version } }, at) {
+    const missing = defectsOf(version);
+    if (!acceptedVersions.includes(version) || missing.length === 0) return [];
     return at(["fisco", "version"], {
-      message: `this release lacks security fixes: ${missing.map(({ defect }) => defect).join("; ")}`,
+      message: `this release lacks security fixes: ${missing.map(({ effect }) => effect).join("; ")}`,
       found: version,
-      allowed: `${missing.at(-1)?.since} or later`,
+      allowed: `${missing.at(-1)?.fixed} or later`,
       remedy:
         'upgrade (see "Choose a version" in docs/networks/fisco-3.md), or add fisco-missing-fixes to consortium:accept',
     });
@@ -90,7 +94,7 @@ export const smSupported: Rule<FiscoStack> = {
     if (isOlder(version, currentSeries))
       return refuse(
         `SM is not supported on FISCO BCOS ${version}`,
-        `use version "${newestTested}", or remove the setting. A WeFe union needs 2.9, and therefore ECDSA`,
+        `use version "${recommendedVersion}", or remove the setting. A WeFe union needs 2.9, and therefore ECDSA`,
       );
     if (invitation === undefined && Object.keys(partners).length === 0) return [];
     return refuse(

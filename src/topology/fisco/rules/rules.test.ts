@@ -174,8 +174,9 @@ test.each([
   { version: "2.9.1", warned: [] },
   { version: "3.2.6", warned: ["#4228", "#4519", "#5392", "#5588"] },
   { version: "3.7.3", warned: ["#4519", "#5392", "#5588"] },
-  { version: "3.16.4", warned: ["#5392", "#5588"] },
-  { version: "3.16.3", warned: ["#5392", "#5588", "not tested"] },
+  { version: "3.16.4", warned: ["#5091", "#5392", "#5588"] },
+  { version: "3.16.3", warned: ["#5392", "#5588"] },
+  { version: "3.16.2", warned: ["#5392", "#5588", "not tested"] },
   { version: "3.17.0", warned: ["#5588", "not tested"] },
   { version: "3.17.1", warned: ["not tested"] },
 ])("the warnings about $version name $warned", ({ version, warned }) => {

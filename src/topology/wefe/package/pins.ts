@@ -1,4 +1,4 @@
-import { dirname, join } from "node:path";
+import { dirname, resolve } from "node:path";
 import type { Finding } from "../../../config/findings.js";
 import type { WefeSettings } from "../../../config/wefe/schema.js";
 import { type Checksums, linesFor } from "./checksums.js";
@@ -28,9 +28,9 @@ export function pinsOf(settings: PackageSettings, directory: string, checksums: 
   const findings: Finding[] = [];
   if (checksums.unreadable.length > 0)
     findings.push(unusableChecksums(`${file} has invalid lines`, `line ${checksums.unreadable.join(", ")}`));
-  const folder = join(directory, dirname(file ?? ""));
+  const folder = resolve(directory, dirname(file ?? ""));
   for (const one of pinnables(settings)) {
-    const lines = linesFor(checksums, folder, join(directory, one.path));
+    const lines = linesFor(checksums, folder, resolve(directory, one.path));
     const pins = [
       ...(one.sha256 === undefined ? [] : [{ sha256: one.sha256, where: one.at }]),
       ...lines.map(({ sha256, line }) => ({ sha256, where: `${file}:${line}` })),

@@ -7,7 +7,7 @@ import { importOnAllNodes, kubectlInNamespace, podNamed } from "../../cluster.js
 import { changeOrdererLogLevel, useArchives, withMycc } from "../../edits.js";
 import { type Episode, episodeScenario } from "../../episodes.js";
 import { findOrdererLeader } from "../../orderers.js";
-import { withCommand } from "../../releases.js";
+import { withoutMsp } from "../../releases.js";
 import type { Scenario } from "../../scenario.js";
 import { fromBinary } from "../../source.js";
 import { podDeleted } from "./lost.js";
@@ -74,7 +74,7 @@ const hibernated: Episode = {
 };
 
 /** An orderer image that exits immediately because its MSP directory is missing. */
-const brokenOrderer = withCommand(fabricOrderer, ["env", "ORDERER_GENERAL_LOCALMSPDIR=/nowhere", "orderer"]);
+const brokenOrderer = withoutMsp(fabricOrderer, "ORDERER_GENERAL_LOCALMSPDIR");
 
 const rolledBack: Episode = {
   title: "a new orderer image fails to start and is rolled back",

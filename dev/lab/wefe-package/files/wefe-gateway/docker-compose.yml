@@ -27,6 +27,7 @@ services:
       - /etc/localtime:/etc/localtime:ro
     extra_hosts:
       - "mysql.service:127.0.0.1"
+      - "clickhouse.service:127.0.0.1"
       - "host.service:127.0.0.1"
     healthcheck:
       test: ["CMD-SHELL", "nc -w 1 127.0.0.1 50051 < /dev/null"]

@@ -56,6 +56,9 @@ export const bftRules = consenterRules<BftView>(
     refill:
       "a consenter that lost its record of signed blocks may sign a conflicting block. Remove the orderer from the stack, run pulumi up, and add an orderer with another name. With exactly four orderers, do both in one update, on another server or port.",
     afterLoss: "never starts empty",
+    // A consenter pulls missed blocks on its own connections, but gets votes on the others', which never resend one.
+    // This covers their reconnect backoff of 1 s, and two blocks at the default batch timeout.
+    reconnectMs: 6000,
     ...participationRules(progress, "is behind the other consenters"),
     tolerance(quorum, health, only) {
       const [size, needed] = [quorum.members.length, bftQuorum(quorum.members.length)];
