@@ -28,6 +28,7 @@ export function consenterRules<View extends ChannelView>(
     | "backWhen"
     | "refill"
     | "afterLoss"
+    | "reconnectMs"
     | "lossWithout"
     | "idle"
     | "degraded"
