@@ -48,7 +48,7 @@ const viewChangeSeconds = 3;
  * to 50 s on Fabric 3.1.5.
  * @param wal the directory of the write-ahead log, which is empty until the orderer has joined a channel
  */
-function startAfterViewChange(wal: string, heartbeatTimeoutMs: number): string[] {
+export function startAfterViewChange(wal: string, heartbeatTimeoutMs: number): string[] {
   const seconds = Math.ceil(heartbeatTimeoutMs / 1000) + viewChangeSeconds;
   // As a container's first process, the shell ignores SIGTERM unless it has a trap.
   const delay = `trap exit TERM; echo "waiting ${seconds} s for a view change"; sleep ${seconds} & wait`;
