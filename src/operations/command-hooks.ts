@@ -135,8 +135,6 @@ export interface Inspectable {
   examine(examined: Examined): Promise<StatusFinding[]>;
   /** Returns the rotations and revocations that an update has started and not completed. */
   rotations(plan: Plan, status: Status): PendingRotation[];
-  /** Names what {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
-  driftSubject(plan: Plan): string | undefined;
   /**
    * Compares the network with what the last update applied.
    * @param outputs the decrypted stack outputs

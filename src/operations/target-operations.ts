@@ -44,8 +44,8 @@ export interface TargetOperations {
   measure(services: Services): Promise<StatsReport>;
   /** Lists the images that the containers run. */
   listImages(services: Services): Promise<ImageInventory>;
-  /** Compares the deployed objects with the desired state. @throws UsageError if it needs a state that is missing */
-  detectDrift(source: DecryptedState): Promise<TargetDrift>;
+  /** Compares the deployed objects with a state that has a network, and whose secrets are in plain text. */
+  detectDrift(state: StateExport): Promise<TargetDrift>;
   /** Finds the data that remains after a stack was destroyed. */
   findRetained(stackRef: StackRef, state: StateExport): Promise<RetainedData>;
   /** Lists the stack's volumes, including those of removed services. */
@@ -149,12 +149,6 @@ export interface StatsReport {
 export interface ImageInventory {
   readonly held: ReadonlyMap<string, ServerImages>;
   readonly unreachable: Readonly<Record<string, string>>;
-}
-
-/** A stack's Pulumi state with decrypted secrets. `missing` is set if it is unreadable or has no network. */
-export interface DecryptedState {
-  readonly state: StateExport | undefined;
-  readonly missing: string | undefined;
 }
 
 /** The retained data of a destroyed stack, and the function that removes it. */

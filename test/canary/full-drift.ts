@@ -12,7 +12,7 @@ export function fullDriftReport(stack: string, registered: readonly Registration
     desired,
     Object.fromEntries(desired.containers.map(({ server }) => [server, driftedServer(desired, server)])),
   );
-  const report = { stack, network: null, drift, failedQueries: [], skippedChecks: [] };
+  const report = { stack, network: "3f9a", drift, failedQueries: [], skippedChecks: [] };
   return `${driftText(report)}${JSON.stringify(report)}`;
 }
 

@@ -1,12 +1,9 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { driftText } from "../../src/cli/commands/drift.js";
 import { renderFindingsAsJson } from "../../src/config/findings.js";
 import { ConfigurationError, loadStack, readStackFile } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { checkStack } from "../../src/topology/check.js";
-import { serverDrift } from "../../src/topology/drift/compare.js";
-import { desiredByPlan } from "../../src/topology/drift/from-plan.js";
 import { renderServices } from "../../src/topology/render.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { withSecrets } from "./secret-fields.js";
@@ -49,28 +46,10 @@ describe.each([
     }
   });
 
-  test("in the plan or in a plan-based drift report", () => {
+  test("in the plan", () => {
     const { valid, findings } = check(raw);
     if (!valid) throw new Error(new ConfigurationError(file, findings).message);
     const { plan, settings } = valid;
     expect(found(JSON.stringify([plan, renderServices(plan, settings.images, plan.services)]))).toEqual([]);
-    const nothing = {
-      containers: {},
-      files: {},
-      images: {},
-      volumes: {},
-      bridges: {},
-      scripts: {},
-      stamped: [],
-    };
-    const observed = { ...nothing, holds: {}, bootstrapped: {}, power: "awake" } as const;
-    const drift = serverDrift(
-      desiredByPlan(plan),
-      Object.fromEntries(plan.servers.map(({ name }) => [name, observed])),
-    );
-    expect(drift).not.toEqual([]);
-    expect(
-      found(driftText({ stack: "test", network: null, drift, failedQueries: [], skippedChecks: [] })),
-    ).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 import type { NetworkDrift } from "../../operations/command-hooks.js";
-import type { ExitStatus } from "../../operations/errors.js";
+import { type ExitStatus, UsageError } from "../../operations/errors.js";
 import { commandHooks } from "../../operations/networks.js";
 import { refuseStaleComparison } from "../../operations/stack/current-state.js";
 import { callBackend } from "../../operations/stack/pulumi.js";
@@ -13,6 +13,7 @@ import { outputsOf, type StateExport } from "../../state/export.js";
 import { networkOf, statusIn } from "../../state/status.js";
 import { certificateDrift } from "../../topology/drift/certificates.js";
 import { sortDrift } from "../../topology/drift/compare.js";
+import { notFromThisState } from "../../topology/drift/host.js";
 import { byName } from "../../topology/names.js";
 import { leafLifetime } from "../../topology/networks.js";
 import type { CliCommand } from "../command.js";
@@ -33,9 +34,8 @@ Compares the deployed resources with the Pulumi state from the last pulumi up, w
 
 Changes to the stack file that you have not applied are not drift. Use pulumi preview to see them.
 
-If the state cannot be read, the command compares the servers with the stack file instead, and checks only containers,
-non-secret files and volumes. The report lists each skipped check with the reason. With --json, failedQueries lists the
-queries that failed and skippedChecks lists the skipped checks.
+The report lists each skipped check with the reason. With --json, failedQueries lists the queries that failed and
+skippedChecks lists the skipped checks.
 
 Examples:
   npx consortium drift --stack prod
@@ -44,12 +44,12 @@ Examples:
 Exit status:
   0  no drift was found
   1  drift was found
-  2  the Pulumi state is out of date, or a query failed (partial results are shown)`;
+  2  the Pulumi state is unreadable, empty or out of date, or a query failed (partial results are shown)`;
 
 /** The result of drift detection. */
 export interface DriftReport extends NetworkDrift {
   readonly stack: string;
-  readonly network: string | null;
+  readonly network: string;
 }
 
 export const drift: CliCommand = {
@@ -67,42 +67,34 @@ export const drift: CliCommand = {
 
 async function detectDrift(stackRef: StackRef): Promise<DriftReport> {
   const plan = await loadPlan(stackRef);
-  const { state, missing } = await exportDecryptedState(stackRef);
-  if (state) await refuseStaleComparison(plan, state);
-  const target = await operationsOf(plan).detectDrift({ state, missing });
-  const outputs = state ? outputsOf(state) : {};
+  const state = await exportDecryptedState(stackRef);
+  const network = networkOf(state);
+  if (network === undefined)
+    throw new UsageError(
+      `the Pulumi state has no network. Run pulumi up first. If it is deployed, ${notFromThisState}`,
+    );
+  await refuseStaleComparison(plan, state);
+  const target = await operationsOf(plan).detectDrift(state);
+  const outputs = outputsOf(state);
   const networks = commandHooks.flatMap(
-    (hooks) =>
-      (state && missing === undefined
-        ? hooks.inspection.drift(plan, statusIn(state), outputs, target.running)
-        : []) ?? [],
+    (hooks) => hooks.inspection.drift(plan, statusIn(state), outputs, target.running) ?? [],
   );
   const all = [target, ...(await Promise.all(networks))];
-  const skippedChecks = all.flatMap((one) => one.skippedChecks);
-  const subjects = [
-    "images",
-    "keys",
-    ...commandHooks.flatMap((hooks) => hooks.inspection.driftSubject(plan) ?? []),
-  ];
-  if (missing !== undefined)
-    skippedChecks.push(`${subjects.join(", ")} and certificates, because ${missing}`);
   const certificates = certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan));
   return {
     stack: stackRef.stack,
-    network: (state && networkOf(state)) ?? null,
+    network,
     drift: sortDrift([...all.flatMap((one) => one.drift), ...certificates]),
     failedQueries: all.flatMap((one) => one.failedQueries).sort((a, b) => byName(a.what, b.what)),
-    skippedChecks,
+    skippedChecks: all.flatMap((one) => one.skippedChecks),
   };
 }
 
-/** Exports the state with secrets in plain text, in memory only. `missing` says why it cannot be compared. */
-async function exportDecryptedState(stackRef: StackRef): Promise<{ state?: StateExport; missing?: string }> {
+/** Exports the state with secrets in plain text, in memory only. */
+async function exportDecryptedState(stackRef: StackRef): Promise<StateExport> {
   const { code, stdout, stderr } = await callBackend(["stack", "export", "--show-secrets"], stackRef);
-  if (code !== 0) return { missing: `the state cannot be read (${lastLines(stderr, 1).trim()})` };
-  const state = JSON.parse(stdout) as StateExport;
-  if (networkOf(state) === undefined) return { state, missing: "the Pulumi state has no network" };
-  return { state };
+  if (code !== 0) throw new UsageError(`the state cannot be read: ${lastLines(stderr, 1).trim()}`);
+  return JSON.parse(stdout) as StateExport;
 }
 
 /** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */

@@ -5,7 +5,7 @@ import { stackNameFindings } from "../../config/stack-name.js";
 import { UsageError } from "../../operations/errors.js";
 import { sanitizeLines } from "../../runtime/sanitize.js";
 import type { CliCommand, ParentCommand } from "../command.js";
-import { closeIssue, type Repository, writeComment, writeIssue } from "../github/api.js";
+import { closeIssue, type Repository, writeComment, writeIssue } from "../github/gh.js";
 import { teardownRefusal } from "../github/may-tear-down.js";
 import { redact, secretsOf } from "../github/redact.js";
 import { driftReport, markerOf, previewReport, type Run } from "../github/report.js";
@@ -128,7 +128,8 @@ export const github: ParentCommand = {
   name: "github",
   summary: "Run the steps of the GitHub Actions workflows",
   details: `
-The workflows that init --github creates run these commands. See docs/guides/environments.md.`,
+The workflows that init --github creates run these commands, which write to GitHub with its CLI, gh.
+See docs/guides/environments.md.`,
   subcommands: [preview, drift, mayTearDown],
 };
 
@@ -150,8 +151,7 @@ function readRedacted(file: string): string {
 
 function repository(): Repository {
   return {
-    api: variable("GITHUB_API_URL"),
-    name: variable("GITHUB_REPOSITORY"),
+    url: `${variable("GITHUB_API_URL")}/repos/${variable("GITHUB_REPOSITORY")}`,
     token: variable("GITHUB_TOKEN"),
   };
 }

@@ -12,7 +12,6 @@ import { link } from "../../actions/preflight/testing.js";
 import { ledgersOf } from "../../operations/inspect/heights.js";
 import { inspectionScript } from "../../operations/inspect/server-inspection.js";
 import { selectServices } from "../../operations/selection.js";
-import { desiredByPlan } from "../../topology/drift/from-plan.js";
 import { firewallsOf } from "../../topology/firewall/openings.js";
 import { settingsOf } from "../../topology/fisco/testing/chain.js";
 import { planNetwork } from "../../topology/plan.js";
@@ -67,13 +66,6 @@ test("the firewall opens P2P to the other nodes and RPC to the clients", () => {
   expect(firewall?.services.map(({ port, from }) => [port, from.map(({ network }) => network)])).toEqual([
     [20_200, ["192.0.2.0/24"]],
     [30_300, ["10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4"]],
-  ]);
-});
-
-test("without the state, drift does not compare the peer list, which depends on the order of joining", () => {
-  expect(Object.keys(desiredByPlan(plan).containers.at(-1)?.files ?? {})).toEqual([
-    "/data/config.ini",
-    "/data/run.sh",
   ]);
 });
 

@@ -83,7 +83,6 @@ const inspection: Inspectable = {
     ];
     return (await Promise.all(found)).flat();
   },
-  driftSubject: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
   async drift({ networks: { fabric } }, status, outputs, running) {
     if (fabric && running.length === 0)
       return { drift: [], failedQueries: [], skippedChecks: ["channels, because no service is running"] };

@@ -71,7 +71,6 @@ const inspection: Inspectable = {
       ...pendingCaRotation(fisco.caRotation, deployedChain(status).completed?.caRotation),
     ];
   },
-  driftSubject: ({ networks: { fisco } }) => fisco && "chain membership",
   drift: ({ networks: { fisco } }, status) => chainDrift(fisco, status),
 };
 

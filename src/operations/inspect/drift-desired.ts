@@ -18,7 +18,7 @@ export function desiredFromState(stack: string, state: StateExport): Desired {
     );
   return {
     stack,
-    ...(status.networkId === undefined ? {} : { network: status.networkId }),
+    network: status.networkId ?? "",
     containers: existing(status.declaredContainers).map(containerFromState),
     images: existing(status.images).map(({ server, name, id }) => ({
       server,

@@ -14,7 +14,6 @@ import { driftedPaths } from "../../topology/kubernetes/as-applied.js";
 import { podsOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { TargetDrift } from "../command-hooks.js";
-import { UsageError } from "../errors.js";
 import { intendedStops } from "../stack/current-state.js";
 import { listStackObjects } from "./labelled.js";
 
@@ -30,12 +29,10 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
   const records = await readRecords(target);
   const network = networkOf(state);
   if (records && records.network !== network) {
-    const expected = network === undefined ? "none" : `network ${network}`;
-    differs(`ConfigMap ${recordsName}`, expected, `network ${records.network}`, notFromThisState);
+    differs(`ConfigMap ${recordsName}`, `network ${network}`, `network ${records.network}`, notFromThisState);
     // The objects belong to another state, so any other remedy would damage that network.
     return { drift, running, failedQueries: [], skippedChecks: [] };
   }
-  if (network === undefined) throw new UsageError("the Pulumi state has no network. Run pulumi up first");
   if (!records)
     differs(
       `ConfigMap ${recordsName}`,

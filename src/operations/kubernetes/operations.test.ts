@@ -81,7 +81,7 @@ test.each([
     objects = {
       [`${namespace}/configmaps/consortium-records`]: { data: { stack: "prod", network: "3f9a" } },
     };
-    const { drift } = await operations.detectDrift({ state: stateOf(network), missing: undefined });
+    const { drift } = await operations.detectDrift(stateOf(network));
     expect(drift).toMatchObject([{ name: "ConfigMap consortium-records", expected, found: "network 3f9a" }]);
   },
 );

@@ -67,10 +67,7 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
       });
       return { held: new Map(held), unreachable };
     },
-    async detectDrift({ state, missing }) {
-      if (!state) throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
-      return clusterDrift(plan, state);
-    },
+    detectDrift: (state) => clusterDrift(plan, state),
     findRetained: (_place, state) => findRetainedInCluster(plan, state),
     findVolumes: (_place, state) => findClaims(plan, state),
     // The containers of a pod stop and start together.

@@ -4,9 +4,7 @@ import type { SshHost } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
 import type { StateExport } from "../../state/export.js";
-import { networkOf } from "../../state/status.js";
 import { serverDrift } from "../../topology/drift/compare.js";
-import { desiredByPlan } from "../../topology/drift/from-plan.js";
 import type { ActualServer, Desired } from "../../topology/drift/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
@@ -15,12 +13,9 @@ import { desiredFromState } from "../inspect/drift-desired.js";
 import { intendedStops } from "../stack/current-state.js";
 import { firstLine } from "../text/lines.js";
 
-/** Compares the servers with the state, or with the plan if the state cannot be read or has no network. */
-export async function detectServerDrift(plan: Plan, state: StateExport | undefined): Promise<TargetDrift> {
-  const desired: Desired =
-    state && networkOf(state) !== undefined
-      ? desiredFromState(plan.stack, state)
-      : { ...desiredByPlan(plan), ...(state ? { unclaimed: true } : {}) };
+/** Compares the servers with a state whose secrets are in plain text. */
+export async function detectServerDrift(plan: Plan, state: StateExport): Promise<TargetDrift> {
+  const desired = desiredFromState(plan.stack, state);
   const intended = await intendedStops(plan, state);
   const known = new Map(plan.servers.map((server) => [server.name, server]));
   const expected = serversOf(desired);

@@ -104,7 +104,7 @@ export function serverOperations(plan: Plan): TargetOperations {
       );
       return { held: found, unreachable };
     },
-    detectDrift: ({ state }) => detectServerDrift(plan, state),
+    detectDrift: (state) => detectServerDrift(plan, state),
     findRetained: findRetainedOnServers,
     findVolumes: findVolumesOnServers,
     separateSidecars: sidecarsOf,

@@ -191,11 +191,11 @@ describe("a container", () => {
     expect(found({ containers: { "prod-kafka1": kafka, "prod-admin-Org1": admin } })).toEqual([]);
   });
 
-  test("is compared setting by setting when no Pulumi state is available", () => {
+  test("is compared setting by setting if the state lacks its id", () => {
     const [first] = desired.containers;
     if (!first) throw new Error("no container");
-    const { id: _, ...byPlan } = first;
-    const expected = { ...desired, containers: [byPlan] };
+    const { id: _, ...withoutId } = first;
+    const expected = { ...desired, containers: [withoutId] };
     const changed = set({ env: { KAFKA_BROKER_ID: "7" }, hosts: {}, image: "sha256:bbb" });
     expect(found({ ...changed, containers: changed.containers }, expected)).toEqual([
       ["container", "prod-kafka1 env KAFKA_BROKER_ID", "1", "7"],
@@ -328,12 +328,6 @@ describe("on the host itself", () => {
       drift: ["host", "claim", "network 3f9a", "network beef"],
     },
   ])("drift is reported when $title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
-});
-
-test("a claimed server is drift for a state without a network ID, but not if the state is unreadable", () => {
-  const { network: _, ...byPlan } = desired;
-  expect(found({}, { ...byPlan, unclaimed: true })).toEqual([["host", "claim", "none", "network 3f9a"]]);
-  expect(found({}, byPlan)).toEqual([]);
 });
 
 test("the remedy for a changed limit updates the running container", () => {

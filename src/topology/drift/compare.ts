@@ -33,14 +33,14 @@ function bridgeDrift({ stack, network, bridges }: Desired, observed: ActualServe
 function differences(
   { server, name, subnet }: Desired["bridges"][number],
   found: ActualBridge | undefined,
-  network: string | undefined,
+  network: string,
 ): Drift[] {
   const drift = (expected: string, is: string, remedy: string): Drift[] => [
     { server, kind: "bridge", name, expected, found: is, remedy },
   ];
   if (found === undefined)
     return drift("present", "missing", "run pulumi up --refresh to recreate the network");
-  if (network !== undefined && found.network !== network)
+  if (found.network !== network)
     return drift(
       `network ${network}`,
       found.network === "" ? "no network label" : `network ${found.network}`,

@@ -40,7 +40,7 @@ function imageDrift({ server, reference, id }: Desired["images"][number], { imag
 function volumeDrift(
   { server, name }: Desired["volumes"][number],
   { volumes }: ActualServer,
-  network: string | undefined,
+  network: string,
 ): Drift[] {
   const found = volumes[name];
   const drift = (expected: string, observed: string, remedy: string): Drift[] => [
@@ -52,7 +52,7 @@ function volumeDrift(
       "missing",
       'the data is lost; read "Lost data" in docs/guides/recovery.md before you run pulumi up',
     );
-  if (network === undefined || found === network) return [];
+  if (found === network) return [];
   return drift(
     `network ${network}`,
     found === "" ? "no network label" : `network ${found}`,
@@ -60,20 +60,14 @@ function volumeDrift(
   );
 }
 
-function scriptDrift(
-  host: DesiredHost,
-  found: ActualServer,
-  { stack, network, unclaimed }: Desired,
-): Drift[] {
+function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }: Desired): Drift[] {
   const { server } = host;
   const again = `run npx consortium recover update --stack ${stack} to rerun the server preparation script`;
   const drifts: Drift[] = [];
   const report = (name: string, expected: string, observed: string, remedy: string) =>
     drifts.push({ server, kind: "host", name, expected, found: observed, remedy });
 
-  if (unclaimed && found.owner !== undefined)
-    report("claim", "none", `network ${found.owner}`, notFromThisState);
-  if (network !== undefined && found.owner !== network) {
+  if (found.owner !== network) {
     const otherState =
       "another Pulumi state owns this server: manage the server from only one of the two states";
     if (found.owner === undefined) report("claim", `network ${network}`, "none", again);
@@ -92,7 +86,7 @@ function scriptDrift(
     report(`package ${name}`, "held at its version", "not held", `run on ${server}: apt-mark hold ${name}`);
   for (const quorum of host.bootstrapped) {
     const marked = found.bootstrapped[quorum];
-    if (network === undefined || marked === network) continue;
+    if (marked === network) continue;
     const remedy = `run pulumi up --replace '**::${quorum}-healthy' to verify the quorum and rewrite the marker`;
     const observed = marked === undefined ? "missing" : `network ${marked}`;
     report(`bootstrap marker of ${quorum}`, `network ${network}`, observed, remedy);

@@ -36,7 +36,7 @@ export interface ContainerSettings {
   readonly command?: readonly string[];
   /** Absent if the image default is used. */
   readonly user?: string;
-  /** Host privileges by name, as returned by `formatPrivileges`. Available only from the state. */
+  /** Host privileges by name, as returned by `formatPrivileges`. */
   readonly rights?: Readonly<Record<string, string>>;
   readonly env: Readonly<Record<string, string>>;
   /** Host entries: name → address. */
@@ -60,7 +60,7 @@ export interface ContainerSettings {
 export interface DesiredContainer {
   readonly server: string;
   readonly name: string;
-  /** Docker's id. Available only from the state. */
+  /** Docker's id. */
   readonly id?: string;
   readonly settings: ContainerSettings;
   /** Settings that contain a secret. They are compared but not shown. */
@@ -72,7 +72,7 @@ export interface DesiredContainer {
 /** The expected result of preparing a server. */
 export interface DesiredHost {
   readonly server: string;
-  /** Hash that the server preparation script writes to its marker file. Available only from the Pulumi state. */
+  /** Hash that the server preparation script writes to its marker file. */
   readonly script?: string;
   /** Quorums for which the server stores a bootstrap marker. */
   readonly bootstrapped: readonly string[];
@@ -81,12 +81,10 @@ export interface DesiredHost {
 /** The desired state of the servers. */
 export interface Desired {
   readonly stack: string;
-  /** Random network ID. Available only from the state. If set, volumes and markers are compared with it. */
-  readonly network?: string;
-  /** Set if the state is readable but has no network ID, so that no server should be claimed. */
-  readonly unclaimed?: true;
+  /** Random network ID, with which volumes and markers are compared. */
+  readonly network: string;
   readonly containers: readonly DesiredContainer[];
-  /** Images by reference. The id is known only from a state. */
+  /** Images by reference. */
   readonly images: readonly { readonly server: string; readonly reference: string; readonly id?: string }[];
   readonly volumes: readonly { readonly server: string; readonly name: string }[];
   /** Docker networks, with their subnet in CIDR notation. */

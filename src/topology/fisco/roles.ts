@@ -22,7 +22,6 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { p2p: ["fisco-node"], channel: ["fisco-console", "clients"] },
     needsIpAddress: true,
     hostOnly: ["rpc"],
-    stateDependent: ["/data/config.ini"],
     dataPaths: () => ["/data/data"],
   },
   "fisco-air-node": {
@@ -30,7 +29,6 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
     backup: "each member",
     callers: { p2p: ["fisco-air-node"], rpc: ["clients"] },
     needsIpAddress: true,
-    stateDependent: ["/data/nodes.json"],
     dataPaths: () => ["/data/data"],
   },
   "fisco-console": {

@@ -70,8 +70,6 @@ export interface RoleTraits {
   readonly showsOwner?: true;
   /** Files that the service rewrites at startup. Changes to them are not drift. */
   readonly rewrites?: readonly string[];
-  /** Files whose content also depends on the Pulumi state. Without the state, `drift` cannot compare them. */
-  readonly stateDependent?: readonly string[];
 
   /**
    * Required Linux capabilities, without `CAP_`, e.g. `CHOWN`. Default: none. Vendor services keep those from their

@@ -1,7 +1,7 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { closeIssue, type Repository, writeComment, writeIssue } from "./api.js";
+import { closeIssue, type Repository, writeComment, writeIssue } from "./gh.js";
 
 /** A comment or issue in the fake GitHub API, which stores writes and records requests. */
 interface Entry {
@@ -32,7 +32,8 @@ beforeEach(async () => {
   server = createServer((request, response) => {
     const url = new URL(request.url ?? "", "http://github.test");
     requested.push(`${request.method} ${url.pathname}`);
-    if (request.headers.authorization !== "Bearer t0ken") {
+    response.setHeader("content-type", "application/json");
+    if (request.headers.authorization !== "token t0ken") {
       response.writeHead(403).end('{"message":"Resource not accessible by integration"}');
       return;
     }
@@ -41,10 +42,15 @@ beforeEach(async () => {
       text += part;
     });
     request.on("end", () => {
-      const page = Number(url.searchParams.get("page"));
+      const page = Number(url.searchParams.get("page") ?? 1);
       const body = text === "" ? {} : (JSON.parse(text) as Partial<Entry>);
       if (request.method === "GET") {
         const open = entries.filter(({ state }) => state === "open");
+        if (open.length > page * 100)
+          response.setHeader(
+            "link",
+            `<http://${request.headers.host}${url.pathname}?page=${page + 1}>; rel="next"`,
+          );
         response.end(JSON.stringify(open.slice((page - 1) * 100, page * 100)));
       } else if (request.method === "PATCH") {
         const found = entries.find(({ id }) => id === Number(url.pathname.split("/").at(-1)));
@@ -58,7 +64,7 @@ beforeEach(async () => {
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;
-  repository = { api: `http://127.0.0.1:${port}`, name: "o/r", token: "t0ken" };
+  repository = { url: `http://127.0.0.1:${port}/repos/o/r`, token: "t0ken" };
 });
 afterEach(() => new Promise((resolve) => server.close(resolve)));
 
@@ -100,6 +106,6 @@ test("an issue is opened once, edited while open and closed with a reason, and a
 
 test("a rejected request reports GitHub's message and the required permissions", async () => {
   await expect(writeComment({ ...repository, token: "other" }, 7, marker, marker)).rejects.toThrow(
-    /GitHub refused GET issues\/7\/comments: 403 .*Resource not accessible by integration.*pull-requests: write/,
+    /issues\/7\/comments failed: .*Resource not accessible by integration.*403.*pull-requests: write/,
   );
 });
