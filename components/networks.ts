@@ -1,10 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
+import { partnerCheckSpec } from "../src/actions/partners.js";
 import type { TlsClient } from "../src/actions/tls-over.js";
 import { readBundled } from "../src/cli/checkout.js";
+import { partnerCheckName } from "../src/state/deployment.js";
 import { formatRecord } from "../src/state/records.js";
 import type { Status } from "../src/state/status.js";
 import { referencesByName } from "../src/topology/images/catalogue.js";
 import { hasCluster, type Plan } from "../src/topology/model/plan.js";
+import { commandOnDelete } from "./action.js";
 import type { DeploymentTarget, DeploymentTargetArgs, StateParent } from "./deployment-target.js";
 import { DockerTarget } from "./docker/target.js";
 import { fabricComponents } from "./fabric/network-type.js";
@@ -13,8 +16,8 @@ import { buildImages } from "./images/builds.js";
 import { JournalRecord } from "./journal.js";
 import { Monitoring } from "./monitoring/monitoring.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
-import { partnerCheck } from "./partner-check.js";
 import { refusePrematureCertificates } from "./pki/certificate-authority.js";
+import { refuseReplacement } from "./previous-state.js";
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
@@ -160,4 +163,19 @@ export function createNetworks(
       images: referencesByName(stack.images),
     },
   };
+}
+
+/**
+ * Makes `pulumi destroy` fail while the stack has partners. The resource stays after the last one has left, because its
+ * deletion would run the check with the earlier list.
+ * @param opts.dependsOn all networks, so that the engine deletes this resource before any other
+ */
+function partnerCheck(plan: Plan, previous: Status, opts: pulumi.CustomResourceOptions): void {
+  if (!plan.partners && !previous.partnerCheck) return;
+  const spec = partnerCheckSpec(plan) ?? { stack: plan.stack, partners: [] };
+  commandOnDelete(
+    partnerCheckName,
+    { action: partnerCheckName, spec },
+    { ...opts, hooks: refuseReplacement(partnerCheckName, previous) },
+  );
 }

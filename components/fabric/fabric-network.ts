@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
 import type { GenesisBlock } from "../../src/actions/fabric/channel/first-block.js";
 import type { Status } from "../../src/state/status.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
@@ -16,6 +17,7 @@ import type { PkiPlan } from "../../src/topology/fabric/pki/plan.js";
 import { planPki } from "../../src/topology/fabric/pki/plan.js";
 import { deployedFabric } from "../../src/topology/fabric/state/status.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import type { Plan } from "../../src/topology/model/plan.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { GenesisState } from "../genesis-state.js";
 import type { DeployedNetwork, NetworkComponent, UpdateInputs } from "../network-type.js";
@@ -31,7 +33,6 @@ import type { FabricDeployment } from "./deployment.js";
 import { genesisOf } from "./genesis.js";
 import { Kafka, kafkaPartitions, ZooKeeper } from "./kafka.js";
 import { adminLocation, peerServices } from "./locations.js";
-import { couchdbMaterial } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
 import { Orderers, ordererEndpoints } from "./orderers.js";
 import { Organization } from "./organization.js";
@@ -325,4 +326,23 @@ function channelOrganization(
 /** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */
 function caBundle(certificates: readonly pulumi.Input<string>[]): pulumi.Output<string> {
   return pulumi.all([...certificates]).apply((known) => known.join(""));
+}
+
+/** Generates each peer's CouchDB password, and the `[admins]` configuration section that contains it. */
+function couchdbMaterial(plan: Plan, parent: pulumi.Resource): [string, pulumi.Output<string>][] {
+  const peers = plan.services.filter(
+    (s) => s.role === "peer" && s.env.CORE_LEDGER_STATE_STATEDATABASE === "CouchDB",
+  );
+  return peers.flatMap((peer): [string, pulumi.Output<string>][] => {
+    const password = new random.RandomPassword(
+      `couchdb-${peer.name}-password`,
+      { length: 32, special: false },
+      { parent },
+    ).result;
+    const user = peer.env.CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME ?? "";
+    return [
+      [material.couchdbPassword(peer.name), password],
+      [material.couchdbAdmins(peer.name), pulumi.interpolate`[admins]\n${user} = ${password}\n`],
+    ];
+  });
 }

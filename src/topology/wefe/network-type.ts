@@ -2,16 +2,16 @@ import { commonTier } from "../../config/enums.js";
 import type { StackSettings } from "../../config/schema.js";
 import { chainNodeMiB, wefeHardware } from "../../config/wefe/tiers.js";
 import type { Shared } from "../context.js";
+import { sealerQuorum } from "../fisco/node.js";
 import type { FiscoPlan } from "../fisco/types.js";
 import type { PlannedIdentity } from "../identities.js";
 import { appliedPlan } from "../model/plan.js";
 import type { RoleTraits } from "../model/role-traits.js";
 import type { Limits } from "../model/service.js";
-import type { NetworkType } from "../network-type.js";
+import type { AvailabilityRules, NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { runRules } from "../rules/rule.js";
 import { chainOf } from "./addresses.js";
-import { wefeAvailability } from "./availability.js";
 import { contractFilesOf } from "./contract-files.js";
 import { packageChanges } from "./data.js";
 import { wefePlanRules } from "./findings.js";
@@ -22,6 +22,27 @@ import { wefePlanner } from "./plan.js";
 import { registeredTwice } from "./registration.js";
 import { wefeStackRules } from "./rules/index.js";
 import type { WefeStack } from "./rules/subject.js";
+
+/** No service of a union or a member has a replica, so each side needs all of its own, except the websites. */
+const wefeAvailability: AvailabilityRules = {
+  channels({ networks: { wefe }, services }) {
+    if (!wefe) return [];
+    return [...(wefe.union.kind === "placed" ? [wefe.union] : []), ...wefe.members].map((side) => {
+      const needed = services
+        .filter(({ name, role }) => side.services.includes(name) && role !== "wefe-website")
+        .map(({ name }) => name);
+      const isUnion = side === wefe.union;
+      return {
+        name: side.name,
+        title: isUnion ? "the union" : `member ${side.name}`,
+        quorums: isUnion ? [sealerQuorum] : [],
+        nodes: needed.map((name) => ({ name, principals: [name], sidecars: [] })),
+        external: [],
+        requirements: [{ title: "its service dependencies", policy: { outOf: needed.length, of: needed } }],
+      };
+    });
+  },
+};
 
 /**
  * The roles of a federation. Services connect to WeFe's own host names, which resolve to servers. The planner creates a
