@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { compareVersions } from "../engine-range.js";
+import { compareVersions } from "../formats/version.js";
 import type { Plan } from "../model/plan.js";
 import { enginesOf } from "../networks.js";
 

@@ -1,6 +1,6 @@
 import type { Revocation, SignerSettings } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
-import type { CollectionSettings, OrganizationRotation } from "../../config/fabric/schema.js";
+import type { OrganizationRotation } from "../../config/fabric/schema.js";
 import type { SignatureTree } from "../availability/policy.js";
 import type { Lifetime } from "../model/lifetime.js";
 import type { Networks, Plan } from "../model/plan.js";
@@ -8,7 +8,9 @@ import type { FabricVersion } from "./blocks/channel-groups.js";
 import type { Batch, ClientCas, PolicyOverrides } from "./blocks/index.js";
 import type { PartnerOrganization } from "./blocks/partners.js";
 import type { CertificateNames } from "./certificate-names.js";
+import type { WrittenDefinition } from "./chaincode/definition.js";
 import type { ChannelPeers } from "./history/records.js";
+import type { Enrollment } from "./pki/certificate.js";
 
 /** A host name or IP address with a port. */
 export interface Endpoint {
@@ -99,13 +101,6 @@ export interface IntermediateCa {
   readonly isExternal?: true;
 }
 
-/** What a user's certificate holds in addition to its name. */
-export interface Enrollment {
-  readonly attributes: Readonly<Record<string, string>>;
-  /** The public key from its CSR, PEM. Absent if the stack holds the key. */
-  readonly publicKey?: string | undefined;
-}
-
 /** A peer's server and ports. All peers are placed before any is planned, because they refer to each other. */
 export interface PeerOnServer {
   readonly name: string;
@@ -128,19 +123,12 @@ export interface PeerOnServer {
   readonly bootstrap: boolean;
 }
 
-export interface PlannedChaincode {
-  readonly name: string;
+export interface PlannedChaincode extends WrittenDefinition {
   readonly channel: string;
   /** Set for the definition under `next`. */
   readonly isNext?: true;
   readonly label: string;
-  readonly version: string;
-  /** Absent if it is derived from the definition that is committed on the channel. */
-  readonly sequence?: number;
-  readonly policy: string;
-  readonly init?: { readonly function: string; readonly args: readonly string[] };
   readonly check?: { readonly function: string; readonly args: readonly string[] };
-  readonly collections: readonly CollectionSettings[];
   /** Port of its servers, each on a loopback address of its peer. */
   readonly port: number;
   /** Digest of its image, version and environment. */

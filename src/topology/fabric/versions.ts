@@ -1,5 +1,5 @@
 import defaultImages from "../../config/default-images.json" with { type: "json" };
-import { compareVersions } from "../engine-range.js";
+import { compareVersions } from "../formats/version.js";
 import type { PublishedImage } from "../rules/rule.js";
 
 /** Checks for Fabric 3, which has no system channel and whose peers get blocks only from the orderers. */

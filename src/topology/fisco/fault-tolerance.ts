@@ -1,4 +1,14 @@
-import type { FaultTolerance } from "./types.js";
+/** The fault tolerance of a PBFT chain (n ≥ 3f + 1). In 2.9, every sealer has weight 1. */
+export interface FaultTolerance {
+  /** The number of nodes that seal blocks. */
+  readonly sealers: number;
+  /** n: their total weight. */
+  readonly weight: number;
+  /** f: the weight that may fail. */
+  readonly mayFail: number;
+  /** n - f: the weight of connected, active sealers that the chain requires. */
+  readonly needed: number;
+}
 
 /**
  * Computes the fault tolerance of sealers with these weights. Of a total weight n, f = floor((n - 1) / 3) may fail, and

@@ -2,10 +2,11 @@ import { createPrivateKey } from "node:crypto";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "../formats/sha256.js";
 import { isSm2Key, sm2Pem, sm2Point } from "./sm.js";
-import type { Curve, FiscoPlan } from "./types.js";
+
+export type Curve = "secp256k1" | "sm2";
 
 /** Returns the curve of a chain's node IDs and accounts. */
-export const curveOf = ({ crypto }: Pick<FiscoPlan, "crypto">): Curve =>
+export const curveOf = ({ crypto }: { readonly crypto?: "sm" | undefined }): Curve =>
   crypto === "sm" ? "sm2" : "secp256k1";
 
 const curves = {

@@ -1,6 +1,6 @@
 import { faultTolerance, sum } from "./fault-tolerance.js";
 import type { ChainMembers } from "./health/readings.js";
-import type { Standing } from "./types.js";
+import type { Change, Standing } from "./transactions.js";
 
 /** A node of the stack with its desired role and weight. A node that was removed from the stack file is `free`. */
 export interface DesiredMember extends Standing {
@@ -13,14 +13,6 @@ export interface DesiredMember extends Standing {
   readonly settled?: boolean;
   /** The agency, if the node belongs to another owner. */
   readonly partner?: string;
-}
-
-/** One transaction that changes a node's role or weight. */
-export interface Change {
-  readonly name: string;
-  readonly id: string;
-  readonly from: Standing;
-  readonly to: Standing;
 }
 
 export const observer: Standing = { role: "observer", weight: 0 };

@@ -3,7 +3,7 @@ import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { byName } from "../names.js";
 import { repeated } from "../rules/rule.js";
 import { isAir } from "./release.js";
-import type { Standing } from "./types.js";
+import type { Standing } from "./transactions.js";
 
 /** A configured node and its configuration path. */
 export interface NodeOnServer extends Standing {

@@ -10,8 +10,8 @@ import type { Status } from "../../state/status.js";
 import type { CertificateSummary } from "../formats/certificate-summary.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
 import type { DesiredMember } from "./membership.js";
-import type { ChainIdentity } from "./transactions.js";
-import type { FiscoPlan, Invitation, PartnerNode, Standing } from "./types.js";
+import type { ChainIdentity, Standing } from "./transactions.js";
+import type { FiscoPlan, Invitation, PartnerNode } from "./types.js";
 
 /** The nodes that a chain has ever had. Each update stores this record in the state before it changes a node. */
 export interface ChainRecord {

@@ -2,16 +2,35 @@
 import { RLP } from "@ethereumjs/rlp";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { keccak_256 } from "@noble/hashes/sha3.js";
+import type { Curve } from "./keys.js";
 import { type ChainKey, curveOf } from "./keys.js";
-import type { Change } from "./membership.js";
 import { isAir } from "./release.js";
 import { sm2Sign, sm3 } from "./sm.js";
-import type { Curve, FiscoPlan } from "./types.js";
+
+/** One transaction that changes a node's role or weight. */
+export interface Change {
+  readonly name: string;
+  readonly id: string;
+  readonly from: Standing;
+  readonly to: Standing;
+}
+
+/** A node's role and weight. A sealer votes, an observer only synchronises, and a free node does neither. */
+export interface Standing {
+  readonly role: "sealer" | "observer" | "free";
+  /** 0 unless it is a sealer. */
+  readonly weight: number;
+}
 
 /** The settings that determine how a chain's transactions are encoded. */
-export type ChainIdentity = Pick<FiscoPlan, "version" | "crypto" | "chainId" | "groupId"> & {
+export interface ChainIdentity {
+  readonly version: string;
+  readonly crypto?: "sm" | undefined;
+  /** The chain and group IDs are integers in 2.9 and names in 3.x. */
+  readonly chainId: number | string;
+  readonly groupId: number | string;
   readonly permissionControl?: boolean | undefined;
-};
+}
 
 /** A contract call. */
 export interface Call {

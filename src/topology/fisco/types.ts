@@ -3,29 +3,14 @@ import type { CaRotation } from "../../config/ca-rotation.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import type { StackContext } from "../context.js";
 import type { Sealed } from "../exchange.js";
+import type { CertificateUse, SubjectName } from "./certificates/certificate.js";
+import type { FaultTolerance } from "./fault-tolerance.js";
+import type { Curve } from "./keys.js";
+import type { Standing } from "./transactions.js";
 
 /** Input of the FISCO BCOS planner. */
 export interface FiscoContext extends StackContext {
   readonly fisco: FiscoSettings;
-}
-
-/** The fault tolerance of a PBFT chain (n ≥ 3f + 1). In 2.9, every sealer has weight 1. */
-export interface FaultTolerance {
-  /** The number of nodes that seal blocks. */
-  readonly sealers: number;
-  /** n: their total weight. */
-  readonly weight: number;
-  /** f: the weight that may fail. */
-  readonly mayFail: number;
-  /** n - f: the weight of connected, active sealers that the chain requires. */
-  readonly needed: number;
-}
-
-/** A node's role and weight. A sealer votes, an observer only synchronises, and a free node does neither. */
-export interface Standing {
-  readonly role: "sealer" | "observer" | "free";
-  /** 0 unless it is a sealer. */
-  readonly weight: number;
 }
 
 /** One node of the chain. */
@@ -107,18 +92,6 @@ export interface FiscoSdk {
   readonly material: { readonly ca: string; readonly certificate: string; readonly key: string };
   /** SM: the same for `sm_ensdk.crt` and `sm_ensdk.key`. */
   readonly encryption?: { readonly certificate: string; readonly key: string };
-}
-
-/** The purpose of a certificate. certificates/certificate.ts defines the extensions for each. */
-export type CertificateUse = "authority" | "node" | "channel" | "signing" | "encryption";
-
-export type Curve = "secp256k1" | "sm2";
-
-/** A distinguished name in build_chain.sh's form: `/CN=…/O=…/OU=…`, in this order. */
-export interface SubjectName {
-  readonly commonName: string;
-  readonly organization: string;
-  readonly organizationalUnit: string;
 }
 
 /** A certificate to be issued, with its issuer. CAs precede the certificates that they sign. */

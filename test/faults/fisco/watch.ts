@@ -1,6 +1,6 @@
 import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/resources.js";
+import type { Curve } from "../../../src/topology/fisco/keys.js";
 import { chainKey, curveOf, nodeId } from "../../../src/topology/fisco/keys.js";
-import type { Curve } from "../../../src/topology/fisco/types.js";
 import { connectToChain } from "../../support/load/fisco.js";
 import { duplicateMembers, quorumLosses, type RequiredMembers } from "../random/quorum-history.js";
 import { watchContainers } from "../random/watch.js";

@@ -1,7 +1,7 @@
 /** Describes a channel's configuration, its updates and its chaincode definitions. */
 import { common, type msp, peer } from "@hyperledger/fabric-protos";
+import { byName } from "../../../config/order.js";
 import type { Details } from "../../model/ledger.js";
-import { byName } from "../../names.js";
 import { type ConfigBlock, configOf } from "../blocks/block.js";
 import { configDiff, isFullyDecoded, policyEntry, shown } from "../blocks/changes/config-diff.js";
 import { children, group } from "../blocks/group.js";

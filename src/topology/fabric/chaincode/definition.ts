@@ -2,13 +2,17 @@ import type { CollectionSettings } from "../../../config/fabric/schema.js";
 import { commandLine } from "../../../runtime/ssh/quote.js";
 import { parseSignaturePolicy, type SignatureTree } from "../blocks/policy/policy-text.js";
 import { formatPolicy } from "../blocks/policy/satisfied.js";
-import type { PlannedChaincode } from "../types.js";
 
 /** A chaincode definition as the stack file states it, possibly without a sequence. */
-export type WrittenDefinition = Pick<
-  PlannedChaincode,
-  "name" | "version" | "sequence" | "policy" | "init" | "collections"
->;
+export interface WrittenDefinition {
+  readonly name: string;
+  readonly version: string;
+  /** Absent if it is derived from the definition that is committed on the channel. */
+  readonly sequence?: number;
+  readonly policy: string;
+  readonly init?: { readonly function: string; readonly args: readonly string[] };
+  readonly collections: readonly CollectionSettings[];
+}
 
 /** The fields of a chaincode that are committed to a channel. */
 export type DefinedChaincode = WrittenDefinition & { readonly sequence: number };

@@ -1,7 +1,7 @@
 /** The changes that a Fabric network's history rules out. They are refused before the first resource is registered. */
 
 import { type Finding, formatPath, type RuleDescription } from "../../../config/findings.js";
-import { compareVersions } from "../../engine-range.js";
+import { compareVersions } from "../../formats/version.js";
 import {
   cannotFollow,
   definitionText,

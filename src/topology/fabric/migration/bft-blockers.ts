@@ -1,4 +1,4 @@
-import { compareVersions } from "../../engine-range.js";
+import { compareVersions } from "../../formats/version.js";
 import type { ChannelConfig } from "../blocks/index.js";
 
 /** Returns why a Raft channel cannot migrate to BFT. @param orderers `host:port` of the stack's orderers */

@@ -4,7 +4,13 @@ import { AsnConvert, OctetString } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { isUnknownAddress } from "../../formats/ipv4.js";
 import type { Unsigned } from "../../formats/unsigned.js";
-import type { Enrollment } from "../types.js";
+
+/** What a user's certificate holds in addition to its name. */
+export interface Enrollment {
+  readonly attributes: Readonly<Record<string, string>>;
+  /** The public key from its CSR, PEM. Absent if the stack holds the key. */
+  readonly publicKey?: string | undefined;
+}
 
 export const ecdsaWithSha256 = new x509.AlgorithmIdentifier({ algorithm: "1.2.840.10045.4.3.2" });
 

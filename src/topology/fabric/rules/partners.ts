@@ -1,5 +1,5 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import { compareVersions } from "../../engine-range.js";
+import { compareVersions } from "../../formats/version.js";
 import type { Plan } from "../../model/plan.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasRaftLog } from "../ordering/traits.js";

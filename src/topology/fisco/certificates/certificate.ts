@@ -5,8 +5,17 @@ import * as x509 from "@peculiar/asn1-x509";
 import { BasicConstraints, KeyUsage, KeyUsageFlags } from "@peculiar/asn1-x509";
 import { InvalidFileError } from "../../exchange.js";
 import { sha256 } from "../../formats/sha256.js";
-import type { CertificateUse, SubjectName } from "../types.js";
 import type { Signer } from "./signer.js";
+
+/** The purpose of a certificate. Each has its own extensions. */
+export type CertificateUse = "authority" | "node" | "channel" | "signing" | "encryption";
+
+/** A distinguished name in build_chain.sh's form: `/CN=…/O=…/OU=…`, in this order. */
+export interface SubjectName {
+  readonly commonName: string;
+  readonly organization: string;
+  readonly organizationalUnit: string;
+}
 
 /** A validity period. The start is stored in the state, so that certificates do not change on every run. */
 export interface ValidityPeriod {

@@ -1,6 +1,7 @@
 import { createPrivateKey } from "node:crypto";
+import type { Curve } from "../keys.js";
 import { type ChainKey, chainKey, keyPem } from "../keys.js";
-import type { Curve, PlannedFiscoCertificate } from "../types.js";
+import type { PlannedFiscoCertificate } from "../types.js";
 import { issueCertificate, type ValidityPeriod } from "./certificate.js";
 import { ecSigner, rsaSigner, type Signer } from "./signer.js";
 

@@ -3,7 +3,8 @@ import { caGenerations, caLabel } from "../../ca-rotation.js";
 import { curveOf } from "../keys.js";
 import { isAir } from "../release.js";
 import { deployedChain } from "../state.js";
-import type { FiscoPlan, PlannedFiscoCertificate, SubjectName } from "../types.js";
+import type { FiscoPlan, PlannedFiscoCertificate } from "../types.js";
+import type { SubjectName } from "./certificate.js";
 
 /** IDs of a chain's certificates. Each also identifies the certificate's key. */
 export const certificateId = {

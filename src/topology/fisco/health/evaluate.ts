@@ -1,4 +1,5 @@
 import { byName } from "../../names.js";
+import type { FaultTolerance } from "../fault-tolerance.js";
 import { sum } from "../fault-tolerance.js";
 import { standingText } from "../membership.js";
 import {
@@ -11,7 +12,7 @@ import {
   shortId,
 } from "../quorum/consensus.js";
 import { isStalled, unconnectedSealers } from "../quorum/sealer.js";
-import type { FaultTolerance, Standing } from "../types.js";
+import type { Standing } from "../transactions.js";
 
 /** A chain as declared by the plan and the state. */
 export interface DeclaredChain {

@@ -1,7 +1,8 @@
 import { faultTolerance, sum } from "../fault-tolerance.js";
 import type { ChainMembers } from "../health/readings.js";
-import { type Change, type DesiredMember, observer, standingOf } from "../membership.js";
+import { type DesiredMember, observer, standingOf } from "../membership.js";
 import { type Consensus, maxBlockLag } from "../quorum/consensus.js";
+import type { Change } from "../transactions.js";
 
 /** A partner's node that cannot get its role or weight yet. */
 export interface WaitingNode {

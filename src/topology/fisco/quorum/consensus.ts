@@ -1,10 +1,11 @@
 import { isUp } from "../../quorum/health.js";
 import type { Health, Heights, MemberProbeResult, Quorum } from "../../quorum/rules.js";
 import { groupedBy } from "../../services-on.js";
+import type { FaultTolerance } from "../fault-tolerance.js";
 import { faultTolerance, sum } from "../fault-tolerance.js";
 import type { ChainMembers, FiscoNodeState } from "../health/readings.js";
 import { standingOf } from "../membership.js";
-import type { FaultTolerance, Standing } from "../types.js";
+import type { Standing } from "../transactions.js";
 
 /** The result of probing a node by JSON-RPC. */
 export interface SealerResponse extends MemberProbeResult {

@@ -2,15 +2,9 @@ import { whyDown } from "../../quorum/health.js";
 import type { Quorum, UnmetCondition } from "../../quorum/rules.js";
 import { groupedBy } from "../../services-on.js";
 import type { ChainMembers } from "../health/readings.js";
-import {
-  type Change,
-  type DesiredMember,
-  observer,
-  planChanges,
-  quorumObstacle,
-  standingOf,
-} from "../membership.js";
+import { type DesiredMember, observer, planChanges, quorumObstacle, standingOf } from "../membership.js";
 import { admit, type WaitingNode, weightObstacle } from "../partners/admission.js";
+import type { Change } from "../transactions.js";
 import {
   type Consensus,
   consensusOf,

@@ -4,6 +4,18 @@ import { sha256 } from "../../formats/sha256.js";
 import { fileFinding } from "./findings.js";
 import type { PackageEntry, PackageFiles } from "./types.js";
 
+/** Returns the path relative to a directory: empty for the directory itself, undefined if outside it. */
+export function within(folder: string, path: string): string | undefined {
+  const bare = withoutSlash(path);
+  if (bare === folder) return "";
+  return bare.startsWith(`${folder}/`) ? bare.slice(folder.length + 1) : undefined;
+}
+
+/** Removes a trailing slash. */
+export function withoutSlash(path: string): string {
+  return path.replace(/(.)\/$/, "$1");
+}
+
 /** An entry of a directory or tar, before validation. */
 export interface FoundEntry {
   /** The path as listed. */

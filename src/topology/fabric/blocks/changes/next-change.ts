@@ -1,5 +1,5 @@
 import type { common } from "@hyperledger/fabric-protos";
-import { compareVersions } from "../../../engine-range.js";
+import { compareVersions } from "../../../formats/version.js";
 import { consortiumName } from "../channel-groups.js";
 import { capabilitiesIn } from "../group.js";
 import {

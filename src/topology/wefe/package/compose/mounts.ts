@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { sha256 } from "../../../formats/sha256.js";
-import { hasContent } from "../entries.js";
+import { hasContent, within, withoutSlash } from "../entries.js";
 import type { PackageFiles, VendorMount } from "../types.js";
 import type { Cursor } from "./cursor.js";
 
@@ -169,18 +169,6 @@ function classify(
     allowed: `content of the package, data, ${systemFiles.join(", ")}`,
     remedy: "remove the mount",
   });
-}
-
-/** Returns the path relative to a directory: empty for the directory itself, undefined if outside it. */
-export function within(folder: string, path: string): string | undefined {
-  const bare = withoutSlash(path);
-  if (bare === folder) return "";
-  return bare.startsWith(`${folder}/`) ? bare.slice(folder.length + 1) : undefined;
-}
-
-/** Removes a trailing slash. */
-export function withoutSlash(path: string): string {
-  return path.replace(/(.)\/$/, "$1");
 }
 
 /** Derives a volume name from the data's origin. A checksum keeps sanitised names unique. */

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { Finding } from "../../../../config/findings.js";
 import { byName } from "../../../names.js";
-import { composeFileNames } from "../entries.js";
+import { composeFileNames, within, withoutSlash } from "../entries.js";
 import { fileFinding, keyFinding } from "../findings.js";
 import type { PackageFiles, SourceLocation, VendorNetwork, VendorService } from "../types.js";
 import { Cursor } from "./cursor.js";
@@ -9,7 +9,6 @@ import { readVariables, reportMissingFile, resolveInPackage } from "./environmen
 import { resolveExtends } from "./extends.js";
 import { interpolate, type Lookup } from "./interpolate.js";
 import { type Located, type LocatedEntry, locateYaml } from "./located.js";
-import { within, withoutSlash } from "./mounts.js";
 import { readNetworks } from "./network.js";
 import { readService } from "./service.js";
 import { describeVariableProblem } from "./variable.js";
