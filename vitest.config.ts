@@ -58,7 +58,7 @@ class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const first = [
       ...networks,
-      "test/simulated.integration.test.ts",
+      "test/integration/simulated.integration.test.ts",
       "test/upgrade/upgrade.integration.test.ts",
     ].flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));
     return [...new Set([...first, ...(await super.sort(files))])];

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { PlannedService } from "../src/topology/model/service.js";
+import type { PlannedService } from "../src/topology/plan/model/service.js";
 
 /** A network's gates, indexed by their names in the plan. A gate is a health check of a quorum, service or step. */
 export class Gates {

@@ -7,8 +7,8 @@ import {
   type GenesisHistory,
   type GenesisRules,
   type Transition,
-} from "../src/topology/genesis-settings.js";
-import type { Plan } from "../src/topology/model/plan.js";
+} from "../src/topology/changes/genesis-settings.js";
+import type { Plan } from "../src/topology/plan/model/plan.js";
 import type { ActionCall } from "./action.js";
 import { ActionResource, requiredResult, runCheck, runsOnce } from "./action.js";
 import { runError } from "./run-error.js";

@@ -2,10 +2,10 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../src/actions/tls-over.js";
 import type { NetworkKey } from "../src/config/networks.js";
 import type { Status } from "../src/state/status.js";
-import type { Plan } from "../src/topology/model/plan.js";
-import type { EnforcedTrust, TrustByLedger } from "../src/topology/monitoring/trust.js";
-import type { PackageSecrets } from "../src/topology/package-secrets.js";
-import type { UpdateConditions } from "../src/topology/update-conditions.js";
+import type { UpdateConditions } from "../src/topology/changes/update-conditions.js";
+import type { Plan } from "../src/topology/plan/model/plan.js";
+import type { EnforcedTrust, TrustByLedger } from "../src/topology/plan/monitoring/trust.js";
+import type { PackageSecrets } from "../src/topology/plan/package-secrets.js";
 import type { DeploymentTarget } from "./deployment-target.js";
 import type { Material, SecretEnv } from "./service/material.js";
 

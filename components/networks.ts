@@ -1,12 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import { partnerCheckSpec } from "../src/actions/partners.js";
 import type { TlsClient } from "../src/actions/tls-over.js";
-import { readBundled } from "../src/cli/checkout.js";
+import { readBundled } from "../src/runtime/checkout.js";
 import { partnerCheckName } from "../src/state/deployment.js";
 import { formatRecord } from "../src/state/records.js";
 import type { Status } from "../src/state/status.js";
-import { referencesByName } from "../src/topology/images/catalogue.js";
-import { hasCluster, type Plan } from "../src/topology/model/plan.js";
+import { referencesByName } from "../src/topology/plan/images/catalogue.js";
+import { hasCluster, type Plan } from "../src/topology/plan/model/plan.js";
 import { commandOnDelete } from "./action.js";
 import type { DeploymentTarget, DeploymentTargetArgs, StateParent } from "./deployment-target.js";
 import { DockerTarget } from "./docker/target.js";

@@ -1,13 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
 import { stepServer, watchedQuorum } from "../src/actions/gates/member.js";
 import { replicaLocation } from "../src/actions/records/journal.js";
+import { sha256 } from "../src/protocols/formats/sha256.js";
 import { messageOf } from "../src/runtime/ssh/errors.js";
 import type { DeploymentRecord } from "../src/state/deployment.js";
 import type { Status } from "../src/state/status.js";
-import { containerSpecV1 } from "../src/topology/container-spec.js";
-import { sha256 } from "../src/topology/formats/sha256.js";
-import type { ResolvedImage } from "../src/topology/images/catalogue.js";
-import type { Plan } from "../src/topology/model/plan.js";
+import { containerSpecV1 } from "../src/topology/plan/container-spec.js";
+import type { ResolvedImage } from "../src/topology/plan/images/catalogue.js";
+import type { Plan } from "../src/topology/plan/model/plan.js";
 import { ActionResource, runCheck, setStateCheck } from "./action.js";
 import { currentMode, skipsNodes } from "./journal.js";
 import { withoutDependency } from "./outputs.js";

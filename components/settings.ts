@@ -5,7 +5,7 @@ import { type Finding, formatPath, type Path } from "../src/config/findings.js";
 import { environment } from "../src/config/overrides.js";
 import { type StackInput, stackSchema } from "../src/config/schema.js";
 import { metaOf, schemaAt, unwrap } from "../src/config/schema-walk.js";
-import { secretEnvName } from "../src/topology/overrides.js";
+import { secretEnvName } from "../src/topology/plan/overrides.js";
 import type { SecretEnv } from "./service/material.js";
 
 type Images = NonNullable<StackInput["images"]>;

@@ -28,31 +28,31 @@ import type { DeploymentRecord } from "../src/state/deployment.js";
 import { StatusError } from "../src/state/records.js";
 import type { AppliedSettings, Digests } from "../src/state/settings.js";
 import { emptyStatus, type Status } from "../src/state/status.js";
-import type { MirrorCa } from "../src/topology/context.js";
 import {
   checkChanges,
   completedSettings,
   genesisRefusals,
   plannedIdentities,
-} from "../src/topology/deployed.js";
-import type { ResolvedImage } from "../src/topology/images/catalogue.js";
-import {
-  droppedMachines,
-  type KnownMachines,
-  serversWithoutMachine,
-  withMachines,
-} from "../src/topology/machines.js";
-import type { Plan } from "../src/topology/model/plan.js";
-import { networkTypes } from "../src/topology/networks.js";
-import type { PackageSecrets } from "../src/topology/package-secrets.js";
+} from "../src/topology/changes/deployed.js";
 import {
   appliedInRotation,
   changedSettingLines,
   comparableSettings,
   withoutCredentials,
   withoutIgnoredChanges,
-} from "../src/topology/summary/settings.js";
-import type { UpdateConditions } from "../src/topology/update-conditions.js";
+} from "../src/topology/changes/summary/settings.js";
+import type { UpdateConditions } from "../src/topology/changes/update-conditions.js";
+import { networkTypes } from "../src/topology/networks.js";
+import type { MirrorCa } from "../src/topology/plan/context.js";
+import type { ResolvedImage } from "../src/topology/plan/images/catalogue.js";
+import {
+  droppedMachines,
+  type KnownMachines,
+  serversWithoutMachine,
+  withMachines,
+} from "../src/topology/plan/machines.js";
+import type { Plan } from "../src/topology/plan/model/plan.js";
+import type { PackageSecrets } from "../src/topology/plan/package-secrets.js";
 import { runCheck } from "./action.js";
 import { untrackedRefusal } from "./docker/untracked.js";
 import { currentMode, heldMembers, obeyJournal } from "./journal.js";

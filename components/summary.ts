@@ -4,10 +4,10 @@ import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { type AppliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
-import { completedSettings } from "../src/topology/deployed.js";
+import { completedSettings } from "../src/topology/changes/deployed.js";
+import { compareUpdate, fingerprintsOf, type Update } from "../src/topology/changes/summary/compare.js";
+import { summaryText } from "../src/topology/changes/summary/text.js";
 import type { Transaction } from "../src/topology/network-type.js";
-import { compareUpdate, fingerprintsOf, type Update } from "../src/topology/summary/compare.js";
-import { summaryText } from "../src/topology/summary/text.js";
 import { currentMode } from "./journal.js";
 
 /** The changes of this run. One record is enough, because a program deploys only one consortium. */

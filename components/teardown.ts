@@ -2,7 +2,7 @@ import { relative } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { readStackFile } from "../src/config/stack-file.js";
 import type { Status } from "../src/state/status.js";
-import type { Plan } from "../src/topology/model/plan.js";
+import type { Plan } from "../src/topology/plan/model/plan.js";
 import { commandOnDelete } from "./action.js";
 import { stackFilePath } from "./stack-file.js";
 

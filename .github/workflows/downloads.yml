@@ -5,7 +5,7 @@ on:
   schedule:
     - cron: "23 4 * * 1"
   pull_request:
-    paths: [src/config/default-images.json, src/topology/fisco/release.ts, package.json]
+    paths: [src/config/default-images.json, src/protocols/fisco/release.ts, package.json]
   workflow_dispatch:
 permissions:
   contents: read

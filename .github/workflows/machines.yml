@@ -69,4 +69,4 @@ jobs:
       - name: run the engine, the program and the CLI, with Apple's bash
         run: |
           mkdir "$RUNNER_TEMP/bin" && ln -s /bin/bash "$RUNNER_TEMP/bin/bash"
-          PATH=$RUNNER_TEMP/bin:$PATH npx vitest run components/server/dial-script.test.ts test/simulated.integration.test.ts
+          PATH=$RUNNER_TEMP/bin:$PATH npx vitest run components/server/dial-script.test.ts test/integration/simulated.integration.test.ts

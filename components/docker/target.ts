@@ -5,13 +5,13 @@ import * as random from "@pulumi/random";
 import { partnerCheckSpec } from "../../src/actions/partners.js";
 import { preflightSpec } from "../../src/actions/preflight/specs.js";
 import type { PartnerCheckSpec } from "../../src/state/deployment.js";
-import { resticImage, savedServices } from "../../src/topology/backup.js";
-import { registryAddress } from "../../src/topology/images/registry.js";
-import type { PlannedBridge } from "../../src/topology/model/server.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import { byName } from "../../src/topology/names.js";
+import { changesSubnet } from "../../src/topology/changes/summary/workloads.js";
 import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
-import { changesSubnet } from "../../src/topology/summary/workloads.js";
+import { resticImage, savedServices } from "../../src/topology/plan/backup.js";
+import { registryAddress } from "../../src/topology/plan/images/registry.js";
+import type { PlannedBridge } from "../../src/topology/plan/model/server.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { byName } from "../../src/topology/plan/names.js";
 import { ActionResource, runCheck } from "../action.js";
 import type {
   DeploymentTarget,

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../../src/actions/gates/member.js";
 import type { Status } from "../../src/state/status.js";
-import type { Plan } from "../../src/topology/model/plan.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { runAction } from "../action.js";
 import { currentMode } from "../journal.js";
 import { runError } from "../run-error.js";

@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ChaincodeServer } from "../../src/actions/fabric/specs.js";
+import { initCommand } from "../../src/protocols/fabric/definition.js";
 import type { Status } from "../../src/state/status.js";
-import { initCommand } from "../../src/topology/fabric/chaincode/definition.js";
+import type { PlannedChaincode } from "../../src/topology/fabric/plan/types.js";
 import type { SharedDefinition } from "../../src/topology/fabric/state/specs.js";
 import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
-import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { Inputs } from "../action.js";
 import { ActionResource, reportWaiting } from "../action.js";
 import { defined } from "../outputs.js";

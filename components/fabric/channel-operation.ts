@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ResourceType, SpecOf } from "../../src/actions/registry.js";
-import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { PlannedOrganization } from "../../src/topology/fabric/plan/types.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import type { ActionArgs, Inputs } from "../action.js";
 import { ActionResource } from "../action.js";
 import type { Quorum } from "../quorum/quorum.js";

@@ -1,9 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type Genesis, unknownCertificate } from "../../src/topology/fabric/blocks/index.js";
-import { type ChannelHistory, previewUpdate } from "../../src/topology/fabric/history/channel-changes.js";
+import { type Genesis, unknownCertificate } from "../../src/protocols/fabric/blocks/index.js";
+import {
+  type ChannelHistory,
+  previewUpdate,
+} from "../../src/topology/fabric/changes/history/channel-changes.js";
+import { firstUpdateText, revokedByMsp } from "../../src/topology/fabric/changes/summary/transactions.js";
+import type { FabricPlan } from "../../src/topology/fabric/plan/types.js";
 import type { ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
-import { firstUpdateText, revokedByMsp } from "../../src/topology/fabric/summary/transactions.js";
-import type { FabricPlan } from "../../src/topology/fabric/types.js";
 import { reportTransactions } from "../summary.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {

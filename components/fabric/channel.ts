@@ -1,19 +1,19 @@
 import * as pulumi from "@pulumi/pulumi";
 import { chaincodeServer } from "../../src/actions/fabric/chaincode/servers.js";
+import { hasSystemChannel } from "../../src/protocols/fabric/consensus-traits.js";
 import { emptyStatus } from "../../src/state/status.js";
-import { fabricAvailability } from "../../src/topology/fabric/availability.js";
-import { spareOrganization } from "../../src/topology/fabric/chaincode/release.js";
-import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
-import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
-import { isShared, sharesOrdering } from "../../src/topology/fabric/partners.js";
-import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
+import type { AnchorRevisions } from "../../src/topology/fabric/changes/managed.js";
 import {
   anchorRevisions,
   anchorsOf,
   memberTransactions,
-} from "../../src/topology/fabric/summary/transactions.js";
-import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/types.js";
-import { byName } from "../../src/topology/names.js";
+} from "../../src/topology/fabric/changes/summary/transactions.js";
+import { fabricAvailability } from "../../src/topology/fabric/health/availability.js";
+import { spareOrganization } from "../../src/topology/fabric/plan/chaincode/release.js";
+import { isShared, sharesOrdering } from "../../src/topology/fabric/plan/partners.js";
+import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/plan/types.js";
+import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
+import { byName } from "../../src/topology/plan/names.js";
 import { ActionResource } from "../action.js";
 import { defined } from "../outputs.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";

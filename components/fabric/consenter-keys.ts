@@ -7,16 +7,19 @@
 import { rmSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { Status } from "../../src/state/status.js";
-import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
-import { material } from "../../src/topology/fabric/material.js";
-import { sharesOrdering } from "../../src/topology/fabric/partners.js";
-import { raftOrderers } from "../../src/topology/fabric/pki/consenter-keys.js";
-import type { KeyRecord } from "../../src/topology/fabric/pki/issued.js";
-import { keyRecordSuffixes } from "../../src/topology/fabric/pki/issued.js";
-import type { PkiPlan } from "../../src/topology/fabric/pki/plan.js";
+import {
+  formerChannels,
+  recordedGenesisHash,
+} from "../../src/topology/fabric/changes/history/known-channels.js";
+import { raftOrderers } from "../../src/topology/fabric/changes/pki/consenter-keys.js";
+import type { KeyRecord } from "../../src/topology/fabric/changes/pki/issued.js";
+import { keyRecordSuffixes } from "../../src/topology/fabric/changes/pki/issued.js";
+import type { PkiPlan } from "../../src/topology/fabric/changes/pki/plan.js";
+import { material } from "../../src/topology/fabric/plan/material.js";
+import { sharesOrdering } from "../../src/topology/fabric/plan/partners.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { channelBeingDeleted } from "../../src/topology/fabric/state/status.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, reportWaiting, runAction, runCheck } from "../action.js";
 import type { NewKey, QuorumOptions } from "../deployment-target.js";
 import { defined } from "../outputs.js";

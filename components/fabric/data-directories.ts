@@ -1,11 +1,11 @@
 import { serverOf, watchedQuorum } from "../../src/actions/gates/member.js";
 import { asHost } from "../../src/runtime/pod.js";
 import type { Status } from "../../src/state/status.js";
-import { movingLedgers } from "../../src/topology/fabric/history/moves.js";
-import type { Plan } from "../../src/topology/model/plan.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import { sidecarsOf } from "../../src/topology/sidecars.js";
+import { movingLedgers } from "../../src/topology/fabric/changes/history/moves.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
+import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { sidecarsOf } from "../../src/topology/plan/sidecars.js";
 import { runCheck } from "../action.js";
 import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Status } from "../../src/state/status.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { Material } from "../service/material.js";
 import type { FabricRecords } from "./records.js";

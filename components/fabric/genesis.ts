@@ -1,6 +1,6 @@
-import { desiredChannel } from "../../src/topology/fabric/desired-channel.js";
-import { material } from "../../src/topology/fabric/material.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { desiredChannel } from "../../src/topology/fabric/plan/desired-channel.js";
+import { material } from "../../src/topology/fabric/plan/material.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { defined } from "../outputs.js";
 import type { Organization } from "./organization.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";

@@ -1,10 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { gateMember, watchedQuorum } from "../../src/actions/gates/member.js";
 import type { TlsClient } from "../../src/actions/tls-over.js";
-import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
-import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
-import type { Plan } from "../../src/topology/model/plan.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { FabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-record.js";
+import { kafkaQuorum } from "../../src/topology/fabric/plan/ordering/kafka/brokers.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
+import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
 import { ActionResource } from "../action.js";
 import { defined } from "../outputs.js";
 import { Quorum } from "../quorum/quorum.js";

@@ -1,10 +1,14 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { serverOf } from "../../src/actions/gates/member.js";
-import type { KnownChannel } from "../../src/topology/fabric/history/records.js";
+import type { KnownChannel } from "../../src/topology/fabric/changes/history/records.js";
+import type {
+  Invitation,
+  PlannedOrganization,
+  PlanWithFabric,
+} from "../../src/topology/fabric/plan/types.js";
 import type { AdminContext, FabricNode } from "../../src/topology/fabric/state/specs.js";
-import type { Invitation, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
-import type { Plan } from "../../src/topology/model/plan.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import type { Inputs } from "../action.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
 

@@ -2,11 +2,11 @@ import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { entryOf } from "../../src/state/journal.js";
 import type { Status } from "../../src/state/status.js";
-import type { FabricGenesisSettings } from "../../src/topology/fabric/history/genesis-record.js";
-import type { ForwardDirection, Progress } from "../../src/topology/fabric/migration/phases.js";
-import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/migration/transition.js";
-import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import type { FabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-record.js";
+import type { ForwardDirection, Progress } from "../../src/topology/fabric/changes/migration/phases.js";
+import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/changes/migration/transition.js";
+import { ordererQuorum } from "../../src/topology/fabric/plan/ordering/orderer.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { ActionResource } from "../action.js";
 import type { PossibleTransition } from "../genesis-state.js";
 import {

@@ -1,5 +1,5 @@
 import type { Operations } from "../../src/actions/fabric/specs.js";
-import { hasFabric } from "../../src/topology/fabric/types.js";
+import { hasFabric } from "../../src/topology/fabric/plan/types.js";
 import type { NetworkComponents } from "../network-type.js";
 import { FabricNetwork } from "./fabric-network.js";
 

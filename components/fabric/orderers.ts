@@ -1,11 +1,11 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
-import { nextEndpointRecord } from "../../src/topology/fabric/history/endpoint-history.js";
-import { endpointRecordName } from "../../src/topology/fabric/history/records.js";
-import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
-import { revokedIn } from "../../src/topology/fabric/pki/trust.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import { nextEndpointRecord } from "../../src/topology/fabric/changes/history/endpoint-history.js";
+import { endpointRecordName } from "../../src/topology/fabric/changes/history/records.js";
+import { revokedIn } from "../../src/topology/fabric/changes/pki/trust.js";
+import { ordererQuorum } from "../../src/topology/fabric/plan/ordering/orderer.js";
+import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
 import { ActionResource, runsOnce } from "../action.js";
 import type { QuorumOptions } from "../deployment-target.js";
 import { currentMode } from "../journal.js";

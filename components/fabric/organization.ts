@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { OrganizationPkiPlan } from "../../src/topology/fabric/pki/organization-plan.js";
-import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
+import type { OrganizationPkiPlan } from "../../src/topology/fabric/changes/pki/organization-plan.js";
+import type { PlannedOrganization } from "../../src/topology/fabric/plan/types.js";
 import type { IssuerContext } from "./pki/issuers.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import { organizationPki } from "./pki/organization-pki.js";

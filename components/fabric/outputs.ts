@@ -1,12 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
-import { endpointText } from "../../src/topology/fabric/endpoints.js";
+import { endpointText } from "../../src/topology/fabric/plan/endpoints.js";
 import {
   connectionProfile,
   privateProfile,
   withExternalEndpoints,
-} from "../../src/topology/fabric/profile.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import type { Plan } from "../../src/topology/model/plan.js";
+} from "../../src/topology/fabric/plan/profile.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { DeployedNetwork } from "../network-type.js";
 import { administrators } from "./channel-configuration.js";

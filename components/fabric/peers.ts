@@ -1,12 +1,12 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type DiscoverySpec, discoverySpec } from "../../src/actions/fabric/probes/discovery.js";
-import { fabricAvailability } from "../../src/topology/fabric/availability.js";
-import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
-import { material as materialNames } from "../../src/topology/fabric/material.js";
-import { unpublishedIn } from "../../src/topology/fabric/pki/publication.js";
+import { unpublishedIn } from "../../src/topology/fabric/changes/pki/publication.js";
+import { fabricAvailability } from "../../src/topology/fabric/health/availability.js";
+import { couchdbUser } from "../../src/topology/fabric/plan/couchdb.js";
+import { material as materialNames } from "../../src/topology/fabric/plan/material.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import { sidecarsOf } from "../../src/topology/sidecars.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { sidecarsOf } from "../../src/topology/plan/sidecars.js";
 import { ActionResource, runAction } from "../action.js";
 import type { PreparedServer, QuorumOptions } from "../deployment-target.js";
 import { defined } from "../outputs.js";

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { desiredDefinition, withSequence } from "../../src/topology/fabric/chaincode/definition.js";
-import { channelFacts } from "../../src/topology/fabric/history/channel-changes.js";
-import { participantsAfter } from "../../src/topology/fabric/history/known-channels.js";
+import { desiredDefinition, withSequence } from "../../src/protocols/fabric/definition.js";
+import { channelFacts } from "../../src/topology/fabric/changes/history/channel-changes.js";
+import { participantsAfter } from "../../src/topology/fabric/changes/history/known-channels.js";
 import {
   chaincodeRecord,
   chaincodeSubject,
@@ -9,12 +9,12 @@ import {
   sequenceRecord,
   sharingRecord,
   versionRecord,
-} from "../../src/topology/fabric/history/records.js";
-import { plannedFacts } from "../../src/topology/fabric/history/refusals.js";
+} from "../../src/topology/fabric/changes/history/records.js";
+import { plannedFacts } from "../../src/topology/fabric/changes/history/refusals.js";
+import type { FabricPlan, PlannedChaincode } from "../../src/topology/fabric/plan/types.js";
 import type { ConfigureChannelSpec } from "../../src/topology/fabric/state/specs.js";
 import type { DeployedFabric } from "../../src/topology/fabric/state/status.js";
-import type { FabricPlan, PlannedChaincode } from "../../src/topology/fabric/types.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
 import type { ActionResource } from "../action.js";
 import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
 import { withoutDependency } from "../outputs.js";

@@ -3,20 +3,23 @@ import { ledgerVolumes } from "../../src/actions/fabric/ledger/ledger-volumes.js
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import { acceptance, acceptedIn } from "../../src/actions/risks.js";
 import type { Revocation } from "../../src/config/fabric/certificates.js";
+import { systemChannelOf } from "../../src/protocols/fabric/consensus-traits.js";
 import { scaled } from "../../src/runtime/limits.js";
 import { sanitizeLines } from "../../src/runtime/sanitize.js";
 import type { Status } from "../../src/state/status.js";
-import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/history/known-channels.js";
-import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
-import { systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
-import { crlRecordName, domainOf } from "../../src/topology/fabric/pki/issued.js";
-import type { Publication } from "../../src/topology/fabric/pki/publication.js";
-import { beforeNodes } from "../../src/topology/fabric/pki/publication.js";
-import { organizationsOf } from "../../src/topology/fabric/pki/rotation.js";
-import { holdersText, revokedCertificates } from "../../src/topology/fabric/pki/trust.js";
+import {
+  formerChannels,
+  recordedGenesisHash,
+} from "../../src/topology/fabric/changes/history/known-channels.js";
+import { crlRecordName, domainOf } from "../../src/topology/fabric/changes/pki/issued.js";
+import type { Publication } from "../../src/topology/fabric/changes/pki/publication.js";
+import { beforeNodes } from "../../src/topology/fabric/changes/pki/publication.js";
+import { organizationsOf } from "../../src/topology/fabric/changes/pki/rotation.js";
+import { holdersText, revokedCertificates } from "../../src/topology/fabric/changes/pki/trust.js";
+import { ordererQuorum } from "../../src/topology/fabric/plan/ordering/orderer.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { channelBeingDeleted } from "../../src/topology/fabric/state/status.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { ActionResource, requireCurrentState, runAction, runCheck } from "../action.js";
 import { currentMode, skipsNodes } from "../journal.js";
 import { defined, withoutDependency } from "../outputs.js";

@@ -3,10 +3,10 @@ import { discovery } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
 import * as pulumi from "@pulumi/pulumi";
 import { readerOf } from "../../src/actions/fabric/identity.js";
-import { creatorOf, type SigningIdentity } from "../../src/topology/fabric/blocks/index.js";
-import { create, encode } from "../../src/topology/fabric/blocks/message.js";
-import { material } from "../../src/topology/fabric/material.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { creatorOf, type SigningIdentity } from "../../src/protocols/fabric/blocks/index.js";
+import { create, encode } from "../../src/protocols/fabric/blocks/message.js";
+import { material } from "../../src/topology/fabric/plan/material.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import type { Organization } from "./organization.js";
 import { adminOf } from "./pki/organization-pki.js";
 

@@ -1,19 +1,19 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
+import { curveOf, keyPem, nodeId } from "../../src/protocols/fisco/keys.js";
+import { isAir } from "../../src/protocols/fisco/release.js";
+import { accountAddress } from "../../src/protocols/fisco/transactions.js";
 import type { Status } from "../../src/state/status.js";
-import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
+import { type KeySources, keyFrom } from "../../src/topology/fisco/plan/certificates/issue.js";
 import {
   certificateId,
   isTlsKey,
   keyResources,
   planKeys,
-} from "../../src/topology/fisco/certificates/planned.js";
-import { curveOf, keyPem, nodeId } from "../../src/topology/fisco/keys.js";
-import { planMaterial } from "../../src/topology/fisco/material.js";
-import { isAir } from "../../src/topology/fisco/release.js";
-import { accountAddress } from "../../src/topology/fisco/transactions.js";
-import type { FiscoPlan } from "../../src/topology/fisco/types.js";
+} from "../../src/topology/fisco/plan/certificates/planned.js";
+import { planMaterial } from "../../src/topology/fisco/plan/material.js";
+import type { FiscoPlan } from "../../src/topology/fisco/plan/types.js";
 import { type Material, requireMaterial } from "../service/material.js";
 import { trackedKey } from "../summary.js";
 

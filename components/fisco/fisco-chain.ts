@@ -1,26 +1,26 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { FiscoGenesisResult } from "../../src/actions/fisco/genesis-settings.js";
+import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import type { Status } from "../../src/state/status.js";
-import { certificateId, holderOf } from "../../src/topology/fisco/certificates/planned.js";
-import { fiscoGenesisSettings } from "../../src/topology/fisco/genesis-changes.js";
+import { fiscoGenesisSettings } from "../../src/topology/fisco/changes/genesis-changes.js";
 import {
   type DesiredFiscoGenesis,
   type FiscoGenesisSettings,
   withNodeIds,
-} from "../../src/topology/fisco/genesis-record.js";
-import { joinOrder, nextRecord, withRetired } from "../../src/topology/fisco/history.js";
-import { certificateName, fiscoMaterial, genesisFile } from "../../src/topology/fisco/material.js";
-import { sealerQuorum } from "../../src/topology/fisco/node.js";
-import { pending } from "../../src/topology/fisco/partners/files.js";
-import { invitationOf } from "../../src/topology/fisco/partners/plan.js";
+} from "../../src/topology/fisco/changes/genesis-record.js";
+import { joinOrder, nextRecord, withRetired } from "../../src/topology/fisco/changes/history.js";
+import { certificateId, holderOf } from "../../src/topology/fisco/plan/certificates/planned.js";
+import { certificateName, fiscoMaterial, genesisFile } from "../../src/topology/fisco/plan/material.js";
+import { sealerQuorum } from "../../src/topology/fisco/plan/node.js";
+import { pending } from "../../src/topology/fisco/plan/partners/files.js";
+import { invitationOf } from "../../src/topology/fisco/plan/partners/plan.js";
+import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/plan/types.js";
 import type { ExchangedOutputs } from "../../src/topology/fisco/state.js";
 import { deployedChain } from "../../src/topology/fisco/state.js";
-import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
-import { summarize } from "../../src/topology/formats/certificate-summary.js";
-import type { Networks, Plan } from "../../src/topology/model/plan.js";
-import type { EnforcedTrust, TrustByLedger } from "../../src/topology/monitoring/trust.js";
-import { trustId } from "../../src/topology/monitoring/trust.js";
-import { externalEndpoint } from "../../src/topology/placement/addresses.js";
+import type { Networks, Plan } from "../../src/topology/plan/model/plan.js";
+import type { EnforcedTrust, TrustByLedger } from "../../src/topology/plan/monitoring/trust.js";
+import { trustId } from "../../src/topology/plan/monitoring/trust.js";
+import { externalEndpoint } from "../../src/topology/plan/placement/addresses.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";

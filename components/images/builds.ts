@@ -1,8 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { BuildImageSpec } from "../../src/actions/images/specs.js";
 import type { Host } from "../../src/runtime/host.js";
-import { servingBuilds } from "../../src/topology/deployed.js";
-import type { BuiltImage } from "../../src/topology/images/catalogue.js";
+import { servingBuilds } from "../../src/topology/changes/deployed.js";
+import type { BuiltImage } from "../../src/topology/plan/images/catalogue.js";
 import { ActionResource } from "../action.js";
 import { currentMode } from "../journal.js";
 import { onlyAfter } from "../revision.js";

@@ -1,9 +1,9 @@
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/actions/images/specs.js";
-import type { BuiltImage, ResolvedImage } from "../../src/topology/images/catalogue.js";
-import { imageResourceName } from "../../src/topology/images/delivery-name.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { BuiltImage, ResolvedImage } from "../../src/topology/plan/images/catalogue.js";
+import { imageResourceName } from "../../src/topology/plan/images/delivery-name.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { ActionResource } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { defined } from "../outputs.js";

@@ -2,10 +2,10 @@ import { isIP } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { hashSync } from "bcryptjs";
-import { sha256 } from "../../src/topology/formats/sha256.js";
-import { registryMaterial, registryUsername } from "../../src/topology/images/registry.js";
-import type { Lifetime } from "../../src/topology/model/lifetime.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { registryMaterial, registryUsername } from "../../src/topology/plan/images/registry.js";
+import type { Lifetime } from "../../src/topology/plan/model/lifetime.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { CertificateAuthority, profiles } from "../pki/certificate-authority.js";
 import type { Material } from "../service/material.js";
 

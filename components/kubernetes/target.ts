@@ -10,20 +10,20 @@ import { resources } from "../../src/runtime/kubernetes/paths.js";
 import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
 import type { Pod } from "../../src/runtime/pod.js";
 import type { PartnerCheckSpec } from "../../src/state/deployment.js";
-import { resolvedImages } from "../../src/topology/kubernetes/images.js";
-import { clientKeys, monitorName, monitorSpecs } from "../../src/topology/kubernetes/monitors.js";
-import { type PlannedPod, podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
-import { exposureOf } from "../../src/topology/kubernetes/traffic.js";
+import { resolvedImages } from "../../src/topology/plan/kubernetes/images.js";
+import { clientKeys, monitorName, monitorSpecs } from "../../src/topology/plan/kubernetes/monitors.js";
+import { type PlannedPod, podOf, podsOf } from "../../src/topology/plan/kubernetes/pods.js";
+import { exposureOf } from "../../src/topology/plan/kubernetes/traffic.js";
 import {
   budgetSpec,
   deploymentSpec,
   guestBudget,
   loginSecret,
   statefulSetSpec,
-} from "../../src/topology/kubernetes/workloads.js";
-import type { ClusterPlan } from "../../src/topology/model/plan.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import type { TlsFiles } from "../../src/topology/monitoring/types.js";
+} from "../../src/topology/plan/kubernetes/workloads.js";
+import type { ClusterPlan } from "../../src/topology/plan/model/plan.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import type { TlsFiles } from "../../src/topology/plan/monitoring/types.js";
 import { ActionResource } from "../action.js";
 import type {
   DeploymentTarget,

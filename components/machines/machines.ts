@@ -17,8 +17,8 @@ import {
   type MachineFacts,
   machineNeeds,
   serversWithoutMachine,
-} from "../../src/topology/machines.js";
-import { hostOf } from "../../src/topology/plan.js";
+} from "../../src/topology/plan/machines.js";
+import { hostOf } from "../../src/topology/plan/plan.js";
 import { ActionResource } from "../action.js";
 import { defined, resolvedValue, withoutDependency } from "../outputs.js";
 import { onlyWhen } from "../revision.js";

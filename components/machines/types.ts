@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { IngressRule } from "../../src/topology/machines.js";
-import type { PlannedServer } from "../../src/topology/model/server.js";
+import type { IngressRule } from "../../src/topology/plan/machines.js";
+import type { PlannedServer } from "../../src/topology/plan/model/server.js";
 
 /** A server of the stack file that has no `hostKey`, and for which the program must create a machine. */
 export interface MachineRequest extends Pick<PlannedServer, "name" | "arch"> {

@@ -1,11 +1,11 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
+import { summarize } from "../../src/protocols/formats/certificate-summary.js";
+import { isUnknownAddress } from "../../src/protocols/formats/ipv4.js";
 import { clockFailSeconds } from "../../src/runtime/clock.js";
-import { summarize } from "../../src/topology/formats/certificate-summary.js";
-import { isUnknownAddress } from "../../src/topology/formats/ipv4.js";
-import type { Lifetime } from "../../src/topology/model/lifetime.js";
-import { keyResource } from "../../src/topology/model/material.js";
+import type { Lifetime } from "../../src/topology/plan/model/lifetime.js";
+import { keyResource } from "../../src/topology/plan/model/material.js";
 import { requireCurrentState, withStateCheck } from "../action.js";
 import { defined, withoutDependency } from "../outputs.js";
 import { failRun, runError } from "../run-error.js";

@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember } from "../../src/actions/gates/member.js";
 import type { GateMember } from "../../src/actions/specs.js";
 import type { TlsClient } from "../../src/actions/tls-over.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
 import { runAction, runCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Member } from "./member.js";

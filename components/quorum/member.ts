@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { GateSecrets } from "../../src/actions/gates/client-port.js";
 import type { GateQuorum } from "../../src/actions/specs.js";
 import type { HostOrPod } from "../../src/runtime/pod.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import type { Inputs } from "../action.js";
 import type { CreationGuard } from "./creation-guard.js";
 import type { InPlaceUpdates } from "./updates.js";

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import { faultTolerance } from "../../src/topology/health/quorum/may-restart.js";
 import { quorumRulesOf } from "../../src/topology/networks.js";
-import { faultTolerance } from "../../src/topology/quorum/may-restart.js";
+import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
 import { ActionResource, runCheck } from "../action.js";
 import type { DeploymentTarget, QuorumOptions, RebuildDates } from "../deployment-target.js";
 import { resolvedValue } from "../outputs.js";

@@ -1,8 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { gateMember } from "../../src/actions/gates/member.js";
 import type { GateMember } from "../../src/actions/specs.js";
-import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
-import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
+import { inRolloutOrder } from "../../src/topology/health/quorum/rollout.js";
+import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
 import { ActionResource, requireCurrentState, runCheck } from "../action.js";
 import type { NewKey, QuorumHost, QuorumOptions } from "../deployment-target.js";
 import { Gates } from "../gates.js";

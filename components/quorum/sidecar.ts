@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { runCheck } from "../action.js";
 import type { Server } from "../server/server.js";
 import type { DescribedContainer } from "../service/service.js";

@@ -6,8 +6,8 @@ import {
   snapRefusal,
 } from "../../src/actions/server/engine.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
-import { oldestEngine } from "../../src/topology/engine-range.js";
-import type { DockerInstallation } from "../../src/topology/model/server.js";
+import { oldestEngine } from "../../src/topology/plan/engine-range.js";
+import type { DockerInstallation } from "../../src/topology/plan/model/server.js";
 
 export interface InstallArgs {
   /** The SSH user, who needs access to Docker's socket. */

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { removeScript } from "../../src/actions/teardown/remove-script.js";
-import { markerHashOf } from "../../src/topology/drift/marker.js";
+import { markerHashOf } from "../../src/topology/health/drift/marker.js";
 import { prepareScript } from "./prepare-script.js";
 import { stubServer } from "./testing.js";
 

@@ -1,8 +1,8 @@
 import { mirrorCaPath, type RemoveArgs } from "../../src/actions/teardown/remove-script.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
 import { storedPaths } from "../../src/runtime/stored-names.js";
-import { markerDirectory, writeMarkerCommands } from "../../src/topology/drift/marker.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
+import { markerDirectory, writeMarkerCommands } from "../../src/topology/health/drift/marker.js";
 import { engineFiles, type InstallArgs, installCommands } from "./install-script.js";
 
 export interface PrepareArgs extends InstallArgs, RemoveArgs {

@@ -3,8 +3,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import { stepServer } from "../../src/actions/gates/member.js";
 import type { Host, SshHost } from "../../src/runtime/host.js";
 import type { Status } from "../../src/state/status.js";
-import type { ResolvedImage } from "../../src/topology/images/catalogue.js";
-import type { Plan } from "../../src/topology/model/plan.js";
+import type { ResolvedImage } from "../../src/topology/plan/images/catalogue.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { commandOnDelete } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Status } from "../../src/state/status.js";
-import type { Plan } from "../../src/topology/model/plan.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { changes } from "../summary.js";
 import { silenceHooks } from "./silence.js";
 

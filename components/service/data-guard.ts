@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { asHost } from "../../src/runtime/pod.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { runCheck } from "../action.js";
 import type { PreparedServer } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";

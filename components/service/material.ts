@@ -1,9 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { secretEnvSalt } from "../../src/state/records.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import { secretEnvPrefix } from "../../src/topology/overrides.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { secretEnvPrefix } from "../../src/topology/plan/overrides.js";
 
 /** Certificates, keys and genesis blocks, indexed by the names by which the plan refers to them. */
 export type Material = ReadonlyMap<string, pulumi.Output<string>>;

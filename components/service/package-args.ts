@@ -1,14 +1,14 @@
 import type * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
-import { capabilityNames } from "../../src/topology/formats/docker-format.js";
-import { goDuration } from "../../src/topology/formats/go-duration.js";
+import { capabilityNames } from "../../src/protocols/formats/docker-format.js";
+import { goDuration } from "../../src/protocols/formats/go-duration.js";
 import type {
   ContainerOptions,
   Healthcheck,
   PlannedPort,
   PlannedService,
-} from "../../src/topology/model/service.js";
-import { byName, sortedEntries } from "../../src/topology/names.js";
+} from "../../src/topology/plan/model/service.js";
+import { byName, sortedEntries } from "../../src/topology/plan/names.js";
 
 /** Returns the additional container arguments of a service from a vendor's package. */
 export function packageArgs(

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds } from "../../src/actions/gates/member.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { ActionResource } from "../action.js";
 import type { PreparedServer } from "../deployment-target.js";
 import type { Workload } from "../quorum/member.js";

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { describe, expect, test } from "vitest";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import { planNetwork } from "../../src/topology/plan.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { planNetwork } from "../../src/topology/plan/plan.js";
 import { bridgedService } from "../../src/topology/testing/bridged.js";
 import { referenceStack, settingsOf } from "../../src/topology/testing/stack.js";
 import { describeContainer } from "./service.js";

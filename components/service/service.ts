@@ -1,12 +1,12 @@
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
+import { cpusText } from "../../src/protocols/formats/docker-format.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import { containerDefaults } from "../../src/topology/container.js";
-import { containerSpecV1 } from "../../src/topology/container-spec.js";
-import { cpusText } from "../../src/topology/formats/docker-format.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
-import type { PlannedFile, PlannedService } from "../../src/topology/model/service.js";
-import { byName } from "../../src/topology/names.js";
+import { containerDefaults } from "../../src/topology/plan/container.js";
+import { containerSpecV1 } from "../../src/topology/plan/container-spec.js";
+import type { PlannedFile, PlannedService } from "../../src/topology/plan/model/service.js";
+import { byName } from "../../src/topology/plan/names.js";
 import { withStateCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import { Silences } from "../../src/actions/silences.js";
-import type { Plan } from "../../src/topology/model/plan.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import { monitoringPhase } from "../../src/topology/monitoring/roles.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { monitoringPhase } from "../../src/topology/plan/monitoring/roles.js";
 import { runCheck } from "../action.js";
 
 /**

@@ -4,19 +4,19 @@ import { uploadName } from "../../src/actions/wefe/upload/scripts.js";
 import type { UploadText } from "../../src/actions/wefe/upload/specs.js";
 import { asHost } from "../../src/runtime/pod.js";
 import { actionCommand } from "../../src/state/steps.js";
-import { consoleProgram } from "../../src/topology/fisco/plan.js";
-import type { Networks, Plan } from "../../src/topology/model/plan.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
-import { externalEndpoint } from "../../src/topology/placement/addresses.js";
-import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/contracts.js";
-import { isPackageSecret } from "../../src/topology/wefe/secrets.js";
+import { consoleProgram } from "../../src/topology/fisco/plan/plan.js";
+import type { Networks, Plan } from "../../src/topology/plan/model/plan.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
+import { externalEndpoint } from "../../src/topology/plan/placement/addresses.js";
+import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/plan/contracts.js";
+import { isPackageSecret } from "../../src/topology/wefe/plan/secrets.js";
 import type {
   GeneratedConfig,
   WefePlacement,
   WefePlan,
   WefeRootOrganization,
   WefeSidePlan,
-} from "../../src/topology/wefe/types.js";
+} from "../../src/topology/wefe/plan/types.js";
 import { ActionResource, commandOnDelete } from "../action.js";
 import type { DeploymentTarget, PreparedServer } from "../deployment-target.js";
 import { Gates } from "../gates.js";

@@ -2,7 +2,7 @@
 import { appendFile, mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { lastLines, tryRun } from "../../src/runtime/process.js";
 import { type BenchEnvironment, loadImages, nodeArchive, stackOf } from "./environment.js";
 import type { ContenderOperations, TimedOperation } from "./operation.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { checkoutPath, root } from "../../src/cli/checkout.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
-import { checkStack } from "../../src/topology/check.js";
+import { checkoutPath, root } from "../../src/runtime/checkout.js";
+import { checkStack } from "../../src/topology/rules/check.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { hostNames } from "../lab/names.js";
 import { findOtherStack, imagesByServer, stackOf } from "./environment.js";

@@ -1,9 +1,9 @@
 import { createReadStream } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
-import { cachePath, checkoutPath, root } from "../../src/cli/checkout.js";
 import { loadPlan } from "../../src/operations/stack/stack-ref.js";
+import { cachePath, checkoutPath, root } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
-import type { Plan } from "../../src/topology/model/plan.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { onHosts } from "../../test/e2e/support/hosts.js";
 import { inspectNodeImage, type NodeImage } from "../../test/e2e/support/node-image.js";
 import { LabStack } from "../../test/e2e/support/stack.js";

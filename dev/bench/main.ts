@@ -6,7 +6,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
 import { resolve } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { currentLab } from "../lab/lab.js";
 import { ensureProgramsBundle } from "../scripts/setup/programs-bundle.js";
 import { benchBackup } from "./backup.js";

@@ -4,7 +4,7 @@
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 import { type Inventory, renderInventory } from "../lab/inventory.js";
 import type { SimulatedCapacity } from "../lab/simulated-capacity.js";
 

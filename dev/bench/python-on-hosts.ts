@@ -1,6 +1,6 @@
 /** Installs Python, which Ansible needs, on the lab hosts before timing starts. */
 import { mkdir, rm } from "node:fs/promises";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { docker, execInHost, tryDocker } from "../lab/docker.js";
 import { containerOf, type Lab } from "../lab/lab.js";

@@ -2,12 +2,12 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { checkoutPath, root } from "../../src/cli/checkout.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
+import { genesisBlock } from "../../src/protocols/fabric/blocks/index.js";
+import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
+import { checkoutPath, root } from "../../src/runtime/checkout.js";
 import { storedAction } from "../../src/state/testing.js";
-import { genesisBlock } from "../../src/topology/fabric/blocks/index.js";
-import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
-import { planNetwork } from "../../src/topology/plan.js";
+import { planNetwork } from "../../src/topology/plan/plan.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { writeRaft } from "./recipe-raft.js";
 

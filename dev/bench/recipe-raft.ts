@@ -1,10 +1,10 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
+import { anchorUpdate, signedUpdate } from "../../src/protocols/fabric/blocks/index.js";
 import type { StateResource } from "../../src/state/resources.js";
 import { nameIn, revealSecrets } from "../../src/state/resources.js";
-import { anchorUpdate, signedUpdate } from "../../src/topology/fabric/blocks/index.js";
-import type { Plan } from "../../src/topology/model/plan.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
 
 /**
  * Writes the additional files for Raft: the channel's genesis block `admin/channel.block`, each organisation's

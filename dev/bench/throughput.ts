@@ -2,7 +2,7 @@
 import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { lastLines, run } from "../../src/runtime/process.js";
 import type { Configuration } from "../../test/e2e/support/stack.js";
 import { inventoryFile } from "../lab/lab.js";

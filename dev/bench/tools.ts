@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { run, tryRun } from "../../src/runtime/process.js";
 import { requireEngine } from "../lab/docker.js";
 import { imageIndex } from "../lab/images/build.js";

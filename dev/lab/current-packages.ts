@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 import { withLock } from "../tools/lock.js";
 import { debianSuite, listSources, mirrorOf } from "./debian-base.js";
 import { runInDebian } from "./host-image.js";

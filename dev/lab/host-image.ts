@@ -1,5 +1,5 @@
 import { mkdir } from "node:fs/promises";
-import { cache, checkoutPath } from "../../src/cli/checkout.js";
+import { cache, checkoutPath } from "../../src/runtime/checkout.js";
 import { computeChecksum } from "../tools/checksum.js";
 import { proxyVariables, withRetries } from "../tools/download.js";
 import { withLock } from "../tools/lock.js";

@@ -1,10 +1,10 @@
 import { mkdir, mkdtemp, readFile, rm, statfs, writeFile } from "node:fs/promises";
 import { availableParallelism, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
-import { root } from "../../src/cli/checkout.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { root } from "../../src/runtime/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { scaled } from "../../src/runtime/limits.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
 import { stateFolder } from "../tools/environment.js";
 import { withLock } from "../tools/lock.js";
 import { ensureAgent } from "./agent.js";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 
 /** A lab on this machine. The names of all its resources include its name. */
 export interface Lab {

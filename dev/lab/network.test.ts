@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { root } from "../../src/cli/checkout.js";
+import { root } from "../../src/runtime/checkout.js";
 import { determineOwner } from "./network.js";
 
 const lab = { name: "consortium-lab" };

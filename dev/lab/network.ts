@@ -1,5 +1,5 @@
 import { networkInterfaces } from "node:os";
-import { root } from "../../src/cli/checkout.js";
+import { root } from "../../src/runtime/checkout.js";
 import { tryRun } from "../../src/runtime/process.js";
 import { docker, tryDocker } from "./docker.js";
 import { homeLabel, type Lab, labLabel } from "./lab.js";

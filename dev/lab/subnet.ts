@@ -1,4 +1,4 @@
-import { addressText, overlaps, parseNetwork } from "../../src/topology/formats/ipv4.js";
+import { addressText, overlaps, parseNetwork } from "../../src/protocols/formats/ipv4.js";
 
 /** Returns the first unused /24 in 10.231.0.0/16. Throws if none is free. */
 export function chooseSubnet(taken: readonly string[]): string {

@@ -2,7 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
-import { checkoutPath, root } from "../../src/cli/checkout.js";
+import { checkoutPath, root } from "../../src/runtime/checkout.js";
 import { bundlePrograms } from "./setup/programs-bundle.js";
 import { bundledPackages, noticeOf, sbomOf } from "./third-party.js";
 

@@ -3,7 +3,7 @@
 import { type StdioOptions, spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, mkdirSync, openSync, readFileSync } from "node:fs";
-import { cache, cachePath, checkoutPath, root } from "../../src/cli/checkout.js";
+import { cache, cachePath, checkoutPath, root } from "../../src/runtime/checkout.js";
 import { lastLines } from "../../src/runtime/process.js";
 import type { DemoContext } from "./demo-stack.js";
 

@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Argument, Command } from "commander";
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import { tryRun } from "../../src/runtime/process.js";
 import { currentProcessId, hasExited } from "../../src/runtime/process-id.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";

@@ -1,4 +1,4 @@
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import type { Purpose } from "./setup/prerequisites.js";
 
 /** A network that the demo deploys on local lab hosts. */

@@ -1,8 +1,8 @@
 import { RemoteImage } from "../../src/cli/images/remote-image.js";
 import defaultImages from "../../src/config/default-images.json" with { type: "json" };
-import { publishedImage } from "../../src/topology/fabric/versions.js";
-import { releaseUrl } from "../../src/topology/fisco/image.js";
-import { recommendedVersion } from "../../src/topology/fisco/release.js";
+import { recommendedVersion } from "../../src/protocols/fisco/release.js";
+import { publishedImage } from "../../src/topology/fabric/plan/versions.js";
+import { releaseUrl } from "../../src/topology/fisco/plan/image.js";
 import type { PublishedImage } from "../../src/topology/rules/rule.js";
 import { debianBases } from "../lab/debian-base.js";
 import { packageNames, packageVersion } from "../providers/build.js";

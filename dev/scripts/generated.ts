@@ -1,16 +1,16 @@
 import { readFileSync } from "node:fs";
 import { checks, checkTable, clusterChecks } from "../../src/actions/preflight/catalogue.js";
 import { vendorChecks } from "../../src/actions/wefe/check-vendor.js";
-import { checkoutPath } from "../../src/cli/checkout.js";
-import { stackFileJsonSchema } from "../../src/config/json-schema.js";
-import { configurationReference } from "../../src/config/reference.js";
 import { stackSchema } from "../../src/config/schema.js";
-import { wefeTierTable } from "../../src/config/wefe/tier-table.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
+import { alarms } from "../../src/topology/health/status/evaluate.js";
 import { ruleGroups } from "../../src/topology/rules/index.js";
-import { rulesReference } from "../../src/topology/rules/reference.js";
-import { alarms } from "../../src/topology/status/evaluate.js";
-import { composeKeysReference } from "../../src/topology/wefe/package/compose/reference.js";
 import { featureMatrix } from "../../test/faults/matrix.js";
+import { configurationReference } from "../reference/configuration.js";
+import { stackFileJsonSchema } from "../reference/json-schema.js";
+import { rulesReference } from "../reference/rules.js";
+import { composeKeysReference } from "../reference/wefe-compose-keys.js";
+import { wefeTierTable } from "../reference/wefe-sizes.js";
 import { code, markdownTable } from "./markdown.js";
 
 /** Returns the expected content of the generated files, by path relative to the project. */

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 
 test("install scripts of npm packages are disabled", () =>
   expect(readFileSync(checkoutPath(".npmrc"), "utf8")).toMatch(/^ignore-scripts=true$/m));

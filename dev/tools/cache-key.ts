@@ -1,5 +1,5 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 
 /** Returns the input checksum of a step's last successful run, or undefined if there was none. */
 export async function readCacheKey(step: string): Promise<string | undefined> {

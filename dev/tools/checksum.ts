@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { sha256 } from "../../src/topology/formats/sha256.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
 
 /** Computes the SHA-256 of a file by streaming it. */
 export async function sha256OfFile(path: string): Promise<string> {

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import { readCacheKey, writeCacheKey } from "./cache-key.js";
 

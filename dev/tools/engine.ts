@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { openSync } from "node:fs";
 import { access, mkdir, readFile, rm } from "node:fs/promises";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 import { lastLines, run, tryRun } from "../../src/runtime/process.js";
 
 const pidFile = cachePath("engine", "dockerd.pid");

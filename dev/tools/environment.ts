@@ -1,4 +1,4 @@
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 
 /** Directory of the local file backend. Each further lab (`CONSORTIUM_LAB`) has its own. */
 export const stateFolder: string = cachePath(["state", process.env.CONSORTIUM_LAB].filter(Boolean).join("-"));

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { link, mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { uptime } from "node:os";
-import { cache, cachePath } from "../../src/cli/checkout.js";
+import { cache, cachePath } from "../../src/runtime/checkout.js";
 
 /** Runs `work` under one of this checkout's locks, waiting for it if necessary. The locks are not reentrant. */
 export async function withLock<T>(

@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { readCacheKey, writeCacheKey } from "./cache-key.js";
 import { filesUnder } from "./checksum.js";

@@ -7,7 +7,7 @@ import { logWarning } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { quote } from "../runtime/ssh/quote.js";
 import { stagingDirectory, volumeDirectory } from "../runtime/volume-directory.js";
-import type { PlannedService } from "../topology/model/service.js";
+import type { PlannedService } from "../topology/plan/model/service.js";
 import type { Action } from "./action.js";
 import type { CopiedVolume } from "./copy-volume.js";
 import { copyVolume, dockerVolume } from "./copy-volume.js";

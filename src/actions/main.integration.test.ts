@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 import { nodeBundle } from "../../dev/tools/bundle.js";
-import { checkoutPath } from "../cli/checkout.js";
+import { checkoutPath } from "../runtime/checkout.js";
 
 test("untrusted text in a step's output is escaped", () => {
   const name = "\u001b]52;c;cm0=\u0007\n::add-mask::x";

@@ -1,8 +1,8 @@
 import type { Finding } from "../config/findings.js";
 import type { Status } from "../state/status.js";
-import type { HeightsByService } from "../topology/heights.js";
-import type { Plan } from "../topology/model/plan.js";
-import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
+import type { HeightsByService } from "../topology/health/heights.js";
+import type { Plan } from "../topology/plan/model/plan.js";
+import type { PlannedService, ReadyCheck } from "../topology/plan/model/service.js";
 import type { Actions } from "./action.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";

@@ -1,7 +1,7 @@
 import type { Status } from "../state/status.js";
-import type { HeightsByService } from "../topology/heights.js";
-import type { Plan } from "../topology/model/plan.js";
-import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
+import type { HeightsByService } from "../topology/health/heights.js";
+import type { Plan } from "../topology/plan/model/plan.js";
+import type { PlannedService, ReadyCheck } from "../topology/plan/model/service.js";
 import { fabricActions } from "./fabric/index.js";
 import { fiscoActions } from "./fisco/index.js";
 import type { NetworkActions, SignerCheck } from "./network-type.js";

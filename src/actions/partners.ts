@@ -1,6 +1,6 @@
 import type { PartnerCheckSpec } from "../state/deployment.js";
 import type { Status } from "../state/status.js";
-import type { Plan } from "../topology/model/plan.js";
+import type { Plan } from "../topology/plan/model/plan.js";
 import type { Action } from "./action.js";
 import { acceptance, acceptedIn } from "./risks.js";
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { PlannedService } from "../topology/model/service.js";
-import { plan } from "../topology/status/testing.js";
+import { plan } from "../topology/health/status/testing.js";
+import type { PlannedService } from "../topology/plan/model/service.js";
 import { Silences } from "./silences.js";
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }));

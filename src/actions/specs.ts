@@ -1,15 +1,15 @@
 import type { Host } from "../runtime/host.js";
 import type { HostOrPod } from "../runtime/pod.js";
 import type { StoredMember } from "../state/quorums.js";
-import type { EngineRange } from "../topology/engine-range.js";
-import type { PlannedService } from "../topology/model/service.js";
+import type { EngineRange } from "../topology/plan/engine-range.js";
+import type { PlannedService } from "../topology/plan/model/service.js";
 /**
  * The inputs of actions (see action.ts). An action connects to servers only over SSH with pinned host keys, and to
  * pods through the Kubernetes API.
  */
 
 import type { ArmLevel } from "../config/cpu-type.js";
-import type { ReadyCheck } from "../topology/model/service.js";
+import type { ReadyCheck } from "../topology/plan/model/service.js";
 import type { TlsClient } from "./tls-over.js";
 
 /** A quorum member, as used by gates. */

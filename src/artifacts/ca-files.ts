@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import type { Finding } from "../config/findings.js";
 import type { ImageSettings, StackSettings } from "../config/schema.js";
-import type { Packages } from "../topology/context.js";
+import type { Packages } from "../topology/plan/context.js";
 
 /** The certificates reach a step in an environment variable, which Linux limits to 128 KiB. */
 const maxBytes = 64 * 1024;

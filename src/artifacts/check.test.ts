@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
 import { loadStack } from "../config/load.js";
-import { sha256 } from "../topology/formats/sha256.js";
+import { sha256 } from "../protocols/formats/sha256.js";
 import { wefeStack } from "../topology/wefe/testing/stack.js";
 import { checkWithPackages } from "./check.js";
 import { writeManyImages } from "./images/testing/archives.js";

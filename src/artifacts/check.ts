@@ -1,6 +1,6 @@
 import type { LoadedStack } from "../config/load.js";
-import { type CheckedStack, checkStack } from "../topology/check.js";
-import type { PackageDepth, Packages } from "../topology/context.js";
+import type { PackageDepth, Packages } from "../topology/plan/context.js";
+import { type CheckedStack, checkStack } from "../topology/rules/check.js";
 import { readMirrorCa, readReceiverCa } from "./ca-files.js";
 import { readers } from "./networks.js";
 

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { InvalidFileError, maxExchangedBytes, requirePublic } from "../topology/exchange.js";
+import { InvalidFileError, maxExchangedBytes, requirePublic } from "../protocols/exchange.js";
 
 /** Reads a file that another owner sent. @throws InvalidFileError if it is unreadable, too large or has a private key */
 export function readExchangedFile(path: string): Buffer {

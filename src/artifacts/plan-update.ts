@@ -3,20 +3,20 @@ import { join, resolve } from "node:path";
 import { type Finding, hasErrors } from "../config/findings.js";
 import { fileFallbacks, type LoadedSettings, type LoadedStack, throwOnErrors } from "../config/load.js";
 import type { Status } from "../state/status.js";
-import type { PackageDepth, Packages } from "../topology/context.js";
-import { checkChanges, networkHistory, servingBuilds } from "../topology/deployed.js";
+import { checkChanges, networkHistory, servingBuilds } from "../topology/changes/deployed.js";
+import { networkTypes } from "../topology/networks.js";
+import type { PackageDepth, Packages } from "../topology/plan/context.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
   replacedArchives,
   resolveImages,
-} from "../topology/images/catalogue.js";
-import { neededImages } from "../topology/images/needed.js";
-import { registryAddress } from "../topology/images/registry.js";
-import { pulledSources, releaseArchives, withoutLockedTags } from "../topology/images/sources.js";
-import { type VendorImage, vendorImages } from "../topology/images/vendor-images.js";
-import type { Plan } from "../topology/model/plan.js";
-import { networkTypes } from "../topology/networks.js";
+} from "../topology/plan/images/catalogue.js";
+import { neededImages } from "../topology/plan/images/needed.js";
+import { registryAddress } from "../topology/plan/images/registry.js";
+import { pulledSources, releaseArchives, withoutLockedTags } from "../topology/plan/images/sources.js";
+import { type VendorImage, vendorImages } from "../topology/plan/images/vendor-images.js";
+import type { Plan } from "../topology/plan/model/plan.js";
 import { checkArchivedImages } from "../topology/rules/archived-images.js";
 import { lockFindings } from "../topology/rules/images.js";
 import { checkWithPackages } from "./check.js";

@@ -1,6 +1,6 @@
 import type { Finding } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
-import type { PackageDepth, Packages } from "../topology/context.js";
+import type { PackageDepth, Packages } from "../topology/plan/context.js";
 
 /** The packages that were read, and findings about them. */
 export interface ReadPackages {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { ConnectionPool } from "../runtime/connection-pool.js";
-import { connectionProfile } from "../topology/fabric/profile.js";
+import { connectionProfile } from "../topology/fabric/plan/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { verifyAll } from "./commands/verify.js";
 import { createProgram } from "./program.js";

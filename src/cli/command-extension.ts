@@ -8,18 +8,12 @@ import { UsageError } from "../operations/errors.js";
 import type { Outcome } from "../operations/outcome.js";
 import { readSettings } from "../operations/stack/project.js";
 import { loadPlan, type StackRef } from "../operations/stack/stack-ref.js";
-import type { RotationRefusal } from "../topology/ca-rotation.js";
-import type { CertificateSummary } from "../topology/formats/certificate-summary.js";
-import type {
-  DescribedBlock,
-  Details,
-  LedgerWindow,
-  Selection,
-  WindowRequest,
-} from "../topology/model/ledger.js";
-import type { Plan } from "../topology/model/plan.js";
-import type { CommonAnswers } from "../topology/starter/answers.js";
-import type { Starter } from "../topology/starter/text.js";
+import type { CertificateSummary } from "../protocols/formats/certificate-summary.js";
+import type { DescribedBlock, Details, LedgerWindow, Selection, WindowRequest } from "../protocols/ledger.js";
+import type { RotationRefusal } from "../topology/changes/ca-rotation.js";
+import type { Plan } from "../topology/plan/model/plan.js";
+import type { CommonAnswers } from "./starter/answers.js";
+import type { Starter } from "./starter/text.js";
 
 /** A network type's part of a generic command. */
 export interface CommandExtension {

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { checkoutPath } from "./checkout.js";
+import { checkoutPath } from "../runtime/checkout.js";
 import { createProgram } from "./program.js";
 
 test("every command that a message, a template or an example recommends exists", () => {

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from "commander";
-import type { Heights } from "../topology/quorum/rules.js";
+import type { Heights } from "../topology/health/quorum/rules.js";
 
 /** Returns the option `--partner-height`, whose value is {@link Heights}. */
 export const partnerHeightOption = () =>

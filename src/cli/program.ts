@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import addCompletion from "@bomb.sh/tab/commander";
 import { Command } from "commander";
-import { checkoutPath } from "./checkout.js";
+import { checkoutPath } from "../runtime/checkout.js";
 import { commandGroups } from "./commands.js";
 import { auditedCommands, register } from "./runner.js";
 

@@ -9,13 +9,13 @@ import * as storedNodes from "../actions/fabric/ledger/stored-nodes.js";
 import { newChain, storedNetwork } from "../actions/fabric/testing/stored-network.js";
 import { readRecordScript } from "../actions/records/server-record.js";
 import type { StackInput } from "../config/schema.js";
+import { channelRoot, configUpdate, genesisBlock, signedUpdate } from "../protocols/fabric/blocks/index.js";
+import { bundleText, invitationText } from "../protocols/fabric/blocks/testing/bundles.js";
+import { organization, origin, raftChannel } from "../protocols/fabric/blocks/testing/network.js";
+import { signUpdate } from "../protocols/fabric/blocks/testing/signed.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import { journalWith, storedCommand } from "../state/testing.js";
-import { channelRoot, configUpdate, genesisBlock, signedUpdate } from "../topology/fabric/blocks/index.js";
-import { bundleText, invitationText } from "../topology/fabric/blocks/testing/bundles.js";
-import { organization, origin, raftChannel } from "../topology/fabric/blocks/testing/network.js";
-import { signUpdate } from "../topology/fabric/blocks/testing/signed.js";
-import { connectionProfile } from "../topology/fabric/profile.js";
+import { connectionProfile } from "../topology/fabric/plan/profile.js";
 import * as fabricStatus from "../topology/fabric/state/status.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
@@ -93,7 +93,7 @@ vi.mock("../operations/inspect/collect-status.js", async (original) => {
       stubs.healthy ? { findings: [] } : collectStatus(...args),
   };
 });
-vi.mock("../topology/images/catalogue.js", async (original) => ({
+vi.mock("../topology/plan/images/catalogue.js", async (original) => ({
   ...(await original<object>()),
   resolveImages: () => ({ images: [], findings: [] }),
 }));

@@ -3,8 +3,8 @@ import { copyFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Command } from "commander";
 import { stackOfFile } from "../config/stack-name.js";
+import { checkoutPath } from "../runtime/checkout.js";
 import { referenceStack } from "../topology/testing/stack.js";
-import { checkoutPath } from "./checkout.js";
 
 /** The SSH endpoint of a server in the CLI tests. */
 export interface TestEndpoint {

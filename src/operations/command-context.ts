@@ -12,12 +12,12 @@ import { type ConnectionPool, isUnreachable } from "../runtime/connection-pool.j
 import type { ContainerAction, Runtime } from "../runtime/runtime.js";
 import { logWarning } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
-import { affectedChannels, channelsOf } from "../topology/availability/channels.js";
-import type { Plan } from "../topology/model/plan.js";
-import type { PlannedQuorum } from "../topology/model/quorum.js";
-import type { PlannedService } from "../topology/model/service.js";
-import { isMonitoringOnly } from "../topology/monitoring/roles.js";
-import { wavesOf } from "../topology/waves.js";
+import { affectedChannels, channelsOf } from "../topology/health/availability/channels.js";
+import { wavesOf } from "../topology/health/waves.js";
+import type { Plan } from "../topology/plan/model/plan.js";
+import type { PlannedQuorum } from "../topology/plan/model/quorum.js";
+import type { PlannedService } from "../topology/plan/model/service.js";
+import { isMonitoringOnly } from "../topology/plan/monitoring/roles.js";
 import type { QuorumClients } from "./command-hooks.js";
 import { UsageError } from "./errors.js";
 import { listText } from "./text/lines.js";

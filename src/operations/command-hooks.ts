@@ -1,17 +1,17 @@
 import type { TlsClient } from "../actions/tls-over.js";
+import type { DescribedBlock } from "../protocols/ledger.js";
 import type { ConnectionPool } from "../runtime/connection-pool.js";
 import type { Runtime } from "../runtime/runtime.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import type { StateExport } from "../state/export.js";
 import type { Status } from "../state/status.js";
-import type { PendingRotation } from "../topology/ca-rotation.js";
-import type { Drift } from "../topology/drift/types.js";
-import type { HeightsByService } from "../topology/heights.js";
-import type { DescribedBlock } from "../topology/model/ledger.js";
-import type { Plan } from "../topology/model/plan.js";
-import type { PlannedQuorum } from "../topology/model/quorum.js";
-import type { PlannedService } from "../topology/model/service.js";
-import type { StatusFinding } from "../topology/status/report.js";
+import type { PendingRotation } from "../topology/changes/ca-rotation.js";
+import type { Drift } from "../topology/health/drift/types.js";
+import type { HeightsByService } from "../topology/health/heights.js";
+import type { StatusFinding } from "../topology/health/status/report.js";
+import type { Plan } from "../topology/plan/model/plan.js";
+import type { PlannedQuorum } from "../topology/plan/model/quorum.js";
+import type { PlannedService } from "../topology/plan/model/service.js";
 import type { StackRef } from "./stack/stack-ref.js";
 
 /** Client certificates for members of quorums that require one, by the kind of quorum. */

@@ -1,7 +1,7 @@
 import type { StateExport } from "../state/export.js";
 import { statusIn } from "../state/status.js";
-import type { Plan } from "../topology/model/plan.js";
-import type { PlannedService } from "../topology/model/service.js";
+import type { Plan } from "../topology/plan/model/plan.js";
+import type { PlannedService } from "../topology/plan/model/service.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";

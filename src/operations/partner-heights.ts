@@ -1,4 +1,4 @@
-import type { Heights } from "../topology/quorum/rules.js";
+import type { Heights } from "../topology/health/quorum/rules.js";
 
 /**
  * Returns a refusal for each shared ledger of which another owner may have a later block.

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../config/load.js";
-import { planNetwork } from "../topology/plan.js";
+import { planNetwork } from "../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../topology/testing/stack.js";
 import { selectService, selectServices } from "./selection.js";
 

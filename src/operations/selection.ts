@@ -1,6 +1,6 @@
-import type { Plan } from "../topology/model/plan.js";
-import type { PlannedService } from "../topology/model/service.js";
-import { byName } from "../topology/names.js";
+import type { Plan } from "../topology/plan/model/plan.js";
+import type { PlannedService } from "../topology/plan/model/service.js";
+import { byName } from "../topology/plan/names.js";
 import { UsageError } from "./errors.js";
 
 /** The `services` argument, for commander's `.argument(name, description)`. */

@@ -1,4 +1,4 @@
-import { hasCluster, type Plan } from "../topology/model/plan.js";
+import { hasCluster, type Plan } from "../topology/plan/model/plan.js";
 import { clusterOperations } from "./kubernetes/operations.js";
 import { serverOperations } from "./servers/operations.js";
 import type { TargetOperations } from "./target-operations.js";

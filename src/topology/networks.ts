@@ -1,13 +1,13 @@
-import { type EngineRange, oldestEngine } from "./engine-range.js";
 import { fabricNetworkType } from "./fabric/network-type.js";
 import { fiscoNetworkType } from "./fisco/network-type.js";
-import { registryPhase, registryRole, registryTraits } from "./images/registry-role.js";
-import { defaultLifetime, type Lifetime } from "./model/lifetime.js";
-import type { Plan } from "./model/plan.js";
-import type { RoleTraits } from "./model/role-traits.js";
-import { monitoringPhase, monitoringRoles } from "./monitoring/roles.js";
+import type { QuorumRules } from "./health/quorum/rules.js";
 import type { NetworkType } from "./network-type.js";
-import type { QuorumRules } from "./quorum/rules.js";
+import { type EngineRange, oldestEngine } from "./plan/engine-range.js";
+import { registryPhase, registryRole, registryTraits } from "./plan/images/registry-role.js";
+import { defaultLifetime, type Lifetime } from "./plan/model/lifetime.js";
+import type { Plan } from "./plan/model/plan.js";
+import type { RoleTraits } from "./plan/model/role-traits.js";
+import { monitoringPhase, monitoringRoles } from "./plan/monitoring/roles.js";
 import { wefeNetworkType } from "./wefe/network-type.js";
 
 /** The registry of network types, in planning order. */

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import renovate from "../../.github/renovate.json" with { type: "json" };
-import { checkoutPath } from "../../src/cli/checkout.js";
 import defaultImages from "../../src/config/default-images.json" with { type: "json" };
+import { checkoutPath } from "../../src/runtime/checkout.js";
 
 const found = renovate.customManagers.flatMap(({ managerFilePatterns, matchStrings }) => {
   const text = managerFilePatterns.map((file) => readFileSync(checkoutPath(file), "utf8")).join("");

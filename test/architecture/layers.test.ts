@@ -15,6 +15,7 @@ const crossing = (from: (path: string) => boolean, to: (path: string) => boolean
 const product = under(
   "config",
   "state",
+  "protocols",
   "topology",
   "artifacts",
   "runtime",
@@ -40,7 +41,7 @@ test("top-level modules have no import cycles", () => {
 });
 
 describe("the layers", () => {
-  const planned = under("config", "state", "topology");
+  const planned = under("config", "state", "protocols", "topology");
 
   test("planning imports no Pulumi, file system or network module", () => {
     const effects = (path: string) =>
@@ -74,6 +75,20 @@ describe("the layers", () => {
         under("topology", "artifacts", "actions", "components", "operations", "cli"),
       ),
     ).toEqual([]);
+  });
+
+  test("wire formats import only the configuration's types and the runtime's helpers", () => {
+    const above = ["state", "topology", "artifacts", "actions", "components", "operations", "cli"];
+    expect(crossing(under("protocols"), under(...above))).toEqual([]);
+    expect(crossing(under("config", "state", "runtime"), under("protocols"))).toEqual([]);
+  });
+
+  test("generic code and each network type have the same folders in the topology layer", () => {
+    const folders = ["plan", "rules", "changes", "health", "state", "testing", "properties"];
+    const known = new RegExp(
+      `^src/topology/((fabric|fisco|wefe)/)?((${folders.join("|")})/|(network-type|networks|state)\\.)`,
+    );
+    expect([...imports.keys()].filter((path) => under("topology")(path) && !known.test(path))).toEqual([]);
   });
 
   test("artifact readers do not import the runtime, higher layers or Pulumi", () => {

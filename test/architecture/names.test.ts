@@ -38,8 +38,9 @@ function comparesConsensusType(node: ts.Node): boolean {
 }
 
 test("code branches on the traits of a consensus type, not on its name", () => {
-  // Exempt: migrations and `init`, which must refer to specific consensus types.
-  const exempt = /^src\/(topology\/fabric\/(ordering|migration|starter)|operations\/fabric\/migration)\//;
+  // Exempt: the plan and the rules of each type, migrations and `init`, which must refer to specific types.
+  const exempt =
+    /^src\/\w+\/fabric\/(plan\/ordering\/|rules\/(kafka\/|raft\.|bft\.)|(changes\/)?migration\/|starter\/)/;
   expect(violations(exempt, comparesConsensusType)).toEqual([]);
 });
 

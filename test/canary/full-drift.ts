@@ -1,8 +1,8 @@
 import { driftText } from "../../src/cli/commands/drift.js";
 import { desiredFromState } from "../../src/operations/inspect/drift-desired.js";
 import type { StateExport } from "../../src/state/export.js";
-import { serverDrift } from "../../src/topology/drift/compare.js";
-import type { ActualServer, ContainerSettings, Desired } from "../../src/topology/drift/types.js";
+import { serverDrift } from "../../src/topology/health/drift/compare.js";
+import type { ActualServer, ContainerSettings, Desired } from "../../src/topology/health/drift/types.js";
 import { isSecret, mockOutputs, type Registration, revealed } from "../resources/program.js";
 
 /** Returns the text and JSON output of `npx consortium drift` when every setting of every container differs. */

@@ -9,7 +9,7 @@ import { ConfigurationError, loadStack } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { metaOf, schemaAt, unwrap } from "../../src/config/schema-walk.js";
 import { parseYaml } from "../../src/config/yaml/yaml-file.js";
-import { checkStack } from "../../src/topology/check.js";
+import { checkStack } from "../../src/topology/rules/check.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 
 /*

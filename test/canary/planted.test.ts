@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { renderFindingsAsJson } from "../../src/config/findings.js";
 import { ConfigurationError, loadStack, readStackFile } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
-import { checkStack } from "../../src/topology/check.js";
-import { renderServices } from "../../src/topology/render.js";
+import { renderServices } from "../../src/topology/plan/render.js";
+import { checkStack } from "../../src/topology/rules/check.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { withSecrets } from "./secret-fields.js";
 

@@ -10,7 +10,7 @@ import { ensureImages } from "../../dev/lab/images/build.js";
 import { buildImage } from "../../src/actions/images/build.js";
 import { localDocker } from "../../src/actions/images/docker-cli.js";
 import { type Files, sourceProject } from "../../src/artifacts/fabric/testing/project.js";
-import { cachePath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/runtime/checkout.js";
 import { run, tryRun } from "../../src/runtime/process.js";
 
 function project(files: Files) {

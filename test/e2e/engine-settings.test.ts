@@ -11,7 +11,7 @@ import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import type { PreflightReport } from "../../src/actions/preflight/report.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
-import type { StatusReport } from "../../src/topology/status/report.js";
+import type { StatusReport } from "../../src/topology/health/status/report.js";
 import { containers, findLeftovers, onHost, onHosts } from "./support/hosts.js";
 import { balances, type Configuration, LabStack } from "./support/stack.js";
 

@@ -22,7 +22,7 @@ import type { PreflightReport } from "../../src/actions/preflight/report.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
 import type { StatsReport } from "../../src/operations/target-operations.js";
 import { run, tryRun } from "../../src/runtime/process.js";
-import type { StatusReport } from "../../src/topology/status/report.js";
+import type { StatusReport } from "../../src/topology/health/status/report.js";
 import { killDestroyAt } from "./support/kill.js";
 import { callWithBundle } from "./support/sdk.js";
 import { balances, type Configuration, LabStack } from "./support/stack.js";

@@ -9,7 +9,7 @@ import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp, presentHosts } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab } from "../../dev/lab/lab.js";
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import { setBackupSecrets } from "../faults/scenarios/backup-steps.js";
 import { TestEnvironment } from "../faults/test-environment.js";

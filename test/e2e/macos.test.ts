@@ -11,7 +11,7 @@ import { beforeAll, expect, test, vi } from "vitest";
 import { execInHost } from "../../dev/lab/docker.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { containerOf, currentLab } from "../../dev/lab/lab.js";
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import type { StateExport } from "../../src/state/export.js";
 import { storedResources } from "../../src/state/testing.js";

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab } from "../../dev/lab/lab.js";
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
 import { startAlertReceiver } from "../support/alert-receiver.js";
 import { startBackupServer } from "../support/backup-server.js";

@@ -12,8 +12,8 @@ import { type Inventory, renderInventory } from "../../dev/lab/inventory.js";
 import { currentLab, labFolder } from "../../dev/lab/lab.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
-import { root } from "../../src/cli/checkout.js";
-import type { StatusReport } from "../../src/topology/status/report.js";
+import { root } from "../../src/runtime/checkout.js";
+import type { StatusReport } from "../../src/topology/health/status/report.js";
 import {
   changedContainers,
   containers,

@@ -1,4 +1,4 @@
-import type { ChannelConfig } from "../../src/topology/fabric/blocks/index.js";
+import type { ChannelConfig } from "../../src/protocols/fabric/blocks/index.js";
 import { type Edit, mychannelOf, organizationOf, redefineChaincode } from "./edits.js";
 import type { Episode } from "./episodes.js";
 import { fetchChannelConfigs } from "./orderers.js";

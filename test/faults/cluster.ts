@@ -6,7 +6,7 @@ import { readSubnet, writeSubnet } from "../../dev/lab/kubernetes/network.js";
 import { status } from "../../dev/lab/kubernetes/status.js";
 import { up } from "../../dev/lab/kubernetes/up.js";
 import type { Operations } from "../../src/actions/fabric/specs.js";
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { Deadline, pollUntil } from "../../src/runtime/poll.js";
 import type { FabricNode } from "../../src/topology/fabric/state/specs.js";

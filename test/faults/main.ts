@@ -8,7 +8,7 @@ import { requireEngine } from "../../dev/lab/docker.js";
 import { generatedFiles } from "../../dev/scripts/generated.js";
 import { ensureProgramsBundle } from "../../dev/scripts/setup/programs-bundle.js";
 import { withLock } from "../../dev/tools/lock.js";
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { currentCommit } from "./commit.js";
 import { environmentSpecs } from "./environment-specs.js";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { LabImage } from "../../dev/lab/images/image.js";
-import { checkoutPath } from "../../src/cli/checkout.js";
-import type { MinorVersion } from "../../src/topology/fabric/versions.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
+import type { MinorVersion } from "../../src/topology/fabric/plan/versions.js";
 import { type Edit, useArchives } from "./edits.js";
 
 /** The directory of each Fabric version's archives, relative to the checkout. The set-up builds only 2.5. */

@@ -3,7 +3,7 @@
 import { controlPlane } from "../../dev/lab/kubernetes/machines.js";
 import { runOnMachine } from "../../dev/lab/kubernetes/on-machine.js";
 import { status } from "../../dev/lab/kubernetes/status.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { onHost } from "../e2e/support/hosts.js";
 import { kubectlInNamespace, podNamed } from "./cluster.js";
 

@@ -10,15 +10,15 @@ import { ignoringPartners } from "../../dev/lab/partners/owner.js";
 import type { Operations } from "../../src/actions/fabric/specs.js";
 import { waitUntilQuorumHealthy } from "../../src/actions/gates/bootstrap.js";
 import { actions } from "../../src/actions/registry.js";
-import { cachePath, root } from "../../src/cli/checkout.js";
 import { withCommandContext } from "../../src/cli/runner.js";
 import { type CommandContext, quorumWithClient } from "../../src/operations/command-context.js";
 import { exportState, loadPlan, resolveStack, type StackRef } from "../../src/operations/stack/stack-ref.js";
+import { cachePath, root } from "../../src/runtime/checkout.js";
 import type { ProcessResult } from "../../src/runtime/process.js";
 import type { StateExport } from "../../src/state/export.js";
-import type { ConnectionProfile } from "../../src/topology/fabric/profile.js";
-import type { Plan } from "../../src/topology/model/plan.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { ConnectionProfile } from "../../src/topology/fabric/plan/profile.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import {
   changedContainers,
   containers,

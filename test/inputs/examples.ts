@@ -5,7 +5,7 @@ import { valueAt } from "../../src/config/errors/issues.js";
 import { secretPlaceholder } from "../../src/config/errors/redact.js";
 import type { Finding, Path } from "../../src/config/findings.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
-import { checkStack } from "../../src/topology/check.js";
+import { checkStack } from "../../src/topology/rules/check.js";
 
 const project = join(import.meta.dirname, "../..");
 

@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { valueAt } from "../../src/config/errors/issues.js";
 import { hasErrors } from "../../src/config/findings.js";
-import { firewallsOf } from "../../src/topology/firewall/openings.js";
-import { renderServices } from "../../src/topology/render.js";
+import { firewallsOf } from "../../src/topology/plan/firewall/openings.js";
+import { renderServices } from "../../src/topology/plan/render.js";
 import { isFullRun } from "../support/full.js";
 import { applyRemedy, examples, moved, pathsIn, type Raw, validate, withValue } from "./examples.js";
 

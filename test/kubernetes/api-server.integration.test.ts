@@ -13,9 +13,9 @@ import { clusterCheckSpec } from "../../src/actions/kubernetes/preflight/spec.js
 import { connectApi } from "../../src/runtime/kubernetes/api.js";
 import { pathOf, pathOfObject } from "../../src/runtime/kubernetes/paths.js";
 import { run } from "../../src/runtime/process.js";
-import { driftedPaths } from "../../src/topology/kubernetes/as-applied.js";
-import { type Manifest, objectsOf } from "../../src/topology/kubernetes/objects.js";
-import { clusterPlan, images } from "../../src/topology/kubernetes/testing.js";
+import { driftedPaths } from "../../src/topology/plan/kubernetes/as-applied.js";
+import { type Manifest, objectsOf } from "../../src/topology/plan/kubernetes/objects.js";
+import { clusterPlan, images } from "../../src/topology/plan/kubernetes/testing.js";
 import { startApiServer } from "./api-server.js";
 
 describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {

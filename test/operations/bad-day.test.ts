@@ -9,7 +9,7 @@ import { watchedQuorum } from "../../src/actions/gates/member.js";
 import type { Manifest } from "../../src/operations/backup/catalog.js";
 import * as labelled from "../../src/operations/inspect/labelled.js";
 import { storedJournal } from "../../src/state/testing.js";
-import { planNetwork } from "../../src/topology/plan.js";
+import { planNetwork } from "../../src/topology/plan/plan.js";
 import { settingsOf } from "../../src/topology/testing/stack.js";
 import { shortName } from "./support/effects.js";
 import { FakeStack, stackWithBackup } from "./support/stack.js";

@@ -10,7 +10,7 @@ import { loadDeployedPlan, loadPlan } from "../../src/operations/stack/stack-ref
 import { localLogin } from "../../src/runtime/ssh/local.js";
 import type { StateResource } from "../../src/state/resources.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
-import { comparableSettings } from "../../src/topology/summary/settings.js";
+import { comparableSettings } from "../../src/topology/changes/summary/settings.js";
 import { fabricPlanOf, type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
 
 const deployed = fabricPlanOf(referenceStack(), "dev");

@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { startExporter } from "../../src/actions/exporter/exporter.js";
-import { signalName } from "../../src/topology/monitoring/signals.js";
-import type { ExporterConfig } from "../../src/topology/monitoring/types.js";
+import { signalName } from "../../src/topology/plan/monitoring/signals.js";
+import type { ExporterConfig } from "../../src/topology/plan/monitoring/types.js";
 import { certificate } from "./support/channels.js";
 import { useSimulatedTime } from "./support/effects.js";
 

@@ -3,11 +3,11 @@ import { fiscoPrepare, type PrepareSpec } from "../../src/actions/fisco/prepare.
 import * as sealer from "../../src/actions/fisco/sealer.js";
 import * as startCheck from "../../src/actions/fisco/start-check.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
+import type { FiscoNodeState } from "../../src/protocols/fisco/readings.js";
 import { ConnectionPool } from "../../src/runtime/connection-pool.js";
 import * as docker from "../../src/runtime/docker/runtime.js";
 import type { Connection } from "../../src/runtime/ssh/index.js";
-import type { FiscoNodeState } from "../../src/topology/fisco/health/readings.js";
-import { planNetwork } from "../../src/topology/plan.js";
+import { planNetwork } from "../../src/topology/plan/plan.js";
 import { settingsOf } from "../../src/topology/testing/stack.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";

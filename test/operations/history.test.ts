@@ -2,25 +2,25 @@
 
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
-import { configEnvelope } from "../../src/topology/fabric/blocks/envelope.js";
-import { applyUpdate } from "../../src/topology/fabric/blocks/history.js";
+import { configEnvelope } from "../../src/protocols/fabric/blocks/envelope.js";
+import { applyUpdate } from "../../src/protocols/fabric/blocks/history.js";
 import {
   configOf,
   configUpdate,
   updateEnvelope,
   verifySuccessor,
-} from "../../src/topology/fabric/blocks/index.js";
-import type { OrganizationGroup } from "../../src/topology/fabric/blocks/partners.js";
-import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
-import { type Edit, forged, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
+} from "../../src/protocols/fabric/blocks/index.js";
+import type { OrganizationGroup } from "../../src/protocols/fabric/blocks/partners.js";
+import { policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
+import { type Edit, forged, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
 import {
   type GroupEdit,
   inMsp,
   nestedPolicy,
   setPolicy,
-} from "../../src/topology/fabric/blocks/testing/hostile.js";
-import { origin } from "../../src/topology/fabric/blocks/testing/network.js";
-import { signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
+} from "../../src/protocols/fabric/blocks/testing/hostile.js";
+import { origin } from "../../src/protocols/fabric/blocks/testing/network.js";
+import { signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
 import { firstBlock, ordererOrg, type org1, partner } from "./support/channels.js";
 
 type Update = readonly [Edit, ...Pick<typeof org1, "admin">[]];

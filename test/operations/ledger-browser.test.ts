@@ -5,25 +5,25 @@ import { common, ledger, peer } from "@hyperledger/fabric-protos";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { asAnyMember, readDescribed } from "../../src/operations/fabric/blocks.js";
 import { readWindow } from "../../src/operations/inspect/ledger-window.js";
-import { configEnvelope } from "../../src/topology/fabric/blocks/envelope.js";
-import { applyUpdate } from "../../src/topology/fabric/blocks/history.js";
+import { configEnvelope } from "../../src/protocols/fabric/blocks/envelope.js";
+import { applyUpdate } from "../../src/protocols/fabric/blocks/history.js";
 import {
   configOf,
   configUpdate,
   proposalOf,
   transactionOf,
   updateEnvelope,
-} from "../../src/topology/fabric/blocks/index.js";
-import { create, encode } from "../../src/topology/fabric/blocks/message.js";
-import { peerOrganizationPolicies, policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
-import { type Edit, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
-import { inMsp, setPolicy } from "../../src/topology/fabric/blocks/testing/hostile.js";
-import { origin } from "../../src/topology/fabric/blocks/testing/network.js";
-import { signLocally, signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
-import { describeBlock } from "../../src/topology/fabric/browser/block.js";
-import { describeChannel } from "../../src/topology/fabric/browser/governance.js";
-import { writeDefinition } from "../../src/topology/fabric/chaincode/definition-message.js";
-import { abridged, type DescribedBlock } from "../../src/topology/model/ledger.js";
+} from "../../src/protocols/fabric/blocks/index.js";
+import { create, encode } from "../../src/protocols/fabric/blocks/message.js";
+import { peerOrganizationPolicies, policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
+import { type Edit, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
+import { inMsp, setPolicy } from "../../src/protocols/fabric/blocks/testing/hostile.js";
+import { origin } from "../../src/protocols/fabric/blocks/testing/network.js";
+import { signLocally, signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
+import { describeBlock } from "../../src/protocols/fabric/browser/block.js";
+import { describeChannel } from "../../src/protocols/fabric/browser/governance.js";
+import { writeDefinition } from "../../src/protocols/fabric/definition-message.js";
+import { abridged, type DescribedBlock } from "../../src/protocols/ledger.js";
 import { firstBlock, org1, partner } from "./support/channels.js";
 
 const genesis = firstBlock("trade");

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import * as catalog from "../../src/operations/backup/catalog.js";
+import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
 import { storedStatus } from "../../src/state/testing.js";
-import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
 import { deletedChannelsIn } from "../../src/topology/fabric/state/status.js";
 import { deleteChannelExample, unjoinExample } from "./support/examples.js";
 import { FakeStack } from "./support/stack.js";

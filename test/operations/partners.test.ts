@@ -4,17 +4,17 @@ import { common } from "@hyperledger/fabric-protos";
 import { beforeEach, describe, expect, test } from "vitest";
 import { issue } from "../../dev/lab/stubs/testing/certificates.js";
 import { writeSetting } from "../../src/cli/stack-file/edit-stack-file.js";
-import { seal } from "../../src/topology/exchange.js";
-import { openGroups } from "../../src/topology/fabric/blocks/changes/partner-warnings.js";
-import { channelRoot, configOf, policyAt, settingsOf } from "../../src/topology/fabric/blocks/index.js";
+import { seal } from "../../src/protocols/exchange.js";
+import { openGroups } from "../../src/protocols/fabric/blocks/changes/partner-warnings.js";
+import { channelRoot, configOf, policyAt, settingsOf } from "../../src/protocols/fabric/blocks/index.js";
 import {
   acceptAll,
   policyOf,
   signatureEnvelope,
   signaturePolicy,
-} from "../../src/topology/fabric/blocks/policy/policies.js";
-import { asPartner, bundleText } from "../../src/topology/fabric/blocks/testing/bundles.js";
-import { forged, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
+} from "../../src/protocols/fabric/blocks/policy/policies.js";
+import { asPartner, bundleText } from "../../src/protocols/fabric/blocks/testing/bundles.js";
+import { forged, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
 import {
   field,
   type GroupEdit,
@@ -22,12 +22,12 @@ import {
   relabelled,
   setPolicy,
   setValue,
-} from "../../src/topology/fabric/blocks/testing/hostile.js";
-import { raftChannel } from "../../src/topology/fabric/blocks/testing/network.js";
-import { outdatedParts } from "../../src/topology/fabric/bundle.js";
-import { configDrift } from "../../src/topology/fabric/drift/configuration.js";
-import { objectionsTo } from "../../src/topology/fabric/proposal-review.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
+} from "../../src/protocols/fabric/blocks/testing/hostile.js";
+import { raftChannel } from "../../src/protocols/fabric/blocks/testing/network.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { objectionsTo } from "../../src/topology/fabric/changes/proposal-review.js";
+import { configDrift } from "../../src/topology/fabric/health/drift/configuration.js";
+import { outdatedParts } from "../../src/topology/fabric/plan/bundle.js";
 import { administrators, certificate, firstBlock, ordererOrg, org1, partner } from "./support/channels.js";
 import { FakeStack } from "./support/stack.js";
 

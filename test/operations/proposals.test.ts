@@ -7,18 +7,18 @@ import {
   readProposal,
   reviewProposal,
   updateProposal,
-} from "../../src/topology/fabric/blocks/changes/proposal.js";
+} from "../../src/protocols/fabric/blocks/changes/proposal.js";
 import {
   configOf,
   configUpdate,
   type SigningIdentity,
   updateEnvelope,
-} from "../../src/topology/fabric/blocks/index.js";
-import { consensusTypeIn, setConsensusType } from "../../src/topology/fabric/blocks/membership.js";
-import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
-import { type Edit, editMsp, groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
-import { field, setPolicy, setValue } from "../../src/topology/fabric/blocks/testing/hostile.js";
-import { signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
+} from "../../src/protocols/fabric/blocks/index.js";
+import { consensusTypeIn, setConsensusType } from "../../src/protocols/fabric/blocks/membership.js";
+import { policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
+import { type Edit, editMsp, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
+import { field, setPolicy, setValue } from "../../src/protocols/fabric/blocks/testing/hostile.js";
+import { signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
 import { administrators, FakeChannels, firstBlock, ordererOrg, org1, partner } from "./support/channels.js";
 import { FakeStack } from "./support/stack.js";
 

@@ -2,8 +2,8 @@
 import { generateKeyPairSync } from "node:crypto";
 import { expect, test } from "vitest";
 import { storedAction } from "../../src/state/testing.js";
-import { fabricGenesisSettings } from "../../src/topology/fabric/history/genesis-settings.js";
-import { planNetwork } from "../../src/topology/plan.js";
+import { fabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-settings.js";
+import { planNetwork } from "../../src/topology/plan/plan.js";
 import { settingsOf } from "../../src/topology/testing/stack.js";
 import { FakeStack, stackWithBackup } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";

@@ -6,13 +6,13 @@ import {
   creatorOf,
   type SignatureTree,
   type SigningIdentity,
-} from "../../src/topology/fabric/blocks/index.js";
-import { create } from "../../src/topology/fabric/blocks/message.js";
+} from "../../src/protocols/fabric/blocks/index.js";
+import { create } from "../../src/protocols/fabric/blocks/message.js";
 import {
   implicitMeta,
   signatureEnvelope,
   signaturePolicy,
-} from "../../src/topology/fabric/blocks/policy/policies.js";
+} from "../../src/protocols/fabric/blocks/policy/policies.js";
 import {
   field,
   type GroupEdit,
@@ -23,8 +23,8 @@ import {
   setPolicy,
   setValue,
   unitPolicy,
-} from "../../src/topology/fabric/blocks/testing/hostile.js";
-import { decode } from "../../src/topology/fabric/blocks/wire.js";
+} from "../../src/protocols/fabric/blocks/testing/hostile.js";
+import { decode } from "../../src/protocols/fabric/blocks/wire.js";
 
 /** A generated value, with the text that a counterexample shows. */
 export interface Named<T> {

@@ -8,10 +8,9 @@ import { p256 } from "@noble/curves/nist.js";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { LoopbackOrderers } from "../../src/actions/fabric/testing/loopback-orderers.js";
-import { cachePath } from "../../src/cli/checkout.js";
-import { configDiff } from "../../src/topology/fabric/blocks/changes/config-diff.js";
-import { reviewProposal, updateProposal } from "../../src/topology/fabric/blocks/changes/proposal.js";
-import { configEnvelope } from "../../src/topology/fabric/blocks/envelope.js";
+import { configDiff } from "../../src/protocols/fabric/blocks/changes/config-diff.js";
+import { reviewProposal, updateProposal } from "../../src/protocols/fabric/blocks/changes/proposal.js";
+import { configEnvelope } from "../../src/protocols/fabric/blocks/envelope.js";
 import {
   authorizeUpdate,
   channelRoot,
@@ -22,19 +21,20 @@ import {
   settingsOf,
   updateEnvelope,
   verifySuccessor,
-} from "../../src/topology/fabric/blocks/index.js";
-import { create, encode } from "../../src/topology/fabric/blocks/message.js";
-import { withCrls } from "../../src/topology/fabric/blocks/msp.js";
-import { removeOrganization } from "../../src/topology/fabric/blocks/partners.js";
-import { policyOf } from "../../src/topology/fabric/blocks/policy/policies.js";
-import { asPartner } from "../../src/topology/fabric/blocks/testing/bundles.js";
-import { groupAt } from "../../src/topology/fabric/blocks/testing/edits.js";
-import { type GroupEdit, setPolicy } from "../../src/topology/fabric/blocks/testing/hostile.js";
-import { origin } from "../../src/topology/fabric/blocks/testing/network.js";
-import { signatureBy, signUpdate } from "../../src/topology/fabric/blocks/testing/signed.js";
-import { outdatedParts } from "../../src/topology/fabric/bundle.js";
-import { configDrift } from "../../src/topology/fabric/drift/configuration.js";
-import { undeclaredIn } from "../../src/topology/fabric/proposal-review.js";
+} from "../../src/protocols/fabric/blocks/index.js";
+import { create, encode } from "../../src/protocols/fabric/blocks/message.js";
+import { withCrls } from "../../src/protocols/fabric/blocks/msp.js";
+import { removeOrganization } from "../../src/protocols/fabric/blocks/partners.js";
+import { policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
+import { asPartner } from "../../src/protocols/fabric/blocks/testing/bundles.js";
+import { groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
+import { type GroupEdit, setPolicy } from "../../src/protocols/fabric/blocks/testing/hostile.js";
+import { origin } from "../../src/protocols/fabric/blocks/testing/network.js";
+import { signatureBy, signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
+import { cachePath } from "../../src/runtime/checkout.js";
+import { undeclaredIn } from "../../src/topology/fabric/changes/proposal-review.js";
+import { configDrift } from "../../src/topology/fabric/health/drift/configuration.js";
+import { outdatedParts } from "../../src/topology/fabric/plan/bundle.js";
 import { changesOf, encodings, ignoredFields, signersOf } from "./changes.js";
 
 const numRuns = Number(process.env.DIFFERENTIAL_CASES ?? 100);

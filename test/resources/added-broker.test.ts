@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { genesisSettingsOf } from "../../src/topology/fabric/history/genesis-record.js";
+import { genesisSettingsOf } from "../../src/topology/fabric/changes/history/genesis-record.js";
 import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";

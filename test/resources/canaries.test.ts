@@ -4,8 +4,8 @@ import { beforeAll, describe, expect, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
 import * as settings from "../../src/state/settings.js";
-import { checkStack } from "../../src/topology/check.js";
-import { renderServices } from "../../src/topology/render.js";
+import { renderServices } from "../../src/topology/plan/render.js";
+import { checkStack } from "../../src/topology/rules/check.js";
 import type { ReferenceStack } from "../../src/topology/testing/stack.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { withSecrets } from "../canary/secret-fields.js";
@@ -19,7 +19,7 @@ import { referencedStack } from "./stack.js";
  */
 
 // `npm test` runs before `npm run setup`, which bundles the exporter.
-vi.mock("../../src/cli/checkout.js", async (original) => ({
+vi.mock("../../src/runtime/checkout.js", async (original) => ({
   ...(await original<object>()),
   readBundled: (name: string) => `content of ${name}`,
 }));

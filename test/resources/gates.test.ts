@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { planNetwork } from "../../src/topology/plan.js";
+import { planNetwork } from "../../src/topology/plan/plan.js";
 import { settingsOf, withCouchdb } from "../../src/topology/testing/stack.js";
 import { isComponent, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";

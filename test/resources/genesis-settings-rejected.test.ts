@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
-import { checkStack } from "../../src/topology/check.js";
-import { genesisSettingsOf } from "../../src/topology/fabric/history/genesis-record.js";
-import { hasFabric } from "../../src/topology/fabric/types.js";
+import { genesisSettingsOf } from "../../src/topology/fabric/changes/history/genesis-record.js";
+import { hasFabric } from "../../src/topology/fabric/plan/types.js";
+import { checkStack } from "../../src/topology/rules/check.js";
 import { type Registration, runProgram } from "./program.js";
 import { collectRejections } from "./rejections.js";
 import { referencedStack } from "./stack.js";

@@ -1,12 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test, vi } from "vitest";
 import { GenesisState } from "../../components/genesis-state.js";
+import type { Transition } from "../../src/topology/changes/genesis-settings.js";
 import {
   type FabricGenesisSettings,
   genesisSettingsOf,
-} from "../../src/topology/fabric/history/genesis-record.js";
-import { fabricGenesisSettings } from "../../src/topology/fabric/history/genesis-settings.js";
-import type { Transition } from "../../src/topology/genesis-settings.js";
+} from "../../src/topology/fabric/changes/history/genesis-record.js";
+import { fabricGenesisSettings } from "../../src/topology/fabric/changes/history/genesis-settings.js";
 import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
 import { underMocks } from "./program.js";
 import { collectRejections } from "./rejections.js";

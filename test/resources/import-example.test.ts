@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test } from "vitest";
-import { digestOf } from "../../src/topology/images/manifest.js";
+import { digestOf } from "../../src/topology/plan/images/manifest.js";
 import { isSecret, type Registration, revealed, underMocks } from "./program.js";
 
 const docs = join(import.meta.dirname, "../../docs");

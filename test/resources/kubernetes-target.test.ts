@@ -1,6 +1,6 @@
 import { beforeAll, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
-import type { Manifest } from "../../src/topology/kubernetes/objects.js";
+import type { Manifest } from "../../src/topology/plan/kubernetes/objects.js";
 import { isSecret, maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 

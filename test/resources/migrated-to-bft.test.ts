@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { genesisSettingsOf } from "../../src/topology/fabric/history/genesis-record.js";
-import { raftToBft } from "../../src/topology/fabric/migration/transition.js";
+import { genesisSettingsOf } from "../../src/topology/fabric/changes/history/genesis-record.js";
+import { raftToBft } from "../../src/topology/fabric/changes/migration/transition.js";
 import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import { runProgram } from "./program.js";
 import { collectRejections } from "./rejections.js";

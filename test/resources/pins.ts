@@ -2,8 +2,8 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect } from "vitest";
 import { stringify } from "yaml";
-import { sha256 } from "../../src/topology/formats/sha256.js";
-import { byName } from "../../src/topology/names.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { byName } from "../../src/topology/plan/names.js";
 import { isComponent, type Registration, revealed } from "./program.js";
 
 const project = resolve(import.meta.dirname, "../..");

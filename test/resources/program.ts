@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { testRsaKey } from "./rsa-key.js";
 
 /** A resource as the program registered it. */

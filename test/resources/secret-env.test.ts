@@ -4,7 +4,7 @@ import { createNetworks, loadTarget } from "../../components/networks.js";
 import { secretEnvDigest } from "../../components/service/material.js";
 import { hideSecretEnv, plainSettings } from "../../components/settings.js";
 import { checkedStack, stackFileSource } from "../../components/stack.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
+import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { isSecret, maskSecrets, type Registration, revealed, underMocks } from "./program.js";
 import { referencedStack } from "./stack.js";
 

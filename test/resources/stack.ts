@@ -1,4 +1,4 @@
-import { digestOf } from "../../src/topology/images/manifest.js";
+import { digestOf } from "../../src/topology/plan/images/manifest.js";
 import { type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
 
 const digest = digestOf("an image");

@@ -6,8 +6,8 @@ import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
 import { readImages } from "../../src/artifacts/images/archive.js";
 import { writeManyImages } from "../../src/artifacts/images/testing/archives.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
-import { digestOf } from "../../src/topology/images/manifest.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { digestOf } from "../../src/topology/plan/images/manifest.js";
 import { wefeStack } from "../../src/topology/wefe/testing/stack.js";
 import { type Registration, runProgram } from "./program.js";
 

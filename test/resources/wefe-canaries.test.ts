@@ -2,11 +2,11 @@ import { beforeAll, describe, expect, test, vi } from "vitest";
 import { createNetworks, loadTarget } from "../../components/networks.js";
 import * as settings from "../../src/state/settings.js";
 import { emptyStatus } from "../../src/state/status.js";
-import type { Plan } from "../../src/topology/model/plan.js";
-import { renderServices } from "../../src/topology/render.js";
-import { plainUpdate } from "../../src/topology/update-conditions.js";
+import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
+import { renderServices } from "../../src/topology/plan/render.js";
+import type { VendorPackage } from "../../src/topology/wefe/plan/types.js";
 import { planOf, settingsOf, wefeStack } from "../../src/topology/wefe/testing/stack.js";
-import type { VendorPackage } from "../../src/topology/wefe/types.js";
 import { fullDriftReport } from "../canary/full-drift.js";
 import { maskSecrets, type Registration, underMocks } from "./program.js";
 

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 
 /**
  * Returns the arguments of a command in a guide's code blocks, without `--stack NAME`.

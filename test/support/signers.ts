@@ -8,13 +8,13 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { ensureCondaPackages } from "../../dev/tools/conda.js";
-import { checkoutPath } from "../../src/cli/checkout.js";
+import { fingerprintOf, summarize } from "../../src/protocols/formats/certificate-summary.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import { freePort } from "../../src/runtime/testing/ports.js";
 import { statusIn } from "../../src/state/status.js";
-import { domainOf } from "../../src/topology/fabric/pki/issued.js";
+import { domainOf } from "../../src/topology/fabric/changes/pki/issued.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
-import { fingerprintOf, summarize } from "../../src/topology/formats/certificate-summary.js";
 
 export interface KeyStore {
   /** The variables that the signer needs. */

@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
 import { writeManyImages } from "../../src/artifacts/images/testing/archives.js";
-import { sha256 } from "../../src/topology/formats/sha256.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
 
 /** Writes the WeFe package fixture with tiny images. Returns its stack file entry. */
 export async function writeWefeFixture(folder: string, project: string) {

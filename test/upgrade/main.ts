@@ -5,7 +5,7 @@ import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import manifest from "../../package.json" with { type: "json" };
-import { root } from "../../src/cli/checkout.js";
+import { root } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import { deployments } from "./networks.js";
 import { fixtureStack, fixtures } from "./stack.js";

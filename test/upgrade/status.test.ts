@@ -16,17 +16,17 @@ import type { State } from "../../src/state/resources.js";
 import { resourcesOf } from "../../src/state/resources.js";
 import { type Status, statusIn } from "../../src/state/status.js";
 import { storedRecord, storedResource } from "../../src/state/testing.js";
-import { channelsOf } from "../../src/topology/availability/channels.js";
-import { inDirectory } from "../../src/topology/context.js";
-import { deployedIdentities, servingBuilds, unreplicatedOn } from "../../src/topology/deployed.js";
-import { channelsWithoutUpdate, desiredChannels } from "../../src/topology/fabric/drift/desired.js";
+import { deployedIdentities, servingBuilds, unreplicatedOn } from "../../src/topology/changes/deployed.js";
+import { ledgerMoves } from "../../src/topology/changes/ledger-moves.js";
+import { channelsWithoutUpdate, desiredChannels } from "../../src/topology/fabric/health/drift/desired.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { deployedFabric } from "../../src/topology/fabric/state/status.js";
-import { unsupportedChanges } from "../../src/topology/fisco/changes.js";
+import { unsupportedChanges } from "../../src/topology/fisco/changes/refusals.js";
 import { deployedChain } from "../../src/topology/fisco/state.js";
-import { ledgerMoves } from "../../src/topology/ledger-moves.js";
-import type { Plan } from "../../src/topology/model/plan.js";
-import { appliedPlan } from "../../src/topology/model/plan.js";
+import { channelsOf } from "../../src/topology/health/availability/channels.js";
+import { inDirectory } from "../../src/topology/plan/context.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
+import { appliedPlan } from "../../src/topology/plan/model/plan.js";
 import { fixtures } from "./stack.js";
 
 const stateOf = (name: string): StateExport =>

@@ -13,7 +13,7 @@ import { type Inventory, renderInventory } from "../../dev/lab/inventory.js";
 import { identityFile, inventoryFile, labFolder } from "../../dev/lab/lab.js";
 import { bootMachine, type VirtualMachine } from "../../dev/lab/vm/machine.js";
 import { nodeBundle } from "../../dev/tools/bundle.js";
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
 import { balances, LabStack } from "../e2e/support/stack.js";
 

@@ -1,19 +1,19 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
-import { signWithKey } from "../../../src/topology/fabric/pki/certificate.js";
-import { crlOf } from "../../../src/topology/fabric/pki/crl.js";
+import { signWithKey } from "../../../src/protocols/fabric/pki/certificate.js";
+import { crlOf } from "../../../src/protocols/fabric/pki/crl.js";
+import type { ExternalKey } from "../../../src/protocols/fabric/pki/private-key.js";
+import type { Unsigned } from "../../../src/protocols/formats/unsigned.js";
 import type {
   OrganizationPkiPlan,
   PlannedCa,
   PlannedLeaf,
   RetiredKey,
   TrustedCas,
-} from "../../../src/topology/fabric/pki/organization-plan.js";
-import type { ExternalKey } from "../../../src/topology/fabric/pki/private-key.js";
-import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
-import type { Lifetime } from "../../../src/topology/model/lifetime.js";
-import { keyResource } from "../../../src/topology/model/material.js";
-import { secretEnvName } from "../../../src/topology/overrides.js";
+} from "../../../src/topology/fabric/changes/pki/organization-plan.js";
+import type { Lifetime } from "../../../src/topology/plan/model/lifetime.js";
+import { keyResource } from "../../../src/topology/plan/model/material.js";
+import { secretEnvName } from "../../../src/topology/plan/overrides.js";
 import type { KeyPair, LeafArgs } from "../../pki/certificate-authority.js";
 import { CertificateAuthority, profiles } from "../../pki/certificate-authority.js";
 import type { SecretEnv } from "../../service/material.js";

@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
-import { material } from "../../../src/topology/fabric/material.js";
-import { exporter, operator } from "../../../src/topology/fabric/ordering/kafka/messaging.js";
-import type { MessagingPkiPlan } from "../../../src/topology/fabric/pki/plan.js";
-import type { MessagingCluster } from "../../../src/topology/fabric/types.js";
-import type { Lifetime } from "../../../src/topology/model/lifetime.js";
+import type { MessagingPkiPlan } from "../../../src/topology/fabric/changes/pki/plan.js";
+import { material } from "../../../src/topology/fabric/plan/material.js";
+import { exporter, operator } from "../../../src/topology/fabric/plan/ordering/kafka/messaging.js";
+import type { MessagingCluster } from "../../../src/topology/fabric/plan/types.js";
+import type { Lifetime } from "../../../src/topology/plan/model/lifetime.js";
 import { CertificateAuthority, profiles } from "../../pki/certificate-authority.js";
 
 export interface MessagingPkiArgs extends MessagingPkiPlan {

@@ -1,11 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
-import { material } from "../../../src/topology/fabric/material.js";
-import { monitorUser } from "../../../src/topology/fabric/organizations.js";
-import { enroll } from "../../../src/topology/fabric/pki/certificate.js";
-import type { OrganizationPkiPlan } from "../../../src/topology/fabric/pki/organization-plan.js";
-import type { PrivateKey } from "../../../src/topology/fabric/pki/private-key.js";
+import { enroll } from "../../../src/protocols/fabric/pki/certificate.js";
+import type { PrivateKey } from "../../../src/protocols/fabric/pki/private-key.js";
+import type { OrganizationPkiPlan } from "../../../src/topology/fabric/changes/pki/organization-plan.js";
+import { material } from "../../../src/topology/fabric/plan/material.js";
+import { monitorUser } from "../../../src/topology/fabric/plan/organizations.js";
 import { defined } from "../../outputs.js";
 import type { KeyPair } from "../../pki/certificate-authority.js";
 import type { Issuer, IssuerContext } from "./issuers.js";

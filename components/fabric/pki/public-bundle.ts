@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { ClientCas } from "../../../src/topology/fabric/blocks/index.js";
+import type { ClientCas } from "../../../src/protocols/fabric/blocks/index.js";
 
 /** The public certificates of an organisation, whether or not this stack holds its keys. */
 export interface PublicBundle {

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { SpecOf } from "../../../src/actions/registry.js";
+import type { ExternalKey } from "../../../src/protocols/fabric/pki/private-key.js";
+import { summarize } from "../../../src/protocols/formats/certificate-summary.js";
+import type { Unsigned } from "../../../src/protocols/formats/unsigned.js";
 import type { Status } from "../../../src/state/status.js";
-import type { ExternalKey } from "../../../src/topology/fabric/pki/private-key.js";
 import { storedSignatures } from "../../../src/topology/fabric/state/pki.js";
 import { stepNamed } from "../../../src/topology/fabric/state/status.js";
-import { summarize } from "../../../src/topology/formats/certificate-summary.js";
-import type { Unsigned } from "../../../src/topology/formats/unsigned.js";
 import { ActionResource, requiredResult, runAction, runsOnce } from "../../action.js";
 import type { CertificateAuthority, ExternalIssuer } from "../../pki/certificate-authority.js";
 import { onlyAfterAll } from "../../revision.js";

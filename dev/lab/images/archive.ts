@@ -1,5 +1,5 @@
 import { pack } from "tar-stream";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import { collect } from "./layer.js";
 
 /** The `config` section of an OCI image. */

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { link, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { z } from "zod";
-import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath, root } from "../../../src/runtime/checkout.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum } from "../../tools/checksum.js";
 import { pullImage } from "../../tools/download.js";

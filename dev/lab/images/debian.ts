@@ -1,7 +1,7 @@
 import { mkdir, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath } from "../../../src/cli/checkout.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { withRetries } from "../../tools/download.js";
 import { withLock } from "../../tools/lock.js";
 import { ensureHostImage, runInDebian } from "../host-image.js";

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import { compareVersions } from "../../../src/protocols/formats/version.js";
 import { tryRun } from "../../../src/runtime/process.js";
-import { compareVersions } from "../../../src/topology/formats/version.js";
 import { buildFabricImageSet } from "./build.js";
 import { type FabricRelease, minorOf } from "./fabric.js";
 import { ordererImage } from "./fabric-orderer/image.js";

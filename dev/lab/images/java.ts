@@ -1,6 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { computeChecksum } from "../../tools/checksum.js";
 import { fetchJars } from "../../tools/jars.js";
 import { type Entry, fileEntry } from "./layer.js";

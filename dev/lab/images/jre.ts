@@ -1,8 +1,8 @@
 import { readFile, realpath, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { filesUnder } from "../../tools/checksum.js";
 import { type Entry, folderEntries } from "./layer.js";
 

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFile, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import { archOf } from "../inventory.js";
 import { debianParts } from "./debian.js";

@@ -1,5 +1,5 @@
 import { build } from "esbuild";
-import { root } from "../../../src/cli/checkout.js";
+import { root } from "../../../src/runtime/checkout.js";
 import { nodeBundle } from "../../tools/bundle.js";
 import type { Entry } from "./layer.js";
 

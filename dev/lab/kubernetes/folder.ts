@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import { type Lab, labFolder } from "../lab.js";
 
 /** The cluster's directory: credentials, and one subdirectory per machine that serves as its disk. */

@@ -1,6 +1,6 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { checkoutPath } from "../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import { quote } from "../../../src/runtime/ssh/quote.js";
 import { ensureCondaPackages } from "../../tools/conda.js";

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { z } from "zod";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import { tryRun } from "../../../src/runtime/process.js";
 import { imageIndex } from "../images/build.js";

@@ -1,8 +1,8 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { overlaps, parseNetwork } from "../../../src/protocols/formats/ipv4.js";
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import { run } from "../../../src/runtime/process.js";
-import { overlaps, parseNetwork } from "../../../src/topology/formats/ipv4.js";
 import { docker } from "../docker.js";
 import { containerOf, type Lab } from "../lab.js";
 import { routedNetworks } from "../network.js";

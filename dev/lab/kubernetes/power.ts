@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { mkdir, open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkoutPath } from "../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../src/runtime/checkout.js";
 import { diskOf } from "./folder.js";
 
 const scripts = checkoutPath("dev", "lab", "kubernetes", "machine");

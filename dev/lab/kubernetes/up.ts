@@ -1,4 +1,4 @@
-import { checkoutPath } from "../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../src/runtime/checkout.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import { withLock } from "../../tools/lock.js";

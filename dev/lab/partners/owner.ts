@@ -4,7 +4,7 @@ import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type Document, parseDocument } from "yaml";
 import { withAccepted } from "../../../src/actions/risks.js";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
 import { labEnvironment } from "../environment.js";
 import { inventoryFile } from "../lab.js";

@@ -1,6 +1,6 @@
 import { mkdir, rename, stat, writeFile } from "node:fs/promises";
 import { dirname, relative } from "node:path";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum, sha256OfFile } from "../../tools/checksum.js";
 import { ensureImages, imageIndex } from "../images/build.js";

@@ -5,7 +5,7 @@ import { extract } from "tar-stream";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
-import { checkoutPath } from "../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../src/runtime/checkout.js";
 import { filesUnder } from "../../tools/checksum.js";
 import { imageArchive } from "../images/archive.js";
 import { layerTar } from "../images/layer.js";

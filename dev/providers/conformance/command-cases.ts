@@ -1,4 +1,4 @@
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import { assetSignature, type Props, signatureKey } from "../rpc/values.js";
 import type { Case } from "./case.js";
 

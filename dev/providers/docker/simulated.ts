@@ -1,4 +1,4 @@
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import type { Kind, ProviderPackage } from "../rpc/kind.js";
 
 /** The variable that replaces every Docker daemon by {@link simulatedDocker}. */

@@ -5,7 +5,7 @@ import { ClusterError } from "../../../src/runtime/kubernetes/errors.js";
 import { type ObjectHead, pathOfObject } from "../../../src/runtime/kubernetes/paths.js";
 import { deleteAndWait } from "../../../src/runtime/kubernetes/pods.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
-import { asApplied } from "../../../src/topology/kubernetes/as-applied.js";
+import { asApplied } from "../../../src/topology/plan/kubernetes/as-applied.js";
 import { Fields } from "../rpc/fields.js";
 import { type Created, InitError, type Kind, type Operation } from "../rpc/kind.js";
 import type { Props } from "../rpc/values.js";

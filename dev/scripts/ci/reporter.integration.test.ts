@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { checkoutPath } from "../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 
 test("a file's time includes its import, beforeAll and afterAll", async () => {

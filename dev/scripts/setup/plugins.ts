@@ -1,6 +1,6 @@
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import { buildPlugins, installPlugins, packageNames, packageVersion } from "../../providers/build.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
@@ -51,7 +51,7 @@ export async function ensurePlugins(kind: PluginKind, onLine: (line: string) => 
     "dev/providers",
     "src/runtime",
     "src/actions/parent.ts",
-    "src/topology/kubernetes/as-applied.ts",
+    "src/topology/plan/kubernetes/as-applied.ts",
     "package-lock.json",
   ];
   const hasLanguageHost = await hasOfficialCli();

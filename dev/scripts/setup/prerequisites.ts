@@ -1,6 +1,6 @@
 import { constants, existsSync } from "node:fs";
 import { access } from "node:fs/promises";
-import { cache, root } from "../../../src/cli/checkout.js";
+import { cache, root } from "../../../src/runtime/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
 import { type OsRelease, readOsRelease } from "../../tools/os-release.js";
 

@@ -3,7 +3,7 @@ import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { z } from "zod";
-import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath, root } from "../../../src/runtime/checkout.js";
 import { nodeBundle } from "../../tools/bundle.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum } from "../../tools/checksum.js";

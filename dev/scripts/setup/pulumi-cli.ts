@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, realpath, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { download, orBuild } from "../../tools/download.js";
 import { ensureGoTools, pulumiTool, pulumiVersion, toolFolder } from "../../tools/go-tools.js";

@@ -1,7 +1,7 @@
 import defaultImages from "../../../src/config/default-images.json" with { type: "json" };
 import { readStackFile } from "../../../src/config/load.js";
 import { stackSchema } from "../../../src/config/schema.js";
-import { requiredImages } from "../../../src/topology/images/sources.js";
+import { requiredImages } from "../../../src/topology/plan/images/sources.js";
 import { debianBases } from "../../lab/debian-base.js";
 import { buildHostImage, findHostImage } from "../../lab/host-image.js";
 import { type DemoImage, ensureDemoImages, ensureImages } from "../../lab/images/build.js";

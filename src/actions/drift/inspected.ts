@@ -1,8 +1,8 @@
 import { type InspectedContainer, toObservedContainer } from "../../runtime/docker/inspect.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { bindText } from "../../topology/drift/bind-text.js";
-import { formatPrivileges } from "../../topology/drift/privileges.js";
-import type { ActualContainer, ContainerSettings } from "../../topology/drift/types.js";
+import { bindText } from "../../topology/health/drift/bind-text.js";
+import { formatPrivileges } from "../../topology/health/drift/privileges.js";
+import type { ActualContainer, ContainerSettings } from "../../topology/health/drift/types.js";
 
 /** Converts Docker's description of a container to the form used for comparison. */
 export function toActualContainer(inspected: InspectedContainer): ActualContainer {

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Desired } from "../../topology/drift/types.js";
+import type { Desired } from "../../topology/health/drift/types.js";
 import { parseProbe, probeScript } from "./probe.js";
 
 const desired: Desired = {

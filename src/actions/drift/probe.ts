@@ -2,8 +2,8 @@ import { inspectContainersCommand } from "../../runtime/docker/inspect.js";
 import { readContainerFiles } from "../../runtime/docker/read-files.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { markerDirectory } from "../../topology/drift/marker.js";
-import type { ActualServer, Desired } from "../../topology/drift/types.js";
+import { markerDirectory } from "../../topology/health/drift/marker.js";
+import type { ActualServer, Desired } from "../../topology/health/drift/types.js";
 import { toActualContainer } from "./inspected.js";
 
 /** The SHA-256 hash of empty input. It indicates an unreadable file, because uploaded files are never empty. */

@@ -10,17 +10,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { httpGetUpTo, shortReason } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
-import { networkMetrics } from "../../topology/monitoring/metrics.js";
-import { signalPrefix } from "../../topology/monitoring/signals.js";
+import type { MemberProbeResult } from "../../topology/health/quorum/rules.js";
+import { isReadOnly } from "../../topology/health/status/read-only.js";
+import { networkMetrics } from "../../topology/plan/monitoring/metrics.js";
+import { signalPrefix } from "../../topology/plan/monitoring/signals.js";
 import type {
   ExporterConfig,
   ExporterReport,
   MonitoredNetwork,
   ProbedService,
   TlsFiles,
-} from "../../topology/monitoring/types.js";
-import type { MemberProbeResult } from "../../topology/quorum/rules.js";
-import { isReadOnly } from "../../topology/status/read-only.js";
+} from "../../topology/plan/monitoring/types.js";
 import type { MemberResponse } from "../gates/observe-members.js";
 import { runReadyCheck } from "../gates/ready-check.js";
 import { loadQuorumProbe } from "../probes.js";

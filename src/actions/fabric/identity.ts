@@ -1,5 +1,5 @@
-import { type SigningIdentity, signContent } from "../../topology/fabric/blocks/index.js";
-import type { Unsigned } from "../../topology/formats/unsigned.js";
+import { type SigningIdentity, signContent } from "../../protocols/fabric/blocks/index.js";
+import type { Unsigned } from "../../protocols/formats/unsigned.js";
 import { asSignerError, SignerError } from "../signer-error.js";
 import { signExternally } from "./signer.js";
 

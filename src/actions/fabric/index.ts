@@ -1,4 +1,4 @@
-import { hasFabric } from "../../topology/fabric/types.js";
+import { hasFabric } from "../../topology/fabric/plan/types.js";
 import type { NetworkActions } from "../network-type.js";
 import { couchdbChecks } from "./probes/couchdb-checks.js";
 

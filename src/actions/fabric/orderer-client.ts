@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { common, gateway, google, orderer } from "@hyperledger/fabric-protos";
+import { lastConfigIn, ordererEnvelope, type SigningIdentity } from "../../protocols/fabric/blocks/index.js";
+import { encode } from "../../protocols/fabric/blocks/message.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
 import { limits } from "../../runtime/limits.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { lastConfigIn, ordererEnvelope, type SigningIdentity } from "../../topology/fabric/blocks/index.js";
-import { encode } from "../../topology/fabric/blocks/message.js";
 import type { DialledOrderer, Relays } from "../../topology/fabric/state/specs.js";
 import { asSignerError, SignerError } from "../signer-error.js";
 import { readAs, signAs } from "./identity.js";

@@ -1,13 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { type common, gateway, orderer, peer } from "@hyperledger/fabric-protos";
-import type { PoolPolicy } from "../../runtime/connection-pool.js";
-import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
-import { shortReason } from "../../runtime/exchange.js";
-import { GrpcError, grpcCall } from "../../runtime/grpc.js";
-import { scaled } from "../../runtime/limits.js";
-import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
-import type { Runtime } from "../../runtime/runtime.js";
-import { readBlock } from "../../topology/fabric/blocks/block.js";
+import { readBlock } from "../../protocols/fabric/blocks/block.js";
 import {
   type ChaincodeCall,
   configSignature,
@@ -21,10 +14,17 @@ import {
   unexpectedLifecycleWrites,
   updateEnvelope,
   writtenBy,
-} from "../../topology/fabric/blocks/index.js";
-import { create, encode } from "../../topology/fabric/blocks/message.js";
-import { commonName } from "../../topology/fabric/blocks/policy/identity.js";
-import { validationName } from "../../topology/fabric/browser/block.js";
+} from "../../protocols/fabric/blocks/index.js";
+import { create, encode } from "../../protocols/fabric/blocks/message.js";
+import { commonName } from "../../protocols/fabric/blocks/policy/identity.js";
+import { validationName } from "../../protocols/fabric/browser/block.js";
+import type { PoolPolicy } from "../../runtime/connection-pool.js";
+import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
+import { shortReason } from "../../runtime/exchange.js";
+import { GrpcError, grpcCall } from "../../runtime/grpc.js";
+import { scaled } from "../../runtime/limits.js";
+import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
+import type { Runtime } from "../../runtime/runtime.js";
 import type { AdminContext, FabricNode } from "../../topology/fabric/state/specs.js";
 import type { Action } from "../action.js";
 import { recordSignature } from "../records/audit.js";

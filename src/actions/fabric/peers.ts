@@ -1,6 +1,6 @@
 import { common, peer } from "@hyperledger/fabric-protos";
+import type { ChaincodeCall } from "../../protocols/fabric/blocks/index.js";
 import { type Attempt, pollUntil } from "../../runtime/poll.js";
-import type { ChaincodeCall } from "../../topology/fabric/blocks/index.js";
 import type { Call } from "../../topology/fabric/state/specs.js";
 import type { Failure } from "./failures.js";
 import type { ChaincodeResponse, OrganizationClient } from "./organization-client.js";

@@ -4,28 +4,28 @@ import { execFile } from "node:child_process";
 import { createHash, createPublicKey, verify } from "node:crypto";
 import { p256 } from "@noble/curves/nist.js";
 import { formatPath } from "../../config/findings.js";
+import { certificateFor } from "../../protocols/fabric/pki/certificate.js";
+import { listsSerials } from "../../protocols/fabric/pki/crl.js";
+import type { ExternalKey } from "../../protocols/fabric/pki/private-key.js";
+import { fingerprintOf, summarize } from "../../protocols/formats/certificate-summary.js";
+import { goDuration } from "../../protocols/formats/go-duration.js";
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { inProject } from "../../runtime/ssh/local.js";
 import type { Status } from "../../state/status.js";
-import { certificateFor } from "../../topology/fabric/pki/certificate.js";
-import { listsSerials } from "../../topology/fabric/pki/crl.js";
-import { domainOf, pendingRevocations } from "../../topology/fabric/pki/issued.js";
-import type { ExternalKey } from "../../topology/fabric/pki/private-key.js";
-import { organizationsOf } from "../../topology/fabric/pki/rotation.js";
+import { domainOf, pendingRevocations } from "../../topology/fabric/changes/pki/issued.js";
+import { organizationsOf } from "../../topology/fabric/changes/pki/rotation.js";
 import {
   replacedKeys,
   type SignerKey,
   signerKeys,
   signerPath,
   withoutNewSignatures,
-} from "../../topology/fabric/pki/signer-keys.js";
+} from "../../topology/fabric/changes/pki/signer-keys.js";
+import type { PlannedOrganization, PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { issuedIn, storedSignatures } from "../../topology/fabric/state/pki.js";
 import type { CertificateSpec, SignatureSpec } from "../../topology/fabric/state/specs.js";
 import { stepNamed } from "../../topology/fabric/state/status.js";
-import type { PlannedOrganization, PlanWithFabric } from "../../topology/fabric/types.js";
-import { fingerprintOf, summarize } from "../../topology/formats/certificate-summary.js";
-import { goDuration } from "../../topology/formats/go-duration.js";
 import type { Action } from "../action.js";
 import type { SignerCheck } from "../network-type.js";
 import { asSignerError, SignerError } from "../signer-error.js";

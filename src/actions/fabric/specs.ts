@@ -3,19 +3,21 @@
  * private keys separately (`Secrets`), and only the keys of the organisation that it acts for.
  */
 
-import type { HostOrPod } from "../../runtime/pod.js";
-import type { ServiceLocation } from "../../runtime/runtime.js";
 import type {
   FabricVersion,
   Genesis,
   Identity,
   SigningIdentity,
-} from "../../topology/fabric/blocks/index.js";
-import type { WrittenDefinition } from "../../topology/fabric/chaincode/definition.js";
-import type { FabricGenesisSettings } from "../../topology/fabric/history/genesis-record.js";
-import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
-import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
-import type { PrivateKey } from "../../topology/fabric/pki/private-key.js";
+} from "../../protocols/fabric/blocks/index.js";
+import type { WrittenDefinition } from "../../protocols/fabric/definition.js";
+import type { PrivateKey } from "../../protocols/fabric/pki/private-key.js";
+import type { HostOrPod } from "../../runtime/pod.js";
+import type { ServiceLocation } from "../../runtime/runtime.js";
+import type { Transition } from "../../topology/changes/genesis-settings.js";
+import type { FabricGenesisSettings } from "../../topology/fabric/changes/history/genesis-record.js";
+import type { ForwardDirection } from "../../topology/fabric/changes/migration/phases.js";
+import type { PlacedBroker } from "../../topology/fabric/health/quorums/reassignment.js";
+import type { MessagingCluster } from "../../topology/fabric/plan/types.js";
 import type {
   AdminContext,
   Call,
@@ -25,8 +27,6 @@ import type {
   RebuiltPeers,
   Relays,
 } from "../../topology/fabric/state/specs.js";
-import type { MessagingCluster } from "../../topology/fabric/types.js";
-import type { Transition } from "../../topology/genesis-settings.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 import type { TlsClient } from "../tls-over.js";
 

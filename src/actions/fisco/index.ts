@@ -23,8 +23,8 @@ export const fiscoActions = {
     if (!chain || !quorum) return;
     const { watchedQuorum } = await import("../gates/member.js");
     const { prepareStart } = await import("./start-check.js");
-    const { isShared, partnerNodes } = await import("../../topology/fisco/partners/plan.js");
-    const { isAir } = await import("../../topology/fisco/release.js");
+    const { isShared, partnerNodes } = await import("../../topology/fisco/plan/partners/plan.js");
+    const { isAir } = await import("../../protocols/fisco/release.js");
     const owners = isShared(chain) ? "several" : "one";
     await prepareStart({
       chain,

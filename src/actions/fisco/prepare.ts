@@ -1,11 +1,11 @@
+import { isAir } from "../../protocols/fisco/release.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { asHost } from "../../runtime/pod.js";
 import { poll } from "../../runtime/poll.js";
 import { commandLine } from "../../runtime/ssh/quote.js";
-import { nodeBinary } from "../../topology/fisco/node.js";
-import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
-import { isAir } from "../../topology/fisco/release.js";
+import { consensusOf, hasQuorum } from "../../topology/fisco/health/quorum/consensus.js";
+import { nodeBinary } from "../../topology/fisco/plan/node.js";
 import type { Action } from "../action.js";
 import { createDirectory } from "../data-directory.js";
 import { runContainerAction } from "../gates/container-action.js";

@@ -1,10 +1,10 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
+import { madeProgress } from "../../protocols/fisco/readings.js";
 import { dockerSocket } from "../../runtime/docker/container.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection } from "../../runtime/ssh/index.js";
-import { madeProgress } from "../../topology/fisco/health/readings.js";
-import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
+import type { SealerHealth } from "../../topology/fisco/health/quorum/consensus.js";
 import { observe } from "../gates/observe.js";
 import type { GateMember } from "../specs.js";
 

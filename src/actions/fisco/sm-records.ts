@@ -1,8 +1,8 @@
 /** The record layer of SM TLS (GB/T 38636, 6.3), with SM4-CBC and HMAC-SM3. */
 import { createCipheriv, createDecipheriv, randomBytes, timingSafeEqual } from "node:crypto";
 import type { Duplex } from "node:stream";
+import { hmacSm3 } from "../../protocols/fisco/sm.js";
 import { ByteQueue } from "../../runtime/bytes.js";
-import { hmacSm3 } from "../../topology/fisco/sm.js";
 
 export const protocolVersion = Buffer.of(1, 1);
 

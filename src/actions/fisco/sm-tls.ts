@@ -4,8 +4,6 @@
  */
 import { randomBytes, timingSafeEqual, X509Certificate } from "node:crypto";
 import { Duplex } from "node:stream";
-import { ByteQueue } from "../../runtime/bytes.js";
-import { limits } from "../../runtime/limits.js";
 import {
   derSignature,
   hmacSm3,
@@ -15,8 +13,10 @@ import {
   sm2Sign,
   sm2Verify,
   sm3,
-} from "../../topology/fisco/sm.js";
-import { certificatesIn } from "../../topology/formats/certificate-summary.js";
+} from "../../protocols/fisco/sm.js";
+import { certificatesIn } from "../../protocols/formats/certificate-summary.js";
+import { ByteQueue } from "../../runtime/bytes.js";
+import { limits } from "../../runtime/limits.js";
 import type { TlsClient } from "../tls-over.js";
 import { contentType, protocolVersion, RecordCipher, Records, withLength } from "./sm-records.js";
 

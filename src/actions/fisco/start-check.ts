@@ -1,4 +1,6 @@
 import { dirname } from "node:path/posix";
+import type { FiscoNodeState } from "../../protocols/fisco/readings.js";
+import { nodeDirectory } from "../../protocols/fisco/release.js";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Host } from "../../runtime/host.js";
@@ -8,10 +10,7 @@ import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
-import { genesisSealers } from "../../topology/fisco/material.js";
-import { genesisPath, type NodeChain, networkFiles, nodeProgram } from "../../topology/fisco/node.js";
-import { consensusOf, hasQuorum, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
+import { consensusOf, hasQuorum, type SealerHealth } from "../../topology/fisco/health/quorum/consensus.js";
 import {
   compareLedgers,
   type ForeignNode,
@@ -19,10 +18,11 @@ import {
   nodeToCompare,
   planStart,
   type StoredHeight,
-} from "../../topology/fisco/quorum/start.js";
-import { nodeDirectory } from "../../topology/fisco/release.js";
-import type { FiscoPlan, PartnerNode } from "../../topology/fisco/types.js";
-import type { HeightsByService } from "../../topology/heights.js";
+} from "../../topology/fisco/health/quorum/start.js";
+import { genesisSealers } from "../../topology/fisco/plan/material.js";
+import { genesisPath, type NodeChain, networkFiles, nodeProgram } from "../../topology/fisco/plan/node.js";
+import type { FiscoPlan, PartnerNode } from "../../topology/fisco/plan/types.js";
+import type { HeightsByService } from "../../topology/health/heights.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { WaitError, waitUntil } from "../gates/wait.js";
 import { volumeState } from "../records/bootstrap-marker.js";

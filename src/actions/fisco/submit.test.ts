@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { type NodeRpc, RpcError } from "../../topology/fisco/health/rpc.js";
-import { hashCall } from "../../topology/fisco/transactions.js";
+import { type NodeRpc, RpcError } from "../../protocols/fisco/rpc.js";
+import { hashCall } from "../../protocols/fisco/transactions.js";
 import { submit } from "./submit.js";
 
 const chain = { version: "3.16.4", chainId: "chain0", groupId: "group0" };

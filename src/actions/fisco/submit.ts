@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
+import { type ChainKey, chainKey, curveOf } from "../../protocols/fisco/keys.js";
+import { type NodeRpc, type Receipt, RpcError } from "../../protocols/fisco/rpc.js";
+import { type Call, type ChainIdentity, signTransaction } from "../../protocols/fisco/transactions.js";
 import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
-import { type NodeRpc, type Receipt, RpcError } from "../../topology/fisco/health/rpc.js";
-import { type ChainKey, chainKey, curveOf } from "../../topology/fisco/keys.js";
-import { type Call, type ChainIdentity, signTransaction } from "../../topology/fisco/transactions.js";
 
 /** The number of blocks for which a transaction is valid. The value is the Java SDK's; a node accepts up to 1000. */
 const validBlocks = 500;

@@ -1,3 +1,5 @@
+import { isOlder, nodeDirectory } from "../../protocols/fisco/release.js";
+import { systemConfigCall } from "../../protocols/fisco/transactions.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { scaled } from "../../runtime/limits.js";
@@ -6,22 +8,20 @@ import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
 import { lastLines } from "../../runtime/process.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { nodeProgram } from "../../topology/fisco/node.js";
 import {
   type Consensus,
   consensusOf,
   type SealerHealth,
   shortId,
-} from "../../topology/fisco/quorum/consensus.js";
+} from "../../topology/fisco/health/quorum/consensus.js";
 import {
   compatibilityKey,
   foreignIds,
   type SettingChange,
   settingText,
   unableToFollow,
-} from "../../topology/fisco/quorum/system-config.js";
-import { isOlder, nodeDirectory } from "../../topology/fisco/release.js";
-import { systemConfigCall } from "../../topology/fisco/transactions.js";
+} from "../../topology/fisco/health/quorum/system-config.js";
+import { nodeProgram } from "../../topology/fisco/plan/node.js";
 import type { Action } from "../action.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
 import { createUpLease, withLease } from "../records/lease.js";

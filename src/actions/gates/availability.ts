@@ -9,9 +9,9 @@ import {
   outagesOfStopping,
   outageText,
   quorumBatches,
-} from "../../topology/availability/evaluate.js";
-import type { Channel } from "../../topology/model/channel.js";
-import { isLockedOut, isUp } from "../../topology/quorum/health.js";
+} from "../../topology/health/availability/evaluate.js";
+import { isLockedOut, isUp } from "../../topology/health/quorum/health.js";
+import type { Channel } from "../../topology/plan/model/channel.js";
 import type { Action } from "../action.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";

@@ -1,7 +1,7 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
-import type { Health } from "../../topology/quorum/rules.js";
+import { unmetQuorumConditions } from "../../topology/health/quorum/in-sync.js";
+import type { Health } from "../../topology/health/quorum/rules.js";
 import type { Action } from "../action.js";
 import { buildBootstrapMarker, rebuildTimes } from "../records/bootstrap-marker.js";
 import { createUpLease, withLease } from "../records/lease.js";

@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { scopedCache } from "../../runtime/scope.js";
-import type { MemberProbeResult } from "../../topology/quorum/rules.js";
+import type { MemberProbeResult } from "../../topology/health/quorum/rules.js";
 import type { GateMember } from "../specs.js";
 
 type CertificateFaults = Pick<MemberProbeResult, "expired" | "validFrom" | "isRevoked">;

@@ -1,10 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
-import { notInSync, plannedAfter, rolloutBlockers } from "../../topology/quorum/in-sync.js";
-import { changingMembers } from "../../topology/quorum/rollout.js";
-import type { Heights } from "../../topology/quorum/rules.js";
+import { heightsOfOthers, highest } from "../../topology/health/quorum/heights.js";
+import { notInSync, plannedAfter, rolloutBlockers } from "../../topology/health/quorum/in-sync.js";
+import { changingMembers } from "../../topology/health/quorum/rollout.js";
+import type { Heights } from "../../topology/health/quorum/rules.js";
 import type { Action } from "../action.js";
 import { loadQuorumProbe } from "../probes.js";
 import { createUpLease, withLease } from "../records/lease.js";

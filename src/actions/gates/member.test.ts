@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { settingsOf as fiscoSettingsOf, fourNodes, planOf } from "../../topology/fisco/testing/chain.js";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { gateMember, watchedQuorum } from "./member.js";
 

@@ -1,9 +1,9 @@
 import type { Host } from "../../runtime/host.js";
 import type { HostOrPod } from "../../runtime/pod.js";
-import type { Plan } from "../../topology/model/plan.js";
-import { memberPortsOf, type PlannedQuorum } from "../../topology/model/quorum.js";
-import type { PlannedServer } from "../../topology/model/server.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import { memberPortsOf, type PlannedQuorum } from "../../topology/plan/model/quorum.js";
+import type { PlannedServer } from "../../topology/plan/model/server.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 

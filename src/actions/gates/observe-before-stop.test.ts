@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
-import { ensemble, quorumOf } from "../../topology/quorum/testing.js";
+import { obstaclesToStopping } from "../../topology/health/quorum/may-restart.js";
+import { ensemble, quorumOf } from "../../topology/health/quorum/testing.js";
 import { observeBeforeStop, observeProgress } from "./observe.js";
 import { quorum } from "./testing.js";
 import { waitForHealth } from "./wait-for-health.js";

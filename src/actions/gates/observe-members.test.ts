@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
-import { isUnconfirmed } from "../../topology/quorum/health.js";
-import { running } from "../../topology/quorum/testing.js";
+import { isUnconfirmed } from "../../topology/health/quorum/health.js";
+import { running } from "../../topology/health/quorum/testing.js";
 import { observe } from "./observe.js";
 import { quorum } from "./testing.js";
 

@@ -5,8 +5,8 @@ import type { ContainerState } from "../../runtime/docker/container-state.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
-import type { ObservedTrust, TrustByLedger } from "../../topology/monitoring/trust.js";
-import type { Health, MemberProbeResult, QuorumRules } from "../../topology/quorum/rules.js";
+import type { Health, MemberProbeResult, QuorumRules } from "../../topology/health/quorum/rules.js";
+import type { ObservedTrust, TrustByLedger } from "../../topology/plan/monitoring/trust.js";
 import type { GateMember } from "../specs.js";
 import { certificateFaults } from "./certificate-faults.js";
 

@@ -1,7 +1,7 @@
 import { poll, sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { unconfirmedFailure } from "../../topology/quorum/may-restart.js";
-import type { Health, Quorum } from "../../topology/quorum/rules.js";
+import { unconfirmedFailure } from "../../topology/health/quorum/may-restart.js";
+import type { Health, Quorum } from "../../topology/health/quorum/rules.js";
 import { loadQuorumProbe } from "../probes.js";
 import type { WatchedQuorum } from "../specs.js";
 import { confirmationMs, observeMembers } from "./observe-members.js";

@@ -4,7 +4,7 @@ import { isPod } from "../../runtime/pod.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { logWarning } from "../../runtime/scope.js";
 import { SshError } from "../../runtime/ssh/index.js";
-import type { ReadyCheck } from "../../topology/model/service.js";
+import type { ReadyCheck } from "../../topology/plan/model/service.js";
 import type { ServiceReadySpec } from "../specs.js";
 import { isWaiting, runReadyCheck } from "./ready-check.js";
 import { type ProbeResult, timeoutForObstacles } from "./wait.js";

@@ -1,7 +1,7 @@
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { downMembers, isUp } from "../../topology/quorum/health.js";
-import { lossWithout, obstaclesToStopping } from "../../topology/quorum/may-restart.js";
+import { downMembers, isUp } from "../../topology/health/quorum/health.js";
+import { lossWithout, obstaclesToStopping } from "../../topology/health/quorum/may-restart.js";
 import type { Action } from "../action.js";
 import { loadQuorumProbe } from "../probes.js";
 import { createUpLease, withLease } from "../records/lease.js";

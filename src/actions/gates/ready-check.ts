@@ -1,7 +1,7 @@
 import { httpGet, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
-import type { CaughtUpCheck, ManualStepCheck, ReadyCheck } from "../../topology/model/service.js";
+import type { CaughtUpCheck, ManualStepCheck, ReadyCheck } from "../../topology/plan/model/service.js";
 
 /** Runs a check. Returns the reason for its failure, or undefined when it passes. */
 export async function runReadyCheck(service: ServiceHandle, check: ReadyCheck): Promise<string | undefined> {

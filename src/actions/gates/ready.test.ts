@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { brokerRules } from "../../topology/fabric/ordering/kafka/broker-rules.js";
-import { zookeeperRules } from "../../topology/fabric/ordering/kafka/zookeeper-rules.js";
-import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
-import { changingMembers } from "../../topology/quorum/rollout.js";
-import type { Health } from "../../topology/quorum/rules.js";
+import { brokerRules } from "../../topology/fabric/health/quorums/brokers.js";
+import { raftRules } from "../../topology/fabric/health/quorums/raft.js";
+import { zookeeperRules } from "../../topology/fabric/health/quorums/zookeeper.js";
+import { changingMembers } from "../../topology/health/quorum/rollout.js";
+import type { Health } from "../../topology/health/quorum/rules.js";
 import type { BootstrapMarker, StoredQuorumState } from "../records/bootstrap-marker.js";
 import { refuseConcurrentChanges, refuseDataLoss, requireAppendOnlyMembers } from "./ready.js";
 import { quorum } from "./testing.js";

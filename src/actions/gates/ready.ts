@@ -1,9 +1,14 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { downMembers, isBroken, isLockedOut, isUp, whyDown } from "../../topology/quorum/health.js";
-import { changingMembers, mayRollOut, rolloutOrder, startingLast } from "../../topology/quorum/rollout.js";
-import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
+import { downMembers, isBroken, isLockedOut, isUp, whyDown } from "../../topology/health/quorum/health.js";
+import {
+  changingMembers,
+  mayRollOut,
+  rolloutOrder,
+  startingLast,
+} from "../../topology/health/quorum/rollout.js";
+import type { Health, QuorumRules } from "../../topology/health/quorum/rules.js";
 import type { Action } from "../action.js";
 import { loadQuorumProbe } from "../probes.js";
 import { createUpLease, withLease } from "../records/lease.js";

@@ -1,5 +1,5 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
-import { restartOrder } from "../../topology/quorum/restart-order.js";
+import { restartOrder } from "../../topology/health/quorum/restart-order.js";
 import type { Action } from "../action.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import type { GateQuorum } from "../specs.js";

@@ -3,8 +3,8 @@ import { type AddressInfo, connect } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection } from "../../runtime/ssh/index.js";
-import type { ReadyCheck } from "../../topology/model/service.js";
-import { dataSyncCaughtUp } from "../../topology/wefe/registration.js";
+import type { ReadyCheck } from "../../topology/plan/model/service.js";
+import { dataSyncCaughtUp } from "../../topology/wefe/plan/registration.js";
 import { probeService } from "./probe-service.js";
 
 let alive: Server;

@@ -2,7 +2,7 @@ import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection } from "../../runtime/ssh/index.js";
-import type { PlannedService, ReadyCheck } from "../../topology/model/service.js";
+import type { PlannedService, ReadyCheck } from "../../topology/plan/model/service.js";
 import { bridgedService, plainService } from "../../topology/testing/bridged.js";
 import { probeService } from "./probe-service.js";
 import { checksOf, describeReadiness } from "./standalone-service.js";

@@ -1,6 +1,6 @@
 import type { HostOrPod } from "../../runtime/pod.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import type { PlannedService, ReadyCheck } from "../../topology/model/service.js";
+import type { PlannedService, ReadyCheck } from "../../topology/plan/model/service.js";
 import { readyChecksOf } from "../networks.js";
 import { deadlineSeconds } from "./member.js";
 import { waitForService } from "./probe-service.js";

@@ -1,10 +1,10 @@
 import type { Runtime } from "../../runtime/runtime.js";
-import { affectedChannels, channelsOf } from "../../topology/availability/channels.js";
-import type { Outage } from "../../topology/availability/evaluate.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { downMembers } from "../../topology/quorum/health.js";
-import { lossOfStopping } from "../../topology/quorum/may-restart.js";
+import { affectedChannels, channelsOf } from "../../topology/health/availability/channels.js";
+import type { Outage } from "../../topology/health/availability/evaluate.js";
+import { downMembers } from "../../topology/health/quorum/health.js";
+import { lossOfStopping } from "../../topology/health/quorum/may-restart.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { TlsClient } from "../tls-over.js";
 import { observeOutages } from "./availability.js";
 import { withClient } from "./client-port.js";

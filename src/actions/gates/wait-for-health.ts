@@ -1,5 +1,5 @@
 import type { Runtime } from "../../runtime/runtime.js";
-import type { Health, UnmetCondition } from "../../topology/quorum/rules.js";
+import type { Health, UnmetCondition } from "../../topology/health/quorum/rules.js";
 import type { WatchedQuorum } from "../specs.js";
 import { type ProbeResult, timeoutForObstacles } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";

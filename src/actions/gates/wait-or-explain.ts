@@ -2,7 +2,7 @@ import { platformOf } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime, ServiceLocation } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
-import type { UnmetCondition } from "../../topology/quorum/rules.js";
+import type { UnmetCondition } from "../../topology/health/quorum/rules.js";
 import { type Wait, WaitError, waitUntil } from "./wait.js";
 
 /** The parameters of a wait, with the texts for its progress and error messages. */

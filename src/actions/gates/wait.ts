@@ -2,7 +2,7 @@ import type { WaitingReason } from "../../runtime/docker/container-state.js";
 import { scaled } from "../../runtime/limits.js";
 import { reportIntervalMs, sleep, TimeoutError } from "../../runtime/poll.js";
 import { Progress } from "../../runtime/progress.js";
-import type { UnmetCondition } from "../../topology/quorum/rules.js";
+import type { UnmetCondition } from "../../topology/health/quorum/rules.js";
 import { requireLease } from "../records/lease.js";
 
 /** The result of one probe of a service or a quorum. */

@@ -5,7 +5,7 @@ import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { logProgress } from "../../runtime/scope.js";
 import { type Connection, commandLine } from "../../runtime/ssh/index.js";
-import type { ArchiveImage } from "../../topology/images/archive-image.js";
+import type { ArchiveImage } from "../../topology/plan/images/archive-image.js";
 import type { Action } from "../action.js";
 import { formatTransfer } from "./progress.js";
 import { loadStream, readPlannedImage } from "./source.js";

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { sampleConfig, writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
 import { stackSchema } from "../../config/schema.js";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack } from "../../topology/testing/stack.js";
 import { push } from "./push.js";
 import { awaitRegistry } from "./registry-ready.js";

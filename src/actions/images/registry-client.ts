@@ -3,7 +3,7 @@ import { type Agent, type ClientRequest, type IncomingHttpHeaders, request } fro
 import { Readable, Transform } from "node:stream";
 import { readBody, responseTo } from "../../runtime/exchange.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { mediaTypes } from "../../topology/images/manifest.js";
+import { mediaTypes } from "../../topology/plan/images/manifest.js";
 
 /** A failed request to a registry. */
 export class RegistryError extends Error {

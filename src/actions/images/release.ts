@@ -1,12 +1,12 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { limits } from "../../runtime/limits.js";
 import { lastLines, tryRun } from "../../runtime/process.js";
 import { currentScope } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { sha256 } from "../../topology/formats/sha256.js";
-import { type ReleaseArchive, releaseFileName } from "../../topology/images/build.js";
+import { type ReleaseArchive, releaseFileName } from "../../topology/plan/images/build.js";
 
 /**
  * Downloads or reads a release archive, and verifies it if it is pinned.

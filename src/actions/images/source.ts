@@ -1,8 +1,8 @@
 import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
 import { readArchive, readImageById } from "../../artifacts/images/archive.js";
-import { blockBytes, fileHeader } from "../../topology/formats/tar-header.js";
-import type { ArchiveImage, Range } from "../../topology/images/archive-image.js";
+import { blockBytes, fileHeader } from "../../protocols/formats/tar-header.js";
+import type { ArchiveImage, Range } from "../../topology/plan/images/archive-image.js";
 
 /** Read size for archives, which bounds the memory of an upload. */
 const pieceBytes = 256 * 1024;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ResolvedImage } from "../../topology/images/catalogue.js";
+import type { ResolvedImage } from "../../topology/plan/images/catalogue.js";
 import { loadImageSpec, pushImagesSpec } from "./specs.js";
 
 const server = (name: string) => ({

@@ -6,7 +6,7 @@ import type {
   LoadedImage,
   RegistryImage,
   ResolvedImage,
-} from "../../topology/images/catalogue.js";
+} from "../../topology/plan/images/catalogue.js";
 
 /** `images:Load`: loads images directly into one server. Existing images are skipped. */
 export interface LoadImageSpec {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { digestOf, dueServers } from "./action.js";
 import { preflightSpec } from "./specs.js";

@@ -1,5 +1,5 @@
+import { addressText, overlaps, parseNetwork } from "../../protocols/formats/ipv4.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { addressText, overlaps, parseNetwork } from "../../topology/formats/ipv4.js";
 import type { PreflightService, PreflightSpec } from "../specs.js";
 import type { Container, DockerNetwork, Facts, Listener } from "./facts.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "./report.js";

@@ -1,6 +1,6 @@
 import { BlockList, isIP } from "node:net";
+import { compareVersions } from "../../protocols/formats/version.js";
 import { quote } from "../../runtime/ssh/index.js";
-import { compareVersions } from "../../topology/formats/version.js";
 import { snapRefusal } from "../server/engine.js";
 import type { PreflightSpec } from "../specs.js";
 import type { ConnectionFacts, Facts } from "./facts.js";

@@ -3,7 +3,7 @@ import { httpGetWithin } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { imageName, registryHost } from "../../topology/images/reference.js";
+import { imageName, registryHost } from "../../topology/plan/images/reference.js";
 import type { PreflightSpec } from "../specs.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "./report.js";
 

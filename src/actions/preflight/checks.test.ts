@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseNetwork } from "../../topology/formats/ipv4.js";
+import { parseNetwork } from "../../protocols/formats/ipv4.js";
 import type { PreflightSpec } from "../specs.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";

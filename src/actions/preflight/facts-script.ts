@@ -1,7 +1,7 @@
 import { scaled } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
-import { readOnlyFunction } from "../../topology/status/read-only.js";
+import { readOnlyFunction } from "../../topology/health/status/read-only.js";
 import { detectEngine, findEnginePackage } from "../server/engine.js";
 import type { PreflightSpec } from "../specs.js";
 import { behaviourFacts } from "./check-engine-settings.js";

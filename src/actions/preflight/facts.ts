@@ -1,4 +1,4 @@
-import type { Network } from "../../topology/formats/ipv4.js";
+import type { Network } from "../../protocols/formats/ipv4.js";
 import { type EngineState, engineStates } from "../server/engine.js";
 
 /** The facts about a server, from the facts script and from the connection itself. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Plan } from "../../topology/model/plan.js";
-import { planNetwork } from "../../topology/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { settingsWith } from "../../topology/rules/testing/stack.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";

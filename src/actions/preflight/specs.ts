@@ -1,12 +1,12 @@
 import { dirname } from "node:path/posix";
-import { plannedV1 } from "../../topology/container-spec.js";
-import { sha256 } from "../../topology/formats/sha256.js";
-import type { ResolvedImage } from "../../topology/images/catalogue.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedServer } from "../../topology/model/server.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { needsOf, reservedMiB } from "../../topology/needs.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { enginesOf, networkTypes } from "../../topology/networks.js";
+import { plannedV1 } from "../../topology/plan/container-spec.js";
+import type { ResolvedImage } from "../../topology/plan/images/catalogue.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedServer } from "../../topology/plan/model/server.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import { needsOf, reservedMiB } from "../../topology/plan/needs.js";
 import { stepServer } from "../gates/member.js";
 import type { PreflightSpec } from "../specs.js";
 

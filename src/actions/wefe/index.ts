@@ -1,4 +1,4 @@
-import { packageRoot } from "../../topology/wefe/package/root.js";
+import { packageRoot } from "../../topology/wefe/plan/package/root.js";
 import type { NetworkActions } from "../network-type.js";
 import { checkVendor } from "./check-vendor.js";
 import { removeAnyRunCommand, uploadName } from "./upload/scripts.js";

@@ -1,7 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Host } from "../../runtime/host.js";
-import { rootOrganizationId as id } from "../../topology/wefe/root-organization.js";
+import { rootOrganizationId as id } from "../../topology/wefe/plan/root-organization.js";
 import type { Action } from "../action.js";
 
 /** `wefe:RootOrganization`: renames the IAM root organisation in a member's MySQL (WeFe documentation, 7.5). */

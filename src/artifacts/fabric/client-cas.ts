@@ -4,12 +4,12 @@ import { resolve } from "node:path";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { type Finding, formatPath } from "../../config/findings.js";
-import { type ClientCas, crlLimits, serialsInCrl } from "../../topology/fabric/blocks/index.js";
-import { everyOrganization } from "../../topology/fabric/organizations.js";
-import { caServerName, clientCasOf } from "../../topology/fabric/pki/client-cas.js";
-import { domainOf } from "../../topology/fabric/pki/issued.js";
-import type { CaServer, IntermediateCa } from "../../topology/fabric/types.js";
-import { fingerprintOf, summarize } from "../../topology/formats/certificate-summary.js";
+import { type ClientCas, crlLimits, serialsInCrl } from "../../protocols/fabric/blocks/index.js";
+import { fingerprintOf, summarize } from "../../protocols/formats/certificate-summary.js";
+import { caServerName, clientCasOf } from "../../topology/fabric/changes/pki/client-cas.js";
+import { domainOf } from "../../topology/fabric/changes/pki/issued.js";
+import { everyOrganization } from "../../topology/fabric/plan/organizations.js";
+import type { CaServer, IntermediateCa } from "../../topology/fabric/plan/types.js";
 import type { PackageReader } from "../reader.js";
 
 /** An invalid file of a client CA. The message is that of the finding. */

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import { type Finding, formatPath, type Path } from "../../config/findings.js";
-import { InvalidFileError, requirePinned } from "../../topology/exchange.js";
-import { hostsOf, parseEndpoint } from "../../topology/fabric/endpoints.js";
-import { everyOrganization } from "../../topology/fabric/organizations.js";
-import type { ForeignNodes, Invitation, Partner } from "../../topology/fabric/types.js";
-import { sortedEntries } from "../../topology/names.js";
+import { InvalidFileError, requirePinned } from "../../protocols/exchange.js";
+import { hostsOf, parseEndpoint } from "../../topology/fabric/plan/endpoints.js";
+import { everyOrganization } from "../../topology/fabric/plan/organizations.js";
+import type { ForeignNodes, Invitation, Partner } from "../../topology/fabric/plan/types.js";
+import { sortedEntries } from "../../topology/plan/names.js";
 import { readExchangedFile } from "../exchanged-file.js";
 import type { PackageReader } from "../reader.js";
 
@@ -14,7 +14,7 @@ export const partnerFiles: PackageReader = {
   async read({ fabric }, directory) {
     const invited = sortedEntries(fabric?.channels ?? {}).filter(([, one]) => one.invitation !== undefined);
     if (!fabric || Object.keys(fabric.partners).length + invited.length === 0) return undefined;
-    const { partnerOf, readBundle, readInvitation } = await import("../../topology/fabric/bundle.js");
+    const { partnerOf, readBundle, readInvitation } = await import("../../topology/fabric/plan/bundle.js");
     const partners: Record<string, Partner> = {};
     const invitations: Record<string, Invitation> = {};
     const findings: Finding[] = [];

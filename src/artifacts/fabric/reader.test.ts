@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import { withDeployedFiles } from "../../config/load.js";
-import { comparableSettings } from "../../topology/summary/settings.js";
+import { comparableSettings } from "../../topology/changes/summary/settings.js";
 import { checkWithPackages } from "../check.js";
 import { dockerfileName, readBuildContext } from "../images/build-context.js";
 import { type Files, minimal, sourceProject as project } from "./testing/project.js";

@@ -5,8 +5,8 @@ import { type ChaincodeSettings, definitionsIn } from "../../config/fabric/schem
 import { inspectSource } from "../../config/fabric/source/inspect.js";
 import { type Finding, formatPath } from "../../config/findings.js";
 import { isWithin, listSourceFiles } from "../../config/source-files.js";
-import { chaincodeImage, type IndexFile } from "../../topology/fabric/chaincode/chaincode-build.js";
-import { byName } from "../../topology/names.js";
+import { chaincodeImage, type IndexFile } from "../../topology/fabric/plan/chaincode/chaincode-build.js";
+import { byName } from "../../topology/plan/names.js";
 import type { Violation } from "../../topology/rules/rule.js";
 import type { PackageReader } from "../reader.js";
 

@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { comparableSettings } from "../../topology/summary/settings.js";
+import { comparableSettings } from "../../topology/changes/summary/settings.js";
 import { readBuildContext } from "../images/build-context.js";
 import { contract, type Files, minimal, sourceProject } from "./testing/project.js";
 

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import type { Finding } from "../../config/findings.js";
-import { InvalidFileError, requirePinned } from "../../topology/exchange.js";
-import { parseInvitation, parseRequest, pending } from "../../topology/fisco/partners/files.js";
-import { fileFinding } from "../../topology/fisco/partners/plan.js";
+import { InvalidFileError, requirePinned } from "../../protocols/exchange.js";
+import { parseInvitation, parseRequest, pending } from "../../topology/fisco/plan/partners/files.js";
+import { fileFinding } from "../../topology/fisco/plan/partners/plan.js";
 import { readExchangedFile } from "../exchanged-file.js";
 import type { PackageReader } from "../reader.js";
 

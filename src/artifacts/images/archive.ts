@@ -1,8 +1,8 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { basename } from "node:path";
-import type { ArchiveLayer, TaggedImage } from "../../topology/images/archive-image.js";
-import { imageConfig } from "../../topology/images/image-config.js";
-import { digestOf, imageManifest, mediaTypes } from "../../topology/images/manifest.js";
+import type { ArchiveLayer, TaggedImage } from "../../topology/plan/images/archive-image.js";
+import { imageConfig } from "../../topology/plan/images/image-config.js";
+import { digestOf, imageManifest, mediaTypes } from "../../topology/plan/images/manifest.js";
 import { listNamedImages, type NamedImage } from "./layout.js";
 import { readRange } from "./tar.js";
 

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { lstat, readFile, readlink } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { isWithin, listSourceFiles } from "../../config/source-files.js";
-import type { BuildContext } from "../../topology/images/build.js";
-import { groupedBy } from "../../topology/services-on.js";
+import type { BuildContext } from "../../topology/plan/images/build.js";
+import { groupedBy } from "../../topology/plan/services-on.js";
 
 /** A file or symbolic link of a build context. */
 export interface ContextFile {

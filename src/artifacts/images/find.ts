@@ -1,6 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { ArchiveLookup } from "../../topology/images/archive-image.js";
+import type { ArchiveLookup } from "../../topology/plan/images/archive-image.js";
 import { ArchiveError, readArchive } from "./archive.js";
 
 /** Finds and reads `NAME.tar` for every name. Paths in the result start with `directory` as given, which is relative to `base`. */

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import type { LoadedStack } from "../../config/load.js";
-import { shortId } from "../../topology/images/catalogue.js";
-import { requiredImages } from "../../topology/images/sources.js";
+import { shortId } from "../../topology/plan/images/catalogue.js";
+import { requiredImages } from "../../topology/plan/images/sources.js";
 import { type ReadBuilds, readBuilds } from "./builds.js";
 import { findArchives } from "./find.js";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pack } from "tar-stream";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { fileHeader } from "../../topology/formats/tar-header.js";
+import { fileHeader } from "../../protocols/formats/tar-header.js";
 import { listTar, type TarMember } from "./tar.js";
 
 let directory: string;

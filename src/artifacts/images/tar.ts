@@ -1,5 +1,5 @@
 import type { FileHandle } from "node:fs/promises";
-import { blockBytes } from "../../topology/formats/tar-header.js";
+import { blockBytes } from "../../protocols/formats/tar-header.js";
 
 /** An archive member and the location of its content. */
 export interface TarMember {

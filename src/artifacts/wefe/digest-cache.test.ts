@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, test, vi } from "vitest";
-import { sha256 } from "../../topology/formats/sha256.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { type HashMode, noDigestCache, withDigestCache } from "./digest-cache.js";
 
 let folder = "";

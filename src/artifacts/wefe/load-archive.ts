@@ -1,6 +1,6 @@
 import type { Finding } from "../../config/findings.js";
-import type { TaggedImage } from "../../topology/images/archive-image.js";
-import { packageFinding } from "../../topology/wefe/package/findings.js";
+import type { TaggedImage } from "../../topology/plan/images/archive-image.js";
+import { packageFinding } from "../../topology/wefe/plan/package/findings.js";
 import { ArchiveError, readImages } from "../images/archive.js";
 import type { DigestSource } from "./digest-cache.js";
 import { fileDigest } from "./read-package.js";

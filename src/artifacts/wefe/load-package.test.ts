@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { deployTar } from "../../../dev/lab/wefe-package/build.js";
-import { sha256 } from "../../topology/formats/sha256.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { settingsOf, type WefeInput, wefeStack } from "../../topology/wefe/testing/stack.js";
 import { loadVendorPackage } from "./load-package.js";
 

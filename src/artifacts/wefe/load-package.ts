@@ -1,21 +1,21 @@
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Finding } from "../../config/findings.js";
-import type { PackageDepth } from "../../topology/context.js";
-import type { VendorArchive } from "../../topology/images/archive-image.js";
-import { parseChecksums } from "../../topology/wefe/package/checksums.js";
-import { archiveArchitectureFindings } from "../../topology/wefe/package/images.js";
+import type { PackageDepth } from "../../topology/plan/context.js";
+import type { VendorArchive } from "../../topology/plan/images/archive-image.js";
+import { parseChecksums } from "../../topology/wefe/plan/package/checksums.js";
+import { archiveArchitectureFindings } from "../../topology/wefe/plan/package/images.js";
 import {
   type PackageSettings,
   type Pins,
   pinFindings,
   pinsOf,
   unusableChecksums,
-} from "../../topology/wefe/package/pins.js";
-import { type PackageLoad, type StackWithWefe, vendorPackageOf } from "../../topology/wefe/vendor-package.js";
+} from "../../topology/wefe/plan/package/pins.js";
 import { type DigestSource, digestCacheFile, withDigestCache } from "./digest-cache.js";
 import { readVendorArchive } from "./load-archive.js";
 import { readPackage } from "./read-package.js";
+import { type PackageLoad, type StackWithWefe, vendorPackageOf } from "./vendor-package.js";
 
 /**
  * Reads a stack's package and verifies its checksum. Depending on `depth`, also reads the image archives, which are

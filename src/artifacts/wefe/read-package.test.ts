@@ -6,8 +6,8 @@ import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { type Header, pack } from "tar-stream";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { sha256 } from "../../topology/formats/sha256.js";
-import { digestCommand } from "../../topology/wefe/package/pins.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
+import { digestCommand } from "../../topology/wefe/plan/package/pins.js";
 import { fileDigest, readPackage } from "./read-package.js";
 
 let directory: string;

@@ -9,9 +9,9 @@ import {
   type FoundEntry,
   listingDigest,
   validateEntries,
-} from "../../topology/wefe/package/entries.js";
-import { packageFinding } from "../../topology/wefe/package/findings.js";
-import type { PackageEntry, PackageFiles } from "../../topology/wefe/package/types.js";
+} from "../../topology/wefe/plan/package/entries.js";
+import { packageFinding } from "../../topology/wefe/plan/package/findings.js";
+import type { PackageEntry, PackageFiles } from "../../topology/wefe/plan/package/types.js";
 import { readTarHeaders, type TarHeader } from "../images/tar.js";
 import { type DigestSource, noDigestCache } from "./digest-cache.js";
 

@@ -9,7 +9,7 @@ import { type Paint, plain, table } from "../../operations/text/table.js";
 import { ConnectionPool, failFast, type ServerOutput } from "../../runtime/connection-pool.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { byName } from "../../topology/names.js";
+import { byName } from "../../topology/plan/names.js";
 import type { CliCommand } from "../command.js";
 import { sinceOption } from "../output/since.js";
 

@@ -3,7 +3,7 @@ import type { CaRotation } from "../../config/ca-rotation.js";
 import { settingsLocation } from "../../operations/stack/project.js";
 import { table } from "../../operations/text/table.js";
 import { logProgress } from "../../runtime/scope.js";
-import { nextPhase, phaseCount } from "../../topology/ca-rotation.js";
+import { nextPhase, phaseCount } from "../../topology/changes/ca-rotation.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { extendedHelp, extensionsFor, fromOption } from "../command-extension.js";
 import { certificateCommands, certificateExtensions } from "../networks.js";

@@ -11,11 +11,11 @@ import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { outputsOf, type StateExport } from "../../state/export.js";
 import { networkOf, statusIn } from "../../state/status.js";
-import { certificateDrift } from "../../topology/drift/certificates.js";
-import { sortDrift } from "../../topology/drift/compare.js";
-import { notFromThisState } from "../../topology/drift/host.js";
-import { byName } from "../../topology/names.js";
+import { certificateDrift } from "../../topology/health/drift/certificates.js";
+import { sortDrift } from "../../topology/health/drift/compare.js";
+import { notFromThisState } from "../../topology/health/drift/host.js";
 import { leafLifetime } from "../../topology/networks.js";
+import { byName } from "../../topology/plan/names.js";
 import type { CliCommand } from "../command.js";
 
 const details = `

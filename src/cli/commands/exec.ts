@@ -7,8 +7,8 @@ import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { noLimit } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { CliCommand } from "../command.js";
 
 const details = `

@@ -2,9 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { firewallsOf } from "../../topology/firewall/openings.js";
+import { checkoutPath } from "../../runtime/checkout.js";
+import { firewallsOf } from "../../topology/plan/firewall/openings.js";
 import { planWithoutFabric } from "../../topology/testing/bridged.js";
-import { checkoutPath } from "../checkout.js";
 import { renderFirewalls, selectFirewalls, warningOf } from "./firewall.js";
 
 const stackRef = {

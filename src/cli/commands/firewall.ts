@@ -11,18 +11,18 @@ import {
   type StackRef,
 } from "../../operations/stack/stack-ref.js";
 import { table } from "../../operations/text/table.js";
-import { firewalldOf } from "../../topology/firewall/firewalld.js";
-import { addressOrNetwork } from "../../topology/firewall/network.js";
-import { nftablesOf, nftablesUnitOf } from "../../topology/firewall/nftables.js";
+import { addressOrNetwork } from "../../topology/plan/firewall/network.js";
 import {
   firewallsOf,
   type Opening,
   publishedPorts,
   type ServerFirewall,
-} from "../../topology/firewall/openings.js";
-import { type Policy, policies, publishedText } from "../../topology/firewall/policy.js";
-import { ufwOf } from "../../topology/firewall/ufw.js";
+} from "../../topology/plan/firewall/openings.js";
 import type { CliCommand } from "../command.js";
+import { firewalldOf } from "../firewall/firewalld.js";
+import { nftablesOf, nftablesUnitOf } from "../firewall/nftables.js";
+import { type Policy, policies, publishedText } from "../firewall/policy.js";
+import { ufwOf } from "../firewall/ufw.js";
 
 const details = `
 Generates each server's inbound rules from the stack file, without contacting any server. The rules identify sources by

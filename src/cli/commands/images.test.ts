@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { imagesScript, parseImages } from "../../operations/inspect/images-read.js";
 import { selectServices } from "../../operations/selection.js";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { imageRows, imagesText } from "./images.js";
 

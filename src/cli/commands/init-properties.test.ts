@@ -6,7 +6,7 @@ import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { loadStack, readStackFile } from "../../config/load.js";
 import { UsageError } from "../../operations/errors.js";
-import { checkStack } from "../../topology/check.js";
+import { checkStack } from "../../topology/rules/check.js";
 import { fixturePackage } from "../../topology/wefe/testing/stack.js";
 import { collectAnswers } from "../stack-file/init-answers.js";
 import { writeStarter } from "./init.js";

@@ -10,8 +10,7 @@ import { table } from "../../operations/text/table.js";
 import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { checkStack } from "../../topology/check.js";
-import { starterText } from "../../topology/starter/text.js";
+import { checkStack } from "../../topology/rules/check.js";
 import type { CliCommand } from "../command.js";
 import { addExtensionOptions, extendedHelp } from "../command-extension.js";
 import { initializers } from "../networks.js";
@@ -30,6 +29,7 @@ import {
   writeFiles,
 } from "../stack-file/scaffold.js";
 import { type ScannedServer, scanServers } from "../stack-file/scan.js";
+import { starterText } from "../starter/text.js";
 
 const introduction = `
 Assigns a network's services to servers, and writes the stack file. Unless the directory already belongs to a

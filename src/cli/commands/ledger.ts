@@ -12,7 +12,7 @@ import {
   isRecord,
   labelOf,
   transactionFields,
-} from "../../topology/model/ledger.js";
+} from "../../protocols/ledger.js";
 import type { CliCommand } from "../command.js";
 import {
   addExtensionOptions,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { selectServices } from "../../operations/selection.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { psRows, psText } from "./list.js";
 

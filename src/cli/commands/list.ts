@@ -5,9 +5,9 @@ import { type Cell, type Paint, plain, table } from "../../operations/text/table
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { formatDuration } from "../../runtime/progress.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import type { Observation } from "../../topology/status/observed.js";
+import type { Observation } from "../../topology/health/status/observed.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { CliCommand } from "../command.js";
 import { reportUnanswered } from "../output/unreachable.js";
 

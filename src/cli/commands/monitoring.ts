@@ -10,9 +10,9 @@ import { failFast } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { alertSubjectOf, grafanaDashboard, ruleGroupsOf } from "../../topology/monitoring/alerts.js";
-import { scrapeConfig } from "../../topology/monitoring/plan.js";
-import type { TlsFiles } from "../../topology/monitoring/types.js";
+import { alertSubjectOf, grafanaDashboard, ruleGroupsOf } from "../../topology/plan/monitoring/alerts.js";
+import { scrapeConfig } from "../../topology/plan/monitoring/plan.js";
+import type { TlsFiles } from "../../topology/plan/monitoring/types.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 
 const exportFiles: CliCommand<{ readonly withKey?: true }> = {

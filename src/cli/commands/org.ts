@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import { fingerprintOption } from "../../operations/stack/exchange.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
-import { validDays } from "../../topology/exchange.js";
+import { validDays } from "../../protocols/exchange.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import {
   addExtensionOptions,

@@ -1,7 +1,7 @@
 import { hasErrors, renderFindings, renderFindingsAsJson } from "../../config/findings.js";
 import { joinLines } from "../../operations/text/lines.js";
-import { renderSummary } from "../../topology/summary/text.js";
-import { readBundled } from "../checkout.js";
+import { readBundled } from "../../runtime/checkout.js";
+import { renderSummary } from "../../topology/changes/summary/text.js";
 import type { CliCommand } from "../command.js";
 
 const details = `

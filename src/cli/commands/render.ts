@@ -1,6 +1,6 @@
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { loadPlanAndSettings } from "../../operations/stack/stack-ref.js";
-import { renderServices } from "../../topology/render.js";
+import { renderServices } from "../../topology/plan/render.js";
 import type { CliCommand } from "../command.js";
 
 const details = `

@@ -5,7 +5,7 @@ import { loadDeployedPlan, withSharedState } from "../../operations/stack/stack-
 import { logWarning } from "../../runtime/scope.js";
 import { hasPendingOperations } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import type { StatusReport } from "../../topology/health/status/report.js";
 import type { CliCommand } from "../command.js";
 import { statusText } from "../output/status-text.js";
 

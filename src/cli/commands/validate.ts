@@ -14,7 +14,7 @@ import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { sanitize } from "../../runtime/sanitize.js";
-import type { CheckedStack } from "../../topology/check.js";
+import type { CheckedStack } from "../../topology/rules/check.js";
 import type { CliCommand } from "../command.js";
 
 const details = `

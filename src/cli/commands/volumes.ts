@@ -4,7 +4,7 @@ import { planOperation } from "../../operations/runner.js";
 import { loadPlan } from "../../operations/stack/stack-ref.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
-import { byName } from "../../topology/names.js";
+import { byName } from "../../topology/plan/names.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 
 const listDetails = `

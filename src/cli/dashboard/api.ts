@@ -1,6 +1,6 @@
 /** The JSON that the dashboard's server sends to its page. */
-import type { DescribedBlock, Details, LedgerWindow } from "../../topology/model/ledger.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import type { DescribedBlock, Details, LedgerWindow } from "../../protocols/ledger.js";
+import type { StatusReport } from "../../topology/health/status/report.js";
 
 /** The answer of each path below `/api/`, with its query parameters. A missing block or transaction is status 404. */
 export interface Api {

@@ -2,8 +2,8 @@ import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { readBundled } from "../../runtime/checkout.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { readBundled } from "../checkout.js";
 import type { Api } from "./api.js";
 
 /** The functions behind {@link Api}. Undefined means that there is no such block or transaction. */

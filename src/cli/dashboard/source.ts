@@ -1,7 +1,7 @@
 import { UsageError } from "../../operations/errors.js";
 import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { loadDeployedPlan, type StackRef, withSharedState } from "../../operations/stack/stack-ref.js";
-import { abridged, type DescribedBlock, transactionFields } from "../../topology/model/ledger.js";
+import { abridged, type DescribedBlock, transactionFields } from "../../protocols/ledger.js";
 import { ledgerReaders } from "../networks.js";
 import { pageSize } from "./api.js";
 import type { DashboardSource } from "./server.js";

@@ -7,13 +7,9 @@ import { readOperations } from "../../operations/fabric/operations.js";
 import { fromFile, projectPath, replacementLines } from "../../operations/stack/exchange.js";
 import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
 import { firstLine } from "../../operations/text/lines.js";
-import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
-import { withRuntime } from "../../runtime/create-runtime.js";
-import { logProgress } from "../../runtime/scope.js";
-import { statusIn } from "../../state/status.js";
-import { InvalidFileError, isSealedBy } from "../../topology/exchange.js";
-import { configDiff } from "../../topology/fabric/blocks/changes/config-diff.js";
-import { applicationGroup } from "../../topology/fabric/blocks/channel-groups.js";
+import { InvalidFileError, isSealedBy } from "../../protocols/exchange.js";
+import { configDiff } from "../../protocols/fabric/blocks/changes/config-diff.js";
+import { applicationGroup } from "../../protocols/fabric/blocks/channel-groups.js";
 import {
   configOf,
   type Genesis,
@@ -22,15 +18,19 @@ import {
   mspsOf,
   policyAt,
   signerInRole,
-} from "../../topology/fabric/blocks/index.js";
-import { readMsp } from "../../topology/fabric/blocks/msp.js";
-import { partnerGroup } from "../../topology/fabric/blocks/partners.js";
-import { keyFingerprint, validateIdentity } from "../../topology/fabric/blocks/policy/identity.js";
-import { peerOrganizationPolicies } from "../../topology/fabric/blocks/policy/policies.js";
-import { readBundle, readInvitation } from "../../topology/fabric/bundle.js";
-import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
+} from "../../protocols/fabric/blocks/index.js";
+import { readMsp } from "../../protocols/fabric/blocks/msp.js";
+import { partnerGroup } from "../../protocols/fabric/blocks/partners.js";
+import { keyFingerprint, validateIdentity } from "../../protocols/fabric/blocks/policy/identity.js";
+import { peerOrganizationPolicies } from "../../protocols/fabric/blocks/policy/policies.js";
+import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { logProgress } from "../../runtime/scope.js";
+import { statusIn } from "../../state/status.js";
+import { readBundle, readInvitation } from "../../topology/fabric/plan/bundle.js";
+import { foreignMembers, isShared } from "../../topology/fabric/plan/partners.js";
+import type { FabricPlan, Partner, PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { deployedFabric } from "../../topology/fabric/state/status.js";
-import type { FabricPlan, Partner, PlanWithFabric } from "../../topology/fabric/types.js";
 
 const mspOf = ({ msp }: Partner) => readMsp(Buffer.from(msp, "base64"));
 

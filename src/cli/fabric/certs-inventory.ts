@@ -6,14 +6,14 @@ import { gunzipSync } from "node:zlib";
 import { UsageError } from "../../operations/errors.js";
 import { runPulumi } from "../../operations/stack/pulumi.js";
 import { exportState, loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
+import { enroll, hasContent } from "../../protocols/fabric/pki/certificate.js";
+import { type CertificateSummary, summarize } from "../../protocols/formats/certificate-summary.js";
 import { statusIn } from "../../state/status.js";
-import { enroll, hasContent } from "../../topology/fabric/pki/certificate.js";
-import type { Issued } from "../../topology/fabric/pki/issued.js";
-import { organizationOf } from "../../topology/fabric/pki/revocation.js";
+import type { Issued } from "../../topology/fabric/changes/pki/issued.js";
+import { organizationOf } from "../../topology/fabric/changes/pki/revocation.js";
+import type { FabricPlan } from "../../topology/fabric/plan/types.js";
 import { certificatesInUse, issuedIn } from "../../topology/fabric/state/pki.js";
-import type { FabricPlan } from "../../topology/fabric/types.js";
-import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 
 /** The certificates of a stack. */
 export interface CertificateInventory {

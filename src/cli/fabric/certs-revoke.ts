@@ -5,15 +5,15 @@ import type { Change, Outcome } from "../../operations/outcome.js";
 import { settingsLocation } from "../../operations/stack/project.js";
 import { loadPlan, type StackRef } from "../../operations/stack/stack-ref.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { monitorUser } from "../../topology/fabric/organizations.js";
-import { latestKey } from "../../topology/fabric/pki/issued.js";
+import { latestKey } from "../../topology/fabric/changes/pki/issued.js";
 import {
   consenterRemedy,
   identitiesOf,
   isConsenterKey,
   mergeRevocations,
   organizationOf,
-} from "../../topology/fabric/pki/revocation.js";
+} from "../../topology/fabric/changes/pki/revocation.js";
+import { monitorUser } from "../../topology/fabric/plan/organizations.js";
 import { writeSetting } from "../stack-file/edit-stack-file.js";
 import type { CertificateInventory } from "./certs-inventory.js";
 

@@ -3,13 +3,21 @@ import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { readSettings } from "../../operations/stack/project.js";
 import { loadDeployedPlan, loadPlan } from "../../operations/stack/stack-ref.js";
-import { latestKey } from "../../topology/fabric/pki/issued.js";
-import { identitiesOf, mergeRevocations, organizationOf } from "../../topology/fabric/pki/revocation.js";
-import { cannotRekeyOrderer, cannotRotateCa, rotationOf } from "../../topology/fabric/pki/rotation.js";
-import { writtenRevocations } from "../../topology/fabric/pki/trust.js";
-import { hasFabric } from "../../topology/fabric/types.js";
-import { type CertificateSummary, summarize } from "../../topology/formats/certificate-summary.js";
-import { byName } from "../../topology/names.js";
+import { type CertificateSummary, summarize } from "../../protocols/formats/certificate-summary.js";
+import { latestKey } from "../../topology/fabric/changes/pki/issued.js";
+import {
+  identitiesOf,
+  mergeRevocations,
+  organizationOf,
+} from "../../topology/fabric/changes/pki/revocation.js";
+import {
+  cannotRekeyOrderer,
+  cannotRotateCa,
+  rotationOf,
+} from "../../topology/fabric/changes/pki/rotation.js";
+import { writtenRevocations } from "../../topology/fabric/changes/pki/trust.js";
+import { hasFabric } from "../../topology/fabric/plan/types.js";
+import { byName } from "../../topology/plan/names.js";
 import type { CertificateExtension } from "../command-extension.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
 import { planRevocation, type RevocationPlan, revokeIdentity } from "./certs-revoke.js";

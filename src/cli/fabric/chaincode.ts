@@ -19,8 +19,8 @@ import type { Outcome } from "../../operations/outcome.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, quotedText } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
-import { contentOf } from "../../topology/fabric/chaincode/definition.js";
-import { byName } from "../../topology/names.js";
+import { contentOf } from "../../protocols/fabric/definition.js";
+import { byName } from "../../topology/plan/names.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { callerOptions } from "./caller-options.js";
 

@@ -1,14 +1,9 @@
 import { Option } from "commander";
 import { imageReference } from "../../config/images-schema.js";
-import {
-  type Answers,
-  parseDomain,
-  parseOrganizations,
-  starterTopologies,
-} from "../../topology/fabric/starter/answers.js";
-import { fabricStarter } from "../../topology/fabric/starter/text.js";
-import { checked } from "../../topology/starter/answers.js";
 import type { Initializer } from "../command-extension.js";
+import { checked } from "../starter/answers.js";
+import { type Answers, parseDomain, parseOrganizations, starterTopologies } from "./starter/answers.js";
+import { fabricStarter } from "./starter/text.js";
 
 const help = `
 By default, the network uses Raft with 3 orderers. In the production tier, it has 5 orderers if there are at least 5

@@ -19,29 +19,29 @@ import {
 } from "../../operations/stack/exchange.js";
 import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
+import { InvalidFileError, isSealedBy, requireUnexpired, seal } from "../../protocols/exchange.js";
+import { oversizedGroups } from "../../protocols/fabric/blocks/changes/partner-warnings.js";
+import { unsupportedCapabilities } from "../../protocols/fabric/blocks/channel-groups.js";
+import { configOf, type Identity } from "../../protocols/fabric/blocks/index.js";
+import { irremovableOwners, organizationsIn } from "../../protocols/fabric/blocks/partners.js";
+import { validateAll } from "../../protocols/fabric/blocks/policy/authorize.js";
+import { definitionText } from "../../protocols/fabric/definition.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { statusIn } from "../../state/status.js";
-import { InvalidFileError, isSealedBy, requireUnexpired, seal } from "../../topology/exchange.js";
-import { oversizedGroups } from "../../topology/fabric/blocks/changes/partner-warnings.js";
-import { unsupportedCapabilities } from "../../topology/fabric/blocks/channel-groups.js";
-import { configOf, type Identity } from "../../topology/fabric/blocks/index.js";
-import { irremovableOwners, organizationsIn } from "../../topology/fabric/blocks/partners.js";
-import { validateAll } from "../../topology/fabric/blocks/policy/authorize.js";
+import { declaredOrganizations, undeclaredIn } from "../../topology/fabric/changes/proposal-review.js";
 import {
   type InvitationFile,
   invitationKind,
   partnerOf,
   readBundle,
   readInvitation,
-} from "../../topology/fabric/bundle.js";
-import { definitionText } from "../../topology/fabric/chaincode/definition.js";
-import { hostsOf } from "../../topology/fabric/endpoints.js";
-import { foreignMembers } from "../../topology/fabric/partners.js";
-import { declaredOrganizations, undeclaredIn } from "../../topology/fabric/proposal-review.js";
+} from "../../topology/fabric/plan/bundle.js";
+import { hostsOf } from "../../topology/fabric/plan/endpoints.js";
+import { foreignMembers } from "../../topology/fabric/plan/partners.js";
+import type { Invitation } from "../../topology/fabric/plan/types.js";
 import { invitationUsable } from "../../topology/fabric/rules/partners.js";
 import { deployedFabric } from "../../topology/fabric/state/status.js";
-import type { Invitation } from "../../topology/fabric/types.js";
-import { sha256 } from "../../topology/formats/sha256.js";
 import { runRules } from "../../topology/rules/rule.js";
 import { writeSetting } from "../stack-file/edit-stack-file.js";
 import { aliasesIn, loadFabric, type NodeOptions, publishedNodes } from "./org.js";

@@ -7,23 +7,23 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
 import { partnerHeightRefusals } from "../../operations/partner-heights.js";
 import { resolveStack } from "../../operations/stack/stack-ref.js";
+import { bundleText, invitationText } from "../../protocols/fabric/blocks/testing/bundles.js";
+import { organization, raftChannel } from "../../protocols/fabric/blocks/testing/network.js";
 import { emptyStatus } from "../../state/status.js";
 import { storedAction, storedRecord, storedStatus } from "../../state/testing.js";
-import { bundleText, invitationText } from "../../topology/fabric/blocks/testing/bundles.js";
-import { organization, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
 import {
   droppedPartners,
   participantsIn,
   sharedOrdering,
-} from "../../topology/fabric/history/known-channels.js";
-import { plannedFacts } from "../../topology/fabric/history/refusals.js";
-import { nodeOUs } from "../../topology/fabric/material.js";
-import { connectionProfile } from "../../topology/fabric/profile.js";
-import { hasFabric } from "../../topology/fabric/types.js";
-import { firewallsOf } from "../../topology/firewall/openings.js";
-import { podsOf } from "../../topology/kubernetes/pods.js";
-import { policySpec } from "../../topology/kubernetes/traffic.js";
-import { hasCluster } from "../../topology/model/plan.js";
+} from "../../topology/fabric/changes/history/known-channels.js";
+import { plannedFacts } from "../../topology/fabric/changes/history/refusals.js";
+import { nodeOUs } from "../../topology/fabric/plan/material.js";
+import { connectionProfile } from "../../topology/fabric/plan/profile.js";
+import { hasFabric } from "../../topology/fabric/plan/types.js";
+import { firewallsOf } from "../../topology/plan/firewall/openings.js";
+import { podsOf } from "../../topology/plan/kubernetes/pods.js";
+import { policySpec } from "../../topology/plan/kubernetes/traffic.js";
+import { hasCluster } from "../../topology/plan/model/plan.js";
 import { bigServer } from "../../topology/rules/testing/stack.js";
 import { fabricPartners } from "./org.js";
 

@@ -18,16 +18,16 @@ import {
 } from "../../operations/stack/exchange.js";
 import { exportState, loadPlanAndSettings, type StackRef } from "../../operations/stack/stack-ref.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
+import { InvalidFileError, requireUnexpired, seal, unsignedFile } from "../../protocols/exchange.js";
+import type { PublicOrganization } from "../../protocols/fabric/blocks/index.js";
+import { certificatesIn } from "../../protocols/formats/certificate-summary.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { logWarning } from "../../runtime/scope.js";
 import { outputsOf } from "../../state/export.js";
-import { InvalidFileError, requireUnexpired, seal, unsignedFile } from "../../topology/exchange.js";
-import type { PublicOrganization } from "../../topology/fabric/blocks/index.js";
-import type { Bundle } from "../../topology/fabric/bundle.js";
-import { endpointText, listedEndpoints, parseEndpoint } from "../../topology/fabric/endpoints.js";
-import { nodeOUs } from "../../topology/fabric/material.js";
-import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
-import { certificatesIn } from "../../topology/formats/certificate-summary.js";
-import { sha256 } from "../../topology/formats/sha256.js";
+import type { Bundle } from "../../topology/fabric/plan/bundle.js";
+import { endpointText, listedEndpoints, parseEndpoint } from "../../topology/fabric/plan/endpoints.js";
+import { nodeOUs } from "../../topology/fabric/plan/material.js";
+import { hasFabric, type PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import type { PartnerExtension } from "../command-extension.js";
 import { writeSetting } from "../stack-file/edit-stack-file.js";
 
@@ -195,8 +195,8 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     const admin = { mspId: found.mspId, certificate: Admin.certificate, privateKey: Admin.key };
     const deployed: PublicOrganization = found;
     const { signAs } = await import("../../actions/fabric/identity.js");
-    const { bundleFieldsOf, bundleKind } = await import("../../topology/fabric/bundle.js");
-    const { mspConfig, readMsp } = await import("../../topology/fabric/blocks/msp.js");
+    const { bundleFieldsOf, bundleKind } = await import("../../topology/fabric/plan/bundle.js");
+    const { mspConfig, readMsp } = await import("../../protocols/fabric/blocks/msp.js");
     const { warnings, ...nodes } = await publishedNodes(stackRef, plan, [name]);
     const { anchors = [] } = plan.networks.fabric.organizations.find((one) => one.name === name) ?? {};
     const fields = bundleFieldsOf(readMsp(mspConfig(deployed).serializeBinary()));
@@ -246,7 +246,7 @@ admission; afterwards, only the partner changes them. Import a bundle again when
 
   async importFile(stackRef, path, options, show) {
     const { plan, fabric } = await loadFabric(stackRef);
-    const { bundleKind, partnerOf, readBundle } = await import("../../topology/fabric/bundle.js");
+    const { bundleKind, partnerOf, readBundle } = await import("../../topology/fabric/plan/bundle.js");
     const { mspId, peer: peers = [], orderer: orderers = [], channel: channels = [] } = options;
     if (mspId === undefined && (options.peer ?? options.orderer ?? options.hostAlias))
       throw new UsageError("--peer, --orderer and --host-alias apply only with --msp-id");

@@ -22,15 +22,14 @@ import type { Change, Outcome } from "../../operations/outcome.js";
 import { fromFile, projectPath } from "../../operations/stack/exchange.js";
 import { firstLine, joinLines, listText } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
-import { shortReason } from "../../runtime/exchange.js";
-import { InvalidFileError } from "../../topology/exchange.js";
-import { configDiff } from "../../topology/fabric/blocks/changes/config-diff.js";
+import { InvalidFileError } from "../../protocols/exchange.js";
+import { configDiff } from "../../protocols/fabric/blocks/changes/config-diff.js";
 import {
   readProposal,
   reviewProposal,
   type UpdateProposal,
   updateProposal,
-} from "../../topology/fabric/blocks/changes/proposal.js";
+} from "../../protocols/fabric/blocks/changes/proposal.js";
 import {
   configOf,
   configSignature,
@@ -39,14 +38,15 @@ import {
   mspsOf,
   type SigningIdentity,
   updateEnvelope,
-} from "../../topology/fabric/blocks/index.js";
+} from "../../protocols/fabric/blocks/index.js";
 import {
   decidesConsentersOf,
   irremovableOwners,
   removeOrganization,
-} from "../../topology/fabric/blocks/partners.js";
-import { parseEndpoint, refersTo } from "../../topology/fabric/endpoints.js";
-import { declaredOrganizations, objectionsTo } from "../../topology/fabric/proposal-review.js";
+} from "../../protocols/fabric/blocks/partners.js";
+import { shortReason } from "../../runtime/exchange.js";
+import { declaredOrganizations, objectionsTo } from "../../topology/fabric/changes/proposal-review.js";
+import { parseEndpoint, refersTo } from "../../topology/fabric/plan/endpoints.js";
 
 type Stack = Omit<ConnectedStack, "operations">;
 type Print = (text: string) => void;

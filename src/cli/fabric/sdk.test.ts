@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { OperatedOrganization } from "../../actions/fabric/specs.js";
-import { connectionProfile, withExternalEndpoints } from "../../topology/fabric/profile.js";
-import { sdkBundle } from "../../topology/fabric/sdk-bundle.js";
-import { hasFabric } from "../../topology/fabric/types.js";
-import { clusterPlan } from "../../topology/kubernetes/testing.js";
+import { connectionProfile, withExternalEndpoints } from "../../topology/fabric/plan/profile.js";
+import { sdkBundle } from "../../topology/fabric/plan/sdk-bundle.js";
+import { hasFabric } from "../../topology/fabric/plan/types.js";
+import { clusterPlan } from "../../topology/plan/kubernetes/testing.js";
 import { applicationOf } from "./sdk.js";
 
 const plan = clusterPlan();

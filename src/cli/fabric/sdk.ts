@@ -4,8 +4,8 @@ import { UsageError } from "../../operations/errors.js";
 import { onlyUser } from "../../operations/fabric/caller.js";
 import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
 import { readOutput } from "../../operations/stack/stack-ref.js";
-import type { ConnectionProfile } from "../../topology/fabric/profile.js";
-import { type Application, keyFile, sdkBundle } from "../../topology/fabric/sdk-bundle.js";
+import type { ConnectionProfile } from "../../topology/fabric/plan/profile.js";
+import { type Application, keyFile, sdkBundle } from "../../topology/fabric/plan/sdk-bundle.js";
 import type { BundleExporter } from "../command-extension.js";
 
 const help = `

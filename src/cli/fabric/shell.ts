@@ -14,15 +14,15 @@ import { UsageError } from "../../operations/errors.js";
 import { selectNamed } from "../../operations/fabric/caller.js";
 import { exportableKey, readOperations } from "../../operations/fabric/operations.js";
 import { loadPlan } from "../../operations/stack/stack-ref.js";
+import { loopbackCertificate } from "../../protocols/fabric/pki/certificate.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
-import { mspCaFiles, nodeOUs } from "../../topology/fabric/material.js";
-import { loopbackCertificate } from "../../topology/fabric/pki/certificate.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { mspCaFiles, nodeOUs } from "../../topology/fabric/plan/material.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { CliCommand } from "../command.js";
 
 const details = `

@@ -12,11 +12,11 @@ import { link } from "../../actions/preflight/testing.js";
 import { ledgersOf } from "../../operations/inspect/heights.js";
 import { inspectionScript } from "../../operations/inspect/server-inspection.js";
 import { selectServices } from "../../operations/selection.js";
-import { firewallsOf } from "../../topology/firewall/openings.js";
 import { settingsOf } from "../../topology/fisco/testing/chain.js";
-import { planNetwork } from "../../topology/plan.js";
-import { renderServices } from "../../topology/render.js";
-import { wavesOf } from "../../topology/waves.js";
+import { wavesOf } from "../../topology/health/waves.js";
+import { firewallsOf } from "../../topology/plan/firewall/openings.js";
+import { planNetwork } from "../../topology/plan/plan.js";
+import { renderServices } from "../../topology/plan/render.js";
 
 /* The generic commands on a 3.x chain whose observer has its ledger on another disk. */
 

@@ -1,9 +1,9 @@
 import { Option } from "commander";
-import { recommendedVersion } from "../../topology/fisco/release.js";
+import { recommendedVersion } from "../../protocols/fisco/release.js";
 import { acceptedVersions } from "../../topology/fisco/rules/release.js";
-import { canTolerateFault, fiscoStarter } from "../../topology/fisco/starter.js";
-import { AnswerError, oneOf, parseNames } from "../../topology/starter/answers.js";
 import type { Initializer } from "../command-extension.js";
+import { AnswerError, oneOf, parseNames } from "../starter/answers.js";
+import { canTolerateFault, fiscoStarter } from "./starter.js";
 
 const help = `
 The chain has 4 sealers on 4 servers, which are divided among the agencies. Further servers get observers. Outside the

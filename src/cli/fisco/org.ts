@@ -22,23 +22,23 @@ import {
 } from "../../operations/stack/stack-ref.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
+import { InvalidFileError, isSealedBy, kindOf, requireUnexpired, seal } from "../../protocols/exchange.js";
+import { requestedKey } from "../../protocols/fisco/certificate.js";
+import { isSameKey } from "../../protocols/formats/certificate-summary.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { statusIn } from "../../state/status.js";
-import { InvalidFileError, isSealedBy, kindOf, requireUnexpired, seal } from "../../topology/exchange.js";
-import { requestedKey } from "../../topology/fisco/certificates/certificate.js";
-import { standingText } from "../../topology/fisco/membership.js";
-import { refusedFiles, removedNodes } from "../../topology/fisco/partners/changes.js";
+import { standingText } from "../../topology/fisco/changes/membership.js";
+import { refusedFiles, removedNodes } from "../../topology/fisco/changes/partners.js";
 import {
   invitationKind,
   parseInvitation,
   parseRequest,
   pending,
   requestKind,
-} from "../../topology/fisco/partners/files.js";
-import { invitationOf } from "../../topology/fisco/partners/plan.js";
+} from "../../topology/fisco/plan/partners/files.js";
+import { invitationOf } from "../../topology/fisco/plan/partners/plan.js";
+import type { FiscoPlan, Invitation, JoinRequest } from "../../topology/fisco/plan/types.js";
 import { deployedChain } from "../../topology/fisco/state.js";
-import type { FiscoPlan, Invitation, JoinRequest } from "../../topology/fisco/types.js";
-import { isSameKey } from "../../topology/formats/certificate-summary.js";
-import { sha256 } from "../../topology/formats/sha256.js";
 import type { PartnerExtension } from "../command-extension.js";
 import { writeSetting } from "../stack-file/edit-stack-file.js";
 

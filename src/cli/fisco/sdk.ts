@@ -2,13 +2,13 @@ import { Option } from "commander";
 import { UsageError } from "../../operations/errors.js";
 import { loadChain } from "../../operations/fisco/load-chain.js";
 import { readOutput } from "../../operations/stack/stack-ref.js";
-import { isAir } from "../../topology/fisco/release.js";
+import { isAir } from "../../protocols/fisco/release.js";
 import {
   type AdminAccount,
   keyFiles,
   type SdkCredentials,
   sdkBundle,
-} from "../../topology/fisco/sdk-bundle.js";
+} from "../../topology/fisco/plan/sdk-bundle.js";
 import type { BundleExporter } from "../command-extension.js";
 
 const help = `

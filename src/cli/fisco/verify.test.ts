@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { VerifiedNode } from "../../operations/fisco/load-chain.js";
-import { type NodeRpc, RpcError } from "../../topology/fisco/health/rpc.js";
+import { type NodeRpc, RpcError } from "../../protocols/fisco/rpc.js";
 import { chainVerdict, compareBlocks } from "./verify.js";
 
 const chain = { version: "3.7.3", chainId: "chain0", groupId: "group0" };

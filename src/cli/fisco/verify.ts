@@ -3,6 +3,7 @@ import type { VerifiedNode } from "../../operations/fisco/load-chain.js";
 import { loadChain, nodesOf } from "../../operations/fisco/load-chain.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
+import { type ChainIdentity, hashCall } from "../../protocols/fisco/transactions.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
@@ -10,7 +11,6 @@ import { Deadline, poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { type ChainIdentity, hashCall } from "../../topology/fisco/transactions.js";
 import type { CommonVerifyOptions, Verdict, Verifier } from "../command-extension.js";
 
 const help = `

@@ -20,7 +20,7 @@ import { serverIdentity } from "../../actions/images/testing/certificates.js";
 import { type Mirror, startMirror } from "../../actions/images/testing/mirror.js";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
-import { sha256 } from "../../topology/formats/sha256.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { createProgram } from "../program.js";
 import { selecting } from "../testing.js";
 

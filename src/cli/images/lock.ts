@@ -7,15 +7,15 @@ import { type LoadedSettings, loadStack, throwOnErrors } from "../../config/load
 import { UsageError } from "../../operations/errors.js";
 import { programFolderOf, readSettings } from "../../operations/stack/project.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
-import { checkStack } from "../../topology/check.js";
-import { sha256 } from "../../topology/formats/sha256.js";
-import type { ReleaseArchive } from "../../topology/images/build.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
+import type { ReleaseArchive } from "../../topology/plan/images/build.js";
 import {
   type ImageSource,
   pullReference,
   registrySources,
   releaseArchives,
-} from "../../topology/images/sources.js";
+} from "../../topology/plan/images/sources.js";
+import { checkStack } from "../../topology/rules/check.js";
 import { loginsOf } from "./logins.js";
 import type { RemoteImage } from "./remote-image.js";
 

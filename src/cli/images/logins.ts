@@ -7,7 +7,7 @@ import type { ImageSettings } from "../../config/schema.js";
 import { runPulumi } from "../../operations/stack/pulumi.js";
 import type { StackRef } from "../../operations/stack/stack-ref.js";
 import { tryRun } from "../../runtime/process.js";
-import { registryHost } from "../../topology/images/reference.js";
+import { registryHost } from "../../topology/plan/images/reference.js";
 
 /** Credentials for a registry. */
 export interface Login {

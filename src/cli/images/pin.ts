@@ -1,8 +1,8 @@
 import { UsageError } from "../../operations/errors.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { table } from "../../operations/text/table.js";
-import { shortId } from "../../topology/images/catalogue.js";
-import { pulledSources, pullReference, releaseArchives } from "../../topology/images/sources.js";
+import { shortId } from "../../topology/plan/images/catalogue.js";
+import { pulledSources, pullReference, releaseArchives } from "../../topology/plan/images/sources.js";
 import type { CliCommand } from "../command.js";
 import { loadStackImages, pinImages, pinReleases, writeLock } from "./lock.js";
 

@@ -8,9 +8,9 @@ import { z } from "zod";
 import { UsageError } from "../../operations/errors.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { MirrorCa } from "../../topology/context.js";
-import { type Descriptor, digestOf, mediaTypes } from "../../topology/images/manifest.js";
-import { imageName, registryHost } from "../../topology/images/reference.js";
+import type { MirrorCa } from "../../topology/plan/context.js";
+import { type Descriptor, digestOf, mediaTypes } from "../../topology/plan/images/manifest.js";
+import { imageName, registryHost } from "../../topology/plan/images/reference.js";
 import type { Login } from "./logins.js";
 
 /** How the operator's machine accesses registries. */

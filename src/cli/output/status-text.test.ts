@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { StatusReport } from "../../topology/status/report.js";
+import type { StatusReport } from "../../topology/health/status/report.js";
 import { exitStatusOf } from "../commands/status.js";
 import { statusText } from "./status-text.js";
 

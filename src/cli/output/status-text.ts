@@ -2,9 +2,9 @@ import { sizeText } from "../../operations/text/size.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { formatDuration } from "../../runtime/progress.js";
 import { sanitize } from "../../runtime/sanitize.js";
-import { byName } from "../../topology/names.js";
-import { networkStatusRules } from "../../topology/status/evaluate.js";
-import type { CertificateStatus, StatusReport } from "../../topology/status/report.js";
+import { networkStatusRules } from "../../topology/health/status/evaluate.js";
+import type { CertificateStatus, StatusReport } from "../../topology/health/status/report.js";
+import { byName } from "../../topology/plan/names.js";
 
 /** Formats the report as text: services, quorums, ledgers, disks, certificates, then findings. */
 export function statusText(report: StatusReport, paint: Paint = plain): string {

@@ -9,6 +9,9 @@ import { localSshSettings, user as userSchema } from "../../config/server-schema
 import { readServers } from "../../config/servers.js";
 import { stackNameFindings } from "../../config/stack-name.js";
 import { UsageError } from "../../operations/errors.js";
+import { type Ask, type Question, rejectForeignOptions } from "../command-extension.js";
+import { initializers } from "../networks.js";
+import { createPrompt } from "../output/prompt.js";
 import {
   AnswerError,
   type CommonAnswers,
@@ -16,11 +19,8 @@ import {
   oneOf,
   parseServers,
   type StarterServers,
-} from "../../topology/starter/answers.js";
-import { type Starter, starterErrors } from "../../topology/starter/text.js";
-import { type Ask, type Question, rejectForeignOptions } from "../command-extension.js";
-import { initializers } from "../networks.js";
-import { createPrompt } from "../output/prompt.js";
+} from "../starter/answers.js";
+import { type Starter, starterErrors } from "../starter/text.js";
 
 /** The options of `init` for every network type. On a terminal, the command prompts for missing values. */
 export interface InitOptions {

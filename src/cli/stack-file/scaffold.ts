@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { UsageError } from "../../operations/errors.js";
 import { findProject, nearest, programExport } from "../../operations/stack/project.js";
-import { checkoutPath } from "../checkout.js";
+import { checkoutPath } from "../../runtime/checkout.js";
 
 /** Contents of new files, by path relative to the working directory. */
 export type NewFiles = Readonly<Record<string, string>>;

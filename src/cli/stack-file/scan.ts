@@ -8,7 +8,7 @@ import { limits, scaled } from "../../runtime/limits.js";
 import { tryRun } from "../../runtime/process.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial, type SshTarget } from "../../runtime/ssh/index.js";
-import type { StarterServer } from "../../topology/starter/answers.js";
+import type { StarterServer } from "../starter/answers.js";
 import type { Answers } from "./init-answers.js";
 
 /** A server with what the scan has found. */

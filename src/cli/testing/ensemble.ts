@@ -6,7 +6,7 @@ import type { CommandContext } from "../../operations/command-context.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection, ExecOptions, ExecResult } from "../../runtime/ssh/index.js";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 
 /** The state of a container and, for a ZooKeeper server, its mode. */

@@ -1,8 +1,8 @@
 import { Option } from "commander";
-import { parseNames } from "../../topology/starter/answers.js";
-import { unionName } from "../../topology/wefe/sides.js";
-import { wefeStarter } from "../../topology/wefe/starter.js";
+import { unionName } from "../../topology/wefe/plan/sides.js";
 import type { Initializer } from "../command-extension.js";
+import { parseNames } from "../starter/answers.js";
+import { wefeStarter } from "./starter.js";
 
 const help = `
 The first server runs the union, the next ones run one member each, and the rest run nodes of the union's FISCO BCOS

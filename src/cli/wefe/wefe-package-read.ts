@@ -1,17 +1,17 @@
 import { join } from "node:path";
+import { readComposePackage } from "../../artifacts/wefe/compose/package.js";
 import { type DigestSource, digestCacheFile, withDigestCache } from "../../artifacts/wefe/digest-cache.js";
 import { type ReadArchive, readVendorArchive } from "../../artifacts/wefe/load-archive.js";
 import { readPackage } from "../../artifacts/wefe/read-package.js";
+import { layoutFindings } from "../../artifacts/wefe/vendor-package.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
-import { sameImage } from "../../topology/images/reference.js";
-import { dataFindings } from "../../topology/wefe/data.js";
-import { readComposePackage } from "../../topology/wefe/package/compose/package.js";
-import { packageRoot } from "../../topology/wefe/package/root.js";
-import type { VendorNetwork, VendorService } from "../../topology/wefe/package/types.js";
-import { requestedPrivileges } from "../../topology/wefe/privileges.js";
-import { wefeServices } from "../../topology/wefe/services.js";
-import { matchServices } from "../../topology/wefe/sides.js";
-import { layoutFindings } from "../../topology/wefe/vendor-package.js";
+import { sameImage } from "../../topology/plan/images/reference.js";
+import { dataFindings } from "../../topology/wefe/changes/data.js";
+import { packageRoot } from "../../topology/wefe/plan/package/root.js";
+import type { VendorNetwork, VendorService } from "../../topology/wefe/plan/package/types.js";
+import { wefeServices } from "../../topology/wefe/plan/services.js";
+import { matchServices } from "../../topology/wefe/plan/sides.js";
+import { requestedPrivileges } from "../../topology/wefe/rules/privileges.js";
 
 /** A service in the package. */
 export interface ReadService extends Pick<VendorService, "name" | "folder" | "image" | "ports"> {

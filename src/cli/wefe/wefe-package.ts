@@ -4,7 +4,7 @@ import { countFindings, hasErrors, renderFindings } from "../../config/findings.
 import { programFolderOf } from "../../operations/stack/project.js";
 import { type Cell, type Paint, plain, table } from "../../operations/text/table.js";
 import { sanitize } from "../../runtime/sanitize.js";
-import type { VendorPort } from "../../topology/wefe/package/types.js";
+import type { VendorPort } from "../../topology/wefe/plan/package/types.js";
 import type { CliCommand } from "../command.js";
 import { type PackageReport, readWefePackage } from "./wefe-package-read.js";
 

@@ -2,14 +2,14 @@
 
 import { openRecordStore } from "../../actions/records/open.js";
 import { type RecordType, recordLocationOf } from "../../actions/records/record-store.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { formatDuration } from "../../runtime/progress.js";
 import type { StateExport } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
-import { sha256 } from "../../topology/formats/sha256.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import { operationsOf } from "../target.js";

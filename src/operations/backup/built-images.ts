@@ -14,8 +14,8 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
 import { type Status, statusIn } from "../../state/status.js";
-import { servingBuilds } from "../../topology/deployed.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { servingBuilds } from "../../topology/changes/deployed.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { Manifest } from "./catalog.js";
 import { type JobSite, VolumeJob } from "./restic.js";
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import { stackRepository } from "../../topology/backup.js";
+import { stackRepository } from "../../topology/plan/backup.js";
 import type { SavedFiles } from "../command-hooks.js";
 import { UsageError } from "../errors.js";
 import { commandHooks } from "../networks.js";

@@ -8,7 +8,7 @@ import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
 import { commonAncestor } from "../../config/source-files.js";
 import { readYaml } from "../../config/yaml/yaml-file.js";
-import { requiredImages } from "../../topology/images/sources.js";
+import { requiredImages } from "../../topology/plan/images/sources.js";
 import { programFolderOf } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import type { Manifest } from "./catalog.js";

@@ -7,8 +7,8 @@ import { versionOf } from "../../state/export.js";
 import { type JournalEntry, type StoredEntry, withJournal } from "../../state/journal.js";
 import type { OperationKind } from "../../state/phases.js";
 import { networkOf, statusIn } from "../../state/status.js";
-import { savedServices } from "../../topology/backup.js";
-import type { Heights } from "../../topology/quorum/rules.js";
+import type { Heights } from "../../topology/health/quorum/rules.js";
+import { savedServices } from "../../topology/plan/backup.js";
 import { commandHooks } from "../networks.js";
 import {
   type ObservedBy,

@@ -7,7 +7,7 @@ import { withinProgram } from "../../state/edits.js";
 import type { StateExport } from "../../state/export.js";
 import { type JournalEntry, unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { networkOf, statusIn } from "../../state/status.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import { abandonment, operation, Refused, reachableQuorums, requireUnfinished } from "../operation.js";
 import { pendingChanges, volumesPhase } from "../recovery/update.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";

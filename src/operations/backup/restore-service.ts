@@ -10,12 +10,12 @@ import type { JournalEntry } from "../../state/journal.js";
 import { unfinishedText } from "../../state/journal.js";
 import type { PhaseName } from "../../state/phases.js";
 import { networkOf } from "../../state/status.js";
-import { channelsOf } from "../../topology/availability/channels.js";
-import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { channelsOf } from "../../topology/health/availability/channels.js";
 import { traitsOf } from "../../topology/networks.js";
-import { withSidecars } from "../../topology/sidecars.js";
+import { backupMethodOf, quorumOfService, savedServices } from "../../topology/plan/backup.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import { withSidecars } from "../../topology/plan/sidecars.js";
 import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
 import {

@@ -2,7 +2,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
 import { withJournal } from "../../state/journal.js";
 import { networkOf, statusIn } from "../../state/status.js";
-import { knownMachines } from "../../topology/machines.js";
+import { knownMachines } from "../../topology/plan/machines.js";
 import { withCurrentContainerIds } from "../inspect/labelled.js";
 import { commandHooks } from "../networks.js";
 import { type OperationRequest, operation, Refused, reachableQuorums } from "../operation.js";

@@ -3,7 +3,7 @@
 import { beforeEach, expect, test, vi } from "vitest";
 import type { StateExport } from "../../state/export.js";
 import { storedJournal } from "../../state/testing.js";
-import { savedServices } from "../../topology/backup.js";
+import { savedServices } from "../../topology/plan/backup.js";
 import { stackWith } from "../../topology/rules/testing/stack.js";
 import { fabricPlanOf } from "../../topology/testing/stack.js";
 import { commandHooks } from "../networks.js";

@@ -1,12 +1,12 @@
 import type { OperatedChannel, Operations } from "../../actions/fabric/specs.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import {
   type DescribedBlock,
   type Details,
   headerOnly,
   type Selection,
   type WindowRequest,
-} from "../../topology/model/ledger.js";
+} from "../../protocols/ledger.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { readWindow } from "../inspect/ledger-window.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
@@ -99,8 +99,8 @@ export async function readDescribed(
   key: number | string,
   selection: Selection,
 ): Promise<DescribedBlock | undefined> {
-  const { describeBlock } = await import("../../topology/fabric/browser/block.js");
-  const { describeUpdate } = await import("../../topology/fabric/browser/governance.js");
+  const { describeBlock } = await import("../../protocols/fabric/browser/block.js");
+  const { describeUpdate } = await import("../../protocols/fabric/browser/governance.js");
   const bytes = await ledger.block(key);
   if (!bytes) return undefined;
   const block = { ledger: ledger.channel, ...describeBlock(bytes, selection) };
@@ -126,7 +126,7 @@ export async function readDescribed(
 export async function fetchConfiguration(caller: Caller): Promise<Details> {
   const { payloadOf, systemCall } = await import("../../actions/fabric/peers.js");
   const { queryAllCommitted } = await import("../../actions/fabric/chaincode/lifecycle.js");
-  const { describeChannel } = await import("../../topology/fabric/browser/governance.js");
+  const { describeChannel } = await import("../../protocols/fabric/browser/governance.js");
   const channel = caller.channel.name;
   return asCaller(caller, async (client, target) => {
     const response = await client.query(target, systemCall("cscc", "GetConfigBlock", [channel]));

@@ -3,7 +3,7 @@ import type { OperatedChannel, OperatedOrganization, Operations } from "../../ac
 import { type Target, targetsIn } from "../../actions/fabric/targets.js";
 import { scaled } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { monitorUser } from "../../topology/fabric/organizations.js";
+import { monitorUser } from "../../topology/fabric/plan/organizations.js";
 import { UsageError } from "../errors.js";
 
 /** The options that select a channel, an identity and a peer. */

@@ -2,8 +2,8 @@ import { ChannelOrderers } from "../../actions/fabric/channel/channel-orderers.j
 import { proposalsDirectory } from "../../actions/fabric/channel/proposals.js";
 import type { Operations } from "../../actions/fabric/specs.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import { projectPath } from "../stack/exchange.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { ordererConnections } from "./orderer-connections.js";

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf, withCouchdb } from "../../topology/testing/stack.js";
 import {
   chaincodesToCall,

@@ -2,6 +2,7 @@ import type { CalledChaincode } from "../../actions/fabric/chaincode/chaincode-p
 import { chaincodeServer } from "../../actions/fabric/chaincode/servers.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { serverOf } from "../../actions/gates/member.js";
+import { usesBrokers } from "../../protocols/fabric/consensus-traits.js";
 import { httpGet } from "../../runtime/exchange.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -9,22 +10,21 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { emptyStatus } from "../../state/status.js";
-import { parseEndpoint } from "../../topology/fabric/endpoints.js";
-import { sharedOrdering } from "../../topology/fabric/history/known-channels.js";
-import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
-import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
-import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
-import { peerCommand } from "../../topology/fabric/peer.js";
-import { pendingRevocations } from "../../topology/fabric/pki/issued.js";
-import { organizationsOf, pendingRotations } from "../../topology/fabric/pki/rotation.js";
-import { writtenRevocations } from "../../topology/fabric/pki/trust.js";
-import { dataInVolume } from "../../topology/fabric/quorums/unreplicated.js";
+import { sharedOrdering } from "../../topology/fabric/changes/history/known-channels.js";
+import { pendingRevocations } from "../../topology/fabric/changes/pki/issued.js";
+import { organizationsOf, pendingRotations } from "../../topology/fabric/changes/pki/rotation.js";
+import { writtenRevocations } from "../../topology/fabric/changes/pki/trust.js";
+import { dataInVolume } from "../../topology/fabric/health/quorums/unreplicated.js";
+import { parseEndpoint } from "../../topology/fabric/plan/endpoints.js";
+import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
+import { foreignMembers, isShared } from "../../topology/fabric/plan/partners.js";
+import { peerCommand } from "../../topology/fabric/plan/peer.js";
+import { hasFabric, type PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "../../topology/fabric/state/edits.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
-import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type {
   Backupable,
   CallResults,

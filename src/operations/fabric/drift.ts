@@ -8,8 +8,8 @@ import {
   channelDrift,
   type DesiredChannel,
   type ObservedChannel,
-} from "../../topology/fabric/drift/channel.js";
-import { channelsWithoutUpdate, desiredChannels } from "../../topology/fabric/drift/desired.js";
+} from "../../topology/fabric/health/drift/channel.js";
+import { channelsWithoutUpdate, desiredChannels } from "../../topology/fabric/health/drift/desired.js";
 import type { ConfigureChannelSpec } from "../../topology/fabric/state/specs.js";
 import { deployedFabric } from "../../topology/fabric/state/status.js";
 import type { FailedQuery, NetworkDrift } from "../command-hooks.js";

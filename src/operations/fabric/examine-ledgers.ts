@@ -1,18 +1,18 @@
 import { type LedgerVolumes, ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import type { StoredNodes } from "../../actions/fabric/ledger/stored-configs.js";
 import { readNodes, type StoredNode } from "../../actions/fabric/ledger/stored-nodes.js";
+import { openGroups, oversizedGroups } from "../../protocols/fabric/blocks/changes/partner-warnings.js";
+import { configOf, settingsOf } from "../../protocols/fabric/blocks/index.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import type { OpenVolume, ServiceVolume } from "../../runtime/volume.js";
 import type { Status } from "../../state/status.js";
-import { openGroups, oversizedGroups } from "../../topology/fabric/blocks/changes/partner-warnings.js";
-import { configOf, settingsOf } from "../../topology/fabric/blocks/index.js";
-import { outdatedParts } from "../../topology/fabric/bundle.js";
-import { unrecordedRevocations } from "../../topology/fabric/drift/revocations.js";
-import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
+import { unrecordedRevocations } from "../../topology/fabric/health/drift/revocations.js";
+import { outdatedParts } from "../../topology/fabric/plan/bundle.js";
+import { foreignMembers, isShared } from "../../topology/fabric/plan/partners.js";
+import type { FabricPlan, PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
-import type { FabricPlan, PlanWithFabric } from "../../topology/fabric/types.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
 import type { RevocationCheck } from "../command-hooks.js";
 import { findForks } from "../inspect/forks.js";
 

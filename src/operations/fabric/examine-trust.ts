@@ -11,16 +11,16 @@ import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { logWarning } from "../../runtime/scope.js";
 import { withVolumes } from "../../runtime/volume.js";
 import type { Status } from "../../state/status.js";
-import type { Issued } from "../../topology/fabric/pki/issued.js";
+import type { Issued } from "../../topology/fabric/changes/pki/issued.js";
 import {
   holdersText,
   notInForce,
   revokedCertificates,
   revokedIn,
   trustChanges,
-} from "../../topology/fabric/pki/trust.js";
-import type { PlanWithFabric } from "../../topology/fabric/types.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+} from "../../topology/fabric/changes/pki/trust.js";
+import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
 
 /**
  * Reports the revocations that are not in force, and the CAs and members that differ from those of the last update.

@@ -1,4 +1,4 @@
-import { configOf, withoutOrderer } from "../../topology/fabric/blocks/index.js";
+import { configOf, withoutOrderer } from "../../protocols/fabric/blocks/index.js";
 import type { LeavingMember } from "../command-hooks.js";
 import { channelClient } from "./channel-client.js";
 import { readOperations } from "./operations.js";

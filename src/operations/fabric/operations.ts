@@ -1,15 +1,15 @@
 import type { Operations } from "../../actions/fabric/specs.js";
 import { serverOf } from "../../actions/gates/member.js";
+import { attributesIn } from "../../protocols/fabric/pki/certificate.js";
+import type { PrivateKey } from "../../protocols/fabric/pki/private-key.js";
+import { summarize } from "../../protocols/formats/certificate-summary.js";
 import { emptyStatus, type Status, statusIn } from "../../state/status.js";
-import { caLabel } from "../../topology/ca-rotation.js";
-import { everyOrganization, type WrittenOrganization } from "../../topology/fabric/organizations.js";
-import { attributesIn } from "../../topology/fabric/pki/certificate.js";
-import { latestKey, pendingRevocations } from "../../topology/fabric/pki/issued.js";
-import type { PrivateKey } from "../../topology/fabric/pki/private-key.js";
+import { caLabel } from "../../topology/changes/ca-rotation.js";
+import { latestKey, pendingRevocations } from "../../topology/fabric/changes/pki/issued.js";
+import { everyOrganization, type WrittenOrganization } from "../../topology/fabric/plan/organizations.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
-import { summarize } from "../../topology/formats/certificate-summary.js";
-import { appliedPlan } from "../../topology/model/plan.js";
-import { byName } from "../../topology/names.js";
+import { appliedPlan } from "../../topology/plan/model/plan.js";
+import { byName } from "../../topology/plan/names.js";
 import { UsageError } from "../errors.js";
 import { readSettings } from "../stack/project.js";
 import {

@@ -1,7 +1,7 @@
 import { serverOf } from "../../actions/gates/member.js";
 import type { ChannelOrderer } from "../../topology/fabric/state/specs.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedQuorum } from "../../topology/plan/model/quorum.js";
 
 /**
  * Returns the orderers in plan order, with their connection details.

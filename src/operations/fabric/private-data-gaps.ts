@@ -1,8 +1,8 @@
 import { asUser } from "../../actions/fabric/as-user.js";
 import { targetsIn } from "../../actions/fabric/targets.js";
+import { missingPrivateData } from "../../protocols/fabric/blocks/private-data.js";
 import { logProgress } from "../../runtime/scope.js";
-import { missingPrivateData } from "../../topology/fabric/blocks/private-data.js";
-import type { Gaps, StoredData } from "../../topology/fabric/quorums/unreplicated.js";
+import type { Gaps, StoredData } from "../../topology/fabric/health/quorums/unreplicated.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { readOperations } from "./operations.js";
 

@@ -2,7 +2,7 @@
 
 import { logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { isComplete, type StoredData } from "../../topology/fabric/quorums/unreplicated.js";
+import { isComplete, type StoredData } from "../../topology/fabric/health/quorums/unreplicated.js";
 import type { DeletionRequest } from "../command-hooks.js";
 import { readGaps } from "./private-data-gaps.js";
 

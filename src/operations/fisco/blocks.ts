@@ -1,14 +1,14 @@
-import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
-import { withRuntime } from "../../runtime/create-runtime.js";
-import { shortReason } from "../../runtime/exchange.js";
-import { inParallel } from "../../runtime/in-parallel.js";
-import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
+import type { NodeRpc } from "../../protocols/fisco/rpc.js";
 import {
   clipped,
   type DescribedBlock,
   type DescribedTransaction,
   type Selection,
-} from "../../topology/model/ledger.js";
+} from "../../protocols/ledger.js";
+import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { shortReason } from "../../runtime/exchange.js";
+import { inParallel } from "../../runtime/in-parallel.js";
 import { UsageError } from "../errors.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { listText } from "../text/lines.js";

@@ -4,8 +4,8 @@ import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { emptyStatus, statusIn } from "../../state/status.js";
 import { storedAction } from "../../state/testing.js";
 import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
-import type { Plan } from "../../topology/model/plan.js";
-import { planNetwork } from "../../topology/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { fiscoCommandHooks } from "./command-hooks.js";
 

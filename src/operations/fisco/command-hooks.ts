@@ -3,24 +3,24 @@ import { rpcOf } from "../../actions/fisco/sealer.js";
 import { fiscoSystemConfig } from "../../actions/fisco/system-config.js";
 import { watchedQuorum } from "../../actions/gates/member.js";
 import { observe } from "../../actions/gates/observe.js";
+import type { ChainMembers } from "../../protocols/fisco/readings.js";
+import { headerOnly } from "../../protocols/ledger.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { type Status, statusIn } from "../../state/status.js";
-import { pendingCaRotation } from "../../topology/ca-rotation.js";
-import type { ChainMembers } from "../../topology/fisco/health/readings.js";
-import { rekeyedNodes } from "../../topology/fisco/history.js";
-import { standingOf, standingText } from "../../topology/fisco/membership.js";
-import { restoreRefusal } from "../../topology/fisco/partners/changes.js";
-import { isShared } from "../../topology/fisco/partners/plan.js";
-import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
-import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
-import { compatibilityKey } from "../../topology/fisco/quorum/system-config.js";
-import { nodeKind } from "../../topology/fisco/roles.js";
+import { pendingCaRotation } from "../../topology/changes/ca-rotation.js";
+import { rekeyedNodes } from "../../topology/fisco/changes/history.js";
+import { standingOf, standingText } from "../../topology/fisco/changes/membership.js";
+import { restoreRefusal } from "../../topology/fisco/changes/partners.js";
+import { consensusOf, type SealerHealth } from "../../topology/fisco/health/quorum/consensus.js";
+import { sealerRules } from "../../topology/fisco/health/quorum/sealer.js";
+import { compatibilityKey } from "../../topology/fisco/health/quorum/system-config.js";
+import { isShared } from "../../topology/fisco/plan/partners/plan.js";
+import { nodeKind } from "../../topology/fisco/plan/roles.js";
+import type { FiscoPlan } from "../../topology/fisco/plan/types.js";
 import { deployedChain, membershipName } from "../../topology/fisco/state.js";
-import type { FiscoPlan } from "../../topology/fisco/types.js";
-import { headerOnly } from "../../topology/model/ledger.js";
-import { lossOfStopping } from "../../topology/quorum/may-restart.js";
+import { lossOfStopping } from "../../topology/health/quorum/may-restart.js";
 import type {
   Backupable,
   CommandHooks,
@@ -32,7 +32,7 @@ import { findForks, type Replica } from "../inspect/forks.js";
 import { readChainBlock } from "./blocks.js";
 import { replaceCommand, returnedCas, returnedMembers } from "./examine-trust.js";
 
-declare module "../../topology/drift/types.js" {
+declare module "../../topology/health/drift/types.js" {
   interface DriftKinds {
     readonly fisco: "membership" | "setting";
   }

@@ -1,14 +1,14 @@
 /** Compares the chain's members and the nodes' CAs with what the stack has enforced. */
 
 import type { GateMember } from "../../actions/specs.js";
+import type { ChainMembers } from "../../protocols/fisco/readings.js";
+import { catTlsFiles } from "../../protocols/fisco/release.js";
+import { certificatesIn, summarize } from "../../protocols/formats/certificate-summary.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import type { Status } from "../../state/status.js";
-import type { ChainMembers } from "../../topology/fisco/health/readings.js";
-import { standingOf } from "../../topology/fisco/membership.js";
-import { catTlsFiles } from "../../topology/fisco/release.js";
+import { standingOf } from "../../topology/fisco/changes/membership.js";
 import { deployedChain, membershipName } from "../../topology/fisco/state.js";
-import { certificatesIn, summarize } from "../../topology/formats/certificate-summary.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
 
 /**
  * Reports the node IDs that the stack has removed, and that the longest ledger has.

@@ -1,10 +1,10 @@
 import { rpcOf } from "../../actions/fisco/sealer.js";
 import { gateMember, serverOf } from "../../actions/gates/member.js";
+import type { NodeRpc } from "../../protocols/fisco/rpc.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
-import { pending } from "../../topology/fisco/partners/files.js";
-import type { FiscoNode, FiscoPlan } from "../../topology/fisco/types.js";
-import type { Plan } from "../../topology/model/plan.js";
+import { pending } from "../../topology/fisco/plan/partners/files.js";
+import type { FiscoNode, FiscoPlan } from "../../topology/fisco/plan/types.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import { UsageError } from "../errors.js";
 import { loadPlan, type StackRef } from "../stack/stack-ref.js";
 

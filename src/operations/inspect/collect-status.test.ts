@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { exitStatusOf } from "../../cli/commands/status.js";
 import { statusText } from "../../cli/output/status-text.js";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { collectStatus } from "./collect-status.js";
 

@@ -1,10 +1,10 @@
 import { parseKeyValuePairs } from "../../actions/drift/inspected.js";
+import { sha256 } from "../../protocols/formats/sha256.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { ContainerInputs, DeclaredContainer } from "../../state/workloads.js";
-import { bindText } from "../../topology/drift/bind-text.js";
-import { formatPrivileges } from "../../topology/drift/privileges.js";
-import type { ContainerSettings, DesiredContainer } from "../../topology/drift/types.js";
-import { sha256 } from "../../topology/formats/sha256.js";
+import { bindText } from "../../topology/health/drift/bind-text.js";
+import { formatPrivileges } from "../../topology/health/drift/privileges.js";
+import type { ContainerSettings, DesiredContainer } from "../../topology/health/drift/types.js";
 import { knownRoles, traitsOf } from "../../topology/networks.js";
 
 /** The inputs from which each compared setting is derived. A setting is secret if any of its inputs is. */

@@ -3,7 +3,7 @@ import type { StateExport } from "../../state/export.js";
 import type { StateResource } from "../../state/resources.js";
 import { statusIn } from "../../state/status.js";
 import { storedAction, storedCommand } from "../../state/testing.js";
-import { desiredChannels } from "../../topology/fabric/drift/desired.js";
+import { desiredChannels } from "../../topology/fabric/health/drift/desired.js";
 import { desiredFromState } from "./drift-desired.js";
 
 const secretOf = (value: unknown) => ({

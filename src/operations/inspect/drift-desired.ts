@@ -1,7 +1,7 @@
 import type { StateExport } from "../../state/export.js";
 import { type Status, statusIn } from "../../state/status.js";
-import { markerHashOf } from "../../topology/drift/marker.js";
-import type { Desired, DesiredHost } from "../../topology/drift/types.js";
+import { markerHashOf } from "../../topology/health/drift/marker.js";
+import type { Desired, DesiredHost } from "../../topology/health/drift/types.js";
 import { containerFromState } from "./drift-container.js";
 
 /**

@@ -1,5 +1,5 @@
 import { shortReason } from "../../runtime/exchange.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
 
 /** One node's copy of a ledger. */
 export interface Replica {

@@ -1,9 +1,9 @@
 import { observe } from "../../actions/gates/observe.js";
-import type { HeightsByService } from "../../topology/heights.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import type { HeightsByService } from "../../topology/health/heights.js";
+import { heightsOf } from "../../topology/health/quorum/heights.js";
 import { quorumRulesOf } from "../../topology/networks.js";
-import { heightsOf } from "../../topology/quorum/heights.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedQuorum } from "../../topology/plan/model/quorum.js";
 import { type CommandContext, quorumWithClient } from "../command-context.js";
 
 /** Returns the quorums whose members store a ledger. */

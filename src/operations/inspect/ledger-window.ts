@@ -1,5 +1,5 @@
+import type { DescribedBlock, LedgerWindow, Selection, WindowRequest } from "../../protocols/ledger.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { DescribedBlock, LedgerWindow, Selection, WindowRequest } from "../../topology/model/ledger.js";
 import { onOneLine } from "../text/lines.js";
 
 /** A window ends with the block that reaches one of these limits, so its cost does not depend on the ledger's size. */

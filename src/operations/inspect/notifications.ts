@@ -3,11 +3,11 @@ import { serverOf } from "../../actions/gates/member.js";
 import { httpGet, httpPost, shortReason } from "../../runtime/exchange.js";
 import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { integrationsIn } from "../../topology/monitoring/alertmanager.js";
-import { type Delivery, lastDeliveries } from "../../topology/monitoring/deliveries.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import { integrationsIn } from "../../topology/plan/monitoring/alertmanager.js";
+import { type Delivery, lastDeliveries } from "../../topology/plan/monitoring/deliveries.js";
 
 /** With the default route, Alertmanager sends after 10 s, and waits 60 s for a response. */
 export const deliverySeconds = 90;

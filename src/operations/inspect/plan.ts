@@ -11,12 +11,12 @@ import { hasPendingOperations } from "../../state/export.js";
 import { blockingUpdate } from "../../state/in-progress.js";
 import { unfinishedText } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
-import { checkChanges, genesisRefusals } from "../../topology/deployed.js";
-import { droppedMachines, knownMachines, serversWithoutMachine } from "../../topology/machines.js";
-import { predictSummary } from "../../topology/summary/predict.js";
-import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
-import type { SummaryRows } from "../../topology/summary/text.js";
-import { plainUpdate } from "../../topology/update-conditions.js";
+import { checkChanges, genesisRefusals } from "../../topology/changes/deployed.js";
+import { predictSummary } from "../../topology/changes/summary/predict.js";
+import { changedSettingLines, comparableSettings } from "../../topology/changes/summary/settings.js";
+import type { SummaryRows } from "../../topology/changes/summary/text.js";
+import { plainUpdate } from "../../topology/changes/update-conditions.js";
+import { droppedMachines, knownMachines, serversWithoutMachine } from "../../topology/plan/machines.js";
 import { readSettings } from "../stack/project.js";
 import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
 

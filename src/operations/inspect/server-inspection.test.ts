@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { inspectionScript, parseInspection } from "./server-inspection.js";
 

@@ -7,11 +7,15 @@ import { scaled } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 import { directoryFormat } from "../../runtime/volume-directory.js";
-import type { PlannedServer } from "../../topology/model/server.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import type {
+  ObservedCertificate,
+  ObservedDisk,
+  ObservedServer,
+} from "../../topology/health/status/observed.js";
+import { readOnlyFunction } from "../../topology/health/status/read-only.js";
 import { networkTypes } from "../../topology/networks.js";
-import type { ObservedCertificate, ObservedDisk, ObservedServer } from "../../topology/status/observed.js";
-import { readOnlyFunction } from "../../topology/status/read-only.js";
+import type { PlannedServer } from "../../topology/plan/model/server.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 
 /** Optional inspection targets in addition to the containers. */
 export type InspectionSubject = "disks" | "certificates" | "isolation";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { storedRecord, storedStatus } from "../../state/testing.js";
-import { caDatabaseName } from "../../topology/fabric/pki/issued.js";
+import { caDatabaseName } from "../../topology/fabric/changes/pki/issued.js";
 import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
 import { withRevokedKeys } from "./unfinished.js";
 

@@ -1,6 +1,6 @@
-import type { PlannedService } from "../../topology/model/service.js";
-import type { Observation } from "../../topology/status/observed.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import type { Observation } from "../../topology/health/status/observed.js";
+import type { StatusReport } from "../../topology/health/status/report.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { Labelled } from "./labelled.js";
 
 /** A Docker volume or PersistentVolumeClaim with the stack's label. */

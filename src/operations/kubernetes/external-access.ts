@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { connect } from "node:tls";
 import { shortReason } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import type { StatusFinding } from "../../topology/status/report.js";
+import type { StatusFinding } from "../../topology/health/status/report.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 
 /** Connects to running services from this machine, like an external client. @param outside `host:port` by service */
 export async function externalAccessFindings(

@@ -5,9 +5,9 @@ import * as client from "../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../runtime/kubernetes/errors.js";
 import * as logs from "../../runtime/kubernetes/logs.js";
 import { openClaim } from "../../runtime/kubernetes/volume.js";
-import { podOf } from "../../topology/kubernetes/pods.js";
-import { clusterPlan, images } from "../../topology/kubernetes/testing.js";
-import { deploymentSpec } from "../../topology/kubernetes/workloads.js";
+import { podOf } from "../../topology/plan/kubernetes/pods.js";
+import { clusterPlan, images } from "../../topology/plan/kubernetes/testing.js";
+import { deploymentSpec } from "../../topology/plan/kubernetes/workloads.js";
 import { clusterOperations } from "./operations.js";
 
 const plan = clusterPlan({ "cluster.labels": { team: "ledger" } });

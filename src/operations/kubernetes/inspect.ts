@@ -6,11 +6,11 @@ import { runInPod } from "../../runtime/kubernetes/streams.js";
 import type { Pod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { catchUpSeconds } from "../../topology/kubernetes/containers.js";
-import type { PlannedCluster } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { servicesOn } from "../../topology/services-on.js";
-import type { Observation, ObservedServer } from "../../topology/status/observed.js";
+import type { Observation, ObservedServer } from "../../topology/health/status/observed.js";
+import { catchUpSeconds } from "../../topology/plan/kubernetes/containers.js";
+import type { PlannedCluster } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import { servicesOn } from "../../topology/plan/services-on.js";
 import {
   certificateFiles,
   type InspectionSubject,

@@ -6,8 +6,8 @@ import { deleteAndWait } from "../../runtime/kubernetes/pods.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { StateExport } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
-import { labelValue } from "../../topology/kubernetes/pods.js";
-import type { ClusterPlan } from "../../topology/model/plan.js";
+import { labelValue } from "../../topology/plan/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/plan/model/plan.js";
 import type { Labelled } from "../inspect/labelled.js";
 import type { VolumeInventory } from "../target-operations.js";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Api } from "../../runtime/kubernetes/api.js";
 import type { StateResource } from "../../state/resources.js";
-import { clusterPlan } from "../../topology/kubernetes/testing.js";
+import { clusterPlan } from "../../topology/plan/kubernetes/testing.js";
 import { volumeUse } from "../inspect/volume-use.js";
 import { clusterOperations } from "./operations.js";
 

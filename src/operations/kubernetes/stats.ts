@@ -1,9 +1,9 @@
 import { livePod } from "../../runtime/kubernetes/pods.js";
 import { runInPod } from "../../runtime/kubernetes/streams.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { podOf } from "../../topology/kubernetes/pods.js";
-import type { ClusterPlan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { podOf } from "../../topology/plan/kubernetes/pods.js";
+import type { ClusterPlan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { ServiceStats } from "../inspect/stats-read.js";
 
 /** Prints the container's cgroup (v1 or v2) counters twice, one second apart. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { FakeServers } from "../../cli/testing/ensemble.js";
-import { wavesOf } from "../../topology/waves.js";
+import { wavesOf } from "../../topology/health/waves.js";
 import { queryContainerStates } from "../command-context.js";
 import { selectServices } from "../selection.js";
 import { type ServiceResult, startWaves, stopWaves } from "./power.js";

@@ -4,10 +4,10 @@ import { waitUntilServing } from "../../actions/gates/standalone-service.js";
 import { checkStart, prepareStart } from "../../actions/networks.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import type { Heights } from "../../topology/quorum/rules.js";
-import type { Wave } from "../../topology/waves.js";
-import { wavesOf } from "../../topology/waves.js";
+import type { Heights } from "../../topology/health/quorum/rules.js";
+import type { Wave } from "../../topology/health/waves.js";
+import { wavesOf } from "../../topology/health/waves.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import {
   type CommandContext,
   queryContainerStates,

@@ -1,9 +1,9 @@
 import { observe } from "../../actions/gates/observe.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { withMembers } from "../../topology/sidecars.js";
-import type { Wave } from "../../topology/waves.js";
-import { wavesOf } from "../../topology/waves.js";
+import type { Wave } from "../../topology/health/waves.js";
+import { wavesOf } from "../../topology/health/waves.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import { withMembers } from "../../topology/plan/sidecars.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates, quorumWithClient } from "../command-context.js";
 import { UsageError } from "../errors.js";

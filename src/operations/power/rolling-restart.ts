@@ -8,20 +8,20 @@ import { checkStart, prepareStart } from "../../actions/networks.js";
 import type { WatchedQuorum } from "../../actions/specs.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { channelsOf } from "../../topology/availability/channels.js";
+import { channelsOf } from "../../topology/health/availability/channels.js";
 import {
   faultyServices,
   outagesOfStopping,
   outageText,
   quorumBatches,
-} from "../../topology/availability/evaluate.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { heightsOf } from "../../topology/quorum/heights.js";
-import { mayRestart } from "../../topology/quorum/may-restart.js";
-import { restartOrder } from "../../topology/quorum/restart-order.js";
-import type { Health } from "../../topology/quorum/rules.js";
-import { sidecarsOf } from "../../topology/sidecars.js";
-import type { ChosenMembers, Wave } from "../../topology/waves.js";
+} from "../../topology/health/availability/evaluate.js";
+import { heightsOf } from "../../topology/health/quorum/heights.js";
+import { mayRestart } from "../../topology/health/quorum/may-restart.js";
+import { restartOrder } from "../../topology/health/quorum/restart-order.js";
+import type { Health } from "../../topology/health/quorum/rules.js";
+import type { ChosenMembers, Wave } from "../../topology/health/waves.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import { sidecarsOf } from "../../topology/plan/sidecars.js";
 import {
   type CommandContext,
   queryContainerStates,

@@ -1,5 +1,5 @@
-import { withSidecars } from "../../topology/sidecars.js";
-import { wavesOf } from "../../topology/waves.js";
+import { wavesOf } from "../../topology/health/waves.js";
+import { withSidecars } from "../../topology/plan/sidecars.js";
 import { cancelRestarts, readStopped } from "../backup/backup-records.js";
 import { observeContainers, unqueriedError } from "../command-context.js";
 import { type OperationRequest, operation } from "../operation.js";

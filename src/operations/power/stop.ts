@@ -1,9 +1,9 @@
 import { observeStopImpact } from "../../actions/gates/stop-impact.js";
-import { outageText } from "../../topology/availability/evaluate.js";
-import { monitoringPhase } from "../../topology/monitoring/roles.js";
-import { withMembers } from "../../topology/sidecars.js";
-import type { Wave } from "../../topology/waves.js";
-import { wavesOf } from "../../topology/waves.js";
+import { outageText } from "../../topology/health/availability/evaluate.js";
+import type { Wave } from "../../topology/health/waves.js";
+import { wavesOf } from "../../topology/health/waves.js";
+import { monitoringPhase } from "../../topology/plan/monitoring/roles.js";
+import { withMembers } from "../../topology/plan/sidecars.js";
 import { cancelRestarts } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
 import { queryContainerStates } from "../command-context.js";

@@ -1,5 +1,5 @@
 import { networkOf, statusIn } from "../../state/status.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import { collectStatus } from "../inspect/collect-status.js";
 import { qualifiedName, reasonsToKeepVolumes, selectUnused } from "../inspect/volume-use.js";
 import { type OperationRequest, operation, reachableQuorums } from "../operation.js";

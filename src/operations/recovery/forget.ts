@@ -10,7 +10,7 @@ import { forgetServer } from "../../state/edits.js";
 import type { StateExport } from "../../state/export.js";
 import { unfinishedIn } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
-import { unreplicatedOn } from "../../topology/deployed.js";
+import { unreplicatedOn } from "../../topology/changes/deployed.js";
 import {
   type OperationRequest,
   operation,

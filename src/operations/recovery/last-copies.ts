@@ -1,7 +1,7 @@
 import { observe } from "../../actions/gates/observe.js";
 import type { Status } from "../../state/status.js";
-import { isUp } from "../../topology/quorum/health.js";
-import { heightsOf } from "../../topology/quorum/heights.js";
+import { isUp } from "../../topology/health/quorum/health.js";
+import { heightsOf } from "../../topology/health/quorum/heights.js";
 import { quorumWithClient } from "../command-context.js";
 import { ledgersOf } from "../inspect/heights.js";
 import { commandHooks } from "../networks.js";

@@ -7,10 +7,10 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { dockerOf } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/index.js";
 import type { Status } from "../../state/status.js";
-import { quorumOfService } from "../../topology/backup.js";
-import { registryRole } from "../../topology/images/registry-role.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { quorumOfService } from "../../topology/plan/backup.js";
+import { registryRole } from "../../topology/plan/images/registry-role.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
 import { loadPlanAndSettings, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 

@@ -9,7 +9,7 @@ import { limitedTo } from "../../state/export.js";
 import { unfinishedIn, withJournal } from "../../state/journal.js";
 import type { PhaseName } from "../../state/phases.js";
 import { networkOf, statusIn } from "../../state/status.js";
-import { markerHashOf } from "../../topology/drift/marker.js";
+import { markerHashOf } from "../../topology/health/drift/marker.js";
 import { UsageError } from "../errors.js";
 import type { Labelled } from "../inspect/labelled.js";
 import { listLabelled, removeLabelled } from "../inspect/labelled.js";

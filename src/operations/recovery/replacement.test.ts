@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type RaftResponse, raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
-import type { Health } from "../../topology/quorum/rules.js";
-import { brokers, ensemble, ledgers, quorumOf, sealers } from "../../topology/quorum/testing.js";
+import { type RaftResponse, raftRules } from "../../topology/fabric/health/quorums/raft.js";
+import type { Health } from "../../topology/health/quorum/rules.js";
+import { brokers, ensemble, ledgers, quorumOf, sealers } from "../../topology/health/quorum/testing.js";
 import { type FoundMember, failedAdditions, missingLedgers, planReplacement } from "./replacement.js";
 
 const channel = (leads: boolean, active: number) => ({

@@ -1,7 +1,7 @@
-import { downMembers, isBroken, isUp } from "../../topology/quorum/health.js";
-import { heightsOf, heightsOfOthers } from "../../topology/quorum/heights.js";
-import { lossWithout } from "../../topology/quorum/may-restart.js";
-import type { Health, Quorum } from "../../topology/quorum/rules.js";
+import { downMembers, isBroken, isUp } from "../../topology/health/quorum/health.js";
+import { heightsOf, heightsOfOthers } from "../../topology/health/quorum/heights.js";
+import { lossWithout } from "../../topology/health/quorum/may-restart.js";
+import type { Health, Quorum } from "../../topology/health/quorum/rules.js";
 import type { Refusal } from "../operation.js";
 
 /** The observed state of a member that is to be rebuilt. */

@@ -7,7 +7,7 @@ import { noLimit } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
 import { createCopyVolume, directoryFormat, removeVolume } from "../../runtime/volume-directory.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import type { BackupOperations } from "../target-operations.js";
 
 const suffix = "-before-restore";

@@ -7,7 +7,7 @@ import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 import type { StateExport } from "../../state/export.js";
 import { networkOf, statusIn } from "../../state/status.js";
-import { sshTarget } from "../../topology/plan.js";
+import { sshTarget } from "../../topology/plan/plan.js";
 import { UsageError } from "../errors.js";
 import { type Labelled, listLabelled, removeLabelled } from "../inspect/labelled.js";
 import { orphans } from "../inspect/orphans.js";

@@ -11,7 +11,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { StateExport } from "../../state/export.js";
 import { unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { networkOf, statusIn } from "../../state/status.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import { UsageError } from "../errors.js";
 import { exportState, plannedWithoutState, type StackRef } from "./stack-ref.js";
 

@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import { Option } from "commander";
 import { writePublicFile } from "../../artifacts/exchanged-file.js";
-import { InvalidFileError, maxExchangedBytes, type Sealed } from "../../topology/exchange.js";
+import { InvalidFileError, maxExchangedBytes, type Sealed } from "../../protocols/exchange.js";
 import { UsageError } from "../errors.js";
 import type { Change, Outcome } from "../outcome.js";
 import { programFolderOf } from "./project.js";

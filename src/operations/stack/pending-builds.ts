@@ -5,9 +5,9 @@ import { valueAt } from "../../config/errors/issues.js";
 import { loadStack } from "../../config/load.js";
 import type { StateExport } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
-import { servingBuilds } from "../../topology/deployed.js";
-import { requiredImages } from "../../topology/images/sources.js";
-import { comparableSettings } from "../../topology/summary/settings.js";
+import { servingBuilds } from "../../topology/changes/deployed.js";
+import { comparableSettings } from "../../topology/changes/summary/settings.js";
+import { requiredImages } from "../../topology/plan/images/sources.js";
 import { programFolderOf, readSettings } from "./project.js";
 import type { StackRef } from "./stack-ref.js";
 

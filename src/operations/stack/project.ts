@@ -3,7 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
 import { readStackFile, type StackFile } from "../../config/stack-file.js";
-import { type KnownMachines, withMachines } from "../../topology/machines.js";
+import { type KnownMachines, withMachines } from "../../topology/plan/machines.js";
 import { UsageError } from "../errors.js";
 
 /** The package export that deploys a stack file. */

@@ -27,7 +27,6 @@ import { outputsOf, type StateExport, versionOf } from "../../state/export.js";
 import { requireFormat } from "../../state/format.js";
 import { StatusError } from "../../state/records.js";
 import { emptyStatus, type Status, statusIn } from "../../state/status.js";
-import { channelsOf } from "../../topology/availability/channels.js";
 import {
   checkChanges,
   ignoredLedger,
@@ -37,22 +36,23 @@ import {
   unplannedWorkloads,
   withLocalAccess,
   withRevokedCertificates,
-} from "../../topology/deployed.js";
+} from "../../topology/changes/deployed.js";
+import {
+  changedSettingLines,
+  comparableSettings,
+  withoutIgnoredChanges,
+} from "../../topology/changes/summary/settings.js";
+import { channelsOf } from "../../topology/health/availability/channels.js";
+import { networkTypes } from "../../topology/networks.js";
 import {
   knownMachines,
   pendingServers,
   serversWithoutMachine,
   withMachines,
-} from "../../topology/machines.js";
-import type { Plan } from "../../topology/model/plan.js";
-import { appliedPlan } from "../../topology/model/plan.js";
-import { networkTypes } from "../../topology/networks.js";
-import { sshTarget } from "../../topology/plan.js";
-import {
-  changedSettingLines,
-  comparableSettings,
-  withoutIgnoredChanges,
-} from "../../topology/summary/settings.js";
+} from "../../topology/plan/machines.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import { appliedPlan } from "../../topology/plan/model/plan.js";
+import { sshTarget } from "../../topology/plan/plan.js";
 import { StateLockedError, UsageError } from "../errors.js";
 import {
   currentProject,

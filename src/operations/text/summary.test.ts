@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { planNetwork } from "../../topology/plan.js";
+import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
 import { serverSummary } from "./summary.js";

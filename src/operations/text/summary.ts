@@ -1,5 +1,5 @@
-import type { Plan } from "../../topology/model/plan.js";
-import { reservedMiB } from "../../topology/needs.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
+import { reservedMiB } from "../../topology/plan/needs.js";
 import { sizeText } from "./size.js";
 import { table } from "./table.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { compareVersions } from "../formats/version.js";
-import type { Plan } from "../model/plan.js";
+import { compareVersions } from "../../protocols/formats/version.js";
 import { enginesOf } from "../networks.js";
+import type { Plan } from "../plan/model/plan.js";
 
 describe("engine range", () => {
   test("Fabric sets no upper limit on the Docker Engine version", () => {

@@ -1,7 +1,6 @@
 import { definitionsIn, type FabricSettings } from "../../config/fabric/schema.js";
 import { hasErrors } from "../../config/findings.js";
 import type { Status } from "../../state/status.js";
-import { oldestEngine } from "../engine-range.js";
 import type {
   CertificateRules,
   CheckedUpdate,
@@ -9,33 +8,49 @@ import type {
   KnownReason,
   NetworkType,
 } from "../network-type.js";
-import { placedOn } from "../placed-on.js";
+import { oldestEngine } from "../plan/engine-range.js";
+import { placedOn } from "../plan/placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
-import { fabricAvailability } from "./availability.js";
-import { chaincodeImages } from "./chaincode/chaincode-build.js";
-import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode/chaincode-port.js";
-import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./history/endpoint-history.js";
-import { fabricGenesisSettings } from "./history/genesis-settings.js";
-import { fabricIdentities } from "./history/identities.js";
-import { channelIdentityErrors, checkFormerChannels, droppedPartners } from "./history/known-channels.js";
-import { unsupportedMoves } from "./history/moves.js";
-import { fabricRefusals } from "./history/refusals.js";
-import { material } from "./material.js";
-import { bftRules } from "./ordering/bft/quorum-rules.js";
-import { clustersOf } from "./ordering/clusters.js";
-import { brokerRules } from "./ordering/kafka/broker-rules.js";
-import { exporterClient } from "./ordering/kafka/messaging.js";
-import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
-import { raftRules } from "./ordering/raft/quorum-rules.js";
-import { everyOrderer, everyOrganization, monitorUser } from "./organizations.js";
-import { planPki } from "./pki/plan.js";
-import { unpublishedIn } from "./pki/publication.js";
-import { checkIntermediateCas, reconcileRevocations, requestsOf, revocationOf } from "./pki/revocation.js";
-import { unenforcedIdentities, writtenRevocations } from "./pki/trust.js";
-import { movedTo, placementsOf, withNodes } from "./placements.js";
-import { fabricPlanner } from "./plan.js";
-import { ordererRules, peerRules } from "./quorums/ledgers.js";
-import { fabricRoles } from "./roles.js";
+import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./changes/history/endpoint-history.js";
+import { fabricGenesisSettings } from "./changes/history/genesis-settings.js";
+import { fabricIdentities } from "./changes/history/identities.js";
+import {
+  channelIdentityErrors,
+  checkFormerChannels,
+  droppedPartners,
+} from "./changes/history/known-channels.js";
+import { unsupportedMoves } from "./changes/history/moves.js";
+import { fabricRefusals } from "./changes/history/refusals.js";
+import { planPki } from "./changes/pki/plan.js";
+import { unpublishedIn } from "./changes/pki/publication.js";
+import {
+  checkIntermediateCas,
+  reconcileRevocations,
+  requestsOf,
+  revocationOf,
+} from "./changes/pki/revocation.js";
+import { unenforcedIdentities, writtenRevocations } from "./changes/pki/trust.js";
+import { fabricSources } from "./changes/summary/material.js";
+import { predictFabric } from "./changes/summary/predict.js";
+import { fabricAvailability } from "./health/availability.js";
+import { bftRules } from "./health/quorums/bft.js";
+import { brokerRules } from "./health/quorums/brokers.js";
+import { ordererRules, peerRules } from "./health/quorums/ledgers.js";
+import { raftRules } from "./health/quorums/raft.js";
+import { zookeeperRules } from "./health/quorums/zookeeper.js";
+import { fabricStatus } from "./health/status/status.js";
+import { chaincodeImages } from "./plan/chaincode/chaincode-build.js";
+import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./plan/chaincode/chaincode-port.js";
+import { material } from "./plan/material.js";
+import { clustersOf } from "./plan/ordering/clusters.js";
+import { exporterClient } from "./plan/ordering/kafka/messaging.js";
+import { everyOrderer, everyOrganization, monitorUser } from "./plan/organizations.js";
+import { movedTo, placementsOf, withNodes } from "./plan/placements.js";
+import { fabricPlanner } from "./plan/plan.js";
+import { fabricRoles } from "./plan/roles.js";
+import type { PlanWithFabric } from "./plan/types.js";
+import { hasFabric } from "./plan/types.js";
+import { publishedImage } from "./plan/versions.js";
 import { fabricRules } from "./rules/index.js";
 import { issuedIn, storedOrganizations } from "./state/pki.js";
 import {
@@ -45,12 +60,6 @@ import {
   deployedFabric,
   requireFabricRecords,
 } from "./state/status.js";
-import { fabricStatus } from "./status/status.js";
-import { fabricSources } from "./summary/material.js";
-import { predictFabric } from "./summary/predict.js";
-import type { PlanWithFabric } from "./types.js";
-import { hasFabric } from "./types.js";
-import { publishedImage } from "./versions.js";
 
 /** Peer log messages about CouchDB failures (Fabric 2.4 to 3.1), with explanations. */
 const couchdbReasons: readonly KnownReason[] = [

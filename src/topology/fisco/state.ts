@@ -1,17 +1,17 @@
 /** Reads the status of a FISCO BCOS chain from a state. */
 
 import { z } from "zod";
+import type { ChainIdentity, Standing } from "../../protocols/fisco/transactions.js";
+import type { CertificateSummary } from "../../protocols/formats/certificate-summary.js";
 import type { StoredMember } from "../../state/quorums.js";
 import { readRecords, readSteps } from "../../state/read.js";
 import { damaged } from "../../state/records.js";
 import type { State } from "../../state/resources.js";
 import { nameIn, ofType } from "../../state/resources.js";
 import type { Status } from "../../state/status.js";
-import type { CertificateSummary } from "../formats/certificate-summary.js";
-import type { FiscoGenesisSettings } from "./genesis-record.js";
-import type { DesiredMember } from "./membership.js";
-import type { ChainIdentity, Standing } from "./transactions.js";
-import type { FiscoPlan, Invitation, PartnerNode } from "./types.js";
+import type { FiscoGenesisSettings } from "./changes/genesis-record.js";
+import type { DesiredMember } from "./changes/membership.js";
+import type { FiscoPlan, Invitation, PartnerNode } from "./plan/types.js";
 
 /** The nodes that a chain has ever had. Each update stores this record in the state before it changes a node. */
 export interface ChainRecord {

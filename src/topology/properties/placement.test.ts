@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { StackInput } from "../../config/schema.js";
-import type { Plan } from "../model/plan.js";
-import type { PlannedService } from "../model/service.js";
-import { planNetwork } from "../plan.js";
+import type { Plan } from "../plan/model/plan.js";
+import type { PlannedService } from "../plan/model/service.js";
+import { planNetwork } from "../plan/plan.js";
 import { checkPlan } from "../rules/index.js";
 import { shuffled, stacks } from "../testing/arbitrary-stacks.js";
 import { type ReferenceStack, settingsOf } from "../testing/stack.js";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { PortPlan } from "../ports.js";
+import { PortPlan } from "../plan/ports.js";
 
 const servers = fc.constantFrom("a", "b", "c");
 const preferred = fc.constantFrom(2181, 7050, 7051, 7053, 8443, 9092, 9443);

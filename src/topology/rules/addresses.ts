@@ -1,11 +1,11 @@
 import { isIP } from "node:net";
 import type { LoadedSettings } from "../../config/load.js";
-import { type Network, overlaps, parseNetwork } from "../formats/ipv4.js";
-import type { Plan } from "../model/plan.js";
-import type { PlannedService } from "../model/service.js";
+import { type Network, overlaps, parseNetwork } from "../../protocols/formats/ipv4.js";
 import { traitsOf } from "../networks.js";
-import { addressFor } from "../placement/servers.js";
-import { groupedBy, servicesOn } from "../services-on.js";
+import type { Plan } from "../plan/model/plan.js";
+import type { PlannedService } from "../plan/model/service.js";
+import { addressFor } from "../plan/placement/servers.js";
+import { groupedBy, servicesOn } from "../plan/services-on.js";
 import { type Rule, repeated } from "./rule.js";
 
 /** Endpoints are formatted as `address:port`, where an IPv6 address would need brackets. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ArchiveLookup } from "../images/archive-image.js";
+import type { ArchiveLookup } from "../plan/images/archive-image.js";
 import { checkArchivedImages } from "./archived-images.js";
 import { settingsWith } from "./testing/stack.js";
 

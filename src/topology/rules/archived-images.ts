@@ -1,7 +1,7 @@
 import type { Finding } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
-import type { ArchiveLookup } from "../images/archive-image.js";
 import { networkTypes } from "../networks.js";
+import type { ArchiveLookup } from "../plan/images/archive-image.js";
 
 /**
  * Validates the tags of archived images with the rules for `images.references`. An archive of the wrong version is

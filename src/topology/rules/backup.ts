@@ -1,6 +1,6 @@
 import type { LoadedSettings } from "../../config/load.js";
-import { backupMethodOf } from "../backup.js";
-import type { Plan } from "../model/plan.js";
+import { backupMethodOf } from "../plan/backup.js";
+import type { Plan } from "../plan/model/plan.js";
 import type { Rule } from "./rule.js";
 
 /** A backup that silently omits a volume is discovered only during the restore. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkedOnCluster } from "../kubernetes/testing.js";
+import { checkedOnCluster } from "../plan/kubernetes/testing.js";
 import { bigServer } from "./testing/stack.js";
 
 const org5 = "fabric.organizations.Org5";

@@ -1,11 +1,11 @@
 import { isIP } from "node:net";
 import { type Path, suggestion } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { podsOf } from "../kubernetes/pods.js";
-import { clientPort } from "../kubernetes/traffic.js";
-import { hasCluster, type Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
-import { inPods } from "../placement/in-pods.js";
+import { podsOf } from "../plan/kubernetes/pods.js";
+import { clientPort } from "../plan/kubernetes/traffic.js";
+import { hasCluster, type Plan } from "../plan/model/plan.js";
+import { inPods } from "../plan/placement/in-pods.js";
 import { type Rule, repeated } from "./rule.js";
 
 /** The network types that can run on a cluster. */

@@ -1,6 +1,6 @@
-import type { Plan } from "../model/plan.js";
-import type { PlannedService, PlannedVolume } from "../model/service.js";
 import { traitsOf } from "../networks.js";
+import type { Plan } from "../plan/model/plan.js";
+import type { PlannedService, PlannedVolume } from "../plan/model/service.js";
 import type { Rule } from "./rule.js";
 
 /** Returns the paths of a service's persistent data. */

@@ -1,10 +1,10 @@
 import { parseCpuType } from "../../config/cpu-type.js";
 import { type Finding, suggestion } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { imageName } from "../images/reference.js";
-import { pulledSources, pullReference, releaseArchives, requiredImages } from "../images/sources.js";
-import type { Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
+import { imageName } from "../plan/images/reference.js";
+import { pulledSources, pullReference, releaseArchives, requiredImages } from "../plan/images/sources.js";
+import type { Plan } from "../plan/model/plan.js";
 import { type Rule, runRules } from "./rule.js";
 import { serverReferences } from "./servers.js";
 

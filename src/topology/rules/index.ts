@@ -2,11 +2,11 @@ import { unlessAssumed } from "../../config/errors/assumed.js";
 import { schemaRules } from "../../config/errors/schema-rules.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { identityRule } from "../identities.js";
-import { imageRules } from "../images/catalogue.js";
-import type { Plan } from "../model/plan.js";
+import { identityRule } from "../changes/identities.js";
 import { networkTypes } from "../networks.js";
-import { placementOf } from "../placement/addresses.js";
+import { imageRules } from "../plan/images/catalogue.js";
+import type { Plan } from "../plan/model/plan.js";
+import { placementOf } from "../plan/placement/addresses.js";
 import { acceptRule, acceptUnused } from "./accept.js";
 import {
   addressFamily,

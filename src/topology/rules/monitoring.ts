@@ -1,6 +1,6 @@
 import { secretPlaceholder } from "../../config/errors/redact.js";
 import type { LoadedSettings } from "../../config/load.js";
-import { alertmanagerProblems } from "../monitoring/alertmanager.js";
+import { alertmanagerProblems } from "../plan/monitoring/alertmanager.js";
 import type { Rule } from "./rule.js";
 
 const setConfig =

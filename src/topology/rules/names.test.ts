@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { FabricStack } from "../fabric/rules/stack.js";
-import { planNetwork } from "../plan.js";
+import { planNetwork } from "../plan/plan.js";
 import { nameTwice, networkMissing, serviceTwice } from "./names.js";
 import { bigServer, pathsOf, settingsWith } from "./testing/stack.js";
 

@@ -1,9 +1,9 @@
 import type { Path } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { networkKeys } from "../../config/networks.js";
-import type { Plan } from "../model/plan.js";
-import type { PlannedService } from "../model/service.js";
 import { networkTypes } from "../networks.js";
+import type { Plan } from "../plan/model/plan.js";
+import type { PlannedService } from "../plan/model/service.js";
 import { named, type Rule, repeated } from "./rule.js";
 
 /** DNS and some file systems do not distinguish `Kafka1` from `kafka1`. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { hasErrors } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
-import { checkStack } from "../check.js";
+import { checkStack } from "./check.js";
 import { stackWith } from "./testing/stack.js";
 
 /** Properties that every JavaScript object inherits. */

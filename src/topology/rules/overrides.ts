@@ -3,11 +3,11 @@ import { formatPath, redactCredentials, suggestion } from "../../config/findings
 import type { StackSettings } from "../../config/schema.js";
 import { hasRow, limitsFor } from "../../config/tiers.js";
 import { formatMiB, formatSize } from "../../config/units.js";
-import type { ReservedEnv } from "../model/role-traits.js";
-import type { PlannedService } from "../model/service.js";
 import { knownRoles, traitsOf } from "../networks.js";
-import { effective, type Override } from "../overrides.js";
-import { groupedBy } from "../services-on.js";
+import type { ReservedEnv } from "../plan/model/role-traits.js";
+import type { PlannedService } from "../plan/model/service.js";
+import { effective, type Override } from "../plan/overrides.js";
+import { groupedBy } from "../plan/services-on.js";
 import type { Rule } from "./rule.js";
 
 /** A stack's services as their planners return them, each with the overrides that apply to it. */

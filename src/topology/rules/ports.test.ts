@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { planNetwork } from "../plan.js";
+import { planNetwork } from "../plan/plan.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
 import { planWith } from "./testing/plan.js";
 import { pathsOf, settingsWith } from "./testing/stack.js";

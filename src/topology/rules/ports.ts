@@ -1,9 +1,9 @@
-import type { Plan } from "../model/plan.js";
-import type { PlannedServer } from "../model/server.js";
-import type { PlannedPort, PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
-import { placementOf } from "../placement/addresses.js";
-import { groupedBy } from "../services-on.js";
+import type { Plan } from "../plan/model/plan.js";
+import type { PlannedServer } from "../plan/model/server.js";
+import type { PlannedPort, PlannedService } from "../plan/model/service.js";
+import { placementOf } from "../plan/placement/addresses.js";
+import { groupedBy } from "../plan/services-on.js";
 import { type Rule, repeated } from "./rule.js";
 
 /** Every port binds to one address: the server's, or loopback if no other server needs to reach it. */

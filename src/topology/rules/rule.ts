@@ -1,7 +1,7 @@
 import { unlessAssumed } from "../../config/errors/assumed.js";
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
-import type { ImageBuild } from "../images/build.js";
-import { groupedBy } from "../services-on.js";
+import type { ImageBuild } from "../plan/images/build.js";
+import { groupedBy } from "../plan/services-on.js";
 
 /** A rule violation at one path. */
 export interface Violation {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadStack } from "../../config/load.js";
-import { checkStack } from "../check.js";
+import { checkStack } from "./check.js";
 import { stackWith } from "./testing/stack.js";
 
 const rulesOf = (changes: Readonly<Record<string, unknown>>) => {

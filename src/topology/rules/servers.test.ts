@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { planNetwork } from "../plan.js";
+import { planNetwork } from "../plan/plan.js";
 import { runRules } from "./rule.js";
 import { jumpAndProxy, jumpHost, loginTwice, proxySecret, serverFits, unknownServer } from "./servers.js";
 import { bigServer, pathsOf, settingsWith } from "./testing/stack.js";

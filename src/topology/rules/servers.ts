@@ -1,11 +1,11 @@
 import { secretPlaceholder, skippedChecks } from "../../config/errors/redact.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { formatMiB } from "../../config/units.js";
-import type { Plan } from "../model/plan.js";
-import { needsOf, reservedMiB } from "../needs.js";
 import type { NeedRow, ServerReference } from "../network-type.js";
 import { networkTypes } from "../networks.js";
-import { loginOf } from "../placement/login.js";
+import type { Plan } from "../plan/model/plan.js";
+import { needsOf, reservedMiB } from "../plan/needs.js";
+import { loginOf } from "../plan/placement/login.js";
 import { unknownServerViolation } from "./not-known.js";
 import { type Rule, repeated } from "./rule.js";
 

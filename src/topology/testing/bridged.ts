@@ -1,8 +1,8 @@
 import { thresholds } from "../../config/monitoring-schema.js";
-import { planFlows } from "../flows.js";
-import type { Plan } from "../model/plan.js";
-import type { PlannedServer } from "../model/server.js";
-import type { PlannedService } from "../model/service.js";
+import { planFlows } from "../plan/flows.js";
+import type { Plan } from "../plan/model/plan.js";
+import type { PlannedServer } from "../plan/model/server.js";
+import type { PlannedService } from "../plan/model/service.js";
 import { thirteenServers } from "./stack.js";
 
 /**

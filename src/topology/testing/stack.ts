@@ -1,7 +1,7 @@
 import type { KafkaOrderingInput } from "../../config/fabric/ordering.js";
 import { type StackInput, type StackSettings, stackSchema } from "../../config/schema.js";
-import { hasFabric, type PlanWithFabric } from "../fabric/types.js";
-import { planNetwork } from "../plan.js";
+import { hasFabric, type PlanWithFabric } from "../fabric/plan/types.js";
+import { planNetwork } from "../plan/plan.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 

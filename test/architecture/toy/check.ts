@@ -3,12 +3,12 @@
 import { loadQuorumProbe } from "../../../src/actions/probes.js";
 import { loadAction } from "../../../src/actions/registry.js";
 import { loadStack } from "../../../src/config/load.js";
-import { checkStack } from "../../../src/topology/check.js";
-import { flowsOutput } from "../../../src/topology/flows.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
+import { wavesOf } from "../../../src/topology/health/waves.js";
 import { quorumRulesOf } from "../../../src/topology/networks.js";
+import { flowsOutput } from "../../../src/topology/plan/flows.js";
+import { checkStack } from "../../../src/topology/rules/check.js";
 import { ruleGroups } from "../../../src/topology/rules/index.js";
-import { wavesOf } from "../../../src/topology/waves.js";
 import { runProgram } from "../../resources/program.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK";

@@ -14,7 +14,7 @@ import { privateAddressOf } from "../../../dev/lab/subnet.js";
 import { condaFolder } from "../../../dev/tools/conda.js";
 import { serverIdentity } from "../../../src/actions/images/testing/certificates.js";
 import type { Mirror } from "../../../src/actions/images/testing/mirror.js";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { setBackupSecrets } from "../../faults/scenarios/backup-steps.js";
 import { setAlertmanagerConfig } from "../../faults/scenarios/monitoring-steps.js";
 import { artifactDirectory, TestEnvironment } from "../../faults/test-environment.js";

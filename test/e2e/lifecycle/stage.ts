@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import type { Owner } from "../../../dev/lab/partners/owner.js";
 import type { Operations } from "../../../src/actions/fabric/specs.js";
-import type { RaftStatus } from "../../../src/topology/fabric/status/raft.js";
-import type { StatusReport } from "../../../src/topology/status/report.js";
+import type { RaftStatus } from "../../../src/topology/fabric/health/status/raft.js";
+import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import type { InterruptedRun, InterruptOptions } from "../../faults/interrupt.js";
 import type { ScenarioContext } from "../../faults/scenario.js";
 import type { Credentials } from "../../faults/scenarios/revoked.js";

@@ -15,10 +15,10 @@ import { toolFolder } from "../../../dev/tools/go-tools.js";
 import { chosenSource } from "../../../dev/tools/source.js";
 import type { ServerIdentity } from "../../../src/actions/images/testing/certificates.js";
 import { type Mirror, startMirror } from "../../../src/actions/images/testing/mirror.js";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
-import { publishedImage } from "../../../src/topology/fabric/versions.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { publishedImage } from "../../../src/topology/fabric/plan/versions.js";
 
 export const downloadHostNames = ["github.com", "api.github.com", "get.pulumi.com", "registry-1.docker.io"];
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { computeChecksum } from "../../../dev/tools/checksum.js";
 import { goBuild } from "../../../dev/tools/go-tools.js";
 import { fetchJars } from "../../../dev/tools/jars.js";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 
 /** Installs the SDKs. @returns the command of each, to which `discovery|static CHANNEL CHAINCODE ACCOUNT...` is added */

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { z } from "zod";
 import { computeChecksum } from "../../../dev/tools/checksum.js";
 import { fetchJars } from "../../../dev/tools/jars.js";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { sm3 } from "../../../src/protocols/fisco/sm.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { type ProcessResult, run, tryRun } from "../../../src/runtime/process.js";
-import { sm3 } from "../../../src/topology/fisco/sm.js";
 
 /** Returns the directory with the pom and the test programs of an SDK version. */
 const toolsOf = (version: string) =>

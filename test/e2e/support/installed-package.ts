@@ -7,7 +7,7 @@ import { identityFile } from "../../../dev/lab/lab.js";
 import { buildPlugins, installPlugins } from "../../../dev/providers/build.js";
 import { ensureBackupTools } from "../../../dev/tools/backup.js";
 import { toolEnvironment } from "../../../dev/tools/environment.js";
-import { root } from "../../../src/cli/checkout.js";
+import { root } from "../../../src/runtime/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
 import { type Configuration, type Invocation, LabStack, type Program } from "./stack.js";
 

@@ -10,9 +10,10 @@ import { z } from "zod";
 import { ChannelClient } from "../../../dev/lab/stubs/fisco/channel-client.js";
 import { type CnsEntry, cnsAddress, encodeInsert } from "../../../dev/lab/stubs/fisco/cns.js";
 import { nodeBundle } from "../../../dev/tools/bundle.js";
-import { root } from "../../../src/cli/checkout.js";
+import { root } from "../../../src/runtime/checkout.js";
 import { freePorts } from "../../../src/runtime/testing/ports.js";
-import { fiscoMaterial } from "../../../src/topology/fisco/material.js";
+import { fiscoMaterial } from "../../../src/topology/fisco/plan/material.js";
+import type { FiscoSdk } from "../../../src/topology/fisco/plan/types.js";
 import {
   generateFiscoMaterial,
   planOf,
@@ -20,8 +21,7 @@ import {
   settingsOf,
   sourcesOf,
 } from "../../../src/topology/fisco/testing/chain.js";
-import type { FiscoSdk } from "../../../src/topology/fisco/types.js";
-import type { PlannedService } from "../../../src/topology/model/service.js";
+import type { PlannedService } from "../../../src/topology/plan/model/service.js";
 
 const loopback = "127.0.0.1";
 

@@ -1,7 +1,7 @@
 import { createReadStream } from "node:fs";
 import { docker } from "../../../dev/lab/docker.js";
 import { containerOf, currentLab } from "../../../dev/lab/lab.js";
-import { nodeBinary } from "../../../src/topology/fisco/node.js";
+import { nodeBinary } from "../../../src/topology/fisco/plan/node.js";
 import { onHost } from "./hosts.js";
 
 /** What a FISCO BCOS node image contains. */

@@ -1,7 +1,7 @@
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { tryRun } from "../../../src/runtime/process.js";
 import type { LabStack } from "./stack.js";
 

@@ -2,12 +2,12 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { docker, tryDocker } from "../../../dev/lab/docker.js";
 import { ensureHostImage } from "../../../dev/lab/host-image.js";
-import { checkoutPath } from "../../../src/cli/checkout.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
+import { checkoutPath } from "../../../src/runtime/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import type { SshTarget } from "../../../src/runtime/ssh/target.js";
 import { sshdConfig } from "../../../src/runtime/ssh/test-sshd.js";
 import { freePort } from "../../../src/runtime/testing/ports.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
 
 // The name is unique per checkout and worker, because leftover containers are removed by name.
 const name = `consortium-lab-sshd-${sha256(checkoutPath()).slice(0, 8)}-${process.env.VITEST_POOL_ID}`;

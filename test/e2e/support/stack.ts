@@ -8,12 +8,12 @@ import { labEnvironment } from "../../../dev/lab/environment.js";
 import type { Inventory } from "../../../dev/lab/inventory.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { stateFolder } from "../../../dev/tools/environment.js";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import type { ChannelReport } from "../../../src/cli/fabric/verify.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import { eventFile } from "../../../src/operations/event-file.js";
+import type { DescribedBlock } from "../../../src/protocols/ledger.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
-import type { DescribedBlock } from "../../../src/topology/model/ledger.js";
 import type { ReferenceStack } from "../../../src/topology/testing/stack.js";
 import { createWorkspace } from "./workspace.js";
 

@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
 import { inventoryFile } from "../../../dev/lab/lab.js";
-import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath, root } from "../../../src/runtime/checkout.js";
 
 /**
  * Creates a directory under `.cache/` for a test stack, so that tests can edit its stack file without changing the

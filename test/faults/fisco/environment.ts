@@ -4,7 +4,7 @@ import { parse, stringify } from "yaml";
 import { ensureImages } from "../../../dev/lab/images/build.js";
 import { buildAirVariant, splitAirImage } from "../../../dev/lab/images/fisco-bcos-air/variants.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
-import { cachePath, root } from "../../../src/cli/checkout.js";
+import { cachePath, root } from "../../../src/runtime/checkout.js";
 import { onHosts } from "../../e2e/support/hosts.js";
 import { inspectNodeImage, type NodeImage } from "../../e2e/support/node-image.js";
 import type { Edit } from "../edits.js";

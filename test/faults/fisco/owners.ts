@@ -3,8 +3,8 @@
 import { createPrivateKey } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { ignoringPartners } from "../../../dev/lab/partners/owner.js";
+import { chainKey, keyPem } from "../../../src/protocols/fisco/keys.js";
 import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/resources.js";
-import { chainKey, keyPem } from "../../../src/topology/fisco/keys.js";
 import { onHosts } from "../../e2e/support/hosts.js";
 import { LabStack } from "../../e2e/support/stack.js";
 import type { Findings } from "../result.js";

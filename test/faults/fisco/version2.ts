@@ -1,7 +1,7 @@
 /** FISCO BCOS 2.9 with one sealer on each of four hosts. The node and the console are stubs. */
 import assert from "node:assert/strict";
 import type { ChainHealth } from "../../../src/topology/fisco/health/evaluate.js";
-import type { StatusReport } from "../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { changedContainers, keyFiles, onHost, onHosts, readDowntimes } from "../../e2e/support/hosts.js";
 import { retryUntil } from "../../support/load/load.js";
 import type { Scenario } from "../scenario.js";

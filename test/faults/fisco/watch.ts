@@ -1,6 +1,6 @@
+import type { Curve } from "../../../src/protocols/fisco/keys.js";
+import { chainKey, curveOf, nodeId } from "../../../src/protocols/fisco/keys.js";
 import { nameIn, resourcesOf, revealSecrets } from "../../../src/state/resources.js";
-import type { Curve } from "../../../src/topology/fisco/keys.js";
-import { chainKey, curveOf, nodeId } from "../../../src/topology/fisco/keys.js";
 import { connectToChain } from "../../support/load/fisco.js";
 import { duplicateMembers, quorumLosses, type RequiredMembers } from "../random/quorum-history.js";
 import { watchContainers } from "../random/watch.js";

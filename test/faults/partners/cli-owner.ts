@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { stringify } from "yaml";
 import { docker } from "../../../dev/lab/docker.js";
 import { containerOf, currentLab } from "../../../dev/lab/lab.js";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { commandLine, quote } from "../../../src/runtime/ssh/index.js";
 import { onHost } from "../../e2e/support/hosts.js";
 

@@ -2,13 +2,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fingerprintIn, type Owner } from "../../../dev/lab/partners/owner.js";
 import { writeProposal } from "../../../src/actions/fabric/channel/proposals.js";
-import { seal } from "../../../src/topology/exchange.js";
-import { updateProposal } from "../../../src/topology/fabric/blocks/changes/proposal.js";
-import { readMsp } from "../../../src/topology/fabric/blocks/msp.js";
-import { partnerGroup } from "../../../src/topology/fabric/blocks/partners.js";
-import { acceptAll, policyOf } from "../../../src/topology/fabric/blocks/policy/policies.js";
-import { bundleText } from "../../../src/topology/fabric/blocks/testing/bundles.js";
-import { type Edit, forged, groupAt } from "../../../src/topology/fabric/blocks/testing/edits.js";
+import { seal } from "../../../src/protocols/exchange.js";
+import { updateProposal } from "../../../src/protocols/fabric/blocks/changes/proposal.js";
+import { readMsp } from "../../../src/protocols/fabric/blocks/msp.js";
+import { partnerGroup } from "../../../src/protocols/fabric/blocks/partners.js";
+import { acceptAll, policyOf } from "../../../src/protocols/fabric/blocks/policy/policies.js";
+import { bundleText } from "../../../src/protocols/fabric/blocks/testing/bundles.js";
+import { type Edit, forged, groupAt } from "../../../src/protocols/fabric/blocks/testing/edits.js";
 import {
   field,
   inMsp,
@@ -16,9 +16,9 @@ import {
   relabelled,
   setPolicy,
   setValue,
-} from "../../../src/topology/fabric/blocks/testing/hostile.js";
-import { organization } from "../../../src/topology/fabric/blocks/testing/network.js";
-import { partnerOf, readBundle } from "../../../src/topology/fabric/bundle.js";
+} from "../../../src/protocols/fabric/blocks/testing/hostile.js";
+import { organization } from "../../../src/protocols/fabric/blocks/testing/network.js";
+import { partnerOf, readBundle } from "../../../src/topology/fabric/plan/bundle.js";
 import type { Findings } from "../result.js";
 import type { Scenario } from "../scenario.js";
 import { ManualClient, memberIn } from "./manual-update.js";

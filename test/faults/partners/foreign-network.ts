@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { checkoutPath } from "../../../src/cli/checkout.js";
-import { configDiff } from "../../../src/topology/fabric/blocks/changes/config-diff.js";
-import { configOf, mspsOf } from "../../../src/topology/fabric/blocks/index.js";
+import { configDiff } from "../../../src/protocols/fabric/blocks/changes/config-diff.js";
+import { configOf, mspsOf } from "../../../src/protocols/fabric/blocks/index.js";
+import { checkoutPath } from "../../../src/runtime/checkout.js";
 import type { Scenario } from "../scenario.js";
 import { auditor, CliOwner } from "./cli-owner.js";
 import { createOwner, expectDestroyRefused, expectNoChanges, fromGuide, reviewAndSign } from "./steps.js";

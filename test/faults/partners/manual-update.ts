@@ -4,16 +4,16 @@ import { randomBytes } from "node:crypto";
 import { OrdererClient } from "../../../src/actions/fabric/orderer-client.js";
 import type { Operations } from "../../../src/actions/fabric/specs.js";
 import { direct } from "../../../src/actions/fabric/testing/loopback-orderers.js";
-import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import {
   configOf,
   configUpdate,
   type SigningIdentity,
   updateEnvelope,
-} from "../../../src/topology/fabric/blocks/index.js";
-import type { Edit } from "../../../src/topology/fabric/blocks/testing/edits.js";
-import { unverifiableSignature } from "../../../src/topology/fabric/blocks/testing/hostile.js";
-import { signUpdate } from "../../../src/topology/fabric/blocks/testing/signed.js";
+} from "../../../src/protocols/fabric/blocks/index.js";
+import type { Edit } from "../../../src/protocols/fabric/blocks/testing/edits.js";
+import { unverifiableSignature } from "../../../src/protocols/fabric/blocks/testing/hostile.js";
+import { signUpdate } from "../../../src/protocols/fabric/blocks/testing/signed.js";
+import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
 import type { DialledOrderer } from "../../../src/topology/fabric/state/specs.js";
 
 /** Returns an organisation with one of its users. */

@@ -3,7 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { ensureImages } from "../../../dev/lab/images/build.js";
 import { ignoringPartners, type Owner } from "../../../dev/lab/partners/owner.js";
-import type { StatusReport } from "../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { type BackupServer, startBackupServer } from "../../support/backup-server.js";
 import type { Scenario } from "../scenario.js";
 import { ownAddress } from "../scenarios/backup-steps.js";

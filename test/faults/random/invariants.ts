@@ -1,6 +1,6 @@
 import type { Operations } from "../../../src/actions/fabric/specs.js";
-import { readBlock } from "../../../src/topology/fabric/blocks/index.js";
-import type { Plan } from "../../../src/topology/model/plan.js";
+import { readBlock } from "../../../src/protocols/fabric/blocks/index.js";
+import type { Plan } from "../../../src/topology/plan/model/plan.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
 import { queryEachOrderer, requireBlock } from "../orderers.js";
 import type { TestEnvironment } from "../test-environment.js";

@@ -4,7 +4,7 @@
  */
 
 import { parseJsonFields } from "../../../src/actions/records/lease-scripts.js";
-import type { StatusReport } from "../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import type { LabStack } from "../../e2e/support/stack.js";
 import type { InterruptedRun, InterruptOptions } from "../interrupt.js";
 import { interruptProcess } from "../interrupt.js";

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import type { ServiceResult } from "../../../src/operations/power/power.js";
-import type { StatusReport } from "../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { Scenario } from "../scenario.js";
 import type { TestEnvironment } from "../test-environment.js";

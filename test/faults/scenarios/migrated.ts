@@ -1,8 +1,8 @@
 import { observe } from "../../../src/actions/gates/observe.js";
 import { quorumWithClient } from "../../../src/operations/command-context.js";
-import { orderingAfter } from "../../../src/topology/fabric/migration/stack-file.js";
-import { agreedPartitions } from "../../../src/topology/fabric/ordering/kafka/broker-rules.js";
-import { kafkaQuorum } from "../../../src/topology/fabric/ordering/kafka/brokers.js";
+import { orderingAfter } from "../../../src/topology/fabric/changes/migration/stack-file.js";
+import { agreedPartitions } from "../../../src/topology/fabric/health/quorums/brokers.js";
+import { kafkaQuorum } from "../../../src/topology/fabric/plan/ordering/kafka/brokers.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { applyChange, type Change } from "../changes.js";
 import { type Episode, runEpisodes } from "../episodes.js";

@@ -6,7 +6,7 @@ import { ensureCurrentPackage } from "../../../dev/lab/current-packages.js";
 import { kubectl, kubectlLine } from "../../../dev/lab/kubernetes/kubectl.js";
 import { serverOf } from "../../../src/actions/gates/member.js";
 import { tlsOver } from "../../../src/actions/tls-over.js";
-import { cachePath, root } from "../../../src/cli/checkout.js";
+import { cachePath, root } from "../../../src/runtime/checkout.js";
 import { httpGet } from "../../../src/runtime/exchange.js";
 import { poll } from "../../../src/runtime/poll.js";
 import { freePort } from "../../../src/runtime/testing/ports.js";

@@ -1,7 +1,7 @@
 /** A revocation survives every return to older ledgers. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import type { StatusReport } from "../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { UserCredentials } from "../../support/load/gateway-peer.js";
 import { changeOrdererLogLevel } from "../edits.js";

@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { cachePath } from "../../../src/cli/checkout.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { openSslCa } from "../../support/client-ca.js";
 import { organizationOf } from "../edits.js";
 import { episodeScenario } from "../episodes.js";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { ledgerVolumes } from "../../../src/actions/fabric/ledger/ledger-volumes.js";
 import { withVolumes } from "../../../src/runtime/volume.js";
-import { hasFabric } from "../../../src/topology/fabric/types.js";
+import { hasFabric } from "../../../src/topology/fabric/plan/types.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { applyChange } from "../changes.js";
 import { redefineChaincode } from "../edits.js";

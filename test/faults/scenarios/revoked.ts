@@ -1,8 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
+import { fingerprintOf, summarize } from "../../../src/protocols/formats/certificate-summary.js";
 import { statusIn } from "../../../src/state/status.js";
-import { fingerprintOf, summarize } from "../../../src/topology/formats/certificate-summary.js";
 import { changedContainers } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
 import { type Edit, organizationOf, redefineChaincode } from "../edits.js";

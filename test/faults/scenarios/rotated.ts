@@ -5,7 +5,7 @@ import { endpointOf } from "../../../components/fabric/locations.js";
 import { Participation } from "../../../src/actions/fabric/channel/participation.js";
 import { serverOf } from "../../../src/actions/gates/member.js";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
-import { certificatesIn, fingerprintOf } from "../../../src/topology/formats/certificate-summary.js";
+import { certificatesIn, fingerprintOf } from "../../../src/protocols/formats/certificate-summary.js";
 import { peerAdded } from "../changes.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";

@@ -6,7 +6,7 @@ import { downHosts } from "../../../dev/lab/down.js";
 import { ensureImages } from "../../../dev/lab/images/build.js";
 import type { Inventory } from "../../../dev/lab/inventory.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
-import { cachePath } from "../../../src/cli/checkout.js";
+import { cachePath } from "../../../src/runtime/checkout.js";
 import { PackageUser } from "../../e2e/support/installed-package.js";
 import { startBackupServer } from "../../support/backup-server.js";
 import { documented } from "../../support/guides.js";

@@ -1,8 +1,8 @@
 /** The irreversible procedures of Fabric: upgrades of the minor version, and the migration from Raft to BFT. */
 import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
 import { fabricPeer } from "../../../dev/lab/images/fabric-peer/image.js";
-import { orderingAfter } from "../../../src/topology/fabric/migration/stack-file.js";
-import type { MinorVersion } from "../../../src/topology/fabric/versions.js";
+import { orderingAfter } from "../../../src/topology/fabric/changes/migration/stack-file.js";
+import type { MinorVersion } from "../../../src/topology/fabric/plan/versions.js";
 import { documented } from "../../support/guides.js";
 import { applyChange } from "../changes.js";
 import { importOnAllNodes } from "../cluster.js";

@@ -1,7 +1,7 @@
 import { docker } from "../../../dev/lab/docker.js";
 import { containerOf } from "../../../dev/lab/lab.js";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import type { WefeSettings } from "../../../src/config/wefe/schema.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { changedContainers, onHost, onHosts } from "../../e2e/support/hosts.js";
 import { retryUntil } from "../../support/load/load.js";
 import type { Edit } from "../edits.js";

@@ -1,6 +1,6 @@
 import { relative } from "node:path";
 import { inventoryFile } from "../../../dev/lab/lab.js";
-import { root } from "../../../src/cli/checkout.js";
+import { root } from "../../../src/runtime/checkout.js";
 import { containers } from "../../e2e/support/hosts.js";
 import { requireNoChanges, searchForKeys, withSecondStack } from "../fisco/owners.js";
 import type { Scenario } from "../scenario.js";

@@ -4,10 +4,10 @@ import { vi } from "vitest";
 import { type Issued, issue } from "../../../dev/lab/stubs/testing/certificates.js";
 import * as readers from "../../../src/actions/fabric/channel/channel-reader.js";
 import { OrdererClient } from "../../../src/actions/fabric/orderer-client.js";
-import { reviewProposal, updateProposal } from "../../../src/topology/fabric/blocks/changes/proposal.js";
-import { configOf, type Genesis, genesisBlock } from "../../../src/topology/fabric/blocks/index.js";
-import { forged } from "../../../src/topology/fabric/blocks/testing/edits.js";
-import { origin, raftChannel } from "../../../src/topology/fabric/blocks/testing/network.js";
+import { reviewProposal, updateProposal } from "../../../src/protocols/fabric/blocks/changes/proposal.js";
+import { configOf, type Genesis, genesisBlock } from "../../../src/protocols/fabric/blocks/index.js";
+import { forged } from "../../../src/protocols/fabric/blocks/testing/edits.js";
+import { origin, raftChannel } from "../../../src/protocols/fabric/blocks/testing/network.js";
 import type { Effects } from "./effects.js";
 
 /** Issues a P-256 certificate. Without an issuer, it is that of a CA. */

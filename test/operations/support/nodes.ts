@@ -7,7 +7,7 @@ import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as docker from "../../../src/runtime/docker/runtime.js";
 import type { ServiceHandle } from "../../../src/runtime/runtime.js";
 import { observedChain } from "../../../src/topology/fisco/testing/health.js";
-import type { Plan } from "../../../src/topology/model/plan.js";
+import type { Plan } from "../../../src/topology/plan/model/plan.js";
 import { type Effects, shortName } from "./effects.js";
 
 /** A container, and the ledgers of the node in it. */

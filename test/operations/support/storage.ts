@@ -4,10 +4,10 @@ import { vi } from "vitest";
 import { fabricCommandHooks } from "../../../src/operations/fabric/command-hooks.js";
 import * as servers from "../../../src/operations/servers/backup.js";
 import type { Job, JobPass, ProbedLocation } from "../../../src/operations/target-operations.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import type { ProcessResult } from "../../../src/runtime/process.js";
 import * as volumes from "../../../src/runtime/volume.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
-import type { Plan } from "../../../src/topology/model/plan.js";
+import type { Plan } from "../../../src/topology/plan/model/plan.js";
 import { type Effects, shortName } from "./effects.js";
 
 /** Returns the result of a successful process. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../../../src/config/load.js";
-import { checkStack } from "../../../src/topology/check.js";
+import { checkStack } from "../../../src/topology/rules/check.js";
 import { bigServer } from "../../../src/topology/rules/testing/stack.js";
 
 const project = join(import.meta.dirname, "../../..");

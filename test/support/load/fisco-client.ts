@@ -1,15 +1,15 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import { z } from "zod";
-import { messageOf } from "../../../src/runtime/ssh/errors.js";
-import { RpcError } from "../../../src/topology/fisco/health/rpc.js";
-import { chainKey, curveOf } from "../../../src/topology/fisco/keys.js";
+import { chainKey, curveOf } from "../../../src/protocols/fisco/keys.js";
+import { RpcError } from "../../../src/protocols/fisco/rpc.js";
 import {
   type ChainIdentity,
   hashCall,
   type SignedTransaction,
   signTransaction,
-} from "../../../src/topology/fisco/transactions.js";
+} from "../../../src/protocols/fisco/transactions.js";
+import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import type { NodeConnection } from "./fisco-node.js";
 import type { Application } from "./load.js";
 import { PeerSelector } from "./peer-selector.js";

@@ -2,10 +2,10 @@ import { Agent, request } from "node:http";
 import { connect } from "node:net";
 import { smTlsOver } from "../../../src/actions/fisco/sm-tls.js";
 import { type TlsClient, tlsOver } from "../../../src/actions/tls-over.js";
+import { type NodeRpc, rpcAir } from "../../../src/protocols/fisco/rpc.js";
+import { sm2ScalarIn } from "../../../src/protocols/fisco/sm.js";
 import { readBody, responseTo } from "../../../src/runtime/exchange.js";
-import { type NodeRpc, rpcAir } from "../../../src/topology/fisco/health/rpc.js";
-import { sm2ScalarIn } from "../../../src/topology/fisco/sm.js";
-import type { FiscoNode } from "../../../src/topology/fisco/types.js";
+import type { FiscoNode } from "../../../src/topology/fisco/plan/types.js";
 
 /** Timeout of a request. It exceeds the consensus timeout, because a node responds to a transaction after the commit. */
 const requestMs = 5000;

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import type { FiscoNodeState } from "../../../src/topology/fisco/health/readings.js";
-import { RpcError } from "../../../src/topology/fisco/health/rpc.js";
+import type { FiscoNodeState } from "../../../src/protocols/fisco/readings.js";
+import { RpcError } from "../../../src/protocols/fisco/rpc.js";
 import { requireOneChain } from "./fisco.js";
 import { type ClientNode, FiscoClient } from "./fisco-client.js";
 

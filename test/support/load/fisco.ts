@@ -3,7 +3,7 @@ import { keccak_256 } from "@noble/hashes/sha3.js";
 import type { TlsClient } from "../../../src/actions/tls-over.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
-import type { FiscoPlan } from "../../../src/topology/fisco/types.js";
+import type { FiscoPlan } from "../../../src/topology/fisco/plan/types.js";
 import type { LedgerReading } from "./audit.js";
 import { FiscoClient } from "./fisco-client.js";
 import { connectToNode, type NodeConnection } from "./fisco-node.js";

@@ -3,7 +3,7 @@ import * as grpc from "@grpc/grpc-js";
 import { connect, type Gateway, hash, type Signer, signers } from "@hyperledger/fabric-gateway";
 import { discovery, gateway as gatewayProto, gossip, msp, peer } from "@hyperledger/fabric-protos";
 import type { OperatedOrganization } from "../../../src/actions/fabric/specs.js";
-import { create, encode } from "../../../src/topology/fabric/blocks/message.js";
+import { create, encode } from "../../../src/protocols/fabric/blocks/message.js";
 import type { FabricNode } from "../../../src/topology/fabric/state/specs.js";
 
 /** The signing identity of an organisation's user. */

@@ -4,7 +4,7 @@
  */
 import { appendFileSync } from "node:fs";
 import type { Action } from "../../../src/actions/action.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
 
 interface Spec {
   readonly servers: readonly { readonly server: { readonly name: string } }[];

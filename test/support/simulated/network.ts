@@ -1,5 +1,5 @@
 import type { StackInput } from "../../../src/config/schema.js";
-import { sha256 } from "../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../src/protocols/formats/sha256.js";
 
 /** The size of a generated network. */
 export interface NetworkSize {

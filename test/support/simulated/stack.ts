@@ -6,7 +6,7 @@ import { buildPlugins } from "../../../dev/providers/build.js";
 import { simulatedVariable } from "../../../dev/providers/docker/simulated.js";
 import { nodeBundle } from "../../../dev/tools/bundle.js";
 import { toolEnvironment } from "../../../dev/tools/environment.js";
-import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { lastLines, type ProcessResult, run, tryRun } from "../../../src/runtime/process.js";
 import type { StateExport } from "../../../src/state/export.js";
 

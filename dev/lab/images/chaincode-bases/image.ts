@@ -1,6 +1,6 @@
 import { cp, readFile, realpath, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { cachePath, checkoutPath } from "../../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../../src/runtime/checkout.js";
 import { run } from "../../../../src/runtime/process.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";

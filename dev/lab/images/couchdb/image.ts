@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import { ensureCondaPackages } from "../../../tools/conda.js";
 import { baseEntries } from "../base.js";
 import { debianParts } from "../debian.js";

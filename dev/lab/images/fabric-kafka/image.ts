@@ -1,4 +1,4 @@
-import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { jarEntries, loggingVariable, noStartScript } from "../java.js";

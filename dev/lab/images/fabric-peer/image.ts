@@ -1,4 +1,4 @@
-import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import {
   type FabricRelease,
   fabricBase,

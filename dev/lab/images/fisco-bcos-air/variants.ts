@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { link, mkdir, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
-import { cachePath, root } from "../../../../src/cli/checkout.js";
+import { cachePath, root } from "../../../../src/runtime/checkout.js";
 import { archOf } from "../../inventory.js";
 import { imageArchive } from "../archive.js";
 import { ensureImages } from "../build.js";

@@ -1,4 +1,4 @@
-import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, searchPath } from "../image.js";
 import { nodeEntries, nodeInputs } from "../node.js";

@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
-import { cachePath, checkoutPath } from "../../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../../src/runtime/checkout.js";
 import { ensureCondaPackages } from "../../../tools/conda.js";
 import { runInDebian } from "../../host-image.js";
 import { baseEntries } from "../base.js";

@@ -1,6 +1,6 @@
 /** Debian's builds of the monitoring programs, with the user, entrypoint and volumes of the published images. */
 import { readFile } from "node:fs/promises";
-import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import { type CurrentPackage, ensureCurrentPackage } from "../../current-packages.js";
 import { baseEntries } from "../base.js";
 import { debianParts, parsePackages } from "../debian.js";

@@ -1,6 +1,6 @@
 import { cp, mkdir } from "node:fs/promises";
-import { cachePath, checkoutPath } from "../../../../src/cli/checkout.js";
 import defaultImages from "../../../../src/config/default-images.json" with { type: "json" };
+import { cachePath, checkoutPath } from "../../../../src/runtime/checkout.js";
 import { pullImage, withRetries } from "../../../tools/download.js";
 import { goBuild } from "../../../tools/go-tools.js";
 import { runInImage } from "../../host-image.js";

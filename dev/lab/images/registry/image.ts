@@ -1,4 +1,4 @@
-import { cachePath, checkoutPath } from "../../../../src/cli/checkout.js";
+import { cachePath, checkoutPath } from "../../../../src/runtime/checkout.js";
 import { baseEntries } from "../base.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { z } from "zod";
-import { sha256 } from "../../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../../src/protocols/formats/sha256.js";
 import { read } from "../fisco/files.js";
 import { parseIni } from "../fisco/ini.js";
 import { parsed } from "../fisco/json-rpc.js";

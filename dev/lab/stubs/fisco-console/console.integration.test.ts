@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { root } from "../../../../src/cli/checkout.js";
+import { root } from "../../../../src/runtime/checkout.js";
 import { tryRun } from "../../../../src/runtime/process.js";
 import { nodeBundle } from "../../../tools/bundle.js";
 import { type TestChain, writeChain } from "../testing/chain.js";

@@ -1,4 +1,4 @@
-import { sha256 } from "../../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../../src/protocols/formats/sha256.js";
 import { type Ini, parseIni } from "./ini.js";
 import type { GenesisBlock } from "./ledger.js";
 import { shortNodeId } from "./log.js";

@@ -30,7 +30,7 @@ export type Message = z.infer<typeof message>;
 /** The node's identity, limits, transport, logger and clock, which are injected into a group. */
 export interface GroupContext {
   readonly nodeId: string;
-  /** Settings that must match on all nodes; see src/topology/fisco/node.ts. */
+  /** Settings that must match on all nodes; see src/topology/fisco/plan/node.ts. */
   readonly alike: string;
   readonly maxTransactions: number;
   /** Minimum time between two blocks. */

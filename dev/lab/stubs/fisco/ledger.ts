@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { sha256 } from "../../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../../src/protocols/formats/sha256.js";
 import { Journal } from "./journal.js";
 import type { Members } from "./quorum.js";
 

@@ -1,4 +1,4 @@
-import { sha256 } from "../../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../../src/protocols/formats/sha256.js";
 import { dispatch, encodeValues, keccak, type Methods, precompiled, type Values } from "./abi.js";
 import { type CnsEntry, cnsAddress, cnsMethods, nameTaken } from "./cns.js";
 import type { State, Transaction } from "./ledger.js";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Definition } from "../../../topology/fabric/chaincode/definition.js";
-import { desiredDefinition } from "../../../topology/fabric/chaincode/definition.js";
+import type { Definition } from "../../../protocols/fabric/definition.js";
+import { desiredDefinition } from "../../../protocols/fabric/definition.js";
 import { approveAction, commitAction, joinAction, releaseAction, sharedStage } from "./actions.js";
 
 test.each([

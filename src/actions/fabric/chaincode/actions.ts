@@ -3,7 +3,7 @@ import {
   type Definition,
   definitionText,
   difference,
-} from "../../../topology/fabric/chaincode/definition.js";
+} from "../../../protocols/fabric/definition.js";
 import type { SharedDefinition } from "../../../topology/fabric/state/specs.js";
 
 /** Pure functions that decide, from the observed state, which action a step takes. The steps perform the action. */

@@ -1,11 +1,11 @@
-import { pollUntil } from "../../../runtime/poll.js";
-import type { Waiting } from "../../../state/steps.js";
 import {
   type DefinedChaincode,
   type Definition,
   desiredDefinition,
   withSequence,
-} from "../../../topology/fabric/chaincode/definition.js";
+} from "../../../protocols/fabric/definition.js";
+import { pollUntil } from "../../../runtime/poll.js";
+import type { Waiting } from "../../../state/steps.js";
 import type { ApproveSpec } from "../../../topology/fabric/state/specs.js";
 import { retryableFailures } from "../failures.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";

@@ -1,19 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
-import { scaled } from "../../../runtime/limits.js";
-import { type Attempt, Deadline, pollUntil, sleep } from "../../../runtime/poll.js";
-import type { Waiting } from "../../../state/steps.js";
 import {
   type ChaincodeCall,
   configOf,
   minimalSigners,
   signerInRole,
-} from "../../../topology/fabric/blocks/index.js";
-import { endorsementPolicyAt } from "../../../topology/fabric/blocks/policy/signers.js";
-import {
-  type Definition,
-  desiredDefinition,
-  initRequired,
-} from "../../../topology/fabric/chaincode/definition.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import { endorsementPolicyAt } from "../../../protocols/fabric/blocks/policy/signers.js";
+import { type Definition, desiredDefinition, initRequired } from "../../../protocols/fabric/definition.js";
+import { scaled } from "../../../runtime/limits.js";
+import { type Attempt, Deadline, pollUntil, sleep } from "../../../runtime/poll.js";
+import type { Waiting } from "../../../state/steps.js";
 import type { CommitSpec, SharedDefinition } from "../../../topology/fabric/state/specs.js";
 import { type Failure, retryableFailures } from "../failures.js";
 import { adminAction, OrganizationClient, type RequestFailure } from "../organization-client.js";

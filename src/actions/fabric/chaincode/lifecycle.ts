@@ -1,6 +1,6 @@
 import { peer } from "@hyperledger/fabric-protos";
-import type { Definition } from "../../../topology/fabric/chaincode/definition.js";
-import { readDefinition, writeDefinition } from "../../../topology/fabric/chaincode/definition-message.js";
+import type { Definition } from "../../../protocols/fabric/definition.js";
+import { readDefinition, writeDefinition } from "../../../protocols/fabric/definition-message.js";
 import type { ChaincodeDefinition } from "../../../topology/fabric/state/specs.js";
 import type { ChaincodeResponse, OrganizationClient, RequestFailure } from "../organization-client.js";
 import { payloadOf, systemCall } from "../peers.js";

@@ -3,8 +3,8 @@ import { createServer } from "node:http2";
 import { type AddressInfo, connect, createServer as createTcpServer, type Server } from "node:net";
 import { peer } from "@hyperledger/fabric-protos";
 import { expect, onTestFinished, test } from "vitest";
+import { create, encode } from "../../../protocols/fabric/blocks/message.js";
 import type { Runtime } from "../../../runtime/runtime.js";
-import { create, encode } from "../../../topology/fabric/blocks/message.js";
 import type { ChaincodeServer } from "../specs.js";
 import { registrationProblem } from "./registration.js";
 

@@ -1,9 +1,9 @@
+import { desiredDefinition, withSequence } from "../../../protocols/fabric/definition.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import { scaled } from "../../../runtime/limits.js";
 import { Deadline, poll, pollUntil } from "../../../runtime/poll.js";
 import { logProgress } from "../../../runtime/scope.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
-import { desiredDefinition, withSequence } from "../../../topology/fabric/chaincode/definition.js";
 import type { ChaincodeDefinition } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 import { retryableFailures } from "../failures.js";

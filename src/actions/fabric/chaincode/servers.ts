@@ -1,5 +1,5 @@
-import type { Plan } from "../../../topology/model/plan.js";
-import type { PlannedService } from "../../../topology/model/service.js";
+import type { Plan } from "../../../topology/plan/model/plan.js";
+import type { PlannedService } from "../../../topology/plan/model/service.js";
 import { serverOf } from "../../gates/member.js";
 import type { ChaincodeServer } from "../specs.js";
 

@@ -1,5 +1,5 @@
+import { readBlock } from "../../../protocols/fabric/blocks/index.js";
 import { poll } from "../../../runtime/poll.js";
-import { readBlock } from "../../../topology/fabric/blocks/index.js";
 import { asUser, type Session } from "../as-user.js";
 import type { OrganizationClient } from "../organization-client.js";
 import { callOf, payloadOf, queryChaincodeWithRetry, queryPeerHeight, systemCall } from "../peers.js";

@@ -1,5 +1,5 @@
+import { anchorUpdate } from "../../../protocols/fabric/blocks/index.js";
 import { pollUntil } from "../../../runtime/poll.js";
-import { anchorUpdate } from "../../../topology/fabric/blocks/index.js";
 import type { AnchorsSpec } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 import { OrganizationClient } from "../organization-client.js";

@@ -2,15 +2,15 @@ import { generateKeyPairSync } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
-import type { Runtime } from "../../../runtime/runtime.js";
 import {
   channelRoot,
   type Genesis,
   genesisBlock,
   nextChange,
-} from "../../../topology/fabric/blocks/index.js";
-import { forged } from "../../../topology/fabric/blocks/testing/edits.js";
-import { bftChannel, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import { forged } from "../../../protocols/fabric/blocks/testing/edits.js";
+import { bftChannel, origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
+import type { Runtime } from "../../../runtime/runtime.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import type { TlsClient } from "../../tls-over.js";
 import { OrdererClient } from "../orderer-client.js";

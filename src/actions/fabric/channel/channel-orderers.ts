@@ -1,13 +1,10 @@
 import { randomBytes } from "node:crypto";
 import type { common } from "@hyperledger/fabric-protos";
-import { shortReason } from "../../../runtime/exchange.js";
-import { Deadline, pollUntil } from "../../../runtime/poll.js";
-import type { Runtime } from "../../../runtime/runtime.js";
-import { blockLimitRefusal } from "../../../topology/fabric/blocks/batch.js";
-import { readBlock } from "../../../topology/fabric/blocks/block.js";
-import { oversizedGroups } from "../../../topology/fabric/blocks/changes/partner-warnings.js";
-import type { UpdateProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
-import { reviewProposal, updateProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
+import { blockLimitRefusal } from "../../../protocols/fabric/blocks/batch.js";
+import { readBlock } from "../../../protocols/fabric/blocks/block.js";
+import { oversizedGroups } from "../../../protocols/fabric/blocks/changes/partner-warnings.js";
+import type { UpdateProposal } from "../../../protocols/fabric/blocks/changes/proposal.js";
+import { reviewProposal, updateProposal } from "../../../protocols/fabric/blocks/changes/proposal.js";
 import {
   authorizeUpdate,
   type ChannelChange,
@@ -23,12 +20,18 @@ import {
   type PublicOrganization,
   type Scope,
   updateEnvelope,
-} from "../../../topology/fabric/blocks/index.js";
-import { admissible, decidesConsentersOf } from "../../../topology/fabric/blocks/partners.js";
-import { commonName } from "../../../topology/fabric/blocks/policy/identity.js";
-import { refersTo } from "../../../topology/fabric/endpoints.js";
-import { channelHeight, membershipObstacles } from "../../../topology/fabric/ordering/membership-change.js";
-import { isByzantine } from "../../../topology/fabric/ordering/traits.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import { admissible, decidesConsentersOf } from "../../../protocols/fabric/blocks/partners.js";
+import { commonName } from "../../../protocols/fabric/blocks/policy/identity.js";
+import { isByzantine } from "../../../protocols/fabric/consensus-traits.js";
+import { shortReason } from "../../../runtime/exchange.js";
+import { Deadline, pollUntil } from "../../../runtime/poll.js";
+import type { Runtime } from "../../../runtime/runtime.js";
+import {
+  channelHeight,
+  membershipObstacles,
+} from "../../../topology/fabric/health/quorums/membership-change.js";
+import { refersTo } from "../../../topology/fabric/plan/endpoints.js";
 import type { ChannelOrderer, ConfigureChannelSpec, Relays } from "../../../topology/fabric/state/specs.js";
 import { recordSignature } from "../../records/audit.js";
 import type { Refusal } from "../chaincode/actions.js";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { genesisBlock, readBlock } from "../../../protocols/fabric/blocks/index.js";
+import { forged } from "../../../protocols/fabric/blocks/testing/edits.js";
+import { bftChannel, origin } from "../../../protocols/fabric/blocks/testing/network.js";
 import { Deadline } from "../../../runtime/poll.js";
-import { genesisBlock, readBlock } from "../../../topology/fabric/blocks/index.js";
-import { forged } from "../../../topology/fabric/blocks/testing/edits.js";
-import { bftChannel, origin } from "../../../topology/fabric/blocks/testing/network.js";
 import type { OrdererClient } from "../orderer-client.js";
 import { ChannelReader } from "./channel-reader.js";
 

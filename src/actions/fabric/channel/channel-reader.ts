@@ -1,6 +1,3 @@
-import { shortReason } from "../../../runtime/exchange.js";
-import { type Attempt, type Deadline, pollUntil } from "../../../runtime/poll.js";
-import { logWarning } from "../../../runtime/scope.js";
 import {
   configOf,
   hasValidDataHash,
@@ -9,10 +6,13 @@ import {
   readBlock,
   readChannelConfig,
   verifySuccessor,
-} from "../../../topology/fabric/blocks/index.js";
-import type { OrganizationGroup } from "../../../topology/fabric/blocks/partners.js";
-import { refersTo } from "../../../topology/fabric/endpoints.js";
-import { usesBrokers } from "../../../topology/fabric/ordering/traits.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import type { OrganizationGroup } from "../../../protocols/fabric/blocks/partners.js";
+import { usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
+import { shortReason } from "../../../runtime/exchange.js";
+import { type Attempt, type Deadline, pollUntil } from "../../../runtime/poll.js";
+import { logWarning } from "../../../runtime/scope.js";
+import { refersTo } from "../../../topology/fabric/plan/endpoints.js";
 import type { Relays } from "../../../topology/fabric/state/specs.js";
 import type { OrdererClient, OrdererRefusal } from "../orderer-client.js";
 import type { ConfigureChannelSecrets } from "../specs.js";

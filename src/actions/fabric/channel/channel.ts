@@ -1,5 +1,5 @@
+import { channelCreation, readBlock } from "../../../protocols/fabric/blocks/index.js";
 import { pollUntil } from "../../../runtime/poll.js";
-import { channelCreation, readBlock } from "../../../topology/fabric/blocks/index.js";
 import type { ChannelSpec } from "../../../topology/fabric/state/specs.js";
 import { adminAction } from "../organization-client.js";
 

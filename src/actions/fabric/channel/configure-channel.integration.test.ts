@@ -12,17 +12,17 @@ import {
   test,
   vi,
 } from "vitest";
-import { inScope } from "../../../runtime/scope.js";
-import { batchValues } from "../../../topology/fabric/blocks/batch.js";
-import { configValue } from "../../../topology/fabric/blocks/group.js";
+import { batchValues } from "../../../protocols/fabric/blocks/batch.js";
+import { configValue } from "../../../protocols/fabric/blocks/group.js";
 import {
   authorizeUpdate,
   membershipIn,
   settingsOf,
   signedUpdate,
-} from "../../../topology/fabric/blocks/index.js";
-import { policyOf } from "../../../topology/fabric/blocks/policy/policies.js";
-import { type Edit, editMsp, forged, groupAt } from "../../../topology/fabric/blocks/testing/edits.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import { policyOf } from "../../../protocols/fabric/blocks/policy/policies.js";
+import { type Edit, editMsp, forged, groupAt } from "../../../protocols/fabric/blocks/testing/edits.js";
+import { inScope } from "../../../runtime/scope.js";
 import { OrdererClient } from "../orderer-client.js";
 import { direct, LoopbackOrderers } from "../testing/loopback-orderers.js";
 import { TestChannel } from "../testing/test-channel.js";

@@ -1,11 +1,6 @@
 import { rmSync } from "node:fs";
-import { failFast } from "../../../runtime/connection-pool.js";
-import { withRuntime } from "../../../runtime/create-runtime.js";
-import { Deadline } from "../../../runtime/poll.js";
-import type { Runtime } from "../../../runtime/runtime.js";
-import { logProgress, logWarning } from "../../../runtime/scope.js";
-import { nextChange, phasesBeforeRemovals } from "../../../topology/fabric/blocks/changes/next-change.js";
-import type { Genesis } from "../../../topology/fabric/blocks/channel-groups.js";
+import { nextChange, phasesBeforeRemovals } from "../../../protocols/fabric/blocks/changes/next-change.js";
+import type { Genesis } from "../../../protocols/fabric/blocks/channel-groups.js";
 import {
   type ChannelChange,
   changedSettings,
@@ -16,17 +11,22 @@ import {
   planChanges,
   type Scope,
   settingsOf,
-} from "../../../topology/fabric/blocks/index.js";
-import type { PublicOrganization } from "../../../topology/fabric/blocks/msp.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import type { PublicOrganization } from "../../../protocols/fabric/blocks/msp.js";
 import {
   alignedWith,
   irremovableOwners,
   organizationsIn,
   withOpaquePartners,
-} from "../../../topology/fabric/blocks/partners.js";
-import { configDrift } from "../../../topology/fabric/drift/configuration.js";
-import { refersTo } from "../../../topology/fabric/endpoints.js";
-import { type Applied, updateScope } from "../../../topology/fabric/managed.js";
+} from "../../../protocols/fabric/blocks/partners.js";
+import { failFast } from "../../../runtime/connection-pool.js";
+import { withRuntime } from "../../../runtime/create-runtime.js";
+import { Deadline } from "../../../runtime/poll.js";
+import type { Runtime } from "../../../runtime/runtime.js";
+import { logProgress, logWarning } from "../../../runtime/scope.js";
+import { type Applied, updateScope } from "../../../topology/fabric/changes/managed.js";
+import { configDrift } from "../../../topology/fabric/health/drift/configuration.js";
+import { refersTo } from "../../../topology/fabric/plan/endpoints.js";
 import type { ConfigureChannelSpec } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 import { channelClients } from "../orderer-client.js";

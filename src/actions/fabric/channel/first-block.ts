@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
+import { genesisBlock, readBlock } from "../../../protocols/fabric/blocks/index.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import { type Attempt, Deadline, failedAttempt, pollUntil } from "../../../runtime/poll.js";
 import { logWarning } from "../../../runtime/scope.js";
-import { genesisBlock, readBlock } from "../../../topology/fabric/blocks/index.js";
 import type { Action } from "../../action.js";
 import { OrdererClient, type OrdererRefusal } from "../orderer-client.js";
 import type { ConfigureChannelSecrets, FirstBlockSpec, GenesisSpec } from "../specs.js";

@@ -1,8 +1,8 @@
 import { common, peer } from "@hyperledger/fabric-protos";
 import { afterEach, expect, test, vi } from "vitest";
+import { type ChaincodeCall, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
+import { origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import { Deadline } from "../../../runtime/poll.js";
-import { type ChaincodeCall, genesisBlock } from "../../../topology/fabric/blocks/index.js";
-import { origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import type { JoinSpec } from "../../../topology/fabric/state/specs.js";
 import { OrganizationClient } from "../organization-client.js";
 import type { Secrets } from "../specs.js";

@@ -1,5 +1,5 @@
+import { readBlock } from "../../../protocols/fabric/blocks/index.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
-import { readBlock } from "../../../topology/fabric/blocks/index.js";
 import type { JoinSpec } from "../../../topology/fabric/state/specs.js";
 import { joinAction } from "../chaincode/actions.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";

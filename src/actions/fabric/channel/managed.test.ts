@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import { nextAnchorRevisions } from "../../../topology/fabric/managed.js";
+import { raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
+import { nextAnchorRevisions } from "../../../topology/fabric/changes/managed.js";
 import { mergeManaged } from "./managed.js";
 
 const spec = { kind: "application", desired: raftChannel } as const;

@@ -1,5 +1,5 @@
-import { channelRoot, membershipIn } from "../../../topology/fabric/blocks/index.js";
-import { type Managed, managedSettings, nextRevisions } from "../../../topology/fabric/managed.js";
+import { channelRoot, membershipIn } from "../../../protocols/fabric/blocks/index.js";
+import { type Managed, managedSettings, nextRevisions } from "../../../topology/fabric/changes/managed.js";
 import type { ManagedSpec } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 

@@ -1,4 +1,4 @@
-import { targets } from "../../../topology/fabric/migration/targets.js";
+import { targets } from "../../../topology/fabric/changes/migration/targets.js";
 import type { Action } from "../../action.js";
 import type { MigratedSpec } from "../specs.js";
 

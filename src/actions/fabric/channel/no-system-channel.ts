@@ -1,11 +1,11 @@
+import { configOf } from "../../../protocols/fabric/blocks/index.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import { Deadline, failedAttempt, pollUntil } from "../../../runtime/poll.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { logProgress } from "../../../runtime/scope.js";
-import { configOf } from "../../../topology/fabric/blocks/index.js";
-import { stateChange } from "../../../topology/fabric/migration/changes.js";
+import { stateChange } from "../../../topology/fabric/changes/migration/changes.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
-import { unmetQuorumConditions } from "../../../topology/quorum/in-sync.js";
+import { unmetQuorumConditions } from "../../../topology/health/quorum/in-sync.js";
 import type { Action } from "../../action.js";
 import { observeMembers } from "../../gates/observe-members.js";
 import { waitForHealth } from "../../gates/wait-for-health.js";

@@ -3,20 +3,20 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readProposal } from "../../../topology/fabric/blocks/changes/proposal.js";
-import { channelRoot } from "../../../topology/fabric/blocks/channel-groups.js";
-import { bytesOf } from "../../../topology/fabric/blocks/group.js";
-import { mspsOf, readBlock, settingsOf } from "../../../topology/fabric/blocks/index.js";
-import { policyOf } from "../../../topology/fabric/blocks/policy/policies.js";
-import { asPartner } from "../../../topology/fabric/blocks/testing/bundles.js";
-import { editMsp, groupAt } from "../../../topology/fabric/blocks/testing/edits.js";
+import { readProposal } from "../../../protocols/fabric/blocks/changes/proposal.js";
+import { channelRoot } from "../../../protocols/fabric/blocks/channel-groups.js";
+import { bytesOf } from "../../../protocols/fabric/blocks/group.js";
+import { mspsOf, readBlock, settingsOf } from "../../../protocols/fabric/blocks/index.js";
+import { policyOf } from "../../../protocols/fabric/blocks/policy/policies.js";
+import { asPartner } from "../../../protocols/fabric/blocks/testing/bundles.js";
+import { editMsp, groupAt } from "../../../protocols/fabric/blocks/testing/edits.js";
 import {
   field,
   obstruct,
   setPolicy,
   unverifiableSignature,
-} from "../../../topology/fabric/blocks/testing/hostile.js";
-import { signUpdate } from "../../../topology/fabric/blocks/testing/signed.js";
+} from "../../../protocols/fabric/blocks/testing/hostile.js";
+import { signUpdate } from "../../../protocols/fabric/blocks/testing/signed.js";
 import { LoopbackOrderers } from "../testing/loopback-orderers.js";
 import { TestChannel } from "../testing/test-channel.js";
 import { writeProposal } from "./proposals.js";

@@ -2,12 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readExchangedFile, writePublicFile } from "../../../artifacts/exchanged-file.js";
-import { InvalidFileError } from "../../../topology/exchange.js";
+import { InvalidFileError } from "../../../protocols/exchange.js";
 import {
   proposalBytes,
   readProposal,
   type UpdateProposal,
-} from "../../../topology/fabric/blocks/changes/proposal.js";
+} from "../../../protocols/fabric/blocks/changes/proposal.js";
 
 /** The directory of proposals, relative to the project directory. */
 export const proposalsDirectory = "proposals";

@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { testCa } from "../../../../test/support/test-ca.js";
+import { genesisBlock, readBlock } from "../../../protocols/fabric/blocks/index.js";
+import { editMsp, forged } from "../../../protocols/fabric/blocks/testing/edits.js";
+import { organization, origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
+import { issueCrl } from "../../../protocols/fabric/blocks/testing/signed.js";
 import type { Runtime } from "../../../runtime/runtime.js";
-import { genesisBlock, readBlock } from "../../../topology/fabric/blocks/index.js";
-import { editMsp, forged } from "../../../topology/fabric/blocks/testing/edits.js";
-import { organization, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import { issueCrl } from "../../../topology/fabric/blocks/testing/signed.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { OrdererClient } from "../orderer-client.js";
 import type { ConfigureChannelSecrets } from "../specs.js";

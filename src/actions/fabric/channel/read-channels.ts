@@ -1,5 +1,5 @@
-import { readChannelConfig } from "../../../topology/fabric/blocks/index.js";
-import type { ObservedChannel, ObservedPeer } from "../../../topology/fabric/drift/channel.js";
+import { readChannelConfig } from "../../../protocols/fabric/blocks/index.js";
+import type { ObservedChannel, ObservedPeer } from "../../../topology/fabric/health/drift/channel.js";
 import { asSignerError } from "../../signer-error.js";
 import { asUser } from "../as-user.js";
 import { listInstalledPackages } from "../chaincode/install.js";

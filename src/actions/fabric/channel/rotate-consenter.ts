@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import type { common } from "@hyperledger/fabric-protos";
+import type { ChannelChange } from "../../../protocols/fabric/blocks/changes/next-change.js";
+import { configOf } from "../../../protocols/fabric/blocks/index.js";
+import { withConsenterCertificate } from "../../../protocols/fabric/blocks/membership.js";
+import { pemBytes } from "../../../protocols/fabric/blocks/msp.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
-import type { ChannelChange } from "../../../topology/fabric/blocks/changes/next-change.js";
-import { configOf } from "../../../topology/fabric/blocks/index.js";
-import { withConsenterCertificate } from "../../../topology/fabric/blocks/membership.js";
-import { pemBytes } from "../../../topology/fabric/blocks/msp.js";
-import { refersTo } from "../../../topology/fabric/endpoints.js";
+import { refersTo } from "../../../topology/fabric/plan/endpoints.js";
 import type { KeyProposal } from "../../../topology/fabric/state/specs.js";
 import type { Action } from "../../action.js";
 import type { ConfigureChannelSecrets } from "../specs.js";

@@ -5,7 +5,7 @@ import {
   brokerRules,
   type KafkaResponse,
   type Partition,
-} from "../../../topology/fabric/ordering/kafka/broker-rules.js";
+} from "../../../topology/fabric/health/quorums/brokers.js";
 import { mutualTlsCertificate, openClientPort } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
 import type { GateMember } from "../../specs.js";

@@ -1,7 +1,7 @@
 import { platformOf } from "../../../runtime/create-runtime.js";
 import type { ServiceVolume } from "../../../runtime/volume.js";
-import type { PlanWithFabric } from "../../../topology/fabric/types.js";
-import type { PlannedService } from "../../../topology/model/service.js";
+import type { PlanWithFabric } from "../../../topology/fabric/plan/types.js";
+import type { PlannedService } from "../../../topology/plan/model/service.js";
 import { serverOf } from "../../gates/member.js";
 
 /** The volumes that hold a network's blocks. */

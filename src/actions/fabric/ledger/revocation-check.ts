@@ -3,6 +3,7 @@
  * accept transactions as soon as they can accept the CRLs, so no peer runs until the blocks in between have been checked.
  */
 
+import { configOf, lastConfigIn } from "../../../protocols/fabric/blocks/block.js";
 import { failFast } from "../../../runtime/connection-pool.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import type { Runtime } from "../../../runtime/runtime.js";
@@ -11,13 +12,12 @@ import { messageOf } from "../../../runtime/ssh/errors.js";
 import { quote } from "../../../runtime/ssh/quote.js";
 import { type OpenVolume, type ServiceVolume, withVolumes } from "../../../runtime/volume.js";
 import { exposureFile } from "../../../runtime/volume-directory.js";
-import { configOf, lastConfigIn } from "../../../topology/fabric/blocks/block.js";
 import {
   holdersText,
   notInForce,
   type RevokedCertificate,
   revokedSigners,
-} from "../../../topology/fabric/pki/trust.js";
+} from "../../../topology/fabric/changes/pki/trust.js";
 import type { Action } from "../../action.js";
 import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";

@@ -1,8 +1,8 @@
 /** Reads the ledgers in a copy of a node's volume, one block file at a time. */
 
+import { blocksInFile } from "../../../protocols/fabric/blocks/block-file.js";
 import { shortReason } from "../../../runtime/exchange.js";
 import { logProgress } from "../../../runtime/scope.js";
-import { blocksInFile } from "../../../topology/fabric/blocks/block-file.js";
 
 interface SavedVolume {
   readonly paths: readonly string[];

@@ -1,8 +1,8 @@
 import type { common } from "@hyperledger/fabric-protos";
+import { configOf } from "../../../protocols/fabric/blocks/block.js";
 import { shortReason } from "../../../runtime/exchange.js";
 import type { OpenVolume } from "../../../runtime/volume.js";
-import { configOf } from "../../../topology/fabric/blocks/block.js";
-import type { FabricPlan } from "../../../topology/fabric/types.js";
+import type { FabricPlan } from "../../../topology/fabric/plan/types.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { readNodes, type StoredNode } from "./stored-nodes.js";
 

@@ -1,13 +1,13 @@
-import { limits } from "../../../runtime/limits.js";
-import { quote } from "../../../runtime/ssh/quote.js";
-import type { VolumeShell } from "../../../runtime/volume.js";
-import { lastConfigIn, readBlock } from "../../../topology/fabric/blocks/block.js";
+import { lastConfigIn, readBlock } from "../../../protocols/fabric/blocks/block.js";
 import {
   blocksInFile,
   blocksInTail,
   firstNumberIn,
   type StoredBlock,
-} from "../../../topology/fabric/blocks/block-file.js";
+} from "../../../protocols/fabric/blocks/block-file.js";
+import { limits } from "../../../runtime/limits.js";
+import { quote } from "../../../runtime/ssh/quote.js";
+import type { VolumeShell } from "../../../runtime/volume.js";
 
 /** The sizes to try, in order, when reading the end of a block file. The last size covers a whole file. */
 const tailBytes = [64 * 1024, 2 * 1024 ** 2, 16 * 1024 ** 2, 128 * 1024 ** 2];

@@ -1,8 +1,8 @@
+import type { StoredBlock } from "../../../protocols/fabric/blocks/block-file.js";
+import { isSignedByOrderer } from "../../../protocols/fabric/blocks/block-signature.js";
 import { shortReason } from "../../../runtime/exchange.js";
 import { logWarning } from "../../../runtime/scope.js";
 import type { OpenVolume, ServiceVolume, VolumeShell } from "../../../runtime/volume.js";
-import type { StoredBlock } from "../../../topology/fabric/blocks/block-file.js";
-import { isSignedByOrderer } from "../../../topology/fabric/blocks/block-signature.js";
 import { isLogged, StoredLedger } from "./stored-ledger.js";
 
 /** A node's on-disk state. */

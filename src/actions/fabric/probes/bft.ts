@@ -1,8 +1,4 @@
-import {
-  type BftResponse,
-  type BftView,
-  bftRules,
-} from "../../../topology/fabric/ordering/bft/quorum-rules.js";
+import { type BftResponse, type BftView, bftRules } from "../../../topology/fabric/health/quorums/bft.js";
 import { tlsCertificate } from "../../gates/client-port.js";
 import type { QuorumProbe } from "../../gates/observe-members.js";
 import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";

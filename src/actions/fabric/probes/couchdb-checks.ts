@@ -1,4 +1,4 @@
-import type { PlannedService, ReadyCheck } from "../../../topology/model/service.js";
+import type { PlannedService, ReadyCheck } from "../../../topology/plan/model/service.js";
 
 /** Returns a check of CouchDB's health endpoint on the server's loopback address. */
 export function couchdbCheck(port: number): ReadyCheck {

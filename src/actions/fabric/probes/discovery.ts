@@ -1,21 +1,21 @@
 import { X509Certificate } from "node:crypto";
 import { discovery, gossip, msp } from "@hyperledger/fabric-protos";
+import { creatorOf, type SigningIdentity, signContent } from "../../../protocols/fabric/blocks/index.js";
+import { create, encode } from "../../../protocols/fabric/blocks/message.js";
 import { failFast } from "../../../runtime/connection-pool.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import { grpcCall } from "../../../runtime/grpc.js";
 import { scaled } from "../../../runtime/limits.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { logWarning } from "../../../runtime/scope.js";
-import { hasAnchors } from "../../../topology/fabric/availability.js";
-import { creatorOf, type SigningIdentity, signContent } from "../../../topology/fabric/blocks/index.js";
-import { create, encode } from "../../../topology/fabric/blocks/message.js";
+import { hasAnchors } from "../../../topology/fabric/health/availability.js";
 import {
   type Listing,
   type MissingListing,
   missingListings,
   type OwnPeer,
-} from "../../../topology/fabric/discovery.js";
-import type { PlanWithFabric } from "../../../topology/fabric/types.js";
+} from "../../../topology/fabric/health/discovery.js";
+import type { PlanWithFabric } from "../../../topology/fabric/plan/types.js";
 import type { Action } from "../../action.js";
 import { gateMember, serverOf } from "../../gates/member.js";
 import { waitOrExplain } from "../../gates/wait-or-explain.js";

@@ -6,8 +6,8 @@ import {
   ordererRules,
   type PeerResponse,
   peerRules,
-} from "../../../topology/fabric/quorums/ledgers.js";
-import type { ObservedTrust } from "../../../topology/monitoring/trust.js";
+} from "../../../topology/fabric/health/quorums/ledgers.js";
+import type { ObservedTrust } from "../../../topology/plan/monitoring/trust.js";
 import { tlsCertificate } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
 import type { GateMember } from "../../specs.js";

@@ -2,7 +2,7 @@ import {
   type ConsenterView,
   type RaftResponse,
   raftRules,
-} from "../../../topology/fabric/ordering/raft/quorum-rules.js";
+} from "../../../topology/fabric/health/quorums/raft.js";
 import { tlsCertificate } from "../../gates/client-port.js";
 import type { QuorumProbe } from "../../gates/observe-members.js";
 import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";

@@ -7,10 +7,10 @@ import { X509Certificate } from "node:crypto";
 import { connect } from "node:http2";
 import type { Duplex } from "node:stream";
 import { connect as connectTls } from "node:tls";
+import { fingerprintOf } from "../../../protocols/formats/certificate-summary.js";
 import { limits } from "../../../runtime/limits.js";
-import { fingerprintOf } from "../../../topology/formats/certificate-summary.js";
-import type { ObservedTrust } from "../../../topology/monitoring/trust.js";
-import { trustId } from "../../../topology/monitoring/trust.js";
+import type { ObservedTrust } from "../../../topology/plan/monitoring/trust.js";
+import { trustId } from "../../../topology/plan/monitoring/trust.js";
 
 /** Sends a signed request for a channel's configuration. @throws Error if the peer does not return it */
 export async function queryTrust(socket: Duplex, request: Uint8Array): Promise<ObservedTrust> {

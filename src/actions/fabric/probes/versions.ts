@@ -1,7 +1,7 @@
+import { compareVersions } from "../../../protocols/formats/version.js";
 import { withRuntime } from "../../../runtime/create-runtime.js";
 import { httpGet } from "../../../runtime/exchange.js";
 import type { Runtime } from "../../../runtime/runtime.js";
-import { compareVersions } from "../../../topology/formats/version.js";
 import type { Action } from "../../action.js";
 import type { GateMember } from "../../specs.js";
 import type { VersionsSpec } from "../specs.js";

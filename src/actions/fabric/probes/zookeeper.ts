@@ -1,9 +1,6 @@
 import { exchange, shortReason } from "../../../runtime/exchange.js";
 import type { ServiceHandle } from "../../../runtime/runtime.js";
-import {
-  type ZooKeeperResponse,
-  zookeeperRules,
-} from "../../../topology/fabric/ordering/kafka/zookeeper-rules.js";
+import { type ZooKeeperResponse, zookeeperRules } from "../../../topology/fabric/health/quorums/zookeeper.js";
 import { mutualTlsCertificate, openClientPort } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
 import type { GateMember } from "../../specs.js";

@@ -6,11 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { cachePath } from "../../../cli/checkout.js";
+import type { Genesis, SigningIdentity } from "../../../protocols/fabric/blocks/index.js";
+import { raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
+import { cachePath } from "../../../runtime/checkout.js";
 import type { Runtime } from "../../../runtime/runtime.js";
 import { freePorts } from "../../../runtime/testing/ports.js";
-import type { Genesis, SigningIdentity } from "../../../topology/fabric/blocks/index.js";
-import { raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import type { ConfigureChannelSecrets } from "../specs.js";
 

@@ -5,13 +5,18 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { common } from "@hyperledger/fabric-protos";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
+import { headerBytes } from "../../../protocols/fabric/blocks/block.js";
+import { type Genesis, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
+import { headerOf, ordererEnvelope, signContent } from "../../../protocols/fabric/blocks/policy/signature.js";
+import {
+  bftChannel,
+  genesis,
+  origin,
+  raftChannel,
+} from "../../../protocols/fabric/blocks/testing/network.js";
+import { signLocally } from "../../../protocols/fabric/blocks/testing/signed.js";
+import { sha256 } from "../../../protocols/formats/sha256.js";
 import type { OpenVolume, ServiceVolume } from "../../../runtime/volume.js";
-import { headerBytes } from "../../../topology/fabric/blocks/block.js";
-import { type Genesis, genesisBlock } from "../../../topology/fabric/blocks/index.js";
-import { headerOf, ordererEnvelope, signContent } from "../../../topology/fabric/blocks/policy/signature.js";
-import { bftChannel, genesis, origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import { signLocally } from "../../../topology/fabric/blocks/testing/signed.js";
-import { sha256 } from "../../../topology/formats/sha256.js";
 
 const newKey = () => generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
 const ca = issue({ commonName: "ca", unit: "ca", kind: "ec", ca: true, key: newKey() });

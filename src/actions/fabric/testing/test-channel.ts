@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
-import { Deadline, pollUntil } from "../../../runtime/poll.js";
 import {
   configOf,
   configUpdate,
@@ -10,11 +9,12 @@ import {
   readBlock,
   type SigningIdentity,
   updateEnvelope,
-} from "../../../topology/fabric/blocks/index.js";
-import type { Edit } from "../../../topology/fabric/blocks/testing/edits.js";
-import { origin } from "../../../topology/fabric/blocks/testing/network.js";
-import { signatureBy, signLocally, signUpdate } from "../../../topology/fabric/blocks/testing/signed.js";
-import type { Applied, Managed } from "../../../topology/fabric/managed.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import type { Edit } from "../../../protocols/fabric/blocks/testing/edits.js";
+import { origin } from "../../../protocols/fabric/blocks/testing/network.js";
+import { signatureBy, signLocally, signUpdate } from "../../../protocols/fabric/blocks/testing/signed.js";
+import { Deadline, pollUntil } from "../../../runtime/poll.js";
+import type { Applied, Managed } from "../../../topology/fabric/changes/managed.js";
 import { updateChannel } from "../channel/configure-channel.js";
 import { mergeManaged } from "../channel/managed.js";
 import { OrdererClient } from "../orderer-client.js";

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { hash } from "bcryptjs";
 import { readArchive } from "../../../artifacts/images/archive.js";
 import { freePort } from "../../../runtime/testing/ports.js";
-import { digestOf, mediaTypes } from "../../../topology/images/manifest.js";
+import { digestOf, mediaTypes } from "../../../topology/plan/images/manifest.js";
 import { RegistryClient } from "../registry-client.js";
 import { readPart } from "../source.js";
 import { TunnelAgent } from "../tunnel-agent.js";

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { hash } from "bcryptjs";
 import { freePort } from "../../../runtime/testing/ports.js";
-import { registryMaterial } from "../../../topology/images/registry.js";
-import type { PlannedService } from "../../../topology/model/service.js";
+import { registryMaterial } from "../../../topology/plan/images/registry.js";
+import type { PlannedService } from "../../../topology/plan/model/service.js";
 import { serverIdentity } from "./certificates.js";
 import type { TestRegistry } from "./registry-double.js";
 

@@ -6,9 +6,9 @@ import type {
   V1ResourceQuota,
 } from "@kubernetes/client-node";
 import { labelKey } from "../../../runtime/stored-names.js";
-import type { Manifest } from "../../../topology/kubernetes/objects.js";
-import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
-import { usageName, usageOf } from "../../../topology/kubernetes/usage.js";
+import type { Manifest } from "../../../topology/plan/kubernetes/objects.js";
+import { readQuantity, sizeQuantity } from "../../../topology/plan/kubernetes/quantity.js";
+import { usageName, usageOf } from "../../../topology/plan/kubernetes/usage.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "../../preflight/report.js";
 import { type DryRun, exceedsQuota } from "./dry-run.js";
 import type { ClusterFacts } from "./facts.js";

@@ -3,7 +3,7 @@ import { terminatingAmong } from "../../../runtime/kubernetes/claims.js";
 import { kubectlOf } from "../../../runtime/pod.js";
 import { commandLine } from "../../../runtime/ssh/quote.js";
 import { labelKey } from "../../../runtime/stored-names.js";
-import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
+import { readQuantity, sizeQuantity } from "../../../topology/plan/kubernetes/quantity.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";

@@ -2,9 +2,9 @@ import type { Api } from "../../../runtime/kubernetes/api.js";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
 import { pathOf, pathOfObject } from "../../../runtime/kubernetes/paths.js";
 import { labelKey } from "../../../runtime/stored-names.js";
-import { changedPaths, fieldManager } from "../../../topology/kubernetes/as-applied.js";
-import type { Manifest } from "../../../topology/kubernetes/objects.js";
-import { groupedBy } from "../../../topology/services-on.js";
+import { changedPaths, fieldManager } from "../../../topology/plan/kubernetes/as-applied.js";
+import type { Manifest } from "../../../topology/plan/kubernetes/objects.js";
+import { groupedBy } from "../../../topology/plan/services-on.js";
 
 /** A planned object and the result of its dry run. */
 export interface DryRun {

@@ -3,7 +3,7 @@ import { type Api, connectApi } from "../../../runtime/kubernetes/api.js";
 import { ignoring } from "../../../runtime/kubernetes/errors.js";
 import { namespacePath, type ObjectKind, pathOf, resources } from "../../../runtime/kubernetes/paths.js";
 import { type Records, readRecords } from "../../../runtime/kubernetes/records.js";
-import type { Manifest } from "../../../topology/kubernetes/objects.js";
+import type { Manifest } from "../../../topology/plan/kubernetes/objects.js";
 import { type DryRun, dryRun, withLive } from "./dry-run.js";
 import type { ClusterCheckSpec } from "./spec.js";
 import { usesMonitors } from "./spec.js";

@@ -1,9 +1,9 @@
 import type { V1PodSpec, V1Taint, V1Toleration } from "@kubernetes/client-node";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
 import { logWarning } from "../../../runtime/scope.js";
-import { readQuantity } from "../../../topology/kubernetes/quantity.js";
-import { usageOf } from "../../../topology/kubernetes/usage.js";
-import { groupedBy } from "../../../topology/services-on.js";
+import { readQuantity } from "../../../topology/plan/kubernetes/quantity.js";
+import { usageOf } from "../../../topology/plan/kubernetes/usage.js";
+import { groupedBy } from "../../../topology/plan/services-on.js";
 import type { Action } from "../../action.js";
 import {
   fail,

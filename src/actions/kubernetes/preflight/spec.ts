@@ -1,10 +1,10 @@
 import { objectName } from "../../../runtime/kubernetes/names.js";
-import { resticImage } from "../../../topology/backup.js";
-import type { PodImage } from "../../../topology/kubernetes/containers.js";
-import { type Manifest, objectsOf } from "../../../topology/kubernetes/objects.js";
-import { volumeMiB } from "../../../topology/kubernetes/pods.js";
-import type { PodImages } from "../../../topology/kubernetes/workloads.js";
-import type { ClusterPlan, PlannedCluster } from "../../../topology/model/plan.js";
+import { resticImage } from "../../../topology/plan/backup.js";
+import type { PodImage } from "../../../topology/plan/kubernetes/containers.js";
+import { type Manifest, objectsOf } from "../../../topology/plan/kubernetes/objects.js";
+import { volumeMiB } from "../../../topology/plan/kubernetes/pods.js";
+import type { PodImages } from "../../../topology/plan/kubernetes/workloads.js";
+import type { ClusterPlan, PlannedCluster } from "../../../topology/plan/model/plan.js";
 
 /** The input of the cluster preflight. */
 export interface ClusterCheckSpec

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { PackageEntry } from "../../../topology/wefe/package/types.js";
+import type { PackageEntry } from "../../../topology/wefe/plan/package/types.js";
 import { collectUploadFiles } from "./upload.js";
 
 const file = (path: string, mode = 0o644): PackageEntry => ({

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pack } from "tar-stream";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { sha256 } from "../../../protocols/formats/sha256.js";
 import { tryRun } from "../../../runtime/process.js";
-import { sha256 } from "../../../topology/formats/sha256.js";
 import {
   compareCommand,
   parseCompared,

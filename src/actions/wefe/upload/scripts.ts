@@ -1,5 +1,5 @@
 import { quote } from "../../../runtime/ssh/quote.js";
-import { markerDirectory } from "../../../topology/drift/marker.js";
+import { markerDirectory } from "../../../topology/health/drift/marker.js";
 import type { UploadRoot } from "./specs.js";
 
 /** The name of the package's upload. Servers store it in the marker's name. */

@@ -4,14 +4,14 @@ import { pipeline } from "node:stream/promises";
 import { type Pack, pack } from "tar-stream";
 import { digestCacheFile, withDigestCache } from "../../../artifacts/wefe/digest-cache.js";
 import { type ReadPackage, readPackage } from "../../../artifacts/wefe/read-package.js";
+import { sha256 } from "../../../protocols/formats/sha256.js";
 import type { Host } from "../../../runtime/host.js";
 import { limits } from "../../../runtime/limits.js";
 import { logProgress } from "../../../runtime/scope.js";
 import { asRoot, outputOf } from "../../../runtime/shell.js";
 import { type Connection, dial } from "../../../runtime/ssh/index.js";
-import { sha256 } from "../../../topology/formats/sha256.js";
-import { entriesBelow, entryAt } from "../../../topology/wefe/package/entries.js";
-import type { PackageFiles } from "../../../topology/wefe/package/types.js";
+import { entriesBelow, entryAt } from "../../../topology/wefe/plan/package/entries.js";
+import type { PackageFiles } from "../../../topology/wefe/plan/package/types.js";
 import type { Action } from "../../action.js";
 import { formatTransfer } from "../../images/progress.js";
 import {

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
-import type { DescribedBlock, DescribedTransaction } from "../../../topology/model/ledger.js";
-import { groupedBy } from "../../../topology/services-on.js";
+import type { DescribedBlock, DescribedTransaction } from "../../../protocols/ledger.js";
+import { groupedBy } from "../../../topology/plan/services-on.js";
 import { visible } from "./details.js";
 import { Section } from "./overview.js";
 

@@ -1,5 +1,5 @@
 /** Renders a network type's own fields. Ledger content comes from clients, and is rendered only as text. */
-import { type Details, filledEntries, isRecord, labelOf } from "../../../topology/model/ledger.js";
+import { type Details, filledEntries, isRecord, labelOf } from "../../../protocols/ledger.js";
 import { link, Table } from "./data.js";
 import { Section } from "./overview.js";
 

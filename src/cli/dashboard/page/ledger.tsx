@@ -1,7 +1,7 @@
 /** The pages of the block browser. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { clipped, type DescribedBlock } from "../../../topology/model/ledger.js";
+import { clipped, type DescribedBlock } from "../../../protocols/ledger.js";
 import { type Api, pageSize } from "../api.js";
 import { Shares, Timeline, timeText } from "./charts.js";
 import { Empty, Loaded, link, Table, useApi } from "./data.js";

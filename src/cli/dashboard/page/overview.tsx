@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
-import { groupedBy } from "../../../topology/services-on.js";
-import type { Level, ServiceStatus, StatusReport } from "../../../topology/status/report.js";
+import type { Level, ServiceStatus, StatusReport } from "../../../topology/health/status/report.js";
+import { groupedBy } from "../../../topology/plan/services-on.js";
 import type { Api } from "../api.js";
 import { Empty, Table } from "./data.js";
 

@@ -1,6 +1,6 @@
 import { quote } from "../../../runtime/ssh/quote.js";
 import { createCopyVolume, directoryFormat } from "../../../runtime/volume-directory.js";
-import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
+import type { ForwardDirection } from "../../../topology/fabric/changes/migration/phases.js";
 
 /** The volumes to back up on one server, and their owner. */
 export interface BackupSpec {

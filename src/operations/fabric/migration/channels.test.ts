@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { OrdererClient } from "../../../actions/fabric/orderer-client.js";
-import { channelRoot, genesisBlock } from "../../../topology/fabric/blocks/index.js";
-import { forged } from "../../../topology/fabric/blocks/testing/edits.js";
-import { origin, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import { stateChange } from "../../../topology/fabric/migration/changes.js";
+import { channelRoot, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
+import { forged } from "../../../protocols/fabric/blocks/testing/edits.js";
+import { origin, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
+import { stateChange } from "../../../topology/fabric/changes/migration/changes.js";
 import { fabricPlanOf, referenceStack } from "../../../topology/testing/stack.js";
 import { restoreObstacles } from "./channels.js";
 import type { Migration } from "./migration.js";

@@ -1,9 +1,6 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { ChannelOrderers } from "../../../actions/fabric/channel/channel-orderers.js";
 import { OrdererClient } from "../../../actions/fabric/orderer-client.js";
-import { shortReason } from "../../../runtime/exchange.js";
-import { Deadline, pollUntil } from "../../../runtime/poll.js";
-import { logProgress } from "../../../runtime/scope.js";
 import {
   authorizeUpdate,
   type ChannelChange,
@@ -11,15 +8,21 @@ import {
   lastConfigIn,
   readBlock,
   readChannelConfig,
-} from "../../../topology/fabric/blocks/index.js";
-import { endpointText } from "../../../topology/fabric/endpoints.js";
-import { bftMigrationBlockers } from "../../../topology/fabric/migration/bft-blockers.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import { shortReason } from "../../../runtime/exchange.js";
+import { Deadline, pollUntil } from "../../../runtime/poll.js";
+import { logProgress } from "../../../runtime/scope.js";
+import { bftMigrationBlockers } from "../../../topology/fabric/changes/migration/bft-blockers.js";
 import {
   type ObservedConsensus,
   observedConsensus,
   stateChange,
-} from "../../../topology/fabric/migration/changes.js";
-import { notSettled, type ObservedOrdererChannel } from "../../../topology/fabric/migration/settled.js";
+} from "../../../topology/fabric/changes/migration/changes.js";
+import {
+  notSettled,
+  type ObservedOrdererChannel,
+} from "../../../topology/fabric/changes/migration/settled.js";
+import { endpointText } from "../../../topology/fabric/plan/endpoints.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { type Migration, orderersOf } from "./migration.js";
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
+import { channelRoot, type Genesis } from "../../../protocols/fabric/blocks/index.js";
+import { organization, raftChannel } from "../../../protocols/fabric/blocks/testing/network.js";
 import type { Runtime } from "../../../runtime/runtime.js";
-import { channelRoot, type Genesis } from "../../../topology/fabric/blocks/index.js";
-import { organization, raftChannel } from "../../../topology/fabric/blocks/testing/network.js";
-import { observedConsensus, stateChange } from "../../../topology/fabric/migration/changes.js";
+import { observedConsensus, stateChange } from "../../../topology/fabric/changes/migration/changes.js";
 import { fabricPlanOf, referenceStack } from "../../../topology/testing/stack.js";
 import type { CommandContext } from "../../command-context.js";
 import { consensusChange } from "./consenters.js";

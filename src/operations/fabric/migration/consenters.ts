@@ -1,12 +1,12 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { tlsOver } from "../../../actions/tls-over.js";
-import { type ChannelChange, type Consenter, commonName } from "../../../topology/fabric/blocks/index.js";
-import { listedEndpoints } from "../../../topology/fabric/endpoints.js";
+import { type ChannelChange, type Consenter, commonName } from "../../../protocols/fabric/blocks/index.js";
 import {
   observedConsensus,
   raftCertificates,
   typeChange,
-} from "../../../topology/fabric/migration/changes.js";
+} from "../../../topology/fabric/changes/migration/changes.js";
+import { listedEndpoints } from "../../../topology/fabric/plan/endpoints.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
 import { type Migration, ordererQuorumOf, orderersOf } from "./migration.js";
 

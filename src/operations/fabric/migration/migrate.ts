@@ -1,19 +1,19 @@
 import { readFileSync } from "node:fs";
 import { unreadLedgers } from "../../../actions/risks.js";
+import { systemChannelOf } from "../../../protocols/fabric/consensus-traits.js";
 import { statusIn } from "../../../state/status.js";
-import { unappliedNames } from "../../../topology/fabric/history/endpoint-history.js";
+import { unappliedNames } from "../../../topology/fabric/changes/history/endpoint-history.js";
 import type {
   ForwardDirection,
   MigrationDirection,
   Phase,
   Progress,
-} from "../../../topology/fabric/migration/phases.js";
-import { recordOf, remainingPhases } from "../../../topology/fabric/migration/phases.js";
-import { linesToChange, orderingAfter } from "../../../topology/fabric/migration/stack-file.js";
-import { targets } from "../../../topology/fabric/migration/targets.js";
-import { systemChannelOf } from "../../../topology/fabric/ordering/traits.js";
+} from "../../../topology/fabric/changes/migration/phases.js";
+import { recordOf, remainingPhases } from "../../../topology/fabric/changes/migration/phases.js";
+import { linesToChange, orderingAfter } from "../../../topology/fabric/changes/migration/stack-file.js";
+import { targets } from "../../../topology/fabric/changes/migration/targets.js";
+import { hasFabric } from "../../../topology/fabric/plan/types.js";
 import { unprotectKafka } from "../../../topology/fabric/state/edits.js";
-import { hasFabric } from "../../../topology/fabric/types.js";
 import type { CommandContext } from "../../command-context.js";
 import { UsageError } from "../../errors.js";
 import {

@@ -1,11 +1,11 @@
 import type { ConfigureChannelSecrets } from "../../../actions/fabric/specs.js";
 import { observe } from "../../../actions/gates/observe.js";
-import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
-import { ordererQuorum } from "../../../topology/fabric/ordering/orderer.js";
+import type { ForwardDirection } from "../../../topology/fabric/changes/migration/phases.js";
+import { ordererQuorum } from "../../../topology/fabric/plan/ordering/orderer.js";
+import type { PlanWithFabric } from "../../../topology/fabric/plan/types.js";
 import type { ChannelOrderer } from "../../../topology/fabric/state/specs.js";
-import type { PlanWithFabric } from "../../../topology/fabric/types.js";
-import type { PlannedQuorum } from "../../../topology/model/quorum.js";
-import type { Heights } from "../../../topology/quorum/rules.js";
+import type { Heights } from "../../../topology/health/quorum/rules.js";
+import type { PlannedQuorum } from "../../../topology/plan/model/quorum.js";
 import { type CommandContext, quorumWithClient } from "../../command-context.js";
 import { ordererConnections } from "../orderer-connections.js";
 

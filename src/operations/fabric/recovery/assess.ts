@@ -6,12 +6,12 @@ import {
   readNodes,
   type StoredNode,
 } from "../../../actions/fabric/ledger/stored-nodes.js";
+import { readChannelConfig } from "../../../protocols/fabric/blocks/read.js";
+import { hasRaftLog } from "../../../protocols/fabric/consensus-traits.js";
 import type { OpenVolume } from "../../../runtime/volume.js";
 import { stagingDirectory } from "../../../runtime/volume-directory.js";
-import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
-import { isConsenter } from "../../../topology/fabric/endpoints.js";
-import { hasRaftLog } from "../../../topology/fabric/ordering/traits.js";
-import type { Heights } from "../../../topology/quorum/rules.js";
+import { isConsenter } from "../../../topology/fabric/plan/endpoints.js";
+import type { Heights } from "../../../topology/health/quorum/rules.js";
 
 /** A requested recovery. */
 export interface Recovery extends LedgerVolumes {

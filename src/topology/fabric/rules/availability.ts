@@ -1,8 +1,8 @@
 import { emptyStatus } from "../../../state/status.js";
-import { outagesOfStopping } from "../../availability/evaluate.js";
-import type { Plan } from "../../model/plan.js";
+import { outagesOfStopping } from "../../health/availability/evaluate.js";
+import type { Plan } from "../../plan/model/plan.js";
 import type { Rule } from "../../rules/rule.js";
-import { fabricAvailability } from "../availability.js";
+import { fabricAvailability } from "../health/availability.js";
 
 /** Every update, certificate renewal and backup restarts each peer. */
 export const channelRedundancy: Rule<Plan> = {

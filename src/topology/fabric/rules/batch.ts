@@ -1,7 +1,7 @@
 import type { OrderingSettings } from "../../../config/fabric/ordering.js";
 import { formatSize } from "../../../config/units.js";
 import type { Rule } from "../../rules/rule.js";
-import { clustersOf } from "../ordering/clusters.js";
+import { clustersOf } from "../plan/ordering/clusters.js";
 
 const MiB = 1024 ** 2;
 

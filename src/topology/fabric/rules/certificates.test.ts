@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { certificateDrift } from "../../drift/certificates.js";
+import { certificateDrift } from "../../health/drift/certificates.js";
 import { leafLifetime } from "../../networks.js";
-import { planNetwork } from "../../plan.js";
+import { planNetwork } from "../../plan/plan.js";
 import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
 import { certificateLifetime, revokedOrganization } from "./certificates.js";
 

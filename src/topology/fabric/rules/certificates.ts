@@ -1,8 +1,8 @@
-import { goDuration } from "../../formats/go-duration.js";
+import { goDuration } from "../../../protocols/formats/go-duration.js";
 import type { Rule } from "../../rules/rule.js";
-import { everyOrganization } from "../organizations.js";
-import { caServerName } from "../pki/client-cas.js";
-import { domainOf } from "../pki/issued.js";
+import { caServerName } from "../changes/pki/client-cas.js";
+import { domainOf } from "../changes/pki/issued.js";
+import { everyOrganization } from "../plan/organizations.js";
 import type { FabricStack } from "./stack.js";
 
 const [minuteMs, hourMs] = [60_000, 3_600_000];

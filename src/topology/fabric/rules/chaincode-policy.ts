@@ -1,7 +1,7 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
+import { parseImplicitMeta } from "../../../protocols/fabric/blocks/policy/policy-text.js";
 import type { Rule } from "../../rules/rule.js";
-import { parseImplicitMeta } from "../blocks/policy/policy-text.js";
 import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 import { everyChaincode } from "./stack.js";
 

@@ -1,7 +1,7 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { suggestion } from "../../../config/findings.js";
+import { hasSystemChannel } from "../../../protocols/fabric/consensus-traits.js";
 import type { Rule } from "../../rules/rule.js";
-import { hasSystemChannel } from "../ordering/traits.js";
 
 /** A channel must list only organisations of the network, without duplicates. */
 export const channelOrganizations: Rule<FabricSettings> = {

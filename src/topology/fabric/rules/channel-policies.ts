@@ -1,8 +1,8 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { suggestion } from "../../../config/findings.js";
+import { parseImplicitMeta } from "../../../protocols/fabric/blocks/index.js";
+import { roles as principalRoles } from "../../../protocols/fabric/blocks/policy/policy-text.js";
 import type { Rule } from "../../rules/rule.js";
-import { parseImplicitMeta } from "../blocks/index.js";
-import { roles as principalRoles } from "../blocks/policy/policy-text.js";
 import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 
 /** Policies that every organisation of a channel has. */

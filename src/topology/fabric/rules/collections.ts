@@ -1,8 +1,11 @@
 import type { CollectionSettings, FabricSettings } from "../../../config/fabric/schema.js";
-import type { SignatureTree } from "../../availability/policy.js";
+import {
+  PolicySyntaxError,
+  parseSignaturePolicy,
+} from "../../../protocols/fabric/blocks/policy/policy-text.js";
+import type { SignatureTree } from "../../../protocols/policy.js";
 import type { Rule } from "../../rules/rule.js";
-import { PolicySyntaxError, parseSignaturePolicy } from "../blocks/policy/policy-text.js";
-import { holdersOf, isOrConcatenation } from "../chaincode/collections.js";
+import { holdersOf, isOrConcatenation } from "../plan/chaincode/collections.js";
 import { everyChaincode } from "./stack.js";
 
 /** Private data collections pass the checks that a peer makes when a definition is approved. */

@@ -1,6 +1,6 @@
 import type { Edition } from "../../../config/enums.js";
 import type { Rule } from "../../rules/rule.js";
-import { everyOrderer } from "../organizations.js";
+import { everyOrderer } from "../plan/organizations.js";
 import type { FabricStack } from "./stack.js";
 
 /** The limits of each edition. Peers are counted per organisation. */

@@ -1,8 +1,8 @@
 import defaultImages from "../../../config/default-images.json" with { type: "json" };
 import type { FabricSettings } from "../../../config/fabric/schema.js";
+import { usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
 import type { Rule } from "../../rules/rule.js";
-import { usesMessagingTls } from "../ordering/kafka/messaging.js";
-import { usesBrokers } from "../ordering/traits.js";
+import { usesMessagingTls } from "../plan/ordering/kafka/messaging.js";
 import type { FabricStack } from "./stack.js";
 
 /** The versions allowed in a reference's tag. Applies only to repositories whose tags are product versions. */

@@ -2,18 +2,16 @@ import type { OrderingSettings } from "../../../config/fabric/ordering.js";
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Finding, RuleDescription } from "../../../config/findings.js";
 import type { LoadedSettings } from "../../../config/load.js";
-import type { Plan } from "../../model/plan.js";
 import type { NetworkRules } from "../../network-type.js";
+import type { Plan } from "../../plan/model/plan.js";
 import { type Rule, runRules } from "../../rules/rule.js";
-import { genesisSettingsRule, migrationRequiredRule } from "../history/genesis-settings.js";
-import { clientCaInChannel, organizationInChannel } from "../history/known-channels.js";
-import { fabricChange } from "../history/refusals.js";
-import { bftFindings, bftRuleGroup } from "../ordering/bft/rules.js";
-import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
-import { raftFindings, raftRuleGroup } from "../ordering/raft/rules.js";
-import { revocationRules } from "../pki/revocation.js";
+import { genesisSettingsRule, migrationRequiredRule } from "../changes/history/genesis-settings.js";
+import { clientCaInChannel, organizationInChannel } from "../changes/history/known-channels.js";
+import { fabricChange } from "../changes/history/refusals.js";
+import { revocationRules } from "../changes/pki/revocation.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPair, batchPreferred, batchSizes } from "./batch.js";
+import { bftFindings, bftRuleGroup } from "./bft.js";
 import { certificateLifetime, clientCaServer, revokedOrganization } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
@@ -22,6 +20,7 @@ import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionReplicated, collectionShape } from "./collections.js";
 import { editionLimit } from "./edition.js";
 import { imageTag, imageVersion } from "./image-version.js";
+import { kafkaFindings, kafkaRuleGroup } from "./kafka/index.js";
 import {
   certificateName,
   duplicateDomain,
@@ -37,6 +36,7 @@ import { invitationUsable, partnerRules } from "./partners.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 import { dataDirectoryOnCluster, explicitPortRequired, sharedServer } from "./placement.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
+import { raftFindings, raftRuleGroup } from "./raft.js";
 import type { FabricStack } from "./stack.js";
 
 const stackRules: readonly Rule<FabricStack>[] = [

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { planNetwork } from "../../plan.js";
+import { planNetwork } from "../../plan/plan.js";
 import { runRules } from "../../rules/rule.js";
 import { planWith } from "../../rules/testing/plan.js";
 import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
-import { hasFabric } from "../types.js";
+import { hasFabric } from "../plan/types.js";
 import {
   certificateName,
   duplicateDomain,

@@ -1,15 +1,15 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import type { Plan } from "../../model/plan.js";
-import { nodeName } from "../../names.js";
-import { addressesOf } from "../../placement/addresses.js";
+import type { Plan } from "../../plan/model/plan.js";
+import { nodeName } from "../../plan/names.js";
+import { addressesOf } from "../../plan/placement/addresses.js";
 import { hostNameProblem } from "../../rules/host-name.js";
 import { type Named, type Rule, repeated } from "../../rules/rule.js";
-import { certificateNames } from "../certificate-names.js";
-import { endpointText } from "../endpoints.js";
-import { clustersOf } from "../ordering/clusters.js";
-import { operator } from "../ordering/kafka/messaging.js";
-import { everyOrganization, monitorUser, type WrittenOrganization } from "../organizations.js";
-import { hasFabric, type PlanWithFabric } from "../types.js";
+import { certificateNames } from "../plan/certificate-names.js";
+import { endpointText } from "../plan/endpoints.js";
+import { clustersOf } from "../plan/ordering/clusters.js";
+import { operator } from "../plan/ordering/kafka/messaging.js";
+import { everyOrganization, monitorUser, type WrittenOrganization } from "../plan/organizations.js";
+import { hasFabric, type PlanWithFabric } from "../plan/types.js";
 
 /** Longest common name of a certificate (RFC 5280, ub-common-name). */
 const longest = 64;

@@ -1,11 +1,11 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import type { Plan } from "../../model/plan.js";
-import { addressFor } from "../../placement/servers.js";
+import { isByzantine, usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
+import type { Plan } from "../../plan/model/plan.js";
+import { addressFor } from "../../plan/placement/servers.js";
 import type { Rule } from "../../rules/rule.js";
-import { isByzantine, usesBrokers } from "../ordering/traits.js";
-import { everyOrderer } from "../organizations.js";
-import { hasFabric } from "../types.js";
-import { type MinorVersion, minorVersion } from "../versions.js";
+import { everyOrderer } from "../plan/organizations.js";
+import { hasFabric } from "../plan/types.js";
+import { type MinorVersion, minorVersion } from "../plan/versions.js";
 import { type FabricStack, onlyJoins } from "./stack.js";
 
 const path = ["fabric", "ordering", "orderers"];

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Plan } from "../../model/plan.js";
+import type { Plan } from "../../plan/model/plan.js";
 import { runRules } from "../../rules/rule.js";
 import { pairedOverrides } from "./paired-settings.js";
 

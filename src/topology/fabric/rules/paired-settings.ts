@@ -1,5 +1,5 @@
-import type { Plan } from "../../model/plan.js";
-import type { PlannedService } from "../../model/service.js";
+import type { Plan } from "../../plan/model/plan.js";
+import type { PlannedService } from "../../plan/model/service.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 
 const executeTimeout = "CORE_CHAINCODE_EXECUTETIMEOUT";

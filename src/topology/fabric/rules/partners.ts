@@ -1,10 +1,10 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import { compareVersions } from "../../formats/version.js";
-import type { Plan } from "../../model/plan.js";
+import { hasRaftLog } from "../../../protocols/fabric/consensus-traits.js";
+import { compareVersions } from "../../../protocols/formats/version.js";
+import type { Plan } from "../../plan/model/plan.js";
 import type { Rule } from "../../rules/rule.js";
-import { hasRaftLog } from "../ordering/traits.js";
-import { everyOrderer, everyOrganization } from "../organizations.js";
-import { hasFabric } from "../types.js";
+import { everyOrderer, everyOrganization } from "../plan/organizations.js";
+import { hasFabric } from "../plan/types.js";
 import { everyChaincode, hasOtherOwners } from "./stack.js";
 
 const partnerName: Rule<FabricSettings> = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { planNetwork } from "../../plan.js";
+import { planNetwork } from "../../plan/plan.js";
 import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 

@@ -1,7 +1,7 @@
-import { PortPlan } from "../../ports.js";
+import { PortPlan } from "../../plan/ports.js";
 import { type Rule, repeated } from "../../rules/rule.js";
-import { placementsOf, type ServiceOnServer } from "../placements.js";
-import { rolePorts } from "../roles.js";
+import { placementsOf, type ServiceOnServer } from "../plan/placements.js";
+import { rolePorts } from "../plan/roles.js";
 import type { FabricStack } from "./stack.js";
 
 const mainPort: Readonly<Record<ServiceOnServer["role"], number>> = {

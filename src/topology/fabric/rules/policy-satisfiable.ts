@@ -1,7 +1,6 @@
 import type { ChannelSettings, CollectionSettings, FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
-import { type Rule, runRules, type Violation } from "../../rules/rule.js";
-import { applicationGroup } from "../blocks/channel-groups.js";
+import { applicationGroup } from "../../../protocols/fabric/blocks/channel-groups.js";
 import {
   group,
   isSatisfied,
@@ -11,9 +10,10 @@ import {
   type SignatureTree,
   type Signer,
   signerInRole,
-} from "../blocks/index.js";
-import { peerOrganizationPolicies } from "../blocks/policy/policies.js";
-import { holdersOf } from "../chaincode/collections.js";
+} from "../../../protocols/fabric/blocks/index.js";
+import { peerOrganizationPolicies } from "../../../protocols/fabric/blocks/policy/policies.js";
+import { type Rule, runRules, type Violation } from "../../rules/rule.js";
+import { holdersOf } from "../plan/chaincode/collections.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";

@@ -1,7 +1,11 @@
 import type { ChannelSettings, FabricSettings } from "../../../config/fabric/schema.js";
 import type { Finding, Path } from "../../../config/findings.js";
+import {
+  PolicySyntaxError,
+  type Principal,
+  principalsIn,
+} from "../../../protocols/fabric/blocks/policy/policy-text.js";
 import type { At } from "../../rules/rule.js";
-import { PolicySyntaxError, type Principal, principalsIn } from "../blocks/policy/policy-text.js";
 import { mspIdOf } from "./stack.js";
 
 /** The signers available to satisfy a policy. */

@@ -1,9 +1,9 @@
 import { unlessAssumed } from "../../../config/errors/assumed.js";
 import { type ChannelSettings, definitionsIn, type FabricSettings } from "../../../config/fabric/schema.js";
 import type { LoadedSettings } from "../../../config/load.js";
-import { defaultMspId } from "../../names.js";
-import { hasRaftLog } from "../ordering/traits.js";
-import { everyOrderer } from "../organizations.js";
+import { hasRaftLog } from "../../../protocols/fabric/consensus-traits.js";
+import { defaultMspId } from "../../plan/names.js";
+import { everyOrderer } from "../plan/organizations.js";
 
 /** A stack that has a Fabric network. */
 export type FabricStack = LoadedSettings & { readonly fabric: FabricSettings };

@@ -14,9 +14,9 @@ import {
   formerChannelsName,
   sequenceRecord,
   sharingRecord,
-} from "../history/records.js";
-import type { CaDatabase } from "../pki/issued.js";
-import { caDatabaseName } from "../pki/issued.js";
+} from "../changes/history/records.js";
+import type { CaDatabase } from "../changes/pki/issued.js";
+import { caDatabaseName } from "../changes/pki/issued.js";
 import { deployedFabric } from "./status.js";
 
 /**

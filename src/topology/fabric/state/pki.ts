@@ -1,16 +1,16 @@
 /** Reads the keys, certificates and revocations of a Fabric network from a state. */
 
 import { z } from "zod";
+import type { PublicOrganization } from "../../../protocols/fabric/blocks/msp.js";
+import { fingerprintOf } from "../../../protocols/formats/certificate-summary.js";
 import type { Identity } from "../../../state/deployment.js";
 import { keyResourceOf } from "../../../state/keys.js";
 import { readStash, readStashes, readSteps } from "../../../state/read.js";
 import type { State, StateResource } from "../../../state/resources.js";
 import type { Status } from "../../../state/status.js";
-import { fingerprintOf } from "../../formats/certificate-summary.js";
-import type { PublicOrganization } from "../blocks/msp.js";
-import type { CaDatabase, IdentityKey, Issued, KeyRecord } from "../pki/issued.js";
-import { caDatabaseName, crlRecordName, keyRecordSuffixes } from "../pki/issued.js";
-import type { PlannedOrganization } from "../types.js";
+import type { CaDatabase, IdentityKey, Issued, KeyRecord } from "../changes/pki/issued.js";
+import { caDatabaseName, crlRecordName, keyRecordSuffixes } from "../changes/pki/issued.js";
+import type { PlannedOrganization } from "../plan/types.js";
 import type { CertificateSpec, ConfigureChannelSpec, KeyProposal, SignatureSpec } from "./specs.js";
 
 /** Matches the keys and certificates of users, of nodes' identities, of TLS, and of CAs. */

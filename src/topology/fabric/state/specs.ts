@@ -1,15 +1,15 @@
 /** The inputs and results of the steps that the status reads. States store them, so their fields keep their names. */
 
 import type { CollectionSettings } from "../../../config/fabric/schema.js";
+import type { Anchor, FabricVersion, Genesis } from "../../../protocols/fabric/blocks/index.js";
+import type { WrittenDefinition } from "../../../protocols/fabric/definition.js";
+import type { CertificateRequest } from "../../../protocols/fabric/pki/certificate.js";
+import type { ExternalKey } from "../../../protocols/fabric/pki/private-key.js";
 import type { HostOrPod } from "../../../runtime/pod.js";
 import type { ServiceLocation } from "../../../runtime/runtime.js";
 import type { Waiting } from "../../../state/steps.js";
-import type { Anchor, FabricVersion, Genesis } from "../blocks/index.js";
-import type { WrittenDefinition } from "../chaincode/definition.js";
-import type { AnchorRevisions, Managed } from "../managed.js";
-import type { CertificateRequest } from "../pki/certificate.js";
-import type { ExternalKey } from "../pki/private-key.js";
-import type { Invitation } from "../types.js";
+import type { AnchorRevisions, Managed } from "../changes/managed.js";
+import type { Invitation } from "../plan/types.js";
 
 /** A peer or an orderer, with its connection details. */
 export interface FabricNode {

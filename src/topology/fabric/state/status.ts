@@ -1,14 +1,14 @@
 /** Reads the status of a Fabric network from a state. */
 
 import { z } from "zod";
+import type { Genesis } from "../../../protocols/fabric/blocks/index.js";
 import { entryOf } from "../../../state/journal.js";
 import { readRecords, readStash, readSteps } from "../../../state/read.js";
 import type { State } from "../../../state/resources.js";
 import { nameIn, ofType } from "../../../state/resources.js";
 import type { Status } from "../../../state/status.js";
 import type { Step } from "../../../state/steps.js";
-import type { Genesis } from "../blocks/index.js";
-import type { ChannelPeers, KnownChannel } from "../history/records.js";
+import type { ChannelPeers, KnownChannel } from "../changes/history/records.js";
 import {
   chaincodeRecord,
   chaincodeSubject,
@@ -18,9 +18,9 @@ import {
   sequenceRecord,
   sharingRecord,
   versionRecord,
-} from "../history/records.js";
-import type { Applied, Managed } from "../managed.js";
-import type { EndpointRecord } from "../types.js";
+} from "../changes/history/records.js";
+import type { Applied, Managed } from "../changes/managed.js";
+import type { EndpointRecord } from "../plan/types.js";
 import type {
   AnchorsSpec,
   ApproveSpec,

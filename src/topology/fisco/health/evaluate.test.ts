@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
-import { sealerRules } from "../quorum/sealer.js";
+import { type FiscoNodeState, progressWindowSeconds } from "../../../protocols/fisco/readings.js";
 import { desiredOf, observedChain } from "../testing/health.js";
 import { type ChainHealth, evaluateChain } from "./evaluate.js";
-import { type FiscoNodeState, progressWindowSeconds } from "./readings.js";
+import type { SealerHealth, SealerResponse } from "./quorum/consensus.js";
+import { sealerRules } from "./quorum/sealer.js";
 
 const idOf = (index: number) => String(index).repeat(128);
 const weighing1 = (ids: readonly string[]) => Object.fromEntries(ids.map((id) => [id, 1]));

@@ -1,7 +1,8 @@
-import { byName } from "../../names.js";
-import type { FaultTolerance } from "../fault-tolerance.js";
-import { sum } from "../fault-tolerance.js";
-import { standingText } from "../membership.js";
+import type { FaultTolerance } from "../../../protocols/fisco/fault-tolerance.js";
+import { sum } from "../../../protocols/fisco/fault-tolerance.js";
+import type { Standing } from "../../../protocols/fisco/transactions.js";
+import { byName } from "../../plan/names.js";
+import { standingText } from "../changes/membership.js";
 import {
   type Consensus,
   consensusOf,
@@ -10,9 +11,8 @@ import {
   type SealerHealth,
   type SealerResponse,
   shortId,
-} from "../quorum/consensus.js";
-import { isStalled, unconnectedSealers } from "../quorum/sealer.js";
-import type { Standing } from "../transactions.js";
+} from "./quorum/consensus.js";
+import { isStalled, unconnectedSealers } from "./quorum/sealer.js";
 
 /** A chain as declared by the plan and the state. */
 export interface DeclaredChain {

@@ -1,9 +1,9 @@
 import { suggestion } from "../../../config/findings.js";
+import { faultTolerance, sum } from "../../../protocols/fisco/fault-tolerance.js";
+import { isAir } from "../../../protocols/fisco/release.js";
+import { groupedBy } from "../../plan/services-on.js";
 import { type Rule, repeated } from "../../rules/rule.js";
-import { groupedBy } from "../../services-on.js";
-import { faultTolerance, sum } from "../fault-tolerance.js";
-import { placementsOf, sealersOf } from "../placements.js";
-import { isAir } from "../release.js";
+import { placementsOf, sealersOf } from "../plan/placements.js";
 import type { FiscoStack } from "./subject.js";
 
 /** An agency needs at least two nodes, because its applications connect only to its own nodes. */

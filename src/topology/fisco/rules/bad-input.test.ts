@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { loadStack } from "../../../config/load.js";
-import { checkStack } from "../../check.js";
-import { digestOf } from "../../images/manifest.js";
+import { digestOf } from "../../plan/images/manifest.js";
+import { checkStack } from "../../rules/check.js";
 import { serversOf } from "../testing/chain.js";
 
 const image = (version: string) => `registry.bank.internal/fiscobcos:v${version}@${digestOf(version)}`;

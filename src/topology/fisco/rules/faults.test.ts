@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { faultTolerance } from "../../../protocols/fisco/fault-tolerance.js";
 import { runRules } from "../../rules/rule.js";
-import { faultTolerance } from "../fault-tolerance.js";
 import { serversOf } from "../testing/chain.js";
 import { enoughSealers, sealerSurplus } from "./index.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";

@@ -1,9 +1,9 @@
 import type { Path } from "../../../config/findings.js";
+import { faultsTolerated } from "../../../protocols/fisco/fault-tolerance.js";
+import { isAir } from "../../../protocols/fisco/release.js";
 import { type Rule, repeated } from "../../rules/rule.js";
-import { faultsTolerated } from "../fault-tolerance.js";
-import { placementsOf, sealersOf } from "../placements.js";
-import { isAir } from "../release.js";
-import { nodeKind } from "../roles.js";
+import { placementsOf, sealersOf } from "../plan/placements.js";
+import { nodeKind } from "../plan/roles.js";
 import {
   agencyName,
   agencyNodes,

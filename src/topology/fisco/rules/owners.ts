@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { fisco as schema } from "../../../config/fisco/schema.js";
-import { caGenerations } from "../../ca-rotation.js";
+import { isAir, isOlder } from "../../../protocols/fisco/release.js";
+import { caGenerations } from "../../changes/ca-rotation.js";
 import type { Rule } from "../../rules/rule.js";
-import { isAir, isOlder } from "../release.js";
 import type { FiscoStack } from "./subject.js";
 
 /** Rejects the settings that cannot work if a chain has several owners. */

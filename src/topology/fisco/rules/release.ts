@@ -1,6 +1,4 @@
 import type { Path } from "../../../config/findings.js";
-import type { Rule, Violation } from "../../rules/rule.js";
-import { placementsOf } from "../placements.js";
 import {
   defectsOf,
   highestCompatibility,
@@ -9,8 +7,10 @@ import {
   recommendedVersion,
   supportedVersions,
   testedVersions,
-} from "../release.js";
-import { nodeKind } from "../roles.js";
+} from "../../../protocols/fisco/release.js";
+import type { Rule, Violation } from "../../rules/rule.js";
+import { placementsOf } from "../plan/placements.js";
+import { nodeKind } from "../plan/roles.js";
 import type { FiscoStack } from "./subject.js";
 
 /** The first release of the series of `recommendedVersion`. */

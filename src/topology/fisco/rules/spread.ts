@@ -1,9 +1,9 @@
 import type { Finding } from "../../../config/findings.js";
-import { byName } from "../../names.js";
+import { faultsTolerated, sum } from "../../../protocols/fisco/fault-tolerance.js";
+import { byName } from "../../plan/names.js";
+import { groupedBy } from "../../plan/services-on.js";
 import type { At, Rule } from "../../rules/rule.js";
-import { groupedBy } from "../../services-on.js";
-import { faultsTolerated, sum } from "../fault-tolerance.js";
-import { type NodeOnServer, placementsOf, sealersOf } from "../placements.js";
+import { type NodeOnServer, placementsOf, sealersOf } from "../plan/placements.js";
 import type { FiscoStack } from "./subject.js";
 
 const path = ["fisco", "agencies"];

@@ -1,17 +1,17 @@
 import { generateKeyPairSync } from "node:crypto";
 import { type StackInput, type StackSettings, stackSchema } from "../../../config/schema.js";
-import { sha256 } from "../../formats/sha256.js";
-import { onServers } from "../../placement/servers.js";
-import { PortPlan } from "../../ports.js";
-import { type KeySources, keyFrom } from "../certificates/issue.js";
-import { certificateId, planKeys } from "../certificates/planned.js";
-import { desiredFiscoGenesis, type FiscoGenesisSettings, withNodeIds } from "../genesis-record.js";
-import { curveOf, nodeId } from "../keys.js";
-import { fiscoMaterial, genesisFile, planMaterial } from "../material.js";
-import { claimPorts, planFisco } from "../plan.js";
-import { isAir } from "../release.js";
-import { accountAddress } from "../transactions.js";
-import type { FiscoContext, FiscoPlan } from "../types.js";
+import { curveOf, nodeId } from "../../../protocols/fisco/keys.js";
+import { isAir } from "../../../protocols/fisco/release.js";
+import { accountAddress } from "../../../protocols/fisco/transactions.js";
+import { sha256 } from "../../../protocols/formats/sha256.js";
+import { onServers } from "../../plan/placement/servers.js";
+import { PortPlan } from "../../plan/ports.js";
+import { desiredFiscoGenesis, type FiscoGenesisSettings, withNodeIds } from "../changes/genesis-record.js";
+import { type KeySources, keyFrom } from "../plan/certificates/issue.js";
+import { certificateId, planKeys } from "../plan/certificates/planned.js";
+import { fiscoMaterial, genesisFile, planMaterial } from "../plan/material.js";
+import { claimPorts, planFisco } from "../plan/plan.js";
+import type { FiscoContext, FiscoPlan } from "../plan/types.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 

@@ -1,7 +1,7 @@
-import type { ChainMembers, FiscoNodeState } from "../health/readings.js";
-import type { DesiredMember } from "../membership.js";
-import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
-import { sealerRules } from "../quorum/sealer.js";
+import type { ChainMembers, FiscoNodeState } from "../../../protocols/fisco/readings.js";
+import type { DesiredMember } from "../changes/membership.js";
+import type { SealerHealth, SealerResponse } from "../health/quorum/consensus.js";
+import { sealerRules } from "../health/quorum/sealer.js";
 
 /** Options of {@link observedChain}. */
 export interface Observed {

@@ -1,6 +1,6 @@
-import type { Plan } from "../../model/plan.js";
-import type { PlannedService } from "../../model/service.js";
-import { planNetwork } from "../../plan.js";
+import type { Plan } from "../../plan/model/plan.js";
+import type { PlannedService } from "../../plan/model/service.js";
+import { planNetwork } from "../../plan/plan.js";
 import { settingsWith } from "./stack.js";
 
 /** Returns the plan of the valid stack with one service modified, to simulate a planner bug. */

@@ -3,11 +3,11 @@ import { parseCpuType } from "../../../config/cpu-type.js";
 import type { Path } from "../../../config/findings.js";
 import { formatSize } from "../../../config/units.js";
 import { wefeNeeds } from "../../../config/wefe/tiers.js";
-import { isAir } from "../../fisco/release.js";
+import { isAir } from "../../../protocols/fisco/release.js";
 import type { Rule } from "../../rules/rule.js";
-import { sideRowName } from "../needs.js";
-import { defaultCredentials } from "../services.js";
-import { deployedSidesOf, servicesToDeploy } from "../sides.js";
+import { sideRowName } from "../plan/needs.js";
+import { defaultCredentials } from "../plan/services.js";
+import { deployedSidesOf, servicesToDeploy } from "../plan/sides.js";
 import {
   memberName,
   memberServer,

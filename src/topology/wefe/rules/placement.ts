@@ -1,6 +1,6 @@
 import { unknownServerViolation } from "../../rules/not-known.js";
 import { type Rule, repeated } from "../../rules/rule.js";
-import { deployedSidesOf, unionName } from "../sides.js";
+import { deployedSidesOf, unionName } from "../plan/sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
 /** The union and every member must run on servers that the stack defines. */

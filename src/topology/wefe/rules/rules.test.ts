@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { StackInput } from "../../../config/schema.js";
 import { serversOf } from "../../fisco/testing/chain.js";
 import { type Rule, repeated, runRules } from "../../rules/rule.js";
-import { wefePlanRules } from "../findings.js";
+import { wefePlanRules } from "../plan/findings.js";
 import { settingsOf, type WefeInput, wefeStack } from "../testing/stack.js";
 import {
   armLevel,

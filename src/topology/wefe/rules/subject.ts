@@ -1,7 +1,7 @@
 import type { Path } from "../../../config/findings.js";
 import type { LoadedSettings } from "../../../config/load.js";
 import type { WefeSettings } from "../../../config/wefe/schema.js";
-import { type DeployedSide, unionName } from "../sides.js";
+import { type DeployedSide, unionName } from "../plan/sides.js";
 
 /** A stack that has a WeFe federation. */
 export type WefeStack = LoadedSettings & { readonly wefe: WefeSettings };

@@ -1,15 +1,15 @@
 import { deployTar } from "../../../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../../../dev/lab/wefe-package/tags.js";
+import { vendorPackageOf } from "../../../artifacts/wefe/vendor-package.js";
 import { type LoadedSettings, loadStack } from "../../../config/load.js";
 import type { StackInput } from "../../../config/schema.js";
+import { sha256 } from "../../../protocols/formats/sha256.js";
 import { serversOf, wefeChain } from "../../fisco/testing/chain.js";
-import { sha256 } from "../../formats/sha256.js";
-import type { VendorArchive } from "../../images/archive-image.js";
-import { planStack } from "../../plan.js";
-import { pinsOf } from "../package/pins.js";
-import { packageOfTar } from "../package/testing/package.js";
-import type { VendorPackage, WefePlan } from "../types.js";
-import { vendorPackageOf } from "../vendor-package.js";
+import type { VendorArchive } from "../../plan/images/archive-image.js";
+import { planStack } from "../../plan/plan.js";
+import { pinsOf } from "../plan/package/pins.js";
+import { packageOfTar } from "../plan/package/testing/package.js";
+import type { VendorPackage, WefePlan } from "../plan/types.js";
 
 export type WefeInput = NonNullable<StackInput["wefe"]>;
 

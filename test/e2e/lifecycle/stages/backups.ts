@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect } from "vitest";
 import { versionOf } from "../../../../src/state/export.js";
-import type { StatusReport } from "../../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../../src/topology/health/status/report.js";
 import { interruptCommand } from "../../../faults/interrupt.js";
 import { backUp, checkProjectFiles } from "../../../faults/scenarios/backup-steps.js";
 import { keysInState } from "../../../support/signers.js";

@@ -1,7 +1,7 @@
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import { mychannelOf, redefineChaincode } from "../../../faults/edits.js";
 import { changedContainers } from "../../support/hosts.js";
 import type { Stage, StageContext } from "../stage.js";

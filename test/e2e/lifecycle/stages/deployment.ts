@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { sha256 } from "../../../../src/topology/formats/sha256.js";
+import { sha256 } from "../../../../src/protocols/formats/sha256.js";
 import { onHost, onHosts } from "../../support/hosts.js";
 import { callWithBundle } from "../../support/sdk.js";
 import { type Stage, status } from "../stage.js";

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { downHosts } from "../../../../dev/lab/down.js";
-import { cachePath } from "../../../../src/cli/checkout.js";
+import { cachePath } from "../../../../src/runtime/checkout.js";
 import { findTransaction, hostilePayload, withDashboard } from "../../../support/browser.js";
 import { changedContainers, onHost } from "../../support/hosts.js";
 import { startHosts, writeServers } from "../environment.js";

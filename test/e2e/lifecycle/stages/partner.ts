@@ -1,6 +1,6 @@
 import { firstDefinition } from "../../../../dev/lab/partners/owner.js";
-import { groupAt } from "../../../../src/topology/fabric/blocks/testing/edits.js";
-import { obstruct } from "../../../../src/topology/fabric/blocks/testing/hostile.js";
+import { groupAt } from "../../../../src/protocols/fabric/blocks/testing/edits.js";
+import { obstruct } from "../../../../src/protocols/fabric/blocks/testing/hostile.js";
 import { ManualClient, memberIn } from "../../../faults/partners/manual-update.js";
 import { createOwner, inviteInsurer, mergedOperations } from "../../../faults/partners/steps.js";
 import type { Stage } from "../stage.js";

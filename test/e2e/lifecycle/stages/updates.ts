@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect } from "vitest";
-import { cachePath } from "../../../../src/cli/checkout.js";
+import { cachePath } from "../../../../src/runtime/checkout.js";
 import { changedContainers, onHost } from "../../support/hosts.js";
 import { peers, type Stage, type StageContext } from "../stage.js";
 

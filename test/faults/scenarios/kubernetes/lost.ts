@@ -1,7 +1,7 @@
 import { kubectl, tryKubectl } from "../../../../dev/lab/kubernetes/kubectl.js";
 import { runOnMachine } from "../../../../dev/lab/kubernetes/on-machine.js";
 import { cutPower } from "../../../../dev/lab/kubernetes/power.js";
-import type { StatusReport } from "../../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../../src/topology/health/status/report.js";
 import { findNode, findVolumePath, healCluster, kubectlInNamespace } from "../../cluster.js";
 import { type Episode, episodeScenario } from "../../episodes.js";
 import { findOrdererLeader } from "../../orderers.js";

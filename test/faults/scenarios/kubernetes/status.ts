@@ -1,5 +1,5 @@
 import { Deadline, pollUntil } from "../../../../src/runtime/poll.js";
-import type { StatusReport } from "../../../../src/topology/status/report.js";
+import type { StatusReport } from "../../../../src/topology/health/status/report.js";
 import type { TestEnvironment } from "../../test-environment.js";
 
 /** Polls `npx consortium status` until a condition holds. @throws Error with the last findings after 6 minutes */

@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { build } from "esbuild";
 import { z } from "zod";
-import { root } from "../../../../../src/cli/checkout.js";
+import { root } from "../../../../../src/runtime/checkout.js";
 import { freePorts } from "../../../../../src/runtime/testing/ports.js";
 import { nodeBundle } from "../../../../tools/bundle.js";
 import { bytesOf, keccak } from "../../fisco/abi.js";

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Plan } from "../../src/topology/model/plan.js";
+import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { DeployedNetwork, NetworkComponent, NetworkComponents } from "../network-type.js";

@@ -1,0 +1,194 @@
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  LineCounter,
+  type Node,
+  parseDocument,
+  type Scalar,
+  type YAMLMap,
+} from "yaml";
+import type { Finding } from "../../../config/findings.js";
+import { keyFinding } from "../../../topology/wefe/plan/package/findings.js";
+import type { SourceLocation } from "../../../topology/wefe/plan/package/types.js";
+import { yamlProblem } from "../../../topology/wefe/plan/package/yaml-problem.js";
+import type { VariableSource } from "./variable.js";
+
+/** A YAML value with its source location. Anchors and merges (`<<`) are resolved. */
+export type Located = LocatedScalar | LocatedList | LocatedMap;
+
+export interface LocatedScalar {
+  readonly kind: "scalar";
+  readonly value: string | number | boolean | null;
+  /** The string form that Compose uses: integers as written, other numbers in shortest form (`1.10` is `1.1`). */
+  readonly text: string;
+  readonly at: SourceLocation;
+}
+
+export interface LocatedList {
+  readonly kind: "list";
+  readonly items: readonly Located[];
+  readonly at: SourceLocation;
+}
+
+export interface LocatedMap {
+  readonly kind: "map";
+  readonly entries: ReadonlyMap<string, LocatedEntry>;
+  readonly at: SourceLocation;
+}
+
+export interface LocatedEntry {
+  /** Line of the key. */
+  readonly at: SourceLocation;
+  readonly value: Located;
+}
+
+/** A parsed file and its YAML errors. */
+export interface LocatedFile {
+  /** Absent if the file is empty or invalid. */
+  readonly value?: Located;
+  readonly findings: readonly Finding[];
+}
+
+/** Interpolates variables into a string. Problems are reported at the given location. */
+export type Substitute = (written: VariableSource, at: SourceLocation) => string;
+
+/** Limit on the number of values, to prevent exponential alias expansion. */
+const maxValues = 100_000;
+
+/** Parses a YAML file of the package. Variables are interpolated into values, never keys, before merging. */
+export function locateYaml(file: string, text: string, substitute: Substitute): LocatedFile {
+  const lines = new LineCounter();
+  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
+  const lineAt = (offset: number): SourceLocation => ({
+    file,
+    line: Math.max(1, lines.linePos(offset).line),
+  });
+  if (document.errors.length > 0)
+    return {
+      findings: document.errors.map((error) =>
+        keyFinding("compose-yaml", lineAt(error.pos[0]), "", {
+          message: error.code === "DUPLICATE_KEY" ? "duplicate key" : "not valid YAML",
+          found: yamlProblem(error),
+          remedy: error.code === "DUPLICATE_KEY" ? "keep one of them" : "correct the line",
+        }),
+      ),
+    };
+  const reading = new YamlLocator(document, lineAt, substitute);
+  const value = document.contents === null ? undefined : reading.locate(document.contents);
+  if (value === undefined || reading.findings.length > 0) return { findings: reading.findings };
+  return { value, findings: [] };
+}
+
+class YamlLocator {
+  readonly findings: Finding[] = [];
+  /** Nodes currently being read. An alias to one of them is circular. */
+  readonly #open = new Set<Node>();
+  #values = 0;
+
+  readonly document: Document;
+  readonly lineAt: (offset: number) => SourceLocation;
+  readonly substitute: Substitute;
+
+  constructor(document: Document, lineAt: (offset: number) => SourceLocation, substitute: Substitute) {
+    this.document = document;
+    this.lineAt = lineAt;
+    this.substitute = substitute;
+  }
+
+  /** @param key the value's key, or the preceding option in a command; empty at the top level */
+  locate(node: Node, key = ""): Located {
+    const at = this.lineAt(node.range?.[0] ?? 0);
+    const nothing: Located = { kind: "scalar", value: null, text: "", at };
+    if (++this.#values > maxValues) {
+      if (this.#values === maxValues + 1)
+        this.#refuse(at, "aliases expand to too many values", "inline the values");
+      return nothing;
+    }
+    if (isAlias(node)) {
+      const target = node.resolve(this.document);
+      if (target !== undefined && !this.#open.has(target)) return this.locate(target, key);
+      // Alias and tag names are not printed, because they may be unquoted passwords.
+      this.#refuse(at, "unresolved or circular alias (*)", "quote the string, or inline the value");
+      return nothing;
+    }
+    if (node.tag !== undefined && !node.tag.startsWith("tag:yaml.org,2002:"))
+      this.#refuse(at, "unsupported tag (!)", "quote the string, or inline the value");
+    this.#open.add(node);
+    try {
+      if (isMap(node)) return { kind: "map", entries: this.#entries(node), at };
+      if (isSeq(node))
+        return {
+          kind: "list",
+          items: node.items.map((item, nth) =>
+            this.locate(item as Node, optionIn(node.items[nth - 1]) ?? key),
+          ),
+          at,
+        };
+      return isScalar(node) ? this.#scalar(node, key, at) : nothing;
+    } finally {
+      this.#open.delete(node);
+    }
+  }
+
+  #scalar({ value, source = "" }: Scalar, key: string, at: SourceLocation): Located {
+    if (typeof value === "string") {
+      const text = this.substitute({ key, text: value }, at);
+      return { kind: "scalar", value: text, text, at };
+    }
+    if (typeof value === "number" && /^[-+]?0\d/.test(source))
+      this.#refuse(
+        at,
+        "a number with a leading 0 has different values in YAML 1.1 and 1.2",
+        "put the number in quotes",
+      );
+    if (typeof value === "number" || typeof value === "boolean")
+      return { kind: "scalar", value, text: /^-?\d+$/.test(source) ? source : String(value), at };
+    return { kind: "scalar", value: null, text: "", at };
+  }
+
+  #entries(map: YAMLMap): Map<string, LocatedEntry> {
+    const own = new Map<string, LocatedEntry>();
+    const merged = new Map<string, LocatedEntry>();
+    for (const { key, value } of map.items) {
+      const node = key as Node;
+      const name = isScalar(node) ? String(node.source ?? node.value) : undefined;
+      const at = this.lineAt(node.range?.[0] ?? 0);
+      if (name === undefined) this.#refuse(at, "the key is not a string", "use a string as the key");
+      else if (name === "<<")
+        // If several maps are merged, the first takes precedence (YAML merge key, 2005).
+        for (const [one, entry] of this.#merge(value as Node | null, at))
+          merged.set(one, merged.get(one) ?? entry);
+      else
+        own.set(name, {
+          at,
+          value:
+            value === null ? { kind: "scalar", value: null, text: "", at } : this.locate(value as Node, name),
+        });
+    }
+    return new Map([...merged, ...own]);
+  }
+
+  #merge(node: Node | null, at: SourceLocation): [string, LocatedEntry][] {
+    const value = node === null ? undefined : this.locate(node);
+    const maps = value?.kind === "list" ? value.items : [value];
+    return maps.flatMap((one) => {
+      if (one?.kind === "map") return [...one.entries];
+      this.#refuse(at, "`<<` merges maps only", "use aliases of maps");
+      return [];
+    });
+  }
+
+  #refuse(at: SourceLocation, message: string, remedy: string): void {
+    this.findings.push(keyFinding("compose-yaml", at, "", { message, remedy }));
+  }
+}
+
+/** Returns the item if it is an option (`--name`) of a list-form command. The next item is then the option's value. */
+function optionIn(item: unknown): string | undefined {
+  return isScalar(item) && typeof item.value === "string" && /^--[\w-]+$/.test(item.value)
+    ? item.value
+    : undefined;
+}

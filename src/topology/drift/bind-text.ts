@@ -1,6 +1,0 @@
-import type { PlannedBind } from "../model/service.js";
-
-/** Formats a bind mount for comparison: its host path and whether it is read-only. */
-export function bindText(from: string, access: PlannedBind["access"]): string {
-  return access === "read" ? `${from} (read)` : from;
-}

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { testCa } from "../../../../../test/support/test-ca.js";
+import { channelRoot } from "../../../../protocols/fabric/blocks/channel-groups.js";
+import { keyFingerprint } from "../../../../protocols/fabric/blocks/policy/identity.js";
+import { raftChannel } from "../../../../protocols/fabric/blocks/testing/network.js";
+import { issueCrl } from "../../../../protocols/fabric/blocks/testing/signed.js";
+import { notInForce } from "./trust.js";
+
+const ca = await testCa();
+const eve = {
+  identity: "Eve@a.com",
+  mspId: "A",
+  serial: "f3a",
+  cas: [keyFingerprint(ca.certificate)],
+  wasEnforced: true,
+};
+
+test.each([
+  { given: "has no CRL", listed: [], revoked: eve, isAccepted: true },
+  { given: "has an older CRL", listed: ["b0b"], revoked: eve, isAccepted: true },
+  { given: "lists the serial number", listed: ["b0b", "f3a"], revoked: eve, isAccepted: false },
+  {
+    given: "no longer trusts the issuer",
+    listed: [],
+    revoked: { ...eve, cas: ["other"] },
+    isAccepted: false,
+  },
+  { given: "may trust the issuer", listed: [], revoked: { ...eve, cas: [] }, isAccepted: true },
+  { given: "lacks the organisation", listed: [], revoked: { ...eve, mspId: "B" }, isAccepted: false },
+])("a channel that $given accepts a revoked certificate: $isAccepted", ({ listed, revoked, isAccepted }) => {
+  const entry = { identity: "", key: "", date: "2026-12-01T00:00:00Z", serials: listed };
+  const crls = listed.length > 0 ? [issueCrl(ca, [entry])] : [];
+  const organization = { mspId: "A", caCertificate: ca.certificate, tlsCaCertificate: ca.certificate, crls };
+  const root = channelRoot({ ...raftChannel, organizations: [organization] });
+  expect(notInForce([revoked], root)).toEqual(isAccepted ? [revoked] : []);
+});

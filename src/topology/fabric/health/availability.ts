@@ -1,0 +1,217 @@
+/** Derives from a channel's policies which peers its applications need. */
+
+import {
+  parseImplicitMeta,
+  parseSignaturePolicy,
+} from "../../../protocols/fabric/blocks/policy/policy-text.js";
+import { implicitGate, signerInRole } from "../../../protocols/fabric/blocks/policy/satisfied.js";
+import { principalsOf, type SignatureTree, sufficientSigners } from "../../../protocols/policy.js";
+import type { Status } from "../../../state/status.js";
+import type { AvailabilityRules } from "../../network-type.js";
+import type { Channel, Requirement } from "../../plan/model/channel.js";
+import type { PlannedService } from "../../plan/model/service.js";
+import { sidecarsOf } from "../../plan/sidecars.js";
+import { holdersOf, mspIdOfPrincipal } from "../plan/chaincode/collections.js";
+import { releaseOutage } from "../plan/chaincode/release.js";
+import { kafkaQuorum } from "../plan/ordering/kafka/brokers.js";
+import { ordererQuorum } from "../plan/ordering/orderer.js";
+import { foreignMembers, isShared } from "../plan/partners.js";
+import type { FabricPlan, PlannedChaincode, PlannedChannel } from "../plan/types.js";
+import { deployedFabric } from "../state/status.js";
+
+type Definition = Pick<PlannedChaincode, "name" | "policy" | "collections">;
+
+/** What decides who can endorse in a channel. */
+interface Endorsement {
+  readonly mspIds: readonly string[];
+  readonly peers: readonly { readonly name: string; readonly mspId: string }[];
+  /** The channel's own policies, by name. */
+  readonly policies: Readonly<Record<string, string>>;
+  readonly definitions: readonly Definition[];
+}
+
+export const fabricAvailability: AvailabilityRules = {
+  channels: ({ networks: { fabric }, services }, status) =>
+    fabric?.channels.flatMap((channel) => {
+      const endorsement = asDeployed(channel.name, asPlanned(fabric, channel), status);
+      return endorsement ? channelOf(fabric, channel, endorsement, services) : [];
+    }) ?? [],
+  otherOutages(plan, status) {
+    const chaincodes = plan.networks.fabric?.channels.flatMap((one) => one.chaincodes) ?? [];
+    const channels = fabricAvailability.channels(plan, status);
+    const removed = commitsIn(status).filter(
+      ({ channel, chaincode }) =>
+        !chaincodes.some((one) => one.channel === channel && one.name === chaincode.name),
+    );
+    return [
+      ...removed.map(
+        ({ channel, chaincode }) =>
+          `channel ${channel} is unavailable for chaincode ${chaincode.name}, which is removed`,
+      ),
+      ...chaincodes.flatMap((one) => releaseOutage(one, channels, plan.services, status)),
+    ];
+  },
+};
+
+/** Checks whether the peers of a channel can find each other. Other owners are assumed to have anchor peers. */
+export function hasAnchors({ organizations }: FabricPlan, channel: PlannedChannel): boolean {
+  return (
+    isShared(channel) ||
+    organizations.some(({ name, anchors }) => channel.organizations.includes(name) && anchors.length > 0)
+  );
+}
+
+function asPlanned(fabric: FabricPlan, channel: PlannedChannel): Endorsement {
+  const own = fabric.organizations.filter(({ name }) => channel.organizations.includes(name));
+  return {
+    mspIds: [...own, ...foreignMembers(fabric, channel)].map(({ mspId }) => mspId),
+    peers: own.flatMap(({ mspId, peers }) =>
+      peers.filter((name) => channel.peers.includes(name)).map((name) => ({ name, mspId })),
+    ),
+    policies: channel.agreement?.policies ?? {},
+    definitions: channel.chaincodes.filter(({ isNext }) => !isNext),
+  };
+}
+
+/** Returns the committed definitions, oldest first. */
+function commitsIn(status: Status) {
+  return deployedFabric(status)
+    .commits.flatMap(({ spec, result }) => (result.waiting ? [] : spec))
+    .sort((a, b) => a.chaincode.sequence - b.chaincode.sequence);
+}
+
+/**
+ * An update restarts peers before it changes channels, so the deployed policies apply to it. Returns the planned ones
+ * if the status lacks the channel's steps, as in a restore, and undefined for a channel that is yet to be added.
+ */
+function asDeployed(channel: string, planned: Endorsement, status: Status): Endorsement | undefined {
+  const { configs, smokeTests, startedChannels } = deployedFabric(status);
+  const desired = configs.find(({ spec }) => spec.channel === channel)?.spec.desired;
+  const tested = smokeTests.find(({ spec }) => spec.channel === channel);
+  if (!desired || !tested)
+    return startedChannels.includes(channel) || smokeTests.length === 0 ? planned : undefined;
+  const joined = tested.spec.organizations.flatMap(({ mspId, peers }) =>
+    peers.map(({ name }) => ({ name, mspId })),
+  );
+  const commits = commitsIn(status).filter((one) => one.channel === channel);
+  return {
+    mspIds: [...desired.organizations, ...(desired.partners ?? [])].map(({ mspId }) => mspId),
+    // A peer of a forgotten server would count as one that runs until the end of the update.
+    peers: tested.isForgotten ? planned.peers : joined,
+    policies: desired.agreement?.policies ?? {},
+    definitions: planned.definitions.flatMap(
+      ({ name }) => commits.findLast(({ chaincode }) => chaincode.name === name)?.chaincode ?? [],
+    ),
+  };
+}
+
+function channelOf(
+  fabric: FabricPlan,
+  channel: PlannedChannel,
+  endorsement: Endorsement,
+  services: readonly PlannedService[],
+): Channel {
+  const { name, invitation, addOrderers } = channel;
+  const { peers, definitions } = endorsement;
+  const serviceOf = new Map(services.map((service) => [service.name, service]));
+  const signer = (mspId: string) => ({ principals: signerInRole(mspId, "peer").principals });
+  const nodes = peers.flatMap((peer) => {
+    const service = serviceOf.get(peer.name);
+    const sidecars = service && sidecarsOf(service, services).map((one) => one.name);
+    return sidecars ? { name: peer.name, ...signer(peer.mspId), sidecars } : [];
+  });
+  const all = fabric.channels.flatMap(({ chaincodes }) => chaincodes);
+  const ofChaincodes = definitions.flatMap((definition) => {
+    const namesakes = all.filter((one) => one.name === definition.name);
+    const own = namesakes.find((one) => one.channel === name);
+    const contract = {
+      name: definition.name,
+      services: Object.fromEntries((own?.services ?? []).map((one) => [serviceOf.get(one)?.belongsTo, one])),
+      namesakes: namesakes.flatMap((one) =>
+        one.channel === name || one.packageId === own?.packageId ? [] : one.packageId,
+      ),
+    };
+    return requirementsOf(definition, contract, (text) => policyOf(text, endorsement, channel));
+  });
+  const foreign = foreignMembers(fabric, channel).flatMap((one) => one.peers.map(() => one.mspId));
+  const known = [...foreign, ...peers.map(({ mspId }) => mspId)];
+  const named = ofChaincodes.flatMap(({ policy }) => principalsOf(policy).map(mspIdOfPrincipal));
+  const external = [
+    ...foreign,
+    ...new Set(named.filter((mspId) => !known.includes(mspId))),
+    // A removed peer runs until the end of the update.
+    ...peers.flatMap((peer) => (serviceOf.has(peer.name) ? [] : peer.mspId)),
+  ].map(signer);
+  const gateway = {
+    title: "the need for a gateway peer",
+    policy: anyPeerOf(peers.map(({ mspId }) => mspId)),
+  };
+  return {
+    ...{ name, title: `channel ${name}`, nodes, external, usesDiscovery: hasAnchors(fabric, channel) },
+    // Brokers keep serving their partitions without ZooKeeper.
+    quorums: invitation && !addOrderers ? [] : [kafkaQuorum, ordererQuorum],
+    // No application relies on a policy that all peers together cannot satisfy.
+    requirements: [...ofChaincodes, gateway].filter(({ policy }) =>
+      sufficientSigners([policy], [...nodes, ...external]),
+    ),
+  };
+}
+
+const anyPeerOf = (mspIds: readonly string[]) => ({
+  outOf: 1,
+  of: [...new Set(mspIds)].map((one) => `${one}.peer`),
+});
+const unsatisfiable = anyPeerOf([]);
+
+function requirementsOf(
+  { name, policy, collections }: Definition,
+  contract: NonNullable<Requirement["contract"]>,
+  resolve: (policy: string) => SignatureTree,
+): Requirement[] {
+  const ofCollections = collections.flatMap(
+    ({ requiredPeerCount = 0, endorsementPolicy = {}, ...collection }) => {
+      const { members } = holdersOf(resolve(collection.policy), []);
+      const subject = `collection ${collection.name} of ${name}`;
+      // The gateway sends private data only to the collection's members (internal/pkg/gateway, planFromFirstEndorser).
+      const amongMembers = (tree: SignatureTree): SignatureTree => {
+        if (typeof tree !== "string") return { ...tree, of: tree.of.map(amongMembers) };
+        return members.includes(mspIdOfPrincipal(tree)) ? tree : unsatisfiable;
+      };
+      const [own = policy] = Object.values<string>(endorsementPolicy);
+      const title = `the endorsement policy of ${subject}`;
+      // The endorser does not count towards requiredPeerCount.
+      const outOf = requiredPeerCount + 1;
+      const holders = { outOf, of: members.flatMap((mspId) => Array<string>(outOf).fill(`${mspId}.peer`)) };
+      return [
+        { title, policy: amongMembers(resolve(own)), contract },
+        ...(own === policy ? [] : [{ title, policy: resolve(own), contract }]),
+        ...(requiredPeerCount > 0 ? [{ title: `the requiredPeerCount of ${subject}`, policy: holders }] : []),
+      ];
+    },
+  );
+  return [
+    { title: `the endorsement policy of ${name}`, policy: resolve(policy), contract },
+    ...ofCollections,
+  ];
+}
+
+/** Resolves a signature policy, or the path of a channel policy. */
+function policyOf(
+  text: string,
+  { mspIds, policies }: Endorsement,
+  { invitation }: PlannedChannel,
+): SignatureTree {
+  const name = text.includes("(") ? undefined : text.replace(/^(\/Channel\/)?Application\//, "");
+  if (name !== undefined && invitation)
+    return new Map(Object.entries(invitation.policies)).get(name) ?? unsatisfiable;
+  const written =
+    name === undefined ? text : (new Map(Object.entries(policies)).get(name) ?? "MAJORITY Endorsement");
+  const implicit = parseImplicitMeta(written);
+  if (implicit) return implicitGate(implicit.rule, anyPeerOf(mspIds).of);
+  try {
+    return parseSignaturePolicy(written);
+  } catch {
+    // Validation reports the syntax error.
+    return unsatisfiable;
+  }
+}

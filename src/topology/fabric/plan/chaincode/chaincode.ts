@@ -1,0 +1,208 @@
+import type { ChaincodeSettings, ChannelSettings } from "../../../../config/fabric/schema.js";
+import { sha256 } from "../../../../protocols/formats/sha256.js";
+import { containerOf, limitsOf } from "../../../plan/context.js";
+import type { PlannedBridge } from "../../../plan/model/server.js";
+import type { Limits, PlannedService } from "../../../plan/model/service.js";
+import { byName, defaultMspId, sortedEntries } from "../../../plan/names.js";
+import type { FabricContext } from "../context.js";
+import type { PeerMember } from "../peer.js";
+import type { PeerOnServer, PlannedChaincode, PlannedChannel } from "../types.js";
+import { chaincodeImage, minimumMemoryMiB, type NamedChaincode } from "./chaincode-build.js";
+import { chaincodePort } from "./chaincode-port.js";
+import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
+
+/** Returns the sizes that select a build's port. Changing their form would move every chaincode to a new port. */
+function sizesOfBuild(context: FabricContext, { memory }: ChaincodeSettings): Limits {
+  const { memoryMiB, cpus, openFiles } = limitsOf(context, "chaincode");
+  return { memoryMiB: memory === undefined ? memoryMiB : Math.floor(memory / 1024 ** 2), cpus, openFiles };
+}
+
+function planChaincode(
+  context: FabricContext,
+  { peers, ...named }: NamedChaincode & { readonly peers: readonly PeerOnServer[] },
+  settings: ChaincodeSettings,
+): PlannedChaincode {
+  const { version, indexes } = settings;
+  const { channel, name, isNext } = named;
+  const image = chaincodeImage(named, settings);
+  const label = `${name}_${version}`;
+  const build = {
+    ...{ channel, name, version },
+    image: context.settings.images.references[image] ?? image,
+    imageId: context.packages.imageIds?.[image] || undefined,
+    env: sortedEntries(settings.env ?? {}),
+  };
+  const port = chaincodePort(settings, {
+    ...build,
+    limits: sizesOfBuild(context, settings),
+    ...(Object.keys(indexes).length > 0 ? { indexes: sortedEntries(indexes) } : {}),
+  });
+  const packaged = chaincodePackage({
+    label,
+    host: context.placement.guests.hostOf(chaincodeHostPlaceholder, port),
+    port,
+    indexes,
+    files: context.packages.chaincodeIndexes?.[image],
+  });
+  return {
+    name,
+    channel,
+    ...(isNext && { isNext }),
+    label,
+    version,
+    ...(settings.sequence === undefined ? {} : { sequence: settings.sequence }),
+    policy: settings.policy,
+    ...(settings.init ? { init: settings.init } : {}),
+    ...(settings.check ? { check: settings.check } : {}),
+    collections: settings.collections,
+    port,
+    build: sha256(JSON.stringify(build)).slice(0, 16),
+    imageIds: { [image]: build.imageId ?? "" },
+    packageId: packaged.id,
+    packageBase64: Buffer.from(packaged.bytes).toString("base64"),
+    services: peers.map((peer) => serviceName({ channel, name, port }, settings, peer)),
+  };
+}
+
+/**
+ * Returns the name of a peer's chaincode service. It includes the channel, because two channels may run the same
+ * chaincode, and the port, so that a new build is a new service. A port that is set in the stack file is left out.
+ */
+function serviceName(
+  { channel, name, port }: Pick<PlannedChaincode, "channel" | "name" | "port">,
+  written: Pick<ChaincodeSettings, "port">,
+  peer: { readonly name: string },
+): string {
+  return [name, ...(port === written.port ? [] : [port]), channel, peer.name].join("-");
+}
+
+/** Plans the channels and their chaincodes, sorted by name. */
+export function planChannels(context: FabricContext, peers: readonly PeerOnServer[]): PlannedChannel[] {
+  return sortedEntries(context.fabric.channels).map(([channel, settings]) => {
+    const joining = peers.filter((peer) => joins(peer, settings));
+    const isPartner = (name: string) => Object.hasOwn(context.fabric.partners, name);
+    const partners = settings.organizations.filter(isPartner).sort();
+    const invitation = new Map(Object.entries(context.packages.invitations ?? {})).get(channel);
+    return {
+      name: channel,
+      organizations: settings.organizations.filter((name) => !isPartner(name)).sort(),
+      ...(partners.length > 0 && { partners }),
+      ...(invitation && { invitation }),
+      ...(settings.addOrderers && { addOrderers: true }),
+      peers: joining.map(({ name }) => name),
+      ...agreementIn(settings),
+      chaincodes: sortedEntries(settings.chaincodes).flatMap(([name, chaincode]) => {
+        const current = planChaincode(context, { channel, name, peers: joining }, chaincode);
+        if (!chaincode.next) return [current];
+        const next = planChaincode(context, { channel, name, isNext: true, peers: joining }, chaincode.next);
+        // A definition with the same build uses the same servers.
+        return [current, next.packageId === current.packageId ? { ...next, services: [] } : next];
+      }),
+    };
+  });
+}
+
+function joins(
+  { organization, shortName }: PeerOnServer,
+  { organizations, peers }: ChannelSettings,
+): boolean {
+  return organizations.includes(organization) && (peers[organization]?.includes(shortName) ?? true);
+}
+
+function agreementIn({ policies, acls }: ChannelSettings): Pick<PlannedChannel, "agreement"> {
+  if (Object.keys(policies).length === 0 && !acls) return {};
+  return { agreement: { policies, ...(acls ? { acls } : {}) } };
+}
+
+/** Returns the physical name of the chaincode Docker network, which is the same on all servers. */
+function chaincodeNetwork({ stack }: FabricContext): string {
+  return `${stack}-chaincode`;
+}
+
+/**
+ * Plans a Docker network on each server that runs chaincode. Chaincode is user-supplied code, so it must not be able to
+ * reach other chaincodes or host-local services, such as a peer's database.
+ */
+export function chaincodeBridges(
+  context: FabricContext,
+  chaincodes: readonly PlannedService[],
+): PlannedBridge[] {
+  const servers = chaincodes.filter(({ bridge }) => bridge).map(({ server }) => server);
+  return [...new Set(servers)].sort(byName).map((server) => ({
+    server,
+    name: chaincodeNetwork(context),
+    subnet: context.fabric.chaincodeSubnet,
+    apart: true,
+  }));
+}
+
+/** The parameters of a chaincode server. */
+interface ServedChaincode {
+  readonly port: number;
+  readonly packageId: string;
+  /** MSP id of the peer's organisation. */
+  readonly mspId: string;
+}
+
+/**
+ * Returns the environment of a chaincode server. Go programs and Node's start command read `CHAINCODE_ID`; the Java
+ * shim reads `CORE_CHAINCODE_ID_NAME`. In all three shims, `getMspId` returns `CORE_PEER_LOCALMSPID`.
+ *
+ * Source: Fabric docs, cc_basic.md; fabric-chaincode-java, ChaincodeBase.java; fabric-chaincode-node, stub.js;
+ * fabric-chaincode-go, shim/stub.go.
+ */
+function serverEnvironment({ port, packageId, mspId }: ServedChaincode) {
+  return {
+    CHAINCODE_SERVER_ADDRESS: `0.0.0.0:${port}`,
+    CHAINCODE_ID: packageId,
+    CORE_CHAINCODE_ID_NAME: packageId,
+    CORE_PEER_LOCALMSPID: mspId,
+  } satisfies Readonly<Record<string, string>>;
+}
+
+/** Plans one service per chaincode and channel peer. Only that peer connects to it. */
+export function planChaincodeServices(
+  context: FabricContext,
+  channels: readonly PlannedChannel[],
+  peers: readonly PeerMember[],
+): PlannedService[] {
+  const limits = limitsOf(context, "chaincode");
+  return channels.flatMap((channel) =>
+    channel.chaincodes.flatMap((chaincode) => {
+      const written = context.fabric.channels[channel.name]?.chaincodes[chaincode.name];
+      const settings = chaincode.isNext ? written?.next : written;
+      if (!settings) throw new Error(`chaincode ${chaincode.name} is not in the settings of ${channel.name}`);
+      return peers
+        .filter((peer) => chaincode.services.includes(serviceName(chaincode, settings, peer)))
+        .map((peer): PlannedService => {
+          const name = serviceName(chaincode, settings, peer);
+          const { port, packageId } = chaincode;
+          const mspId =
+            context.fabric.organizations[peer.organization]?.mspId ?? defaultMspId(peer.organization);
+          return {
+            name,
+            stableName: [chaincode.name, channel.name, peer.name].join("-"),
+            groupName: chaincode.name,
+            container: containerOf(context, name),
+            owner: peer.organization,
+            belongsTo: peer.name,
+            role: "chaincode",
+            phase: "chaincode",
+            ...context.placement.guests.place(
+              { server: peer.server, base: peer.chaincodeHost, portName: "chaincode", port },
+              { network: chaincodeNetwork(context), aliases: [name] },
+            ),
+            image: chaincodeImage(chaincode, settings),
+            command: [],
+            env: serverEnvironment({ port, packageId, mspId }),
+            hosts: {},
+            volumes: [],
+            files: [],
+            limits: { ...limits, memoryMiB: Math.max(limits.memoryMiB, minimumMemoryMiB(settings)) },
+            stopSeconds: 10,
+            ready: [{ kind: "listens", port }],
+          };
+        });
+    }),
+  );
+}

@@ -1,0 +1,171 @@
+import { expect, test } from "vitest";
+import { raftRules } from "../../fabric/health/quorums/raft.js";
+import { networkMetrics } from "./metrics.js";
+import { announcing } from "./signals.js";
+import type { ExporterReport } from "./types.js";
+
+const names = ["a", "b", "c"];
+const nowMs = 1e12;
+const network = {
+  exporters: names.map((name) => ({
+    ...{ server: name, host: name, port: 1 },
+    services: [{ service: name, role: "orderer", server: name, organization: "" }],
+  })),
+  quorums: [{ name: "orderers", kind: "etcdraft", members: names.map((name) => ({ name })) }],
+  channels: [],
+  certificates: "",
+  trust: "",
+};
+const silent = { serves: false, heights: {} };
+const kinds = new Map([["etcdraft", { rules: raftRules, silent }]]);
+
+/** Renders the metrics while `up` are connected consenters, and the first of them leads if they are a majority. */
+function metricsOf(
+  up: string,
+  signals: Readonly<Record<string, ExporterReport["signals"]>> = {},
+  ledger = "one",
+) {
+  const reports = names.map((name) => {
+    const view = {
+      leads: up[0] === name && up.length > 1,
+      hasSeenLeader: true,
+      active: up.length > 1 ? up.length : 0,
+      size: 3,
+    };
+    const member = up.includes(name)
+      ? { serves: true, heights: { [ledger]: 5 }, consents: { [ledger]: view } }
+      : silent;
+    return [
+      name,
+      { services: { [name]: { passes: up.includes(name), member } }, signals: signals[name] ?? {} },
+    ] as const;
+  });
+  return networkMetrics(network, {
+    reports: new Map(reports),
+    kinds,
+    certificates: [],
+    trust: {},
+    startedMs: 0,
+    nowMs,
+  });
+}
+
+const signal = (work: "maintenance" | "outage", name: string, inMs = 1000) =>
+  announcing(work, [name], nowMs + inMs);
+
+test.each([
+  { given: "all are up", up: "abc", signals: {}, values: [1, 0, 0] },
+  { given: "one is down", up: "ab", signals: {}, values: [0, 1, 0] },
+  { given: "all are down", up: "", signals: {}, values: [-2, 3, 0] },
+  { given: "one is being updated", up: "ab", signals: { c: signal("maintenance", "c") }, values: [0, 0, 0] },
+  {
+    given: "its announcement has expired",
+    up: "ab",
+    signals: { c: signal("maintenance", "c", -1) },
+    values: [0, 1, 0],
+  },
+  {
+    given: "its announcement lasts a day",
+    up: "ab",
+    signals: { c: signal("maintenance", "c", 864e5) },
+    values: [0, 1, 0],
+  },
+  {
+    given: "another server announces it",
+    up: "ab",
+    signals: { a: signal("maintenance", "c") },
+    values: [0, 1, 0],
+  },
+  {
+    given: "a rolling update has lost the quorum",
+    up: "a",
+    signals: { b: signal("maintenance", "b"), c: signal("maintenance", "c") },
+    values: [-1, 0, 0],
+  },
+  {
+    given: "two were stopped on purpose",
+    up: "a",
+    signals: { b: signal("outage", "b"), c: signal("outage", "c") },
+    values: [-1, 0, 1],
+  },
+  {
+    given: "one was stopped and another failed",
+    up: "a",
+    signals: { b: signal("outage", "b") },
+    values: [-1, 1, 0],
+  },
+])("if $given, tolerance, unplanned faults and planned outage are $values", ({ up, signals, values }) => {
+  const found = [
+    ...metricsOf(up, signals).matchAll(/^consortium_quorum_(?!unknown)\w+\{quorum="orderers"\} (.*)/gm),
+  ];
+  expect(found.map(([, value]) => Number(value))).toEqual(values);
+});
+
+test("a server cannot add a sample through the name of a ledger", () => {
+  expect(metricsOf("abc", {}, 'x"} 1\nconsortium_server_up{server="z')).not.toMatch(
+    /^consortium_server_up\{server="z/m,
+  );
+});
+
+test.each([
+  {
+    given: "a size that is no number",
+    consents: { one: { leads: true, hasSeenLeader: true, active: 3, size: "x" } },
+  },
+  {
+    given: "a cluster of its own",
+    consents: { one: { leads: true, hasSeenLeader: true, active: 1, size: 1 } },
+  },
+  { given: "a malformed view", consents: { one: null } },
+])("the last orderer cannot hide the lost quorum with $given", ({ consents }) => {
+  const member = { serves: true, heights: {}, consents };
+  const reports = new Map([["a", { services: { a: { passes: true, member } }, signals: {} }]]);
+  expect(
+    networkMetrics(network, { reports, kinds, certificates: [], trust: {}, startedMs: 0, nowMs }),
+  ).toMatch(/^consortium_quorum_tolerance\{quorum="orderers"\} -1$/m);
+});
+
+const object = { toString: 1 };
+const leaderless = { serves: true, heights: {}, consents: { one: { leads: false, active: 0, size: 3 } } };
+
+test.each([
+  {
+    given: "an object as a signal",
+    signals: { "monitoring.backup": object, "monitoring.maintenance.a": object },
+    expected: /^consortium_backup_timestamp_seconds\{\} 5$/m,
+  },
+  {
+    given: "a backup that no other server knows",
+    signals: { "monitoring.backup": nowMs },
+    expected: /^consortium_backup_timestamp_seconds\{\} 5$/m,
+  },
+  { given: "an object as a height", heights: { two: object }, expected: /^consortium_ledger_height.* NaN$/m },
+  {
+    given: "an outage of a member that is up",
+    signals: signal("outage", "a"),
+    expected: /^consortium_quorum_planned_outage\{quorum="orderers"\} 0$/m,
+  },
+  {
+    given: "60,000 ledgers",
+    heights: Object.fromEntries(Array.from({ length: 60_000 }, (_, index) => [`l${index}`, 1])),
+    expected: /ledger="l999"\} 1\n#/,
+  },
+])("a server that reports $given hides no alert", ({ signals = {}, heights = {}, expected }) => {
+  const report = (name: string, own: object, member: object) =>
+    [name, { services: { [name]: { passes: true, member } }, signals: own } as ExporterReport] as const;
+  const reports = new Map([
+    report("a", signals, { ...leaderless, heights }),
+    ...["b", "c"].map((name) => report(name, { "monitoring.backup": 5000 }, leaderless)),
+  ]);
+  // As for peers, every reported ledger counts.
+  const kinds = new Map([["etcdraft", { rules: { ...raftRules, receivesBlocks: () => true }, silent }]]);
+  expect(
+    networkMetrics(network, { reports, kinds, certificates: [], trust: {}, startedMs: 0, nowMs }),
+  ).toMatch(expected);
+});
+
+test("a quorum is unknown if its exporters do not report, but not if they report its members as down", () => {
+  const readings = { reports: new Map(), kinds, certificates: [], trust: {}, startedMs: 0, nowMs };
+  expect(networkMetrics(network, readings)).toContain('consortium_quorum_unknown{quorum="orderers"} 1');
+  expect(metricsOf("")).toContain('consortium_quorum_unknown{quorum="orderers"} 0');
+});

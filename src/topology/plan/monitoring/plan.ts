@@ -1,0 +1,419 @@
+/**
+ * Plans monitoring. An exporter on each server probes that server's services and serves their metrics, so their
+ * operations ports stay on loopback and no node restarts. One exporter also evaluates the reports of all.
+ */
+
+import { dirname } from "node:path/posix";
+import { stringify } from "yaml";
+import { limitsFor } from "../../../config/tiers.js";
+import { endpoint } from "../../../runtime/endpoint.js";
+import { localAddress } from "../../../runtime/host.js";
+import { storedPaths } from "../../../runtime/stored-names.js";
+import { diskProbeDirectory } from "../../../runtime/volume-directory.js";
+import { channelsOf } from "../../health/availability/channels.js";
+import { networkTypes, traitsOf } from "../../networks.js";
+import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js";
+import { registryRole } from "../images/registry-role.js";
+import type { Networks } from "../model/plan.js";
+import { memberPortsOf, type PlannedQuorum } from "../model/quorum.js";
+import type { PlannedFile, PlannedPort, PlannedService, ReadyCheck } from "../model/service.js";
+import { byName } from "../names.js";
+import { planAddresses } from "../placement/servers.js";
+import { ruleGroupsOf } from "./alerts.js";
+import { type MonitoringRole, monitoringPhase } from "./roles.js";
+import { signalsDirectory } from "./signals.js";
+import type {
+  ExporterConfig,
+  MonitoredNetwork,
+  PlannedMonitoring,
+  ProbedService,
+  ScrapeTarget,
+  ServiceLabels,
+  TlsFiles,
+} from "./types.js";
+
+/** The names by which the plan refers to content that the component provides. */
+export const monitoringMaterial = {
+  script: "monitoring/exporter",
+  certificates: "monitoring/certificates",
+  trust: "monitoring/trust",
+  alertmanager: "monitoring/alertmanager",
+  /** The files of `client`, or of an exporter by its service name. */
+  tls: (holder: string): TlsFiles => ({
+    ca: "monitoring/ca",
+    certificate: `monitoring/${holder}/certificate`,
+    key: `monitoring/${holder}/key`,
+  }),
+} as const;
+
+const directory = "/etc/consortium";
+
+/** The name of the only exporter on a cluster, and of its pod. */
+const exporterPod = "exporter";
+
+/** The networks' part of the plan. */
+interface Monitored {
+  readonly services: readonly PlannedService[];
+  readonly quorums: readonly PlannedQuorum[];
+  readonly own: Networks;
+}
+
+/** Returns the monitoring services and targets, or undefined if the stack has no monitoring. */
+export function planMonitoring(
+  context: StackBase,
+  networks: Monitored,
+): { readonly services: readonly PlannedService[]; readonly monitoring: PlannedMonitoring } | undefined {
+  const { stack, settings, placement, ports } = context;
+  if (!settings.monitoring) return undefined;
+  const { server: central = exporterPod, port, externalPrometheus, runbookUrl, labels } = settings.monitoring;
+  const onServers = placement.usesHostNetwork;
+  if (onServers && !settings.servers?.[central]) return undefined;
+  const servers = [
+    ...new Set([central, ...(onServers ? networks.services.map(({ server }) => server) : [])]),
+  ];
+  for (const server of servers) ports.claim(server, port);
+  const nodeExporters = onServers ? servers.map((server) => nodeExporter(context, server)) : [];
+  const all = [...networks.services, ...nodeExporters];
+
+  const sites = servers.sort(byName).map((server) => {
+    const own = all.filter((one) => !onServers || one.server === server);
+    const probed = own.flatMap((service) => {
+      const found = probeOf(context, networks, service);
+      return found ? [{ ...found, labels: labelsOf(service) }] : [];
+    });
+    const host = server === central ? addressWithin(context, server) : placement.addressOf(server);
+    return { server, host, port, probed };
+  });
+  const client = tlsFiles("client", monitoringMaterial.tls("client"));
+  const network: MonitoredNetwork = {
+    exporters: sites.map(({ probed, ...site }) => ({ ...site, services: probed.map((one) => one.labels) })),
+    ...(onServers && { client: client.paths }),
+    quorums: networks.quorums.map(({ name, kind, minInSync, shared, members }) => ({
+      ...{ name, kind, ...(minInSync === undefined ? {} : { minInSync }), ...(shared && { shared }) },
+      members: members.map((one) => ({
+        name: one.name,
+        ...(one.memberId === undefined ? {} : { id: one.memberId }),
+      })),
+    })),
+    channels: channelsOf({ networks: networks.own, services: networks.services }),
+    certificates: `${directory}/certificates.json`,
+    trust: `${directory}/trust.json`,
+  };
+  const exporters = sites.map(({ server, probed }): PlannedService => {
+    const name = onServers ? `exporter-${server}` : exporterPod;
+    const tls = tlsFiles("server", monitoringMaterial.tls(name));
+    const directories = dataDirectoriesOn(server, networks.services);
+    const config: ExporterConfig = {
+      server,
+      listen: { host: placement.listenAddress(server), port },
+      tls: tls.paths,
+      signals: signalsDirectory,
+      services: probed.map(({ service }) => service),
+      // Docker mounts /etc/hostname from its data-root.
+      ...(onServers && {
+        disks: {
+          "data-root": "/etc/hostname",
+          ...Object.fromEntries(directories.map(({ name, path }) => [name, path])),
+        },
+      }),
+      ...(server === central && { network }),
+    };
+    const files = [
+      materialFile("exporter.mjs", "0644", monitoringMaterial.script),
+      textFile("exporter.json", JSON.stringify(config, null, 1)),
+      ...tls.files,
+      ...probed.flatMap((one) => one.files),
+      ...(server === central
+        ? [
+            materialFile("certificates.json", "0644", monitoringMaterial.certificates),
+            materialFile("trust.json", "0644", monitoringMaterial.trust),
+          ]
+        : []),
+      ...(server === central && onServers ? client.files : []),
+    ];
+    // Only a client certificate opens the port, so on a cluster any pod may connect.
+    const callers = onServers
+      ? { callingServers: [central], callers: externalPrometheus ? ["clients"] : [] }
+      : { callers: ["everyone"] };
+    return {
+      ...baseService(context, "exporter", name, server),
+      options: { entrypoint: ["node"] },
+      // V8 would otherwise keep 48 MiB for new objects.
+      command: ["--max-semi-space-size=1", `${directory}/exporter.mjs`, `${directory}/exporter.json`],
+      files: [...new Map(files.map((file) => [file.path, file])).values()],
+      ports: [{ ...placement.sharedPort("metrics", server, port), ...callers }],
+      ...(onServers && {
+        binds: [{ from: storedPaths(stack).signals, path: signalsDirectory }, ...directories].map(
+          ({ from, path }) => ({ from, path, access: "read" }),
+        ),
+      }),
+      ready: [{ kind: "tcp", host: placement.addressOf(server), port }],
+    };
+  });
+
+  const targetsFrom = (hostOf: (site: (typeof sites)[number]) => string): ScrapeTarget[] =>
+    sites.flatMap((site) => {
+      const at = { server: site.server, host: hostOf(site), port };
+      return [
+        ...(site.server === central ? [{ ...at, path: "/metrics", labels: { stack } }] : []),
+        ...site.probed
+          .filter(({ service }) => service.metrics)
+          .map((one) => ({ ...at, path: `/metrics/${one.service.name}`, labels: { stack, ...one.labels } })),
+      ];
+    });
+  const own =
+    onServers && !externalPrometheus
+      ? prometheusServices(
+          context,
+          central,
+          targetsFrom(({ host }) => host),
+          networks.own,
+        )
+      : [];
+  return {
+    services: [...exporters, ...nodeExporters, ...own],
+    monitoring: { targets: targetsFrom(({ server }) => placement.addressOf(server)), runbookUrl, labels },
+  };
+}
+
+/** Returns an empty directory on each disk with data outside Docker's data-root. Its mount shows the disk's state, and no data. */
+function dataDirectoriesOn(server: string, services: readonly PlannedService[]) {
+  const volumes = services.filter((one) => one.server === server).flatMap((one) => one.volumes);
+  const parents = new Set(volumes.flatMap(({ directory }) => (directory ? dirname(directory) : [])));
+  return [...parents]
+    .sort()
+    .map((name, index) => ({ name, from: `${name}/${diskProbeDirectory}`, path: `/disks/${index}` }));
+}
+
+/** On a cluster, lets the exporter connect to a service. The pod stays the same; its Service and policy change. */
+export function openToExporter(service: PlannedService, quorums: readonly PlannedQuorum[]): PlannedService {
+  const probed = quorumOf(quorums, service) ? Object.values(memberPortsOf(service)) : dependentPorts(service);
+  const open = (port: PlannedPort): PlannedPort =>
+    probed.includes(port)
+      ? { ...port, exposure: "private", callers: [...(port.callers ?? []), "exporter"] }
+      : port;
+  return { ...service, ports: service.ports.map(open) };
+}
+
+/** On a cluster, returns the ports of a service that serves a member from its own pod. A sidecar has none. */
+const dependentPorts = ({ belongsTo, ports }: PlannedService) =>
+  ports.filter(({ exposure }) => belongsTo !== undefined && exposure !== "loopback");
+
+const quorumOf = (quorums: readonly PlannedQuorum[], { name }: PlannedService) =>
+  quorums.find(({ members }) => members.some((member) => member.name === name));
+
+/** Returns the address at which a server reaches its own services, or that of a pod's Service. */
+function addressWithin({ settings, placement }: StackBase, server: string): string {
+  const written = placement.usesHostNetwork ? settings.servers?.[server] : undefined;
+  return written ? localAddress(planAddresses(written)) : placement.addressOf(server);
+}
+
+function labelsOf({ name, role, server, owner = "" }: PlannedService): ServiceLabels {
+  return { service: name, role, server, organization: owner };
+}
+
+/** Returns how an exporter probes a service, with the files that it needs. Undefined if it has no port to probe. */
+function probeOf(context: StackBase, { quorums, own }: Monitored, service: PlannedService) {
+  const { name, role, server, memberId, ready = [] } = service;
+  const quorum = quorumOf(quorums, service);
+  const onServers = context.placement.usesHostNetwork;
+  if (role === registryRole || (!onServers && !quorum && dependentPorts(service).length === 0))
+    return undefined;
+  const address = addressWithin(context, server);
+  const reach = (host: string) => (onServers && host.startsWith("127.") ? host : address);
+  const at = ({ address: host, port }: PlannedPort) => ({ host: reach(host), port });
+  const endpointOf = (trait: { readonly port: string; readonly path: string } | undefined) => {
+    const port = service.ports.find((one) => one.name === trait?.port);
+    return trait && port && { ...at(port), path: trait.path };
+  };
+  const [metrics, health] = [endpointOf(traitsOf(role).metrics), endpointOf(traitsOf(role).health)];
+  const planned = ready.flatMap((check) =>
+    check.kind === "tcp" || check.kind === "http" ? [{ ...check, host: reach(check.host) }] : [],
+  );
+  // On a server, a peer's health endpoint always fails, because it includes a Docker socket that the peer lacks.
+  const fallback: ReadyCheck[] =
+    health && !(quorum && onServers)
+      ? [{ kind: "http", ...health }]
+      : service.ports.slice(0, quorum ? 0 : 1).map((port) => ({ kind: "tcp", ...at(port) }));
+  const checks = planned.length > 0 ? planned : fallback;
+  const [first] = service.ports;
+  // On loopback, Docker's proxy accepts connections as long as the container runs.
+  if (first && ready.some(({ kind }) => kind === "manual-step")) {
+    const whileWaiting: ReadyCheck = { kind: "tcp", host: "127.0.0.1", port: first.port };
+    return { service: { name, checks, whileWaiting, ...(metrics && { metrics }) }, files: [] };
+  }
+  if (!quorum)
+    return checks.length > 0
+      ? { service: { name, checks, ...(metrics && { metrics }) }, files: [] }
+      : undefined;
+
+  const { client: clientPort, operations } = memberPortsOf(service);
+  const [material] = networkTypes.flatMap((kind) => kind.certificates?.probeClient(own, service) ?? []);
+  const tls = material && tlsFiles(material.key.replace(/\W+/g, "-"), material);
+  const [requested] = networkTypes.flatMap((kind) => kind.certificates?.trustRequests?.(service) ?? []);
+  const requests = requested && materialFile(`${requested.replace(/\W+/g, "-")}.json`, "0600", requested);
+  const member = {
+    ...{ kind: quorum.kind, address, port: clientPort.port },
+    ...(memberId === undefined ? {} : { id: memberId }),
+    ...(clientPort.authority === undefined ? {} : { authority: clientPort.authority }),
+    ...(operations && { operations: at(operations) }),
+    ...(tls && { client: tls.paths }),
+    ...(requests && { trustRequests: requests.path }),
+  };
+  const probed: ProbedService = { name, checks, member, ...(metrics && { metrics }) };
+  return { service: probed, files: [...(tls?.files ?? []), ...(requests ? [requests] : [])] };
+}
+
+function baseService(context: StackBase, role: MonitoringRole, name: string, server: string): PlannedService {
+  return {
+    ...{ name, container: containerOf(context, name), role, phase: monitoringPhase, server, image: role },
+    ...{ command: [], env: {}, hosts: {}, volumes: [], files: [], ports: [], stopSeconds: 10 },
+    // An exporter reserves no CPU, so that it fits on a server that its nodes fill. This is the weight of 0.1 CPUs.
+    limits: { ...limitsOf(context, role), cpuWeight: 102 },
+  };
+}
+
+/** The collectors of node_exporter that the rules and the usual dashboards need. */
+const collectors = [
+  "cpu",
+  "diskstats",
+  "filesystem",
+  "loadavg",
+  "meminfo",
+  "netdev",
+  "stat",
+  "time",
+  "uname",
+];
+
+function nodeExporter(context: StackBase, server: string): PlannedService {
+  // Not 9100, which the user's own node_exporter may have.
+  const port = context.placement.ownPort("metrics", context.ports.allocate(server, 9191));
+  return {
+    ...baseService(context, "node-exporter", `node-exporter-${server}`, server),
+    command: [
+      `--web.listen-address=${port.address}:${port.port}`,
+      "--web.disable-exporter-metrics",
+      "--path.rootfs=/host",
+      "--collector.disable-defaults",
+      ...collectors.map((name) => `--collector.${name}`),
+      "--collector.filesystem.mount-points-exclude=^/(dev|proc|sys|run|etc|snap|var/lib/docker/(overlay2|containers))($|/)",
+    ],
+    // The image's user is nobody, which cannot read keys or ledgers there.
+    binds: [{ from: "/", path: "/host", access: "read" }],
+    ports: [port],
+    ready: [{ kind: "http", host: port.address, port: port.port, path: "/" }],
+  };
+}
+
+/** Returns a Prometheus `scrape_config`. @param tls the paths of the client's files */
+export function scrapeConfig(stack: string, targets: readonly ScrapeTarget[], tls: TlsFiles) {
+  return {
+    job_name: `consortium-${stack}`,
+    scrape_interval: "10s",
+    scrape_timeout: "8s",
+    // One server must not exhaust the memory of Prometheus.
+    sample_limit: 100_000,
+    body_size_limit: "16MB",
+    scheme: "https",
+    tls_config: { ca_file: tls.ca, cert_file: tls.certificate, key_file: tls.key },
+    static_configs: targets.map(({ host, port, path, labels }) => ({
+      targets: [endpoint(host, port)],
+      // The targets of one exporter differ only in their paths.
+      labels: { __metrics_path__: path, instance: labels.service ?? "network", ...labels },
+    })),
+  };
+}
+
+/** Both listen on loopback, because neither has authentication. */
+function prometheusServices(
+  context: StackBase,
+  server: string,
+  targets: readonly ScrapeTarget[],
+  networks: Networks,
+): PlannedService[] {
+  const { stack, settings, placement, ports } = context;
+  const { retention = 0, runbookUrl = "" } = settings.monitoring ?? {};
+  const service = (role: MonitoringRole, preferred: number) => {
+    const port = placement.ownPort("http", ports.allocate(server, preferred));
+    const ready: ReadyCheck = { kind: "http", host: port.address, port: port.port, path: "/-/ready" };
+    return {
+      ...baseService(context, role, role, server),
+      command: [
+        `--config.file=${directory}/${role}.yml`,
+        `--web.listen-address=${port.address}:${port.port}`,
+      ],
+      // Uploaded files belong to root, and the image's user could not read the keys.
+      options: { user: "0" },
+      volumes: [dataVolume(context, role, "data", "/data")],
+      ports: [port],
+      ready: [ready],
+      at: `${port.address}:${port.port}`,
+    };
+  };
+  const { at: alertsAt, ...alertmanager } = service("alertmanager", 9093);
+  const { at: _, ...prometheus } = service("prometheus", 9090);
+  const client = tlsFiles("client", monitoringMaterial.tls("client"));
+  const configuration = {
+    rule_files: [`${directory}/rules.yml`],
+    alerting: { alertmanagers: [{ static_configs: [{ targets: [alertsAt] }] }] },
+    scrape_configs: [scrapeConfig(stack, targets, client.paths)],
+  };
+  const backup = settings.backup && { backup: { maxAgeMs: settings.backup.maxAge } };
+  const { receiverCa } = context.packages;
+  const ca = receiverCa === undefined ? undefined : textFile("receiver-ca.crt", receiverCa);
+  const sizeMiB = Math.floor(0.8 * limitsFor(context.tier, "prometheus").diskMiB);
+  return [
+    {
+      ...alertmanager,
+      // Only the debug level logs every delivered notification, which `status` reads.
+      command: [
+        ...alertmanager.command,
+        "--storage.path=/data",
+        "--cluster.listen-address=",
+        "--log.level=debug",
+      ],
+      // Go uses this file for every TLS connection, and still reads the public CAs in /etc/ssl/certs.
+      env: ca ? { SSL_CERT_FILE: ca.path } : {},
+      files: [materialFile("alertmanager.yml", "0600", monitoringMaterial.alertmanager), ...(ca ? [ca] : [])],
+    },
+    {
+      ...prometheus,
+      command: [
+        ...prometheus.command,
+        "--storage.tsdb.path=/data",
+        `--storage.tsdb.retention.time=${Math.ceil(retention / 1000)}s`,
+        `--storage.tsdb.retention.size=${sizeMiB}MB`,
+      ],
+      files: [
+        textFile("prometheus.yml", stringify(configuration)),
+        textFile(
+          "rules.yml",
+          stringify(
+            ruleGroupsOf({ stack, ...backup, networks, runbookUrl, thresholds: settings.thresholds }),
+            { lineWidth: 0 },
+          ),
+        ),
+        ...client.files,
+      ],
+      stopSeconds: 60,
+    },
+  ];
+}
+
+function tlsFiles(name: string, { ca, certificate, key }: TlsFiles) {
+  const files = [
+    materialFile(`${name}-ca.crt`, "0644", ca),
+    materialFile(`${name}.crt`, "0644", certificate),
+    materialFile(`${name}.key`, "0600", key),
+  ] as const;
+  return { files, paths: { ca: files[0].path, certificate: files[1].path, key: files[2].path } };
+}
+
+function materialFile(file: string, mode: PlannedFile["mode"], name: string): PlannedFile {
+  return { path: `${directory}/${file}`, mode, source: { kind: "material", name } };
+}
+
+function textFile(file: string, text: string): PlannedFile {
+  return { path: `${directory}/${file}`, mode: "0644", source: { kind: "text", text } };
+}
