@@ -132,7 +132,10 @@ export function createNetworks(
     new Monitoring(
       "monitoring",
       {
-        ...{ plan, target, certificates: ofNetworks, alertmanagerConfig: stack.alertmanagerConfig },
+        plan,
+        target,
+        certificates: ofNetworks,
+        alertmanagerConfig: stack.alertmanagerConfig,
         trust: Object.assign({}, ...all.map(({ trust }) => trust)),
         material: new Map(all.flatMap(({ offers }) => [...(offers?.material ?? [])])),
         after: networks.map(({ network }) => network),

@@ -83,12 +83,12 @@ export function relaysOf(
       peers: peerServices(plan, member.planned)
         .filter(({ name }) => channel.peers?.includes(name) ?? true)
         .map((peer) => ({
-          ...{ name: peer.name, container: peer.container, server: serverOf(plan, peer) },
-          ...{
-            ...endpointOf(peer, "grpc"),
-            tlsCaCertificate: member.pki.tlsCaBundle,
-            isRelay: true as const,
-          },
+          name: peer.name,
+          container: peer.container,
+          server: serverOf(plan, peer),
+          ...endpointOf(peer, "grpc"),
+          tlsCaCertificate: member.pki.tlsCaBundle,
+          isRelay: true as const,
         })),
     }
   );

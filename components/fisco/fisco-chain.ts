@@ -211,7 +211,10 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       version: fisco.version,
       nodes: joinOrder(fisco, nextRecord(fisco, this.#previous)).map(
         ({ name, agency, address, p2pPort }) => ({
-          ...{ name: name.replace(`${agency}/`, ""), agency, address, p2pPort },
+          name: name.replace(`${agency}/`, ""),
+          agency,
+          address,
+          p2pPort,
         }),
       ),
     };

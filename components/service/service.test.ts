@@ -22,7 +22,9 @@ test("a member's specification hash changes when its sidecar's specification cha
   const specWith = (sidecars: readonly string[]) =>
     resolved(
       describeContainer({
-        ...{ service: bridgedService, network, sidecars },
+        service: bridgedService,
+        network,
+        sidecars,
         bridge: "prod-wefe",
         imageId: "sha256:aaa",
         material: new Map(),
@@ -72,7 +74,8 @@ describe("the label for a service's uploaded files", () => {
 
   test("changes when one of the certificates is renewed", async () => {
     const certificate = ["fisco/sdk/union/certificate"];
-    const [old, renewed] = [await filesLabel("OLD", certificate), await filesLabel("NEW", certificate)];
+    const old = await filesLabel("OLD", certificate);
+    const renewed = await filesLabel("NEW", certificate);
     expect(old).toMatch(/^[0-9a-f]{16}$/);
     expect(renewed).not.toBe(old);
     expect(await filesLabel("OLD", certificate)).toBe(old);

@@ -39,7 +39,8 @@ export async function benchMonitoring(runs: number): Promise<string> {
           );
         return median(seconds);
       };
-      const [low, high] = [await openAt(10), await openAt(2000)];
+      const low = await openAt(10);
+      const high = await openAt(2000);
       rows.push(
         ["opening block 10, s", low],
         ["opening block 2,000, s", high],

@@ -2,7 +2,8 @@
 export function median(values: readonly number[]): number {
   if (values.length === 0) throw new RangeError("no values");
   const sorted = [...values].sort((a, b) => a - b);
-  const [low, high] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
+  const low = sorted[(sorted.length - 1) >> 1];
+  const high = sorted[sorted.length >> 1];
   return ((low ?? Number.NaN) + (high ?? Number.NaN)) / 2;
 }
 

@@ -107,7 +107,13 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
       );
     const settings = settingsOf(step.name);
     await createHost(lab, step, {
-      ...{ image, key, spec, rights, disk, promised, settings },
+      image,
+      key,
+      spec,
+      rights,
+      disk,
+      promised,
+      settings,
       firstAddress: before?.firstAddress ?? step.address,
       engineFolder: settings.engine && engineFolder,
     });

@@ -53,7 +53,8 @@ function alarmTable(): string {
 
 /** Returns a docs page with one generated section replaced. @throws Error if the page has no such section */
 function withPart(page: string, name: string, text: string): string {
-  const [begin, end] = [`<!-- generated: ${name} -->\n`, "<!-- end -->"];
+  const begin = `<!-- generated: ${name} -->\n`;
+  const end = "<!-- end -->";
   const [before, rest] = readFileSync(checkoutPath(page), "utf8").split(begin);
   const after = rest?.split(end).slice(1).join(end);
   if (after === undefined) throw new Error(`${page} has no section ${begin}`);

@@ -75,7 +75,8 @@ export async function copyVolume(
   logProgress(`copying ${Math.ceil(neededKiB / 1024)} MiB to ${target.name}`);
   const totalMiB = Math.ceil(neededKiB / 1024);
   const meter = new Meter(0, totalMiB);
-  let [copiedMiB, reportedAt] = [0, Date.now()];
+  let copiedMiB = 0;
+  let reportedAt = Date.now();
   const report = (bytes: number) => {
     copiedMiB += bytes / 1024 ** 2;
     meter.update(copiedMiB, totalMiB);

@@ -114,10 +114,8 @@ async function planCopies({ server, parts }: MoveSpec, connections: ConnectionPo
         `${from} has no data, and ${to} has an earlier copy, which may lack acknowledged blocks. Mount the old disk, or empty the new volume`,
       );
     }
-    const [source, target] = [
-      await dockerVolume(server, from, connections),
-      await dockerVolume(server, to, connections),
-    ];
+    const source = await dockerVolume(server, from, connections);
+    const target = await dockerVolume(server, to, connections);
     neededKiB += 1.1 * (await measure(source)) - (await measure(target));
     const freeKiB = await measure(target, "df -Pk . | awk 'NR == 2 { print $4 }'");
     if (freeKiB < neededKiB)

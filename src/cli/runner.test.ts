@@ -128,7 +128,9 @@ const channels = [
 ];
 const identities = { Admin: { key: "KEY" }, Shop: { certificate: "CERTIFICATE", key: "KEY" } };
 const operations = {
-  ...{ stack: "dev", channels, administrators: {} },
+  stack: "dev",
+  channels,
+  administrators: {},
   organizations: ["Org1", "Org5"].map((name) => ({ name, identities, peers: [], caCertificate: "CA" })),
   ordering: [{ name: "OrdererOrg", identities }],
   orderers: { nodes: [{ name: "orderer0.example.com" }] },
@@ -308,7 +310,8 @@ function retainChannel(): void {
 
 /** Takes foo27 off the channel, whose ledger it still has. */
 function pausePeer(): void {
-  const [stack, peer] = [referenceStack(), "foo27.org5.example.com"];
+  const stack = referenceStack();
+  const peer = "foo27.org5.example.com";
   Object.assign(stack.fabric.channels?.mychannel ?? {}, { peers: { Org5: ["bar"] } });
   writeStack(stack);
   const spies = [

@@ -5,7 +5,8 @@ import { UsageError } from "../operations/errors.js";
 import { SshError } from "../runtime/ssh/errors.js";
 import { explainSystemError } from "./system-error.js";
 
-const [file, folder] = [import.meta.filename, import.meta.dirname];
+const file = import.meta.filename;
+const folder = import.meta.dirname;
 
 function explained(fail: () => unknown): unknown {
   try {

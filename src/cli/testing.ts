@@ -26,7 +26,11 @@ export function writeStackFile(
   const input = JSON.parse(JSON.stringify(network).replaceAll(/"(zk|k|o|p)\d"/g, '"up1"'));
   input.fabric.organizations.Org5.peers.bar = "down1";
   const server = (address: string, zone: string, { port, hostKey }: TestEndpoint) => ({
-    ...{ address, zone, cpus: 64, memory: "512GiB", disk: "9TiB" },
+    address,
+    zone,
+    cpus: 64,
+    memory: "512GiB",
+    disk: "9TiB",
     hostKey: hostKey.split(" ").slice(0, 2).join(" "),
     ssh: { host: "127.0.0.1", port, user: "root" },
   });

@@ -30,7 +30,8 @@ function unusedAfter(tree: SignatureTree, signers: readonly Signer[]): readonly 
     const used = signers.findIndex(({ principals }) => principals.includes(tree));
     return used < 0 ? undefined : signers.filter((_, index) => index !== used);
   }
-  let [unused, met] = [signers, 0];
+  let unused = signers;
+  let met = 0;
   for (const part of tree.of) {
     const left = unusedAfter(part, unused);
     if (left) met += 1;

@@ -74,7 +74,8 @@ export function serve(engineAddress: string, parent: number): void {
     }),
     diff: unary(async (request: proto.DiffRequest) => {
       const { DIFF_SOME, DIFF_UNKNOWN } = proto.DiffResponse.DiffChanges;
-      const [before, after] = [decode(request.getOldInputs()), decode(request.getNews())];
+      const before = decode(request.getOldInputs());
+      const after = decode(request.getNews());
       const isForced =
         resources.differs(request.getUrn(), decode(request.getOlds())) && isDeepStrictEqual(before, after);
       const isHidden = typeof before.spec === "string" && before.spec !== after.spec;

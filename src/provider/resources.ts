@@ -69,7 +69,8 @@ export class Resources {
 
   /** Creates or updates a resource. @param previous its outputs before an update @throws the action's error */
   async apply(urn: string, inputs: Properties, previous: Properties = {}): Promise<Properties> {
-    const [action, applied] = [await actionOf(urn), specJson(inputs)];
+    const action = await actionOf(urn);
+    const applied = specJson(inputs);
     const result = await this.#inScope(urn, this.#cancelled.signal, () =>
       asCommand("pulumi up", () => action.run(JSON.parse(applied), secretsIn(inputs), previous.result)),
     );

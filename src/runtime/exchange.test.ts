@@ -148,7 +148,8 @@ describe("HTTP over a stream that is not a socket", () => {
   });
 
   test("a request includes its credentials and the body's length in bytes", async () => {
-    const [get, post] = [peer(`${ok}\r\n`, "ends"), peer(`${ok}\r\n`, "ends")];
+    const get = peer(`${ok}\r\n`, "ends");
+    const post = peer(`${ok}\r\n`, "ends");
     await Promise.all([
       httpGet(get, "x", "/", { user: "a", password: "b" }),
       httpPost(post, "x", "/", '"é"'),

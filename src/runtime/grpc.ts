@@ -45,7 +45,8 @@ export async function grpcCall(
   seconds: number = limits.answerSeconds,
   isLast: (response: Uint8Array) => boolean = () => true,
 ): Promise<Uint8Array> {
-  let [isConnected, received] = [false, 0];
+  let isConnected = false;
+  let received = 0;
   let timer: NodeJS.Timeout | undefined;
   tunnel.on("error", () => {});
   const { Client, credentials, connectivityState, status } = await import("./grpc-library.js");
@@ -70,7 +71,9 @@ export async function grpcCall(
     "grpc.max_receive_message_length": limits.grpcBytes,
     // With the default of 64 KiB, a block of 49 MiB takes 800 round trips.
     "grpc-node.flow_control_window": 4 * 1024 ** 2,
-    ...{ "grpc.enable_retries": 0, "grpc.enable_channelz": 0, "grpc.enable_http_proxy": 0 },
+    "grpc.enable_retries": 0,
+    "grpc.enable_channelz": 0,
+    "grpc.enable_http_proxy": 0,
   });
   try {
     await once(relay.listen(`${directory}/s`), "listening");

@@ -32,7 +32,8 @@ export class Meter {
 
   /** Returns a suffix such as ` (21 blocks/s, 2h 5m left)`, or "" while the position does not rise. */
   estimate(unit: string): string {
-    const [from, to] = [this.#since, this.#last];
+    const from = this.#since;
+    const to = this.#last;
     const seconds = (to.ms - from.ms) / 1000;
     if (to.at <= from.at || seconds === 0) return "";
     const closed = from.of - from.at - (to.of - to.at);

@@ -38,7 +38,8 @@ test.each([
   { what: "no directory, because it does not exist", directory: undefined, kept: true },
 ])("removing a volume with $what keeps the files: $kept", ({ directory, kept }) => {
   expect(run(`set -eu; v=prod-data; ${removeVolume("")}`, directory)).toEqual({
-    ...{ status: 0, kept },
+    status: 0,
+    kept,
     args: ["volume", "rm", "-f", "prod-data"],
   });
 });

@@ -45,8 +45,16 @@ function exported(value: unknown): unknown {
 /** Returns a server on which every container setting has drifted. */
 function driftedServer({ containers }: Desired, server: string): ActualServer {
   const settings: ContainerSettings = {
-    ...{ entrypoint: ["other"], command: ["other"], user: "other" },
-    ...{ env: {}, hosts: {}, volumes: {}, network: "other", memoryMiB: 1, cpus: 0.01, restart: "other" },
+    entrypoint: ["other"],
+    command: ["other"],
+    user: "other",
+    env: {},
+    hosts: {},
+    volumes: {},
+    network: "other",
+    memoryMiB: 1,
+    cpus: 0.01,
+    restart: "other",
   };
   const own = containers.filter((one) => one.server === server);
   return {
@@ -56,15 +64,13 @@ function driftedServer({ containers }: Desired, server: string): ActualServer {
         { id, status: "running", exitCode: 0, name, image: "sha256:other", restarts: 0, settings },
       ]),
     ),
-    ...{
-      files: {},
-      images: {},
-      volumes: {},
-      bridges: {},
-      scripts: {},
-      stamped: [],
-      holds: {},
-      bootstrapped: {},
-    },
+    files: {},
+    images: {},
+    volumes: {},
+    bridges: {},
+    scripts: {},
+    stamped: [],
+    holds: {},
+    bootstrapped: {},
   };
 }

@@ -69,7 +69,8 @@ function isPublic(path: Path): boolean {
   const field = schemaAt(stackSchema, path);
   const map = schemaAt(stackSchema, path.slice(0, -1));
   if (!field || !map) return false;
-  const [inner, outer] = [unwrap(field), unwrap(map)];
+  const inner = unwrap(field);
+  const outer = unwrap(map);
   const besideSecret = outer instanceof z.ZodObject && "password" in outer.shape;
   return (
     !besideSecret &&

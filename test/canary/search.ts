@@ -64,7 +64,8 @@ export function parseSearch(canaries: readonly Canary[], printed: string): Searc
     } else if (word === "found" && last?.location === location && last.machine === machine) {
       const text = rest.join("\t");
       const colon = text.lastIndexOf(":");
-      const [file, secret] = [text.slice(0, colon), text.slice(colon + 1)];
+      const file = text.slice(0, colon);
+      const secret = text.slice(colon + 1);
       const canary = owner.get(secret);
       if (secret === marker) last.marked = true;
       else if (canary && !last.found.some((one) => one.canary === canary && one.file === file))

@@ -9,7 +9,12 @@ const caKey = key("Org1-ca-key");
 const expected = { services: { k1: ["kafka1"], o1: ["orderer0.example.com"] } };
 
 const searchResult = (location: string, machine: string, rest: Partial<SearchResult> = {}): SearchResult => ({
-  ...{ location, machine, files: 2, bytes: 1536, found: [], marked: true },
+  location,
+  machine,
+  files: 2,
+  bytes: 1536,
+  found: [],
+  marked: true,
   ...rest,
 });
 const at = (canary: Canary, file = "/f") => ({ canary, file });

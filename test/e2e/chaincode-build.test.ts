@@ -111,7 +111,9 @@ test("an edit of a Node.js chaincode installs nothing, and its build has limits 
   const cgroup = "memory.max cpu.max memory/memory.limit_in_bytes cpu/cpu.cfs_quota_us";
   const { directory, write, buildAndRun } = project({
     "package/package.json": JSON.stringify({
-      ...{ name: "fabric-shim", version: "2.5.8", bin: { "fabric-chaincode-node": "cli.js" } },
+      name: "fabric-shim",
+      version: "2.5.8",
+      bin: { "fabric-chaincode-node": "cli.js" },
       scripts: { install: "exit 1" },
     }),
     "package/cli.js":

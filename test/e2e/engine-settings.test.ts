@@ -26,12 +26,10 @@ const hardened = {
   /* 2.4 */ iptables: true,
   /* 2.5 */ "insecure-registries": [],
   /* 2.7 */ hosts: ["unix:///var/run/docker.sock", "tcp://127.0.0.1:2376"],
-  ...{
-    tlsverify: true,
-    tlscacert: "/etc/docker/tls.crt",
-    tlscert: "/etc/docker/tls.crt",
-    tlskey: "/etc/docker/tls.key",
-  },
+  tlsverify: true,
+  tlscacert: "/etc/docker/tls.crt",
+  tlscert: "/etc/docker/tls.crt",
+  tlskey: "/etc/docker/tls.key",
   /* 2.8 */ "default-ulimits": {
     nofile: { Name: "nofile", Soft: 100, Hard: 200 },
     nproc: { Name: "nproc", Soft: 1024, Hard: 2048 },

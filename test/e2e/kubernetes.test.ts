@@ -80,7 +80,9 @@ async function injectSidecars(): Promise<void> {
   }).listen(0, address);
   await once(server, "listening");
   const webhook = {
-    ...{ name: "mesh.example.com", admissionReviewVersions: ["v1"], sideEffects: "None" },
+    name: "mesh.example.com",
+    admissionReviewVersions: ["v1"],
+    sideEffects: "None",
     clientConfig: {
       url: `https://${address}:${(server.address() as AddressInfo).port}`,
       caBundle: btoa(pem.slice(pem.indexOf("-----BEGIN CERTIFICATE"))),

@@ -22,7 +22,9 @@ test("a rollback returns every volume of the network with its markers, also if e
   const scripts = inPlaceScripts("test", id, [registry], root);
   const fillRegistry = () =>
     shell(`${createCopyVolume("test", id)} ${registry}; mkdir -p ${file(registry)}/layers`);
-  const [disk, ledger, other] = [`${id}-disk`, `${id}-ledger`, `${id}-other`];
+  const disk = `${id}-disk`;
+  const ledger = `${id}-ledger`;
+  const other = `${id}-other`;
   const file = (volume: string) => `"$(${volumeDirectory(volume)})/.block"`;
   const { bootstrapMarkers } = storedPaths("test", root);
   shell(`mkdir -p ${root}/${disk} ${bootstrapMarkers}; touch ${bootstrapMarkers}/orderers.json

@@ -145,7 +145,8 @@ const items = [...new Set([...written, ...generated])].flatMap((text) => [
 
 /** Returns the items that Pulumi reads differently. If it rejects the file, bisects to find the first cause. */
 function differences(some: readonly string[]): string[] {
-  const [ours, theirs] = [Object(byUs(stackFile(some))), byPulumi(stackFile(some))];
+  const ours = Object(byUs(stackFile(some)));
+  const theirs = byPulumi(stackFile(some));
   if (Array.isArray(theirs) && theirs.length === some.length) {
     const sorted = (value: unknown) =>
       JSON.stringify(value, (_, one) => (one?.constructor === Object ? Object.entries(one).sort() : one));

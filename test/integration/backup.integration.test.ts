@@ -28,7 +28,9 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
   const storeWith = (changes: object) =>
     storeOf(
       backup.parse({
-        ...{ repository: backend.repository, env: backend.env, password: "0123456789abcdef" },
+        repository: backend.repository,
+        env: backend.env,
+        password: "0123456789abcdef",
         retention: { last: 1, daily: 0, weekly: 0 },
         ...changes,
       }),
@@ -96,10 +98,8 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
   });
 
   test("opens an SFTP backend only with its pinned host key", async () => {
-    const [server, other] = [
-      await startBackupServer("sftp", "127.0.0.1"),
-      await startBackupServer("sftp", "127.0.0.1"),
-    ];
+    const server = await startBackupServer("sftp", "127.0.0.1");
+    const other = await startBackupServer("sftp", "127.0.0.1");
     onTestFinished(async () => void (await Promise.all([server.close(), other.close()])));
     const open = (changes: object) =>
       storeWith({ repository: server.repository, env: {}, ...server.ssh, ...changes }).repository("stack");

@@ -9,7 +9,8 @@ import { findTransaction, hasChromium, hostilePayload, withPage } from "../suppo
 
 const id = "ab".repeat(32);
 const services = Array.from({ length: 50 }, (_, index): ServiceStatus[] => {
-  const [server, peer] = [`s${index + 1}`, `peer${index % 5}.org${Math.floor(index / 5)}.example.com`];
+  const server = `s${index + 1}`;
+  const peer = `peer${index % 5}.org${Math.floor(index / 5)}.example.com`;
   const health =
     index === 17
       ? ({ level: "bad", message: "its server does not respond" } as const)
@@ -27,7 +28,11 @@ const services = Array.from({ length: 50 }, (_, index): ServiceStatus[] => {
 
 /** Its transactions have the same ID, and one claims a time in the far future. */
 const block = {
-  ...{ ledger: "trade", number: 900, hash: id, previousHash: id, transactionCount: 5000 },
+  ledger: "trade",
+  number: 900,
+  hash: id,
+  previousHash: id,
+  transactionCount: 5000,
   transactions: [
     { sender: "Org1MSP", status: "VALID", time: "2020-01-01T00:00:00Z" },
     { sender: "Org1MSP", status: "DUPLICATE_TXID", time: "2020-01-01T00:00:00Z" },
@@ -51,19 +56,15 @@ const source: DashboardSource = {
     ledgers: ["fabric/trade"],
   }),
   status: async () => ({
-    ...{
-      stack: "prod",
-      healthy: false,
-      checkedAt: "2026-01-01T00:00:00Z",
-      services,
-      heights: {},
-      skippedChecks: [],
-    },
-    ...{
-      certificates: [],
-      disks: [],
-      alarms: { unreachable: { cause: "down", action: "run npx consortium check" } },
-    },
+    stack: "prod",
+    healthy: false,
+    checkedAt: "2026-01-01T00:00:00Z",
+    services,
+    heights: {},
+    skippedChecks: [],
+    certificates: [],
+    disks: [],
+    alarms: { unreachable: { cause: "down", action: "run npx consortium check" } },
     channels: [{ name: "trade", title: "channel trade", state: "unavailable", reasons: [hostilePayload] }],
     quorums: [
       { name: "orderers", members: services.slice(0, 5).map(({ service }) => service), tolerates: 2 },

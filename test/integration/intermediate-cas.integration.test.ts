@@ -30,7 +30,9 @@ function file(
   writeFileSync(path, edit(chainIn(pki.certify(commonName, "policy", options).certificateFile)).join(""));
   return path;
 }
-const [first, renewed, next] = [file(name), file(name), file("ca-2.org1.example.com")];
+const first = file(name);
+const renewed = file(name);
+const next = file("ca-2.org1.example.com");
 
 function check(certificateFiles: readonly string[], more: object = {}, key = secretPlaceholder) {
   const stack = referenceStack();

@@ -224,7 +224,9 @@ test("an exporter serves only metrics and its report, and only to a client certi
   await once(node.listen(0, "127.0.0.1"), "listening");
   const metrics = { host: "127.0.0.1", port: (node.address() as AddressInfo).port, path: "/metrics" };
   const exporter = await startExporter({
-    ...{ server: "s1", listen: { host: "127.0.0.1", port: 0 }, signals: at("none") },
+    server: "s1",
+    listen: { host: "127.0.0.1", port: 0 },
+    signals: at("none"),
     tls: { ca: at("ca.crt"), certificate: at("server.crt"), key: at("server.key") },
     services: [
       { name: "up", checks: [{ kind: "tcp", ...metrics }], metrics },

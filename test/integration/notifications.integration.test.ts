@@ -118,7 +118,8 @@ async function deploy(webhook: { status: number }, own: { caFile?: string }) {
   };
 }
 
-const [email, webhook] = [{ integration: "on call/email[0]" }, { integration: "on call/webhook[0]" }];
+const email = { integration: "on call/email[0]" };
+const webhook = { integration: "on call/webhook[0]" };
 
 test("without caFile, receivers with a private CA are reported with that remedy", async () => {
   const { send, status } = await deploy({ status: 200 }, {});

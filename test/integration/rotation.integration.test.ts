@@ -31,7 +31,8 @@ async function tlsState(issuer: NonNullable<typeof tlsCa>, hours = 24): Promise<
     state.map((one) => stored(one.name.replace("-identity", "-tls"), one.outputs)),
   );
 }
-const [oldTls, newTls] = [await tlsState(tlsCa), await tlsState(nextTlsCa)];
+const oldTls = await tlsState(tlsCa);
+const newTls = await tlsState(nextTlsCa);
 
 const entries = (rotation: CaRotation | undefined) => (rotation ? { OrdererOrg: rotation } : {});
 
@@ -73,7 +74,9 @@ test.each([
 });
 
 describe("a CA rotation", () => {
-  const [trust, reissue, complete] = [at("trust"), at("reissue"), at("complete")];
+  const trust = at("trust");
+  const reissue = at("reissue");
+  const complete = at("complete");
   test.each([
     { case: "starts", file: trust, state: stateWith(), message: "" },
     { case: "repeats a failed phase", file: trust, state: stateWith(trust), message: "" },

@@ -240,7 +240,10 @@ describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {
       await once(listener, "listening");
       const url = `https://127.0.0.1:${(listener.address() as AddressInfo).port}`;
       const node = (name: string, pool: string, taints: object[]) => ({
-        ...{ apiVersion: "v1", kind: "Node", metadata: { name, labels: { pool } }, spec: { taints } },
+        apiVersion: "v1",
+        kind: "Node",
+        metadata: { name, labels: { pool } },
+        spec: { taints },
         status: { allocatable: { cpu: "64", memory: "256Gi" } },
       });
       const dedicated = { key: "dedicated", value: "ledger", effect: "NoSchedule" };
@@ -275,7 +278,9 @@ describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {
         object(admission, "MutatingWebhookConfiguration", "mesh", {
           webhooks: [
             {
-              ...{ name: "mesh.example.com", admissionReviewVersions: ["v1"], sideEffects: "None" },
+              name: "mesh.example.com",
+              admissionReviewVersions: ["v1"],
+              sideEffects: "None",
               clientConfig: { url, caBundle: btoa(server.tls.cert) },
               namespaceSelector: inNamespace("mesh"),
               objectSelector: { matchExpressions: [{ key: "inject", operator: "NotIn", values: ["no"] }] },
@@ -312,13 +317,13 @@ describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {
       [
         "every setting",
         {
-          ...{
-            labels: { a: "b" },
-            annotations: { c: "d e" },
-            podAnnotations: { f: "g" },
-            restrictEgress: true,
-          },
-          ...{ priorityClass: "ledger", serviceAccount: "fabric", pullSecrets: ["login"] },
+          labels: { a: "b" },
+          annotations: { c: "d e" },
+          podAnnotations: { f: "g" },
+          restrictEgress: true,
+          priorityClass: "ledger",
+          serviceAccount: "fabric",
+          pullSecrets: ["login"],
           egress: [{ to: "10.0.0.0/8" }, { to: "istio-system", ports: [15012] }],
           outside: {
             type: "LoadBalancer",

@@ -107,7 +107,8 @@ test("the file's keyFile also applies to a server that is read from the state", 
 test.each(["1.0", "2.0"])(
   "the stable name of a chaincode service selects and overrides version %s",
   (version) => {
-    const [stack, name] = [referenceStack(), "mycc-mychannel-peer0.org1.example.com"];
+    const stack = referenceStack();
+    const name = "mycc-mychannel-peer0.org1.example.com";
     Object.assign(stack.fabric.channels?.mychannel?.chaincodes?.mycc ?? {}, { version });
     const plan = fabricPlanOf({ ...stack, overrides: { [name]: { memory: "777MiB" } } }, "dev");
     expect(selectServices(plan, [name]).map(({ limits }) => limits.memoryMiB)).toEqual([777]);

@@ -110,7 +110,8 @@ test.each([
 ])(
   "no healthy $kind member stops before the member with an expired certificate is renewed",
   ({ size, all }) => {
-    const [members, health] = [quorumOf(size, 2), withMember(all, "2", expired)];
+    const members = quorumOf(size, 2);
+    const health = withMember(all, "2", expired);
     expect(mayRestart(members, health, ["1"]).ok).toBe(false);
     expect(rolloutOrder(members, health, [])?.[0]).toBe("2");
     expect(mayRollOut(members, health, { changing: ["1", "2"], joining: [] }).ok).toBe(true);

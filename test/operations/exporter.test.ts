@@ -104,7 +104,8 @@ test("a silent server stays up for a short time, and is down within a minute", a
 });
 
 test("a service on another server is reported as down when it fails, and as up when it returns", async () => {
-  const [evaluator, port] = [await startEvaluator(), portOf(service)];
+  const evaluator = await startEvaluator();
+  const port = portOf(service);
   await expectMetric(evaluator, "service_up", 1);
   service.close();
   await expectMetric(evaluator, "service_up", 0);

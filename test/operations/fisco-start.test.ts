@@ -139,7 +139,8 @@ test.each<[string, string, (spec: PrepareSpec) => unknown]>([
   ],
 ])("an update of stopped nodes is refused if %s", async (_, reason, arrange) => {
   const plan = planNetwork(settingsOf(stacks.fisco), { stack: "dev" });
-  const [chain, sealers] = [plan.networks.fisco, plan.quorums[0]];
+  const chain = plan.networks.fisco;
+  const sealers = plan.quorums[0];
   if (!chain || !sealers) throw new Error("the stack has no chain");
   const quorum = { ...watchedQuorum(plan, sealers), stack: "dev", network: "3f9a" };
   const spec = { chain, membership: { chain, quorum, nodes: [] }, directories: {}, partners: [] };

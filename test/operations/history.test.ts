@@ -27,9 +27,11 @@ type Update = readonly [Edit, ...Pick<typeof org1, "admin">[]];
 
 /** Verifies a history of these updates. @returns the unproven MSP IDs, or the error */
 function verify(updates: readonly Update[]): string {
-  let [trusted, unproven]: [Uint8Array, readonly OrganizationGroup[]] = [firstBlock("trade"), []];
+  let trusted: Uint8Array = firstBlock("trade");
+  let unproven: readonly OrganizationGroup[] = [];
   for (const [edit, ...signers] of updates) {
-    const [{ root, config }, to] = [configOf(trusted), configOf(trusted).root];
+    const { root, config } = configOf(trusted);
+    const to = configOf(trusted).root;
     edit(to);
     const update = configUpdate("trade", root, to) ?? expect.unreachable();
     const envelope = updateEnvelope(

@@ -185,7 +185,8 @@ function updated(
   signers: (typeof org1.admin & { signs?: common.ConfigUpdate })[],
   unsigned?: Edit,
 ): (Uint8Array | undefined)[] {
-  const [from, to] = [configOf(genesis).root, configOf(genesis).root];
+  const from = configOf(genesis).root;
+  const to = configOf(genesis).root;
   edit(to);
   const update = configUpdate("trade", from, to) ?? expect.unreachable();
   const channelGroup = applyUpdate(from, update)?.cloneMessage() ?? expect.unreachable();

@@ -7,7 +7,8 @@ import { deleteChannelExample, unjoinExample } from "./support/examples.js";
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 
-const [peer0, peer1] = ["peer0.org1.example.com", "peer1.org1.example.com"];
+const peer0 = "peer0.org1.example.com";
+const peer1 = "peer1.org1.example.com";
 
 test.each([
   { node: "peer1", heights: { trade: 10, audit: 5 }, reason: "audit is not paused on peer1" },

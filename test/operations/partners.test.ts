@@ -158,7 +158,8 @@ test("an unknown field beside a policy's content is refused by channel accept", 
 });
 
 function objectionsToAdmission(block: Uint8Array, declared = [asPartner(org1.msp)]) {
-  const [from, to] = [configOf(block).root, configOf(block).root];
+  const from = configOf(block).root;
+  const to = configOf(block).root;
   groupAt(from, "Application").getGroupsMap().del("Org1MSP");
   return objectionsTo(
     { channel: "joined", envelope: new common.ConfigUpdateEnvelope() },

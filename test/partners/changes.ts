@@ -105,7 +105,8 @@ export function signersOf(network: LoopbackOrderers) {
 
 /** Changes of Org1's group. None of them is expected by its owner. */
 export function changesOf(network: LoopbackOrderers): fc.Arbitrary<Named<GroupEdit>> {
-  const [own, other] = [network.organization("Org1"), network.organization("Org2")];
+  const own = network.organization("Org1");
+  const other = network.organization("Org2");
   const admin = network.identity("Org1", "Admin");
   const principals = fc.constantFrom(
     "Org1MSP.admin",

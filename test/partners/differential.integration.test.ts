@@ -87,9 +87,11 @@ test("a group's owner sees every change, its partners are blocked by none, and s
   timeout: numRuns * 3000,
 }, async () => {
   const org1 = { ...network.organization("Org1"), crls: [network.crl("User2")] };
-  const [partner, admin] = [asPartner(org1), network.identity("Org1", "Admin")];
+  const partner = asPartner(org1);
+  const admin = network.identity("Org1", "Admin");
   const decoy = network.identity("Org1", "User1").certificate;
-  const [org2, org3] = [network.organization("Org2"), network.organization("Org3")];
+  const org2 = network.organization("Org2");
+  const org3 = network.organization("Org3");
   const desired = { ...network.genesis(channel, 1), organizations: [org2, org3], partners: [partner] };
   const first = channelRoot(desired);
   const genesis = encode(common.ConfigEnvelope, { config: create(common.Config, { channelGroup: first }) });

@@ -72,7 +72,9 @@ async function update(
     old,
   );
   const state = all.map(({ type, name, inputs }) => ({
-    ...{ urn: `${type}::${name}`, type, name },
+    urn: `${type}::${name}`,
+    type,
+    name,
     outputs: { ...mockOutputs(type, name, Object(revealed(inputs))), ...old[name] },
   }));
   const ofType = (type: string) => all.filter((one) => one.type.endsWith(`:${type}`));

@@ -20,11 +20,9 @@ beforeAll(async () => {
       context: "bank",
       namespace: "ledger",
       createNamespace: true,
-      ...{
-        labels: { team: "ledger" },
-        annotations: { note: "a" },
-        roles: { peer: { labels: { tier: "front" } } },
-      },
+      labels: { team: "ledger" },
+      annotations: { note: "a" },
+      roles: { peer: { labels: { tier: "front" } } },
       outside: { type: "LoadBalancer", roles: ["peer"], annotations: { internal: "true" } },
     },
     images: {

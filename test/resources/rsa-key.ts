@@ -19,7 +19,10 @@ export function testRsaKey(): string {
 
 /** Returns the modular inverse of `value` (extended Euclidean algorithm). */
 function inverse(value: bigint, modulus: bigint): bigint {
-  let [r, next, a, b] = [modulus, value % modulus, 0n, 1n];
+  let r = modulus;
+  let next = value % modulus;
+  let a = 0n;
+  let b = 1n;
   while (next > 0n) [r, next, a, b] = [next, r % next, b, a - (r / next) * b];
   return ((a % modulus) + modulus) % modulus;
 }

@@ -66,7 +66,8 @@ export async function startAlertReceiver(address: string, identity?: ServerIdent
     url,
     config: {
       route: {
-        ...{ receiver: "operators", group_interval: "10s" },
+        receiver: "operators",
+        group_interval: "10s",
         routes: [{ matchers: ['alertname="watchdog"'], receiver: "watchdog" }],
       },
       receivers: ["operators", "watchdog"].map((name) => ({

@@ -78,7 +78,8 @@ function s3Credentials() {
 }
 
 async function sftpCredentials(root: string) {
-  const [client, host] = [join(root, "client"), join(root, "host")];
+  const client = join(root, "client");
+  const host = join(root, "host");
   for (const path of [client, host]) await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", path]);
   const ssh = { key: await readFile(client, "utf8"), hostKey: await readFile(`${host}.pub`, "utf8") };
   return { env: {}, ssh, options: ["--authorized-keys", `${client}.pub`, "--key", host] };

@@ -76,7 +76,8 @@ export async function folderEntries(path: string, from: string): Promise<Entry[]
   const entries = await readdir(from, { withFileTypes: true });
   const nested = await Promise.all(
     entries.map(async (entry): Promise<Entry[]> => {
-      const [to, source] = [`${path}/${entry.name}`, join(from, entry.name)];
+      const to = `${path}/${entry.name}`;
+      const source = join(from, entry.name);
       if (entry.isDirectory()) return folderEntries(to, source);
       if (entry.isSymbolicLink()) return [{ kind: "link", path: to, target: await readlink(source) }];
       return [await fileEntry(to, source)];

@@ -94,7 +94,9 @@ export class Owner {
   /** Starts a command in its own process group, so that the caller can interrupt it. */
   async spawn(program: Program, ...args: string[]) {
     return spawn(pathOf(program), [...args, "--stack", this.name], {
-      ...{ cwd: this.folder, env: { ...process.env, ...(await this.environment()) }, detached: true },
+      cwd: this.folder,
+      env: { ...process.env, ...(await this.environment()) },
+      detached: true,
       stdio: ["ignore", "pipe", "pipe"],
     });
   }

@@ -48,7 +48,8 @@ export async function bootMachine(
   const hostKey = withoutComment(await readFile(join(image, "host-key.pub"), "utf8"));
   // systemd writes the key at boot, so that the image does not depend on the lab.
   const files = `d /home/deploy/.ssh 0700 deploy deploy\nf+ /home/deploy/.ssh/authorized_keys 0600 deploy deploy - ${await ensureIdentity()}\n`;
-  const [knownHosts, consoleLog] = [join(labFolder, "vm-known_hosts"), join(labFolder, "vm-console.log")];
+  const knownHosts = join(labFolder, "vm-known_hosts");
+  const consoleLog = join(labFolder, "vm-console.log");
   await rm(consoleLog, { force: true });
   await writeFile(knownHosts, `[127.0.0.1]:${port} ${hostKey}\n`);
   const kernelOptions = [
@@ -105,8 +106,14 @@ export async function bootMachine(
   await waitForNextBoot();
   return {
     server: {
-      ...{ address: "10.0.2.15", hostKey, ssh: { host: "127.0.0.1", port, user: "deploy" } },
-      ...{ arch: "amd64", zone: "a", cpus: 2, memory: "2GiB", disk: "20GiB" },
+      address: "10.0.2.15",
+      hostKey,
+      ssh: { host: "127.0.0.1", port, user: "deploy" },
+      arch: "amd64",
+      zone: "a",
+      cpus: 2,
+      memory: "2GiB",
+      disk: "20GiB",
     },
     forwardedPort,
     sudo,

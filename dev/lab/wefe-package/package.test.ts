@@ -82,7 +82,8 @@ test("the deployment tar is reproducible and has the documented files at its roo
 });
 
 test("the checksum file lists each file by its relative path", () => {
-  const [a, b] = ["a".repeat(64), "b".repeat(64)];
+  const a = "a".repeat(64);
+  const b = "b".repeat(64);
   const files = [
     { path: "/cache/wefe-package/deploy.tar", sha256: a },
     { path: "/cache/wefe-package/x86_64/allImages.tar", sha256: b },

@@ -23,7 +23,8 @@ export function goDuration(nano: number): string {
   if (nano < 1e3) return `${nano}ns`;
   if (nano < 1e6) return `${nano / 1e3}µs`;
   if (nano < 1e9) return `${nano / 1e6}ms`;
-  const [hours, minutes] = [Math.floor(nano / 3600e9), Math.floor((nano % 3600e9) / 60e9)];
+  const hours = Math.floor(nano / 3600e9);
+  const minutes = Math.floor((nano % 3600e9) / 60e9);
   const seconds = `${(nano % 60e9) / 1e9}s`;
   return hours > 0 ? `${hours}h${minutes}m${seconds}` : minutes > 0 ? `${minutes}m${seconds}` : seconds;
 }

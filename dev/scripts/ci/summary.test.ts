@@ -2,7 +2,10 @@ import { expect, test } from "vitest";
 import { type FileResult, summarize } from "./summary.js";
 
 const file = (path: string, ...statuses: string[]): FileResult => ({
-  ...{ path, project: "e2e", seconds: 90, message: "" },
+  path,
+  project: "e2e",
+  seconds: 90,
+  message: "",
   status: statuses.includes("failed") ? "failed" : "passed",
   assertionResults: statuses.map((status) => ({ fullName: "a test", status, failureMessages: [] })),
 });

@@ -48,7 +48,8 @@ export function missingPrerequisites(
 ): { readonly packages: readonly string[]; readonly problems: readonly string[] } {
   const { release, user, engine } = machine;
   const needs = (...some: Purpose[]) => some.some((purpose) => purposes.includes(purpose));
-  const [id, version] = [release.get("ID"), Number(release.get("VERSION_ID") ?? 99)];
+  const id = release.get("ID");
+  const version = Number(release.get("VERSION_ID") ?? 99);
   const hasApt = id === "debian" || id === "ubuntu";
   if (machine.platform !== "linux" && needs("engine"))
     return { packages: [], problems: [`the lab needs Linux. ${devContainer}`] };

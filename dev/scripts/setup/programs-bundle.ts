@@ -86,7 +86,12 @@ export async function bundlePrograms(
     metafile: true,
   });
   const page = await build({
-    ...{ bundle: true, minify: true, format: "esm", metafile: true, absWorkingDir: root, outdir },
+    bundle: true,
+    minify: true,
+    format: "esm",
+    metafile: true,
+    absWorkingDir: root,
+    outdir,
     entryPoints: ["main.tsx", "style.css"].map((file) => ({
       in: `src/cli/dashboard/page/${file}`,
       out: "dashboard",

@@ -24,7 +24,8 @@ test.each([
 ])(
   "of $programs $version on the PATH, the tool directory gets $copied",
   async ({ version, programs, copied }) => {
-    const [source, target] = [mkdtempSync(join(tmpdir(), "path-")), mkdtempSync(join(tmpdir(), "tools-"))];
+    const source = mkdtempSync(join(tmpdir(), "path-"));
+    const target = mkdtempSync(join(tmpdir(), "tools-"));
     for (const name of programs)
       writeFileSync(join(source, name), `#!/bin/sh\necho ${version}\n`, { mode: 0o755 });
     vi.stubEnv("PATH", `${source}:${process.env.PATH}`);

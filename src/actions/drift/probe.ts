@@ -94,7 +94,9 @@ export function parseProbe(printed: string): ActualServer {
     else if (word === "file") {
       const [now = "", ...path] = third.split(" ");
       stamped.push({
-        ...{ path: path.join(" "), stamp: first, stamped: second },
+        path: path.join(" "),
+        stamp: first,
+        stamped: second,
         ...(now === "absent" ? {} : { now }),
       });
     } else if (word === "held" || word === "free") holds[first] = word === "held";
@@ -105,7 +107,15 @@ export function parseProbe(printed: string): ActualServer {
     else throw new Error(`unexpected probe output: ${line.slice(0, 80)}`);
   }
   return {
-    ...{ containers, files, images, volumes, bridges, scripts, stamped, holds, bootstrapped },
+    containers,
+    files,
+    images,
+    volumes,
+    bridges,
+    scripts,
+    stamped,
+    holds,
+    bootstrapped,
     ...(owner === undefined ? {} : { owner }),
   };
 }

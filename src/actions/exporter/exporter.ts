@@ -162,7 +162,12 @@ function gateMemberOf(
 ): GateMember {
   const { kind: _kind, trustRequests: _requests, address, client, ...ports } = member;
   return {
-    ...{ ...ports, name, host: name, container: name, volumes: [], quiet: true },
+    ...ports,
+    name,
+    host: name,
+    container: name,
+    volumes: [],
+    quiet: true,
     server: { name: server, address } as GateMember["server"],
     ...(client && { client: readTls(client) }),
   };

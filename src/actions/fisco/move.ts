@@ -46,7 +46,8 @@ export async function moveNode(
   connections: ConnectionPool,
 ): Promise<void> {
   const runtime = createRuntime(connections);
-  const [source, target] = [new Ledger(from, connections), new Ledger(to, connections)];
+  const source = new Ledger(from, connections);
+  const target = new Ledger(to, connections);
   const stack = `--stack ${membership.quorum.stack}`;
   const old = await source.inspect().catch((error: unknown) => {
     throw new Error(

@@ -344,7 +344,8 @@ class ProbedNode {
       ...Object.fromEntries(own.map(({ path, source }) => [path, source.text])),
     };
     const copied = this.#source ? [] : ["conf", genesisPath(chain)];
-    const [container, probe] = [quote(this.#member.container), quote(this.#probe)];
+    const container = quote(this.#member.container);
+    const probe = quote(this.#probe);
     const volume = quote(this.#member.volumes[0] ?? "");
     const image = this.#source
       ? quote(this.#source.image)

@@ -90,7 +90,8 @@ export const fiscoSystemPreview: Action<SystemConfigSpec, Record<string, never>,
 };
 
 /** Time limits for the active sealers to report the same values. They differ while a block is being committed. */
-const [agreementSeconds, previewSeconds] = [60, 3];
+const agreementSeconds = 60;
+const previewSeconds = 3;
 
 /** Returns the differing settings, the irreversible one last. No single node's response decides a change. */
 function readChanges(spec: SystemConfigSpec, runtime: Runtime, seconds = agreementSeconds) {

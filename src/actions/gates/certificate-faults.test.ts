@@ -9,7 +9,8 @@ import { certificateFaults } from "./certificate-faults.js";
 const key = generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey;
 const { pem } = issue({ commonName: "node", unit: "peer", kind: "ec", ca: true, key });
 const certificate = new X509Certificate(pem);
-const [from, to] = [new Date(certificate.validFrom), new Date(certificate.validTo)];
+const from = new Date(certificate.validFrom);
+const to = new Date(certificate.validTo);
 const serial = BigInt(`0x${certificate.serialNumber}`).toString(16);
 const hour = 3_600_000;
 

@@ -6,8 +6,13 @@ import { localDocker } from "./docker-cli.js";
 
 const context = { dockerfile: { text: "" }, ignore: [], include: [] };
 const build = {
-  ...{ context, checksum: contextChecksum(await readBuildContext(".", context)), id: "1" },
-  ...{ bases: {}, args: {}, architecture: "amd64", limits: { memoryBytes: 1024 ** 3, cpus: 1 } },
+  context,
+  checksum: contextChecksum(await readBuildContext(".", context)),
+  id: "1",
+  bases: {},
+  args: {},
+  architecture: "amd64",
+  limits: { memoryBytes: 1024 ** 3, cpus: 1 },
 };
 const spec = { name: "cc", reference: "cc:1", architecture: "amd64", servers: [], build };
 

@@ -87,7 +87,8 @@ interface Held {
 }
 
 /** The limits of each of the four logs. A ConfigMap holds 1 MiB. */
-const [maxEvents, maxLogBytes] = [1000, 150_000];
+const maxEvents = 1000;
+const maxLogBytes = 150_000;
 
 /** Appends an event to a log, and drops the oldest ones beyond the limits. */
 function withEvent(log: string | undefined, event: object): string {

@@ -17,11 +17,9 @@ interface Case {
 }
 
 function openRows(one: Case): string[] {
-  const [f, l, s] = [
-    { ...facts, ...one.facts },
-    { ...link, ...one.link },
-    { ...spec, ...one.spec },
-  ];
+  const f = { ...facts, ...one.facts };
+  const l = { ...link, ...one.link };
+  const s = { ...spec, ...one.spec };
   return [...checkMachine(s, f, l), ...checkDocker(s, f, l), ...checkClaims(s, f)]
     .filter(({ verdict }) => verdict !== "pass")
     .map(

@@ -77,7 +77,8 @@ export function parseStoredState(printed: string): StoredQuorumState {
   const state: { stamp?: BootstrapMarker } = {};
   for (const line of printed.split("\n")) {
     const at = line.indexOf(" ");
-    const [word, rest] = [line.slice(0, at), line.slice(at + 1)];
+    const word = line.slice(0, at);
+    const rest = line.slice(at + 1);
     if (word === "stamp") state.stamp = JSON.parse(rest) as BootstrapMarker;
     else if (word === "accepted") accepted.push(rest);
     else if (word === "absent" || word === "empty" || word === "data") volumes[rest] = word;

@@ -27,7 +27,8 @@ export function readRecordScript(name: RecordName, stack: string, root = ""): st
 export function parseRecord<Record>(printed: string): RecordFound<Record> {
   const lines = printed.split("\n");
   const after = (word: string) => lines.find((line) => line.startsWith(word))?.slice(word.length);
-  const [network, record] = [after("network "), after("record ")];
+  const network = after("network ");
+  const record = after("record ");
   return {
     ...(network === undefined ? {} : { network }),
     ...(record === undefined ? {} : { record: JSON.parse(record) as Record }),

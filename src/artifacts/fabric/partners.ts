@@ -24,8 +24,12 @@ export const partnerFiles: PackageReader = {
       } catch (error) {
         if (!(error instanceof InvalidFileError)) throw error;
         findings.push({
-          ...{ path: formatPath(["fabric", ...path]), rule: "file", severity: "error" },
-          ...{ message: error.message, found: file, allowed: `a file that npx consortium ${command} wrote` },
+          path: formatPath(["fabric", ...path]),
+          rule: "file",
+          severity: "error",
+          message: error.message,
+          found: file,
+          allowed: `a file that npx consortium ${command} wrote`,
           remedy:
             "restore the file from version control or its sender's original, and set `fingerprint` to the value that its sender confirms",
         });

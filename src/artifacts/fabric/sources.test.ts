@@ -58,8 +58,10 @@ test.each<{ what: string; files: Files; path?: string; shipped: string }>([
   {
     what: "what the nearest .gitignore includes",
     files: {
-      ...{ ...go, ...empty("cc/a.log cc/keep.log cc/out/a cc/out/b.log cc/key cc/META-INF/a.log") },
-      ...{ ".gitignore": "*.log\r\nout/\r\n/cc/key", "cc/.gitignore": "!keep.log\n!out/" },
+      ...go,
+      ...empty("cc/a.log cc/keep.log cc/out/a cc/out/b.log cc/key cc/META-INF/a.log"),
+      ".gitignore": "*.log\r\nout/\r\n/cc/key",
+      "cc/.gitignore": "!keep.log\n!out/",
     },
     shipped: "go.mod keep.log main.go out/a",
   },
@@ -126,9 +128,11 @@ test.each<{ what: string; files: Files; path?: string; shipped: string }>([
   {
     what: "only the needed packages of a workspace",
     files: {
-      ...{ ...manifest({}, { a: "*" }), ...empty("package-lock.json tsconfig.json id_ed25519") },
+      ...manifest({}, { a: "*" }),
+      ...empty("package-lock.json tsconfig.json id_ed25519"),
       "package.json": '{"workspaces": ["cc", "./libs/*"]}',
-      ...{ "libs/a/package.json": '{"name": "a"}', "libs/b/package.json": '{"name": "b"}' },
+      "libs/a/package.json": '{"name": "a"}',
+      "libs/b/package.json": '{"name": "b"}',
     },
     shipped: "cc/package.json libs/a/package.json package-lock.json package.json tsconfig.json",
   },

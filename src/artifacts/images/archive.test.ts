@@ -67,7 +67,8 @@ describe.each([
 test("both archive layouts of an image produce the same deterministic manifest", async () => {
   await writeLegacyArchive(at("old.tar"), sample);
   await writeOciArchive(at("new.tar"), sample);
-  const [old, since] = [await readArchive(at("old.tar")), await readArchive(at("new.tar"))];
+  const old = await readArchive(at("old.tar"));
+  const since = await readArchive(at("new.tar"));
   expect(old.manifest).toBe(since.manifest);
   expect(JSON.parse(old.manifest)).toEqual({
     schemaVersion: 2,

@@ -137,7 +137,8 @@ export function mergedEvents(lines: ServerOutput["lines"], local: readonly Opera
     if (!data) continue;
     const { quorums = "", ...event } = data;
     const key = `${event.kind} ${keyOf(event)}`;
-    const [known, same] = [merged.get(key), own.get(keyOf(event))];
+    const known = merged.get(key);
+    const same = own.get(keyOf(event));
     if (same) onlyLocal.delete(same);
     const leased = [known?.arguments.quorums ?? [], quorums.split(" ")].flat().map(String);
     merged.set(key, {

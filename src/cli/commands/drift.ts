@@ -108,7 +108,10 @@ export function driftText(
   paint: Paint = plain,
 ): string {
   const rows = found.map(({ server, kind, name, expected, found: observed, remedy }) => [
-    ...[server, kind, name, expected],
+    server,
+    kind,
+    name,
+    expected,
     { text: observed, style: "bad" } as const,
     remedy,
   ]);

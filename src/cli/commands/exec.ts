@@ -31,7 +31,8 @@ Exit status: the exit status of the program, or one of the following:
   141  the output pipe was closed`;
 
 /** The shell's exit statuses for SIGINT and SIGPIPE. */
-const [interrupted, unread] = [130, 141];
+const interrupted = 130;
+const unread = 141;
 
 export const exec: CliCommand = {
   name: "exec",

@@ -81,7 +81,10 @@ export function imageRows(
   };
   const rows = services.map(
     ({ name, server, container, image }): ImageRow => ({
-      ...{ server, service: name, container, planned: image },
+      server,
+      service: name,
+      container,
+      planned: image,
       ...imageOf(server, container),
     }),
   );

@@ -232,7 +232,8 @@ export async function* followLog(following: FollowOptions): AsyncGenerator<LogLi
   let quiet = false;
   while (!signal.aborted) {
     let reason = "the log stream closed (the container may have stopped)";
-    const [resume, known] = [since, shown];
+    const resume = since;
+    const known = shown;
     try {
       for await (const line of open(resume)) {
         if (line.time < resume || (line.time === resume && known.has(keyOf(line)))) continue;

@@ -176,8 +176,12 @@ function readFiles(
       `${path} is block ${number}, but a peer joins with block 0. Pass --genesis-block with the file from: peer channel fetch 0`,
     );
   const content: InvitationFile = {
-    ...{ genesisBlock: (genesis ?? bytes).toString("base64"), configBlock: bytes.toString("base64") },
-    ...{ height: number + 1, peers: {}, hosts: aliasesIn(options), chaincodes: {} },
+    genesisBlock: (genesis ?? bytes).toString("base64"),
+    configBlock: bytes.toString("base64"),
+    height: number + 1,
+    peers: {},
+    hosts: aliasesIn(options),
+    chaincodes: {},
   };
   const fingerprint = sha256(Buffer.concat([genesis ?? Buffer.of(), bytes]));
   return { text: sealedText(seal(invitationKind, content, new Date())), fingerprint };

@@ -267,7 +267,9 @@ test.each([
   const updated = [storedAction("fabric:ChannelConfig", spec, { revisions })];
   const applied = {
     ...plannedFacts(plan.networks.fabric, "trade"),
-    ...{ kind: "application", members: {}, participants: participantsIn(storedStatus(updated))[0]?.[1] },
+    kind: "application",
+    members: {},
+    participants: participantsIn(storedStatus(updated))[0]?.[1],
   };
   const afterForget = [storedRecord("trade-channel-status", { applied })];
   for (const state of [updated, afterForget]) {

@@ -178,7 +178,9 @@ export async function list(given: Stack): Promise<Outcome> {
   const stack = await connect(given);
   const report = [];
   for (const file of files.map((name) => relative(".", join(directory, name)))) {
-    let [channel, state, missing]: [string, string, readonly string[]] = ["-", "stale", []];
+    let channel: string = "-";
+    let state: string = "stale";
+    let missing: readonly string[] = [];
     try {
       const proposal = readFile(stack, file);
       ({ channel } = proposal);

@@ -165,7 +165,10 @@ export function channelsVerdict(stack: string, channels: readonly ChannelReport[
       table([
         ["ORGANISATION", "PEER", "HEIGHT", `HASH OF BLOCK ${block}`, ...checked],
         ...readings.map(({ organization, peer, height, hash, responses }) => [
-          ...[organization, peer, String(height), hash?.slice(0, 16) ?? "-"],
+          organization,
+          peer,
+          String(height),
+          hash?.slice(0, 16) ?? "-",
           ...checked.map((name) => shortened(responses[name])),
         ]),
       ]),

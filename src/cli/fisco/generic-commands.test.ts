@@ -32,7 +32,8 @@ const nodes = {
 };
 const settings = settingsOf({ version: "3.7.3", agencies: { bank: { nodes } } });
 const plan = planNetwork(settings, { stack: "prod" });
-const [observer, server] = [plan.services.at(-1), plan.servers.at(-1)];
+const observer = plan.services.at(-1);
+const server = plan.servers.at(-1);
 assert(observer && server);
 const all = ["node0", "node1", "node2", "node3", "node4"];
 const namesOf = (services: readonly { name: string }[]) => services.map(({ name }) => name);

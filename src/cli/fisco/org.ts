@@ -239,8 +239,10 @@ function describe(chain: FiscoPlan, agency: string): string[] {
   const rows = invitation
     ? invitation.nodes.map((node) => [`${node.agency}/${node.name}`, `${node.address}:${node.p2pPort}`])
     : (chain.partners?.find(({ name }) => name === agency)?.nodes ?? []).map((node) => [
-        ...[node.name, `${node.address}:${node.p2pPort}`],
-        ...[standingText(node), `ID ${node.id}`],
+        node.name,
+        `${node.address}:${node.p2pPort}`,
+        standingText(node),
+        `ID ${node.id}`,
       ]);
   const title = invitation
     ? `invitation of ${agency} from ${invitation.founder.join(", ")}`

@@ -140,7 +140,10 @@ export function chainVerdict(stack: string, chain: ChainReport): Verdict {
     table([
       ["AGENCY", "NODE", "ROLE", "HEIGHT", block === undefined ? "HASH" : `HASH OF BLOCK ${block}`],
       ...nodes.map(({ agency, name, role, height, hash, problem }) => [
-        ...[agency, name, role, String(height ?? "-")],
+        agency,
+        name,
+        role,
+        String(height ?? "-"),
         hash?.slice(0, 16) ?? problem ?? "-",
       ]),
     ]),

@@ -141,7 +141,8 @@ async function writeArchive(
   remote: RemoteImage,
   manifest: Manifest,
 ): Promise<void> {
-  const [partial, download] = [`${file}.partial`, `${file}.blob`];
+  const partial = `${file}.partial`;
+  const download = `${file}.blob`;
   const { config, layers, bytes, mediaType = "application/vnd.oci.image.manifest.v1+json" } = manifest;
   const name = image.replace(/@.*/, "");
   const tags = /:[^/]+$/.test(name) ? [name] : [];

@@ -103,7 +103,9 @@ async function read(
     sha256: digest,
     services: compose.services.map((service) => serviceRow(service, archives)),
     networks: compose.networks.map(({ name, subnet, owner, place: at }) => ({
-      ...{ name, owner, place: at },
+      name,
+      owner,
+      place: at,
       ...(subnet === undefined ? {} : { subnet }),
     })),
     archives: archives.map(archiveRow),
@@ -118,7 +120,10 @@ function serviceRow(service: VendorService, archives: readonly ReadArchive[]): R
     images.filter(({ tags }) => tags.some((tag) => sameImage(tag, image))),
   );
   return {
-    ...{ name, folder, image, ports },
+    name,
+    folder,
+    image,
+    ports,
     data: mounts.flatMap(({ kind, path, source }) => (kind === "data" ? [{ path, source }] : [])),
     archives: architecturesOf(held),
     privileges: Object.fromEntries(requestedPrivileges(service)),
@@ -129,7 +134,8 @@ function archiveRow({ path, sha256, images }: ReadArchive): ReadArchiveRow {
   const ofArchitecture = (arch: string) =>
     images.filter(({ architecture }) => architecture === arch).flatMap(({ tags }) => tags);
   return {
-    ...{ path, sha256 },
+    path,
+    sha256,
     images: Object.fromEntries(architecturesOf(images).map((arch) => [arch, ofArchitecture(arch)])),
   };
 }

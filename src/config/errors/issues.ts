@@ -115,14 +115,17 @@ function unsupported(feature: UnsupportedFeature, path: Path, places: readonly P
 }
 
 function unknownKey(schema: Schema, raw: unknown, path: Path): Mistake {
-  const [map, key, value] = [path.slice(0, -1), String(path.at(-1)), valueAt(raw, path)];
+  const map = path.slice(0, -1);
+  const key = String(path.at(-1));
+  const value = valueAt(raw, path);
   const keysOf = (at: Path) => {
     const field = schemaAt(schema, at, raw);
     return field ? knownKeys(field, valueAt(raw, at)) : [];
   };
   const absentIn = (at: Path) => keysOf(at).filter((name) => valueAt(raw, [...at, name]) === undefined);
   const fits = (at: Path) => accepts(schemaAt(schema, at, raw) ?? z.never(), value);
-  const [known, absent] = [keysOf(map), absentIn(map)];
+  const known = keysOf(map);
+  const absent = absentIn(map);
   const required = absent.filter((name) => !isOptional(schemaAt(schema, [...map, name], raw) ?? z.unknown()));
   // Wrong indentation puts a key into a map above or below its own.
   const home = [...known.map((name) => [...map, name]), map.slice(0, -1), map.slice(0, -2)]

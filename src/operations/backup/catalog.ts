@@ -82,7 +82,8 @@ async function snapshotsIn(repository: Repository, stack: string): Promise<Liste
   const printed = await repository.runIfExists(["snapshots", "--json", "--no-lock", "--host", stack]);
   return listed.parse(JSON.parse(printed ?? "[]")).flatMap(({ id: snapshot, tags }) => {
     const tag = (name: string) => tags.find((one) => one.startsWith(`${name}:`))?.slice(name.length + 1);
-    const [id, network] = [tag("backup"), tag("network")];
+    const id = tag("backup");
+    const network = tag("network");
     return id && network
       ? { id, network, bytes: Number(tag("bytes") ?? 0), isPartial: tags.includes("partial"), snapshot }
       : [];

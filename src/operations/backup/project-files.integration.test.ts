@@ -11,8 +11,10 @@ test("the saved project installs without the original directory, a registry or n
 }, async () => {
   const root = await mkdtemp(join(tmpdir(), "project-files-"));
   onTestFinished(() => rm(root, { recursive: true }));
-  const [lost, saved] = [join(root, "lost"), join(root, "saved")];
-  const [source, folder] = [join(lost, "downloads"), join(lost, "project")];
+  const lost = join(root, "lost");
+  const saved = join(root, "saved");
+  const source = join(lost, "downloads");
+  const folder = join(lost, "project");
   for (const [directory, name] of [
     [source, "consortium"],
     [folder, "network"],

@@ -5,8 +5,10 @@ import { type Files, minimal, sourceProject } from "../../artifacts/fabric/testi
 import { copyProjectFiles } from "./project-files.js";
 
 async function backUp(files: Files) {
-  const [original, copy] = [sourceProject(files), sourceProject({})];
-  const [{ settings }, folder] = [original.load(), original.directory];
+  const original = sourceProject(files);
+  const copy = sourceProject({});
+  const { settings } = original.load();
+  const folder = original.directory;
   if (!settings) throw new Error("invalid stack");
   const stackRef = { stack: "test", label: "test", folder, file: join(folder, "Pulumi.test.yaml") };
   return { original, copy, saved: await copyProjectFiles(stackRef, settings, copy.directory) };

@@ -89,7 +89,8 @@ export class Repository {
     const ssh = [
       ...["IdentitiesOnly=yes", "BatchMode=yes", "StrictHostKeyChecking=yes", "HostKeyAlias=backup"],
       ...["GlobalKnownHostsFile=/dev/null", "UpdateHostKeys=no", "ServerAliveInterval=30"],
-      ...[`IdentityFile=${directory}/key`, `UserKnownHostsFile=${directory}/known_hosts`],
+      `IdentityFile=${directory}/key`,
+      `UserKnownHostsFile=${directory}/known_hosts`,
     ];
     const command: [string, ...string[]] = ["restic"];
     if (caFile) command.push("--cacert", `${directory}/ca.pem`);

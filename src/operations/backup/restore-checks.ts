@@ -66,10 +66,8 @@ export function restoreRefusals(request: RestoreRequest): Refusal[] {
     return [`the restore of backup ${marker.backup} is not finished. Finish it, or ${startOver}`];
   const describe = (list: RestoreRequest["services"]) =>
     list.map(({ name, server }) => `${name} on ${server}`);
-  const [saved, planned] = [
-    describe([...manifest.snapshots.flatMap((one) => one.services), ...manifest.gaps]),
-    describe(services),
-  ];
+  const saved = describe([...manifest.snapshots.flatMap((one) => one.services), ...manifest.gaps]);
+  const planned = describe(services);
   const later = "Restore the backup's nodes on servers of the same names, and change them afterwards";
   const unreachable = servers.filter((one) => one.found === "unreachable" && !one.planned);
   return [
@@ -241,7 +239,8 @@ const spaceFactor = 1.5;
 
 /** Measures a service's first volume, unless it is missing. */
 async function spaceOf({ plan, manifest }: Restore, service: PlannedService, open: OpenVolume) {
-  const [server, { name = "", path = "" } = {}] = [serverOf(plan, service), service.volumes[0]];
+  const server = serverOf(plan, service);
+  const { name = "", path = "" } = service.volumes[0] ?? {};
   const shell = await open({ ...service, server, path, volume: platformOf(server).volumeName(name) }).catch(
     () => undefined,
   );

@@ -69,7 +69,8 @@ export async function openRestore(
     return { store, manifest, saved: await savedState(store, { id: manifest.id, snapshot }) };
   });
   const current = await exportState(observed);
-  const [own, network = own] = [backup.manifest.network, networkOf(current)];
+  const own = backup.manifest.network;
+  const network = networkOf(current) ?? own;
   if (network !== own)
     throw new UsageError(
       `the backup is of network ${own}, but the state has network ${network}. Select another backup, or use an empty backend`,
@@ -222,7 +223,8 @@ export function lackingSpace(needs: readonly SpaceNeed[]): string[] {
 
 /** Compares the ledgers with the backup's block hashes. Returns the differences, and the ledgers that cannot be read. */
 export async function compareBlocks(stackRef: StackRef, { blocks }: Manifest) {
-  const [differing, unreadable]: [string[], string[]] = [[], []];
+  const differing: string[] = [];
+  const unreadable: string[] = [];
   for (const { hash, ...block } of blocks) {
     try {
       const found = await readBlockHash(stackRef, block);

@@ -87,7 +87,8 @@ export async function saveVolumes(
         }),
     );
   await firstPass(stages.flatMap(({ stopping }) => stopping));
-  const [snapshots, gaps]: [Manifest["snapshots"], Manifest["gaps"]] = [[], [...planned.gaps]];
+  const snapshots: Manifest["snapshots"] = [];
+  const gaps: Manifest["gaps"] = [...planned.gaps];
   const withImages = serving.filter((one) => prepared.has(repositoryOf(plan, one)) || gaps.length === 0);
   for (const { addedBytes: added, ...snapshot } of await saveBuiltImages(
     { ...site, plan: { ...plan, services: withImages } },

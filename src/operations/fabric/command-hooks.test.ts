@@ -92,7 +92,11 @@ describe("call chaincodes", () => {
     const check = { function: "query", args: ["A"] };
     expect(chaincodesToCall(plan)).toEqual(
       ["bar.org5.example.com", "foo27.org5.example.com", "peer0.org1.example.com"].map((peer) => ({
-        ...{ service: `mycc-mychannel-${peer}`, peer, channel: "mychannel", name: "mycc", check },
+        service: `mycc-mychannel-${peer}`,
+        peer,
+        channel: "mychannel",
+        name: "mycc",
+        check,
         packageId: expect.stringMatching(/^mycc_/),
         server: expect.objectContaining({ name: `mycc-mychannel-${peer}` }),
       })),

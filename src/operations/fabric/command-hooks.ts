@@ -179,7 +179,9 @@ const members: MemberLifecycle = {
       ...others.flatMap(({ name }) => [`join-${name}`, `*-install-${name}`]),
     ];
     return [
-      ...["fabric-revocations", "consenter-key-proposal", `${ordererQuorum}-reconnect`],
+      "fabric-revocations",
+      "consenter-key-proposal",
+      `${ordererQuorum}-reconnect`,
       ...(fabric?.channels ?? []).flatMap(({ name }) => ofChannel.map((step) => `${name}-${step}`)),
     ];
   },

@@ -171,7 +171,8 @@ function findLedgers(plan: PlanWithFabric, { connections }: CommandContext, chan
     const nodes = (
       await Promise.all([readNodes("peer", peers, open), readNodes("orderer", orderers, open)])
     ).flat();
-    const [holders, unread] = [new Map<string, number>(), new Map<string, string>()];
+    const holders = new Map<string, number>();
+    const unread = new Map<string, string>();
     for (const node of nodes) {
       const { name, ledgers, problem } = node;
       if (problem)

@@ -28,7 +28,8 @@ test("only the CAs that the current state lacks are named", () => {
       type: "tls",
       inputs: { isCaCertificate: name.includes("ca") },
     }));
-  const [before, now] = [cas("Org1-ca", "Org5-ca", "peer0"), cas("Org1-ca-2", "Org5-ca")];
+  const before = cas("Org1-ca", "Org5-ca", "peer0");
+  const now = cas("Org1-ca-2", "Org5-ca");
   expect(removedCas({ deployment: { resources: before } }, { deployment: { resources: now } })).toEqual([
     "Org1-ca",
   ]);

@@ -191,7 +191,8 @@ async function observeQuorums(
 
 /** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */
 async function probeStandaloneServices(runtime: Runtime, plan: Plan, services: readonly PlannedService[]) {
-  const [unanswered, waiting]: [Record<string, string>, Record<string, string>] = [{}, {}];
+  const unanswered: Record<string, string> = {};
+  const waiting: Record<string, string> = {};
   await Promise.all(
     services.map(async (service) => {
       const checks = readyChecksOf(service) ?? [];

@@ -253,7 +253,10 @@ test.each([
       anchors: [{ host: "10.0.0.21", port: 7051 }],
     }),
     step("mychannel-mycc-approve-Org1", "fabric:ChaincodeApproval", {
-      ...{ adminContext, channel, chaincode, packageId: "mycc_1.0:abc" },
+      adminContext,
+      channel,
+      chaincode,
+      packageId: "mycc_1.0:abc",
     }),
     step("mychannel-mycc-commit", "fabric:ChaincodeDefinition", { adminContext, channel, chaincode }),
   );

@@ -91,7 +91,8 @@ function pausing(runtime: Runtime, services: readonly PlannedService[]): Runtime
   const paused = new Set<string>();
   return {
     async to(location) {
-      const [handle, pod] = [await runtime.to(location), location.server];
+      const handle = await runtime.to(location);
+      const pod = location.server;
       if (!isPod(pod) || services.every(({ server }) => server !== pod.name)) return handle;
       return {
         ...handle,
@@ -171,19 +172,19 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
       initContainers: [],
       containers: [
         {
-          ...{
-            name: resticImage.name,
-            ...images.image,
-            securityContext: main?.securityContext,
-            resources: size,
-          },
+          name: resticImage.name,
+          ...images.image,
+          securityContext: main?.securityContext,
+          resources: size,
           command: ["sh", "-c", `sleep ${lifetimeSeconds[pass]}; while pidof restic; do sleep 60; done`],
           env: [{ name: "HOME", value: "/tmp" }],
           workingDir: directory,
           volumeMounts: [
             { name: "scratch", mountPath: "/tmp" },
             ...claims.map((_, index) => ({
-              ...{ name: `data-${index}`, mountPath: `${directory}/${index}`, subPath: "data" },
+              name: `data-${index}`,
+              mountPath: `${directory}/${index}`,
+              subPath: "data",
               readOnly: !spreads,
             })),
           ],
@@ -228,8 +229,12 @@ async function probeNamespaces(plan: ClusterPlan, states: readonly StateExport[]
       cluster.context === target.context
         ? // The context may have named another cluster then.
           {
-            ...{ name: "the cluster of the backup", host: cluster.context, machine: "", planned: false },
-            ...{ found: "unreachable", reason: "its context is reused" },
+            name: "the cluster of the backup",
+            host: cluster.context,
+            machine: "",
+            planned: false,
+            found: "unreachable",
+            reason: "its context is reused",
           }
         : probe(cluster, false),
     ),

@@ -70,7 +70,9 @@ async function inspectPodContainer(
   const upSeconds = ageSeconds(state?.running?.startedAt);
   return {
     ...observed,
-    ...{ name: container, service: name, role },
+    name: container,
+    service: name,
+    role,
     image: imageID.replace(/^.*@/, ""),
     ...(obstacle ? { obstacle } : {}),
     ...(status === "running"

@@ -132,7 +132,8 @@ async function faultyFirst(selected: readonly Wave[], context: CommandContext) {
   );
   const { channels } = watched;
   const observed = await observeChannels(watched, context.runtime);
-  const [order, faulty] = [quorumBatches(channels, observed).flat(), faultyServices(channels, observed)];
+  const order = quorumBatches(channels, observed).flat();
+  const faulty = faultyServices(channels, observed);
   const waves = selected.map((wave) => ({
     ...wave,
     quorums: wave.quorums.toSorted((a, b) => order.indexOf(a.quorum.name) - order.indexOf(b.quorum.name)),

@@ -11,11 +11,9 @@ test("the update for the volumes targets their prerequisites, and neither a node
     op,
     newState: { urn: urn(name), type: "", ...more },
   });
-  const [volume, teardown, provider] = [
-    "docker:index/volume:Volume::ledger",
-    "command:local:Command::teardown",
-    "pulumi:providers:docker::s1",
-  ];
+  const volume = "docker:index/volume:Volume::ledger";
+  const teardown = "command:local:Command::teardown";
+  const provider = "pulumi:providers:docker::s1";
   const targets = volumeTargets([
     step("create", volume, { dependencies: [urn(teardown)], provider: `${urn(provider)}::id` }),
     step("update", teardown),

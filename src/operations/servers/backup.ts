@@ -186,7 +186,9 @@ function probeServers(plan: Plan, states: readonly StateExport[]): Promise<Probe
     );
   return Promise.all(
     machines.map(async (server) => ({
-      ...{ name: server.name, host: server.ssh.host, machine: machineOf(server) },
+      name: server.name,
+      host: server.ssh.host,
+      machine: machineOf(server),
       planned: plan.servers.some((one) => one === server),
       ...(await probe(server)),
     })),

@@ -14,7 +14,8 @@ const resource =
     type,
     ...rest,
   });
-const [theirs, ours] = [resource(""), resource(`${componentType}$`)];
+const theirs = resource("");
+const ours = resource(`${componentType}$`);
 const server = ours("consortium:server:Server", "s1");
 const others = [
   theirs("random:index/randomId:RandomId", "network-id", { outputs: { hex: "theirs" } }),

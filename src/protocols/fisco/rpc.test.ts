@@ -198,8 +198,16 @@ describe("a 3.x node", () => {
   test("is queried by the name of its group, and reports weights", async () => {
     const requests: string[] = [];
     expect(await nodeWith({}, requests).state()).toEqual({
-      ...{ nodeId: id, version: "3.2.0", group: "group0", height: 8, view: 4, viewChange: "none" },
-      ...{ sealers: { [id]: 3 }, observers: [other], peers: [other], genesisHash: hash },
+      nodeId: id,
+      version: "3.2.0",
+      group: "group0",
+      height: 8,
+      view: 4,
+      viewChange: "none",
+      sealers: { [id]: 3 },
+      observers: [other],
+      peers: [other],
+      genesisHash: hash,
       peerHeights: { [other]: 7 },
       peerHashes: { [other]: hash },
       gatewayPeers: [id, other, third],

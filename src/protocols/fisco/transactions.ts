@@ -100,7 +100,10 @@ export function membershipCall(
         : encodeCall(
             chain,
             "createSetConsensusWeightProposal(string,uint32,bool,uint256)",
-            ...[id, to.weight, reweights ? 0 : 1, proposalBlocks],
+            id,
+            to.weight,
+            reweights ? 0 : 1,
+            proposalBlocks,
           );
     return { to: contracts.committee, input };
   }
@@ -144,7 +147,8 @@ function encodeCall(
   let tail = join();
   const head = values.map((value) => {
     if (typeof value === "number") return bigEndian(value, 32);
-    const [offset, length] = [32 * values.length + tail.length, Buffer.byteLength(value)];
+    const offset = 32 * values.length + tail.length;
+    const length = Buffer.byteLength(value);
     tail = join(tail, bigEndian(length, 32), value, Buffer.alloc((32 - (length % 32)) % 32));
     return bigEndian(offset, 32);
   });
@@ -186,12 +190,18 @@ function signTars(
   { nonce, blockLimit, to, input }: UnsignedTransaction,
   key: ChainKey,
 ): SignedTransaction {
-  const [chain, group, unique] = [String(chainId), String(groupId), String(nonce)];
+  const chain = String(chainId);
+  const group = String(groupId);
+  const unique = String(nonce);
   const suite = suites[key.curve];
   const hash = suite.hash(join(bigEndian(0, 4), chain, group, bigEndian(blockLimit, 8), unique, to, input));
   const fields = join(
-    ...[tars.text(2, chain), tars.text(3, group), tars.integer(4, blockLimit)],
-    ...[tars.text(5, unique), tars.text(6, to), tars.bytes(7, input)],
+    tars.text(2, chain),
+    tars.text(3, group),
+    tars.integer(4, blockLimit),
+    tars.text(5, unique),
+    tars.text(6, to),
+    tars.bytes(7, input),
   );
   const data = join(tars.struct(1, fields), tars.bytes(2, hash), tars.bytes(3, suite.sign(hash, key)));
   return { data: hex(data), hash: hex(hash) };

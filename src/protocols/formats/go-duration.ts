@@ -2,7 +2,8 @@
 export function goDuration(milliseconds: number): string {
   if (milliseconds > 0 && milliseconds < 1000) return `${milliseconds}ms`;
   const seconds = milliseconds / 1000;
-  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor((seconds % 3600) / 60)];
+  const hours = Math.floor(seconds / 3600);
+  const minutes = Math.floor((seconds % 3600) / 60);
   return [
     ...(hours > 0 ? [`${hours}h`] : []),
     ...(hours > 0 || minutes > 0 ? [`${minutes}m`] : []),

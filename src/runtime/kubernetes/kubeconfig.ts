@@ -56,7 +56,8 @@ export function loadContext(name: string): Connection {
       `no context ${name} in ${paths} (available contexts: ${known || "none"}). Set KUBECONFIG, or correct cluster.context`,
     );
   }
-  const [clusterEntry, userEntry] = [first("cluster", context.cluster), first("user", context.user)];
+  const clusterEntry = first("cluster", context.cluster);
+  const userEntry = first("user", context.user);
   const cluster: ClusterEntry = clusterEntry?.fields ?? {};
   if (!cluster.server)
     throw new ClusterError(
@@ -74,7 +75,10 @@ export function loadContext(name: string): Connection {
     contexts: [{ name, cluster: name, user: name }],
     clusters: [
       {
-        ...{ name, server, caFile, caData: cluster["certificate-authority-data"] },
+        name,
+        server,
+        caFile,
+        caData: cluster["certificate-authority-data"],
         // The SDK uses plain HTTP only if this is set.
         skipTLSVerify: isPlain || cluster["insecure-skip-tls-verify"] === true,
         tlsServerName: cluster["tls-server-name"],
@@ -83,12 +87,14 @@ export function loadContext(name: string): Connection {
     ],
     users: [
       {
-        ...{ name, username: user.username, password: user.password, impersonateUser: user.as || undefined },
-        ...{
-          certFile: userEntry?.path(user["client-certificate"]),
-          certData: user["client-certificate-data"],
-        },
-        ...{ keyFile: userEntry?.path(user["client-key"]), keyData: user["client-key-data"] },
+        name,
+        username: user.username,
+        password: user.password,
+        impersonateUser: user.as || undefined,
+        certFile: userEntry?.path(user["client-certificate"]),
+        certData: user["client-certificate-data"],
+        keyFile: userEntry?.path(user["client-key"]),
+        keyData: user["client-key-data"],
         authProvider: user["auth-provider"],
       },
     ],

@@ -73,7 +73,8 @@ export async function runInPod(
     liveName(pod),
   ]);
   const stop = new AbortController();
-  const [stdout, stderr]: [Buffer[], Buffer[]] = [[], []];
+  const stdout: Buffer[] = [];
+  const stderr: Buffer[] = [];
   let bytes = 0;
   const into = (chunks: Buffer[]) => (chunk: Buffer) => {
     bytes += chunk.length;
@@ -82,7 +83,8 @@ export async function runInPod(
   };
   const input =
     stdin === undefined ? null : stdin instanceof Readable ? stdin : Readable.from(Buffer.from(stdin));
-  const [out, err] = [sink(onStdout ?? into(stdout)), sink(onStderr ?? into(stderr))];
+  const out = sink(onStdout ?? into(stdout));
+  const err = sink(onStderr ?? into(stderr));
   let status: V1Status | undefined;
   const socket = await openWithTimeout(
     name,

@@ -86,7 +86,11 @@ export async function openClaim(
       initContainers: [],
       containers: [
         {
-          ...{ name: container, image, imagePullPolicy, securityContext, resources },
+          name: container,
+          image,
+          imagePullPolicy,
+          securityContext,
+          resources,
           command: ["sleep", String(lifetimeSeconds[access])],
           volumeMounts: [
             { name: "data", mountPath: target.path, subPath: "data", readOnly: access === "read" },

@@ -17,7 +17,8 @@ afterEach(() => {
 });
 
 test("a certificate in the agent is reported as unsupported", async () => {
-  const [ca, key] = [join(folder, "authority"), join(folder, "key")];
+  const ca = join(folder, "authority");
+  const key = join(folder, "key");
   for (const file of [ca, key]) await run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", file]);
   const agent = await startSshAgent(readFileSync(key, "utf8"));
   expect(await describeSkippedKeys(agent.socket)).toBe("");

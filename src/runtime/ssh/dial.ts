@@ -21,7 +21,8 @@ export async function dial(
   policy: DialPolicy = {},
   signal?: AbortSignal,
 ): Promise<Connection> {
-  const [scope, target] = [currentScope(), localLogin(stored)];
+  const scope = currentScope();
+  const target = localLogin(stored);
   if (scope) return dialShared(scope.ssh, target, policy, [scope.signal, signal]);
   const pool = new SshPool();
   onAbort(signal, () => void pool.close());

@@ -16,7 +16,8 @@ export interface OutputSinks {
  * @param server the server's name in messages
  */
 export function outputSinks({ onStdout, onStderr }: ExecOptions, server: string): OutputSinks {
-  const [stdout, stderr]: [Buffer[], Buffer[]] = [[], []];
+  const stdout: Buffer[] = [];
+  const stderr: Buffer[] = [];
   let bytes = 0;
   const collectInto = (chunks: Buffer[]) => (chunk: Buffer) => {
     bytes += chunk.length;

@@ -28,7 +28,8 @@ export function attach(
   });
   channel.on("error", () => {});
   const sinks = outputSinks(options, server);
-  const [stdout, stderr] = [new MarkedOutput("stdout"), new MarkedOutput("stderr")];
+  const stdout = new MarkedOutput("stdout");
+  const stderr = new MarkedOutput("stderr");
   deliver(channel, stdout, sinks.stdout, stop);
   deliver(channel.stderr, stderr, sinks.stderr, stop);
   feed(channel, options.stdin);

@@ -29,14 +29,31 @@ function listV1(service: PlannedService, files: readonly object[], ready: Planne
   const { volumes, ports, limits, bridge, healthcheck, options, binds, secrets } = service;
   const { placed, placedMaterial } = service;
   return {
-    ...{ name, container, role, phase, server, image, command, env, hosts },
+    name,
+    container,
+    role,
+    phase,
+    server,
+    image,
+    command,
+    env,
+    hosts,
     volumes: volumes.map(({ name, path, access, frozen, alsoAt }) => ({
-      ...{ name, path, access, frozen },
+      name,
+      path,
+      access,
+      frozen,
       alsoAt: alsoAt?.map(({ path, access }) => ({ path, access })),
     })),
     files,
     ports: ports.map(({ name, port, exposure, address, authority, target, listenAddress }) => ({
-      ...{ name, port, exposure, address, authority, target, listenAddress },
+      name,
+      port,
+      exposure,
+      address,
+      authority,
+      target,
+      listenAddress,
     })),
     limits: {
       memoryMiB: limits.memoryMiB,
@@ -46,7 +63,8 @@ function listV1(service: PlannedService, files: readonly object[], ready: Planne
       heapMiB: limits.heapMiB,
       cpuLimit: limits.cpuLimit,
     },
-    ...{ stopSeconds, id: service.memberId },
+    stopSeconds,
+    id: service.memberId,
     bridge: bridge && { network: bridge.network, aliases: bridge.aliases },
     healthcheck: healthcheck && {
       test: healthcheck.test,
@@ -81,7 +99,8 @@ function listV1(service: PlannedService, files: readonly object[], ready: Planne
     },
     ready,
     binds: binds?.map(({ from, path, access }) => ({ from, path, access })),
-    ...{ placed, placedMaterial },
+    placed,
+    placedMaterial,
     secrets: secrets && {
       env: secrets.env,
       command: secrets.command,

@@ -34,7 +34,8 @@ test("the first instance gets the default port, and each further instance gets a
 test("allocating ports on one server does not affect other servers", () => {
   fc.assert(
     fc.property(fc.array(preferred, { maxLength: 20 }), (wishes) => {
-      const [alone, shared] = [new PortPlan(), new PortPlan()];
+      const alone = new PortPlan();
+      const shared = new PortPlan();
       for (const port of wishes) {
         shared.allocate("b", port);
         expect(shared.allocate("a", port)).toBe(alone.allocate("a", port));

@@ -69,7 +69,8 @@ export const thresholdOrder: Rule<Pick<LoadedSettings, "thresholds">> = {
   source: "project rule",
   check: ({ thresholds }, at) =>
     (["disk", "memory"] as const).flatMap((resource) => {
-      const [warning, critical] = [`${resource}Warning`, `${resource}Critical`] as const;
+      const warning = `${resource}Warning` as const;
+      const critical = `${resource}Critical` as const;
       if (thresholds[warning] <= thresholds[critical]) return [];
       return at(["thresholds", warning], {
         message: `exceeds ${critical}`,

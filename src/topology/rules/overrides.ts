@@ -102,7 +102,8 @@ const overrideCpus: Rule<Overridden> = {
   source: "Docker and Kubernetes reject such a container, after its predecessor has stopped",
   check: ({ settings, services }, at) =>
     services.flatMap(({ service: { server, limits }, overrides }) => {
-      const [reserved, limit] = [effective(overrides, "cpus"), effective(overrides, "cpuLimit")];
+      const reserved = effective(overrides, "cpus");
+      const limit = effective(overrides, "cpuLimit");
       const available = settings.servers?.[server]?.cpus ?? Number.POSITIVE_INFINITY;
       if (limit && limit.value > available)
         return at(limit.path, {

@@ -74,7 +74,8 @@ export class FiscoSdk {
     await requireJava();
     const folder = toolsOf(version);
     const created = cachePath("fisco-sdk", `${version}-${(await computeChecksum([folder])).slice(0, 12)}`);
-    const [jars, classes] = [join(created, "jars"), join(created, "classes")];
+    const jars = join(created, "jars");
+    const classes = join(created, "classes");
     await mkdir(created, { recursive: true });
     await fetchJars(join(folder, "pom.xml"), jars, () => undefined, { "sdk.version": version });
     if (!(await stat(classes).catch(() => undefined))) {

@@ -77,11 +77,10 @@ export async function searchForKeys(
     return found(Object.values(await onHosts(script, hosts)).join("\n"));
   };
   const exchanged = await Promise.all(files.map((file) => readFile(file, "utf8")));
-  const [own, foreign] = [
-    await onHostsOf(owner),
-    [...(await onHostsOf(other)), ...found(state + exchanged.join())],
-  ];
-  const [name, otherName] = [owner.stack.name, other.stack.name];
+  const own = await onHostsOf(owner);
+  const foreign = [...(await onHostsOf(other)), ...found(state + exchanged.join())];
+  const name = owner.stack.name;
+  const otherName = other.stack.name;
   findings.note(
     `${keys.length} private keys of ${name}: ${own.length} on its hosts, ${foreign.length} in the state or on the hosts of ${otherName} or in ${files.length} exchanged files`,
   );

@@ -20,10 +20,8 @@ import { keepDown, maxGapSeconds } from "./episode.js";
 import { requireDeclaredChain } from "./invariants.js";
 import { type Owner, requireNoChanges, searchForKeys, withSecondStack } from "./owners.js";
 
-const [request, invitation] = [
-  join(artifactDirectory, "request.json"),
-  join(artifactDirectory, "invitation.json"),
-];
+const request = join(artifactDirectory, "request.json");
+const invitation = join(artifactDirectory, "invitation.json");
 
 /** The copies that `org import` writes, relative to the checkout. */
 const imported = {

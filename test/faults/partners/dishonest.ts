@@ -38,7 +38,8 @@ export const dishonestPartner: Scenario = {
   starts: "nothing",
   testEnv: "partners",
   async run({ findings }) {
-    const [bank, insurer] = [await createOwner("bank"), await createOwner("insurer")];
+    const bank = await createOwner("bank");
+    const insurer = await createOwner("insurer");
     await Promise.all([bank.up(), insurer.up()]);
     for (const step of [
       alterAdmission,
@@ -212,10 +213,8 @@ async function rotateOrdererCas({ bank, insurer, findings }: Owners): Promise<vo
 async function obstructChannel({ bank, insurer, findings }: Owners): Promise<void> {
   const operations = await mergedOperations([bank, insurer]);
   const user = memberIn(operations, "Insurer", "User1");
-  const [admin, stolen] = [
-    new ManualClient(operations, memberIn(operations, "Bank")),
-    new ManualClient(operations, user),
-  ];
+  const admin = new ManualClient(operations, memberIn(operations, "Bank"));
+  const stolen = new ManualClient(operations, user);
   // The second update is authorised by a policy that only Fabric can evaluate.
   for (const edit of [obstruct("BankMSP", user), setPolicy("Admins", policyOf("OR('BankMSP.admin')"))])
     await admin.update((root) => edit(groupAt(root, "Application/BankMSP")));

@@ -104,7 +104,8 @@ export const foreignNetwork: Scenario = {
   starts: "nothing",
   testEnv: "partners",
   async run({ findings }) {
-    const [insurer, cli] = [await createOwner("insurer"), new CliOwner()];
+    const insurer = await createOwner("insurer");
+    const cli = new CliOwner();
     await insurer.set("organizations.Insurer.users", ["User1", "Eve"]);
     await Promise.all([insurer.up(), cli.prepare()]);
     await fromGuide(insurer, /^org export Insurer --msp-dir/);

@@ -46,7 +46,8 @@ export const partnersRestored: Scenario = {
     await ensureImages("backup", findings.logProgress);
     const backend = await startBackupServer("s3", await ownAddress(testEnv));
     try {
-      const [bank, insurer] = [await createOwner("bank"), await createOwner("insurer")];
+      const bank = await createOwner("bank");
+      const insurer = await createOwner("insurer");
       for (const owner of [bank, insurer]) await enableBackups(owner, backend);
       await Promise.all([bank.up(), insurer.up()]);
       await admitInsurer({ bank, insurer, findings });

@@ -40,7 +40,8 @@ export async function signAndReturn(output: string, owner: Owner, signer: Owner)
 
 /** Deploys a bank with three consenters, and an insurer with one. */
 export async function orderTogether(findings: Findings): Promise<readonly [Owner, Owner]> {
-  const [bank, insurer] = [await createOwner("bank"), await createOwner("insurer")];
+  const bank = await createOwner("bank");
+  const insurer = await createOwner("insurer");
   await bank.set("organizations.Bank.users", ["User1", "Eve"]);
   await insurer.set("organizations.Insurer.orderers", { orderer0: "n2" });
   await Promise.all([bank.up(), insurer.up()]);

@@ -49,7 +49,9 @@ export const threeOwners: Scenario = {
   async run({ testEnv, findings }) {
     await recreateCluster(1, "insurer", () => {});
     await connectHosts(testEnv.lab, testEnv.hosts);
-    const [bank, insurer, cli] = [await createOwner("bank"), await createOwner("insurer"), new CliOwner()];
+    const bank = await createOwner("bank");
+    const insurer = await createOwner("insurer");
+    const cli = new CliOwner();
     const owners = { bank, insurer, cli, findings };
     await bank.set("ordering.orderers.orderer2", "n2");
     await bank.set("organizations.Bank.peers.peer1", "n2");

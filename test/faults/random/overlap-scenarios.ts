@@ -221,7 +221,8 @@ const onLedgers: Scenario = {
   testEnv: "raft",
   async run(stage) {
     const { testEnv, findings } = stage;
-    const [bar, foo] = ["bar.org5.example.com", "foo27.org5.example.com"];
+    const bar = "bar.org5.example.com";
+    const foo = "foo27.org5.example.com";
     const placePeers = (peers: object) =>
       testEnv.configurePermanently((config) =>
         Object.assign(organizationOf(config, "Org5"), { peers: { bar: "s4", ...peers } }),

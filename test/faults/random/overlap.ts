@@ -76,12 +76,10 @@ async function execute(stack: StackCommands, line: string, interruption?: Interr
 /** Follows the recommendations until the network is healthy and up to date. @returns the commands. @throws Error */
 export async function heal(stack: StackCommands): Promise<string[]> {
   const history: string[] = [];
-  let [failed, remedies, isUpdated, idleSince]: [string[], readonly string[], boolean, number] = [
-    [],
-    [],
-    false,
-    Date.now(),
-  ];
+  let failed: string[] = [];
+  let remedies: readonly string[] = [];
+  let isUpdated: boolean = false;
+  let idleSince: number = Date.now();
   while (history.length < 16) {
     const { report, next } = await execute(stack, "npx consortium status");
     // The next phase of a CA rotation and a backup are operations of their own.
@@ -134,7 +132,8 @@ export async function runOverlapping(
     const second = withMember(pickRandom(chance, secondOperations));
     const [fault, inject] = inTurn(faults, round);
     const member = pickRandom(chance, stack.members);
-    const [at, isKilled] = [1 + Math.floor(chance() * 3), chance() < 0.6];
+    const at = 1 + Math.floor(chance() * 3);
+    const isKilled = chance() < 0.6;
     for (const line of lines.slice(0, -1)) {
       const edit = stack.edits?.[line];
       if (edit) {
@@ -150,7 +149,8 @@ export async function runOverlapping(
     const overlap = () =>
       inject(member).then(() => execute(stack, second, { when: isStuck, delayMs: 0, how: "ctrl-c" }));
     let overlapped: ReturnType<typeof overlap> | undefined;
-    let [count, moment] = [0, "its end"];
+    let count = 0;
+    let moment = "its end";
     const when = (line: string) => {
       if (overlapped) return isStuck(line);
       if (

@@ -160,7 +160,8 @@ export const randomPartners: Scenario = {
   testEnv: "partners",
   async run(stage) {
     const { findings, chance, steps: count = 10 } = stage;
-    const [bank, insurer] = [await createOwner("bank"), await createOwner("insurer")];
+    const bank = await createOwner("bank");
+    const insurer = await createOwner("insurer");
     await bank.set("organizations.Bank.users", ["User1", "Eve"]);
     await insurer.set("organizations.Insurer.users", ["User1", "Eve"]);
     await Promise.all([bank.up(), insurer.up()]);

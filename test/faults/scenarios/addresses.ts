@@ -28,7 +28,8 @@ const withEndpoints =
 
 /** Runs `pulumi up`, and expects that it recreates exactly these containers and that applications commit afterwards. */
 async function update({ testEnv, findings }: ScenarioContext, load: Load, what: string, expected: RegExp) {
-  const [before, begun] = [await testEnv.containers(), Date.now()];
+  const before = await testEnv.containers();
+  const begun = Date.now();
   const { text } = await testEnv.up();
   const created = changedContainers(before, await testEnv.containers())
     .map((name) => name.split(".")[0])

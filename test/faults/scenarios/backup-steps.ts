@@ -30,7 +30,8 @@ const password = randomBytes(16).toString("hex");
 /** Adds an image to the stack's archives, if they are not in the lab's own directory. */
 export async function addArchive({ stack }: TestEnvironment, name: string): Promise<void> {
   const { config } = parse(await readFile(stack.file, "utf8")) as { config: Configuration };
-  const [from, to] = [cachePath("images"), resolve(root, config["consortium:images"]?.archives ?? "")];
+  const from = cachePath("images");
+  const to = resolve(root, config["consortium:images"]?.archives ?? "");
   if (from !== to) await copyFile(join(from, `${name}.tar`), join(to, `${name}.tar`));
 }
 

@@ -34,7 +34,8 @@ const definitions: readonly Episode[] = [
   {
     title: "a build error stops an update that also changes the orderers",
     async run({ testEnv, findings }) {
-      const [before, broken] = [await testEnv.containers(), fromBinary("broken")];
+      const before = await testEnv.containers();
+      const broken = fromBinary("broken");
       await appendFile(join(broken.path, "Dockerfile"), "COPY no-such-file /\n");
       await testEnv.configure((config) => {
         withMycc(broken)(config);

@@ -27,7 +27,8 @@ async function deployWithShortCertificates(
   const ends = listed
     .filter(({ name, issuer }) => name !== issuer)
     .map(({ notAfter }) => Date.parse(notAfter));
-  const [first, last] = [Math.min(...ends), Math.max(...ends)];
+  const first = Math.min(...ends);
+  const last = Math.max(...ends);
   if (last - first > 120_000) throw new Error(`a certificate is valid for longer than ${duration}`);
   return { first, last };
 }

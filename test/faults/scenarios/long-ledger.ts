@@ -17,7 +17,8 @@ import { withBackups } from "./backup-steps.js";
 const bar = "bar.org5.example.com";
 export const foo = "foo27.org5.example.com";
 /** With the default of 20,000 blocks, the ledger has more than 2 GiB, and one copy at this rate takes 11 minutes. */
-const [valueBytes, megabits] = [105_000, 26];
+const valueBytes = 105_000;
+const megabits = 26;
 
 /** Commits values of one size. Each gets its own block. The keys repeat, so the state is smaller than the ledger. */
 async function fill(testEnv: TestEnvironment, count: number, bytes: number): Promise<void> {

@@ -18,17 +18,18 @@ import { addMonitoringImages } from "./monitoring-steps.js";
 
 /** Stubs of the Prometheus Operator's CRDs, which accept any spec. */
 const crds = ["PodMonitor", "PrometheusRule"].map((kind) => ({
-  ...{ apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" },
+  apiVersion: "apiextensions.k8s.io/v1",
+  kind: "CustomResourceDefinition",
   metadata: { name: `${kind.toLowerCase()}s.monitoring.coreos.com` },
   spec: {
-    ...{
-      group: "monitoring.coreos.com",
-      scope: "Namespaced",
-      names: { kind, plural: `${kind.toLowerCase()}s` },
-    },
+    group: "monitoring.coreos.com",
+    scope: "Namespaced",
+    names: { kind, plural: `${kind.toLowerCase()}s` },
     versions: [
       {
-        ...{ name: "v1", served: true, storage: true },
+        name: "v1",
+        served: true,
+        storage: true,
         schema: { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } },
       },
     ],

@@ -63,7 +63,8 @@ export async function withMonitoring(
         };
       },
       async expectQuiet(what, quiet) {
-        const [before, begun] = [received.length, Date.now()];
+        const before = received.length;
+        const begun = Date.now();
         await quiet();
         const isLatest = (one: Notification) =>
           one === received.findLast(({ subject }) => subject === one.subject);

@@ -49,7 +49,9 @@ export const ownKeys = episodeScenario(
         rmSync(folder, { recursive: true, force: true });
         // The CRL is larger than an environment variable may be.
         const { certificateFile, issue, revoke } = openSslCa(folder, 3000);
-        const [ann, bob, admin] = [issue("ann", "client"), issue("bob", "client"), issue("root2", "admin")];
+        const ann = issue("ann", "client");
+        const bob = issue("bob", "client");
+        const admin = issue("root2", "admin");
         await setOrg5(stage, { clientCas: [{ certificateFile }] });
         await testEnv.up();
         await expectClient(stage, "ann", ann, true);

@@ -35,7 +35,8 @@ export const quorumCheck: Scenario = {
     };
     /** Interrupts the update after its first orderer. @returns the names of all three orderers, in update order */
     const interrupt = async () => {
-      const [before, leader] = [await testEnv.containers(), await findOrdererLeader(testEnv)];
+      const before = await testEnv.containers();
+      const leader = await findOrdererLeader(testEnv);
       const when = (line: string) => /in-sync updated/.test(line);
       await interruptUp(testEnv.stack, { how: "ctrl-c", delayMs: 0, when });
       const [first = "", second = ""] = orderers.filter((one) => one !== leader);
@@ -128,7 +129,8 @@ export const peerRemoved: Scenario = episodeScenario(
       async run({ testEnv, findings }, load) {
         const volumes =
           "docker volume inspect -f '{{.Name}} {{.CreatedAt}}' $(docker volume ls -q -f name=foo27)";
-        const [before, kept] = [await testEnv.containers(), await onHost("s3", volumes)];
+        const before = await testEnv.containers();
+        const kept = await onHost("s3", volumes);
         await onHost("s4", "docker stop -t 1 $(docker ps -q -f label=consortium.role=chaincode)");
         await testEnv.configure(withoutPeer);
         findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "must serve chaincode");

@@ -28,7 +28,8 @@ export const signer: Scenario = {
     try {
       const ca = await startFabricCa();
       started.push(ca);
-      const [hsm, vault] = [await createSoftHsm(), await startVault()];
+      const hsm = await createSoftHsm();
+      const vault = await startVault();
       started.push(hsm, vault);
       Object.assign(process.env, hsm.env, vault.env);
       testEnv.stack.addToPath(process.env.PATH ?? "");
@@ -94,11 +95,9 @@ async function moveToVault(stage: ScenarioContext, vault: KeyStore, ca: FabricCa
   const bundle = await mkdtemp(join(stack.temporary, "sdk-"));
   await stack.consortium("sdk", "Org5", "--user", "Eve", "--out", bundle);
   const { enroll, revoke } = await ca.registrar(bundle);
-  const [shop, admin, gone] = [
-    await enroll("shop", "client"),
-    await enroll("boss", "admin"),
-    await enroll("gone", "client"),
-  ];
+  const shop = await enroll("shop", "client");
+  const admin = await enroll("boss", "admin");
+  const gone = await enroll("gone", "client");
   const expectUser = (user: typeof shop, access: "granted" | "denied") =>
     expectAccess(stage, [{ ...user, mspId: "Org5MSP" }], ["mychannel"], access, false);
   const crlFile = await revoke("gone");

@@ -18,7 +18,8 @@ async function withoutChanges(
       ?.map(({ urn, id }) => `${urn} ${id}`)
       .sort()
       .join();
-  const [state, containers] = [await resources(), await testEnv.containers()];
+  const state = await resources();
+  const containers = await testEnv.containers();
   await work();
   findings.expect(state === (await resources()), "a refused command changed the state");
   findings.expect(
@@ -137,7 +138,8 @@ const targetedDestroy = (target: string): Episode & Pick<Scenario, "run"> => ({
       testEnv.hosts.length > 0
         ? JSON.stringify(await onHosts("docker volume ls -q --filter label=consortium.stack", testEnv.hosts))
         : kubectlInNamespace("get pvc --output=jsonpath={.items[*].metadata.uid}");
-    const [before, containers] = [await volumes(), await testEnv.containers()];
+    const before = await volumes();
+    const containers = await testEnv.containers();
     const teardown = testEnv.hosts.length > 0 ? "**::fabric-teardown" : "**::namespace-claim";
     findings.expectOutput(
       await testEnv.pulumiError("up", "--yes", "--skip-preview", "--replace", teardown),

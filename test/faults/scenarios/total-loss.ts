@@ -39,7 +39,8 @@ export const totalLoss: Scenario = {
   async run({ testEnv, findings }) {
     await ensureImages("backup", findings.logProgress);
     const backend = await startBackupServer("restic", await ownAddress(testEnv));
-    const [first, second] = [await PackageUser.create(), await PackageUser.create()];
+    const first = await PackageUser.create();
+    const second = await PackageUser.create();
     const password = randomBytes(16).toString("hex");
     try {
       await first.shell(

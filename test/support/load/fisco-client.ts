@@ -20,7 +20,8 @@ const intervalMs = 400;
 /** No new transaction is sent while this many have no outcome. */
 const maxPending = 20;
 /** Time until a transaction counts as unknown, from when it was first sent and from `stop`. */
-const [outcomeMs, settleMs] = [180_000, 30_000];
+const outcomeMs = 180_000;
+const settleMs = 30_000;
 /** The Java SDK's validity of a transaction, in blocks. */
 const validBlocks = 500;
 

@@ -22,8 +22,12 @@ function hostKey(nth: number): string {
 export function generatedNetwork({ servers, organizations, channels }: NetworkSize) {
   const orderers = servers < 13 ? 3 : 5;
   const server = (nth: number) => ({
-    ...{ address: `198.51.100.${nth + 1}`, hostKey: hostKey(nth), zone: `z${nth % 5}` },
-    ...{ cpus: 32, memory: "64GiB", disk: "1000GiB" },
+    address: `198.51.100.${nth + 1}`,
+    hostKey: hostKey(nth),
+    zone: `z${nth % 5}`,
+    cpus: 32,
+    memory: "64GiB",
+    disk: "1000GiB",
   });
   const organization = (nth: number) => {
     const own = numbers(servers - orderers).filter((peer) => peer % organizations === nth);

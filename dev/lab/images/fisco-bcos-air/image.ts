@@ -7,7 +7,8 @@ import { programEntry } from "../program.js";
 import type { SavedImage } from "../saved.js";
 import { stubLabels } from "../stub.js";
 
-const [name, version] = ["fisco-bcos-air", "3.16.4"];
+const name = "fisco-bcos-air";
+const version = "3.16.4";
 
 /** Path of the node's program, as in upstream's image. */
 export const program = "/usr/local/bin/fisco-bcos";

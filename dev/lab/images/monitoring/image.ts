@@ -22,14 +22,19 @@ function fromDebian(
   volumes: readonly string[],
 ): LabImage {
   return {
-    ...{ name, version, inputs },
+    name,
+    version,
+    inputs,
     async content(onLine) {
       const folder = await ensureCurrentPackage(from, onLine);
       const [unpacked] = parsePackages(await readFile(`${folder}/DEBIAN/control`, "utf8"));
       const { entries } = await debianParts(["libc6"], onLine);
       return {
         config: {
-          ...{ env: [searchPath], entrypoint: [`/usr/bin/${from}`], user: "nobody", volumes },
+          env: [searchPath],
+          entrypoint: [`/usr/bin/${from}`],
+          user: "nobody",
+          volumes,
           labels: originLabels(name, version, `Debian ${from} ${unpacked?.version}`),
         },
         layers: [
@@ -43,7 +48,9 @@ function fromDebian(
 }
 
 const exporter: LabImage = {
-  ...{ name: "exporter", version: "22", inputs },
+  name: "exporter",
+  version: "22",
+  inputs,
   content: async (onLine) => ({
     config: { env: [searchPath], command: ["node"], labels: originLabels("node", "22", "Node.js from npm") },
     layers: [await baseEntries({ node: 1000 }), await nodeEntries(onLine)],

@@ -78,7 +78,8 @@ const groupMethods: Readonly<Record<string, Method>> = {
 
 /** Describes the group and this node, as getGroupInfo and the SDK handshake do. */
 export function groupInfo({ genesis, nodeId }: Chain) {
-  const [chainID, groupID] = [genesis.chainId, genesis.groupId];
+  const chainID = genesis.chainId;
+  const groupID = genesis.groupId;
   const services = {
     2: "LedgerServiceObj",
     3: "SchedulerServiceObj",
@@ -128,7 +129,8 @@ function sealerList({ ledger: { members } }: Chain) {
 
 function getConsensusStatus(chain: Chain): string {
   const { nodeId, ledger, group, peers } = chain;
-  const [sealers, total] = [sealerList(chain), weightOf(ledger.members)];
+  const sealers = sealerList(chain);
+  const total = weightOf(ledger.members);
   const text = embedded({
     blockNumber: ledger.tip.number,
     changeCycle: group.changeCycle,
@@ -191,8 +193,13 @@ async function sendTransaction({ genesis, group, ledger }: Chain, [raw]: readonl
   if (group.index === -1)
     return {
       ...receipt,
-      ...{ blockNumber: 0, hash: "0x", status: 0, output: "0x", logEntries: [] },
-      ...{ contractAddress: "", checksumContractAddress: "" },
+      blockNumber: 0,
+      hash: "0x",
+      status: 0,
+      output: "0x",
+      logEntries: [],
+      contractAddress: "",
+      checksumContractAddress: "",
     };
   return receipt?.status === 0 ? receipt : { ...receipt, hash: "0x" };
 }

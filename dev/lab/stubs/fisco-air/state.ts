@@ -19,7 +19,9 @@ const codes = {
 /** A result code, or the message of an exception. */
 type Result = number | string;
 
-const [consensus, crypto, committee] = [precompiled(0x1003), precompiled(0x100a), precompiled(0x10001)];
+const consensus = precompiled(0x1003);
+const crypto = precompiled(0x100a);
+const committee = precompiled(0x10001);
 const execResult = keccak(Buffer.from("execResult(int256)"));
 const cryptoMethods: Methods<string> = { "keccak256Hash(bytes)": (values) => keccak(values.bytes(0)) };
 
@@ -96,7 +98,8 @@ export class Contracts implements State<Promise<Outcome>> {
     };
     const outcome = dispatch(data, {
       "createSetConsensusWeightProposal(string,uint32,bool,uint256)": (values) => {
-        const [weight, add] = [values.number(1), values.number(2) !== 0];
+        const weight = values.number(1);
+        const add = values.number(2) !== 0;
         return propose(
           add ? (weight === 0 ? "addObserver" : "addSealer") : "setWeight",
           values.text(0),
@@ -119,7 +122,8 @@ export class Contracts implements State<Promise<Outcome>> {
   #change(method: Method, given: string, weight: number): Result {
     const id = given.toLowerCase();
     if (!/^[\da-f]{128}$/.test(id)) return codes.invalidNodeId;
-    const [current, sealers] = [this.members.get(id), sealersOf(this.members)];
+    const current = this.members.get(id);
+    const sealers = sealersOf(this.members);
     if (method === "remove") {
       if (sealers.every((sealer) => sealer === id)) return codes.lastSealer;
       return this.members.delete(id) ? codes.success : codes.noSuchNode;

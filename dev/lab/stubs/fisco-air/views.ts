@@ -93,7 +93,8 @@ export class AirGroup extends Group {
   }
 
   protected onBlock({ number, timestamp, transactions }: Block): void {
-    const [wasSealer, sealers] = [this.#wasSealer, sealersOf(this.ledger.members)];
+    const wasSealer = this.#wasSealer;
+    const sealers = sealersOf(this.ledger.members);
     this.#wasSealer = this.index !== -1;
     this.events.emit("block", number);
     for (const { hash } of transactions) this.events.emit(hash);

@@ -15,7 +15,8 @@ export function precompiled(number: number): string {
 
 /** Encodes arguments or results: one word for each, then the length and content of each text. */
 export function encodeValues(...values: readonly Value[]): string {
-  let [head, tail] = ["", ""];
+  let head = "";
+  let tail = "";
   for (const value of values) {
     if (typeof value === "number" || typeof value === "boolean") head += word(value);
     else {

@@ -38,7 +38,8 @@ test.each(["rsa", "ec"] as const)(
   "two connected nodes reach consensus and both commit an SDK transaction (%s channel)",
   async (kind) => {
     const chain = await writeChain(folder(), [[], [0]], kind);
-    const [one, two] = [await start(chain.nodes[0] ?? never()), await start(chain.nodes[1] ?? never())];
+    const one = await start(chain.nodes[0] ?? never());
+    const two = await start(chain.nodes[1] ?? never());
     await until("connected", () => one.chain.sessions().length === 1 && two.chain.sessions().length === 1);
     const view = one.chain.group.view;
     await until("the view increases", () => one.chain.group.view > view + 1);
@@ -124,11 +125,14 @@ test("a node that was down catches up, and its data survives a restart", async (
 
 test("a node that the genesis file does not list answers group requests only while it is registered", async () => {
   const chain = await writeChain(folder(), [[], [0]], "rsa", 1);
-  const [first, second] = [chain.nodes[0] ?? never(), chain.nodes[1] ?? never()];
-  const [sealer, joiner] = [await start(first), await start(second)];
+  const first = chain.nodes[0] ?? never();
+  const second = chain.nodes[1] ?? never();
+  const sealer = await start(first);
+  const joiner = await start(second);
   const open = ({ ports }: typeof first) =>
     ChannelClient.open(`127.0.0.1:${ports.channel}`, credentials(chain.sdk), 1);
-  const [client, late] = [await open(first), await open(second)];
+  const client = await open(first);
+  const late = await open(second);
   const change = async (method: string, id: string) => {
     const { output } = await client.send(
       { to: precompiled(0x1003), data: encodeCall(`${method}(string)`, id) },

@@ -16,7 +16,8 @@ export interface Outcome {
 }
 
 /** Result codes of the consensus contract (libprecompiled/Common.h). Success is the number of changed rows. */
-const [invalidNodeId, lastSealer] = [-51100, -51101];
+const invalidNodeId = -51100;
+const lastSealer = -51101;
 
 /** The precompiled contracts of 2.9 that the stub supports. There is no EVM: a contract is only an address. */
 export class Contracts implements State<Outcome> {
@@ -69,7 +70,8 @@ export class Contracts implements State<Outcome> {
   }
 
   #insert(values: Values): number {
-    const [name, version] = [values.text(0), values.text(1)];
+    const name = values.text(0);
+    const version = values.text(1);
     if (this.#select(name, version).length > 0) return nameTaken;
     this.#names.push({ name, version, address: values.text(2), abi: values.text(3) });
     return 1;

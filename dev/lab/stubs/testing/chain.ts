@@ -82,7 +82,9 @@ export async function writeChain(
     write(node.folder, "conf/channel_cert/node.crt", leaf.pem);
     write(node.folder, "conf/channel_cert/node.key", leaf.keyPem);
   }
-  const [sdk, foreignSdk, leafSdk] = [join(root, "sdk"), join(root, "foreign-sdk"), join(root, "leaf-sdk")];
+  const sdk = join(root, "sdk");
+  const foreignSdk = join(root, "foreign-sdk");
+  const leafSdk = join(root, "leaf-sdk");
   const ownSdk = [
     channel === "rsa" ? channelAuthority : agency,
     channel === "rsa" ? channelAuthority : ca,

@@ -168,7 +168,8 @@ describe("against real orderers", () => {
 
   test("reverting the stack file undoes a change whose run was killed after the update was committed", async () => {
     const channel = await created();
-    const [before, { applied }] = [await settings(channel), channel];
+    const before = await settings(channel);
+    const { applied } = channel;
     await channel.up({
       ...channel.batch({ timeoutMs: 500 }),
       organizations: [...channel.genesis.organizations, network.organization("Org3")],
@@ -229,7 +230,8 @@ describe("against real orderers", () => {
     async ({ edit, reason }) => {
       const channel = await created();
       const { root } = await channel.config();
-      const [to, change] = [root.cloneMessage(), edit()];
+      const to = root.cloneMessage();
+      const change = edit();
       change(to);
       expect(authorizeUpdate(channel.name, root, to, network.secrets)).toEqual({
         refused: expect.stringContaining(reason),
@@ -364,7 +366,8 @@ describe("against real orderers", () => {
 test("an exchange that is interrupted and retried changes no consenter before the new orderer has the ledger", {
   timeout: 180_000,
 }, async () => {
-  const [network, blocks] = [new LoopbackOrderers(), 100];
+  const network = new LoopbackOrderers();
+  const blocks = 100;
   onTestFinished(() => network.stop());
   await network.start(2e6);
   const channel = new TestChannel(network, 2);

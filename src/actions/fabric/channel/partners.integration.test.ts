@@ -22,7 +22,8 @@ import { TestChannel } from "../testing/test-channel.js";
 import { writeProposal } from "./proposals.js";
 
 const network = new LoopbackOrderers();
-const [cwd, project] = [process.cwd(), mkdtempSync(join(tmpdir(), "project-"))];
+const cwd = process.cwd();
+const project = mkdtempSync(join(tmpdir(), "project-"));
 beforeAll(async () => {
   await network.start();
   process.chdir(project);
@@ -162,7 +163,8 @@ test("a partner that fills the configuration is named, and its removal lets the 
   );
   // Lowering the limit takes one update, and filling the default one would take fifteen.
   const limit = channel.batch({ absoluteMaxBytes: 1024 ** 2, preferredMaxBytes: 1024 });
-  const [org2, org3] = [network.organization("Org2"), network.organization("Org3")];
+  const org2 = network.organization("Org2");
+  const org3 = network.organization("Org3");
   await expect(
     channel.up({ ...limit, organizations: [org2, org3], partners: [partner("Org1")] }),
   ).rejects.toThrow("Set ordering.batch.absoluteMaxBytes to at least");

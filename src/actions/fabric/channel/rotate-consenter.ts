@@ -81,7 +81,8 @@ export const rotateConsenter: Action<RotateConsenterSpec, ConfigureChannelSecret
 /** Collects the other owners' signatures for {@link rotateConsenter} while the old key is in use. Submits nothing. */
 export const proposeConsenterKey: Action<RotateConsenterSpec, ConfigureChannelSecrets, KeyProposal> = {
   async run(spec, secrets) {
-    const [waiting, files]: [string[], string[]] = [[], []];
+    const waiting: string[] = [];
+    const files: string[] = [];
     await forEachUpdate(spec, secrets, async ({ orderers, config, change: { what, to } }) => {
       try {
         files.push(proposalFile(proposalsDirectory, await orderers.sign(config, { what, to })));

@@ -140,6 +140,7 @@ function topicsIn(bytes: Buffer, correlation: number): Reader {
 }
 
 function throwOnError(read: Reader): void {
-  const [code, message] = [read.int16(), read.compactString()];
+  const code = read.int16();
+  const message = read.compactString();
   if (code !== 0) throw new Error(`Kafka returned error ${code} (${message ?? "no reason given"})`);
 }

@@ -4,7 +4,8 @@ import { verifySavedChains } from "./saved-ledger.js";
 
 const chain = extended(newChain("etcdraft"), 5);
 const fork = extended(chain.slice(0, 2), 4);
-const [older, newer] = [blockFile(chain.slice(0, 3)), blockFile(chain.slice(3))];
+const older = blockFile(chain.slice(0, 3));
+const newer = blockFile(chain.slice(3));
 const corrupt = Buffer.from(older);
 const transaction = older.indexOf(chain[1]?.getData()?.getDataList_asU8()[0] ?? "");
 corrupt.writeUInt8(corrupt.readUInt8(transaction + 50) ^ 1, transaction + 50);

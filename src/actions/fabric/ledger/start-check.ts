@@ -272,7 +272,8 @@ async function isGapInKafka(
   { last }: Gap,
   open: OpenVolume,
 ): Promise<boolean> {
-  let [current, behind] = [0, 0];
+  let current = 0;
+  let behind = 0;
   for (const broker of brokers) {
     const shell = await open(broker).catch(() => undefined);
     if (!shell) continue;

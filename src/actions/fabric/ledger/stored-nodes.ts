@@ -72,7 +72,8 @@ export async function findGap(
   other: StoredNode,
   channel: string,
 ): Promise<Gap | undefined> {
-  const [own, theirs] = [orderer.ledgers.get(channel), other.ledgers.get(channel)];
+  const own = orderer.ledgers.get(channel);
+  const theirs = other.ledgers.get(channel);
   if (!own || !theirs || !orderer.shell) return undefined;
   const shared = Math.min(own.height, theirs.height) - 1;
   const forked = (await own.hashAt(shared)) !== (await theirs.hashAt(shared));

@@ -9,9 +9,13 @@ import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
  */
 function readBftConsents(metrics: string): Record<string, BftView> {
   const of = (name: string) => byLabel(metrics, `consensus_${name}`, "channel");
-  const [sizes, led, lastLeader] = [of("BFT_cluster_size"), of("BFT_is_leader"), of("BFT_leader_id")];
-  const [views, leaders] = [of("smartbft_view_number"), of("smartbft_view_leader_id")];
-  const [current, next] = [of("smartbft_viewchange_current_view"), of("smartbft_viewchange_next_view")];
+  const sizes = of("BFT_cluster_size");
+  const led = of("BFT_is_leader");
+  const lastLeader = of("BFT_leader_id");
+  const views = of("smartbft_view_number");
+  const leaders = of("smartbft_view_leader_id");
+  const current = of("smartbft_viewchange_current_view");
+  const next = of("smartbft_viewchange_next_view");
   return Object.fromEntries(
     Object.entries(sizes)
       .filter(([, size]) => size > 0)

@@ -55,8 +55,11 @@ test("a peer counts as serving and reports its heights once it completes the TLS
     distinguishedName(new Fields({ commonName: "peer0" })),
     { dnsNames: ["peer0"], ipAddresses: [], uris: [] },
     {
-      ...{ validityPeriodHours: 1, maxPathLength: undefined, setSubjectKeyId: false },
-      ...{ isCa: false, allowedUses: ["digital_signature", "server_auth"] },
+      validityPeriodHours: 1,
+      maxPathLength: undefined,
+      setSubjectKeyId: false,
+      isCa: false,
+      allowedUses: ["digital_signature", "server_auth"],
     },
     false,
   );

@@ -10,7 +10,9 @@ import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
 /** Parses an orderer's metrics and returns its view of each channel in which it is currently a consenter. */
 export function readConsents(metrics: string): Record<string, ConsenterView> {
   const of = (name: string) => byLabel(metrics, `consensus_etcdraft_${name}`, "channel");
-  const [leads, active, sizes] = [of("is_leader"), of("active_nodes"), of("cluster_size")];
+  const leads = of("is_leader");
+  const active = of("active_nodes");
+  const sizes = of("cluster_size");
   // This counter is reset when the orderer starts, and is absent until the first leader change.
   const leaders = of("leader_changes");
   // A removed consenter keeps its Raft metrics until it restarts. Relation 1 is a consenter, and higher ones only follow.

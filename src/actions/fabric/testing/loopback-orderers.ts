@@ -39,8 +39,11 @@ export class LoopbackOrderers {
   /** @param bytesPerSecond limits what an orderer sends on each connection to its client port, as on a slow link */
   async start(bytesPerSecond?: number): Promise<void> {
     const organization = (Name: string, Count: number) => ({
-      ...{ Name, Domain: Name.toLowerCase(), EnableNodeOUs: true },
-      ...{ Template: { Count, SANS: [host] }, Users: { Count: 2 } },
+      Name,
+      Domain: Name.toLowerCase(),
+      EnableNodeOUs: true,
+      Template: { Count, SANS: [host] },
+      Users: { Count: 2 },
     });
     const PeerOrgs = ["Org1", "Org2", "Org3"].map((name) => organization(name, 1));
     const config = join(this.#folder, "crypto.yaml");
@@ -65,12 +68,13 @@ export class LoopbackOrderers {
       };
       const settings = {
         General: {
-          ...{ ListenAddress: host, ListenPort, TLS, BootstrapMethod: "none" },
-          ...{
-            LocalMSPDir: `${at}/msp`,
-            LocalMSPID: "OrdererMSP",
-            Cluster: { SendBufferSize: 100, ReplicationBufferSize: 1 },
-          },
+          ListenAddress: host,
+          ListenPort,
+          TLS,
+          BootstrapMethod: "none",
+          LocalMSPDir: `${at}/msp`,
+          LocalMSPID: "OrdererMSP",
+          Cluster: { SendBufferSize: 100, ReplicationBufferSize: 1 },
         },
         FileLedger: { Location: `${at}/ledger` },
         Consensus: { WALDir: `${at}/wal`, SnapDir: `${at}/snapshots` },
@@ -140,7 +144,8 @@ export class LoopbackOrderers {
     const consenters = this.orderers
       .filter((_, index) => index < count && index !== except)
       .map(({ name, port }) => ({
-        ...{ host, port },
+        host,
+        port,
         certificate: this.#read("Orderer", "orderers", name, "tls/server.crt"),
       }));
     const options = {

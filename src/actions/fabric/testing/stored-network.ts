@@ -57,16 +57,16 @@ export function extended(
     signers.peer,
     ordererEnvelope("CONFIG_UPDATE", "mychannel", origin, signers.peer, content),
   );
-  const [block, header, data] = [new common.Block(), new common.BlockHeader(), new common.BlockData()];
+  const block = new common.Block();
+  const header = new common.BlockHeader();
+  const data = new common.BlockData();
   header.setNumber(chain.length);
   header.setDataHash(Buffer.from(sha256(transaction), "hex"));
   header.setPreviousHash(Buffer.from(sha256(headerBytes(chain.at(-1)?.getHeader() ?? header)), "hex"));
   data.addData(transaction);
-  const [metadata, entry, signature] = [
-    new common.BlockMetadata(),
-    new common.Metadata(),
-    new common.MetadataSignature(),
-  ];
+  const metadata = new common.BlockMetadata();
+  const entry = new common.Metadata();
+  const signature = new common.MetadataSignature();
   const signerHeader = headerOf(signers[signer], origin.nonce).serializeBinary();
   signature.setSignatureHeader(signerHeader);
   signature.setSignature(signContent(Buffer.concat([signerHeader, headerBytes(header)]), signers[signer]));

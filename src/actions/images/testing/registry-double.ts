@@ -90,7 +90,8 @@ async function handleRequest(
   }
   if (request.method === "HEAD") return end(double.blobs.has(`${repository}/${reference}`) ? 200 : 404);
   if (request.method === "POST") {
-    const [mount, from] = [url.searchParams.get("mount"), url.searchParams.get("from")];
+    const mount = url.searchParams.get("mount");
+    const from = url.searchParams.get("from");
     if (double.mounts && mount && double.blobs.has(`${from}/${mount}`)) {
       double.blobs.add(`${repository}/${mount}`);
       return end(201);

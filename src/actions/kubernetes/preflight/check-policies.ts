@@ -156,7 +156,8 @@ export function checkEgress(
       ({ kind, metadata }) => kind === "Pod" && metadata.name === pod.metadata.name,
     );
     if (pod.kind !== "Pod" || !planned) return [];
-    const [[own], others] = [restricting(objects, pod), restricting(foreign, pod)];
+    const [own] = restricting(objects, pod);
+    const others = restricting(foreign, pod);
     // Rules for DNS alone do not let a pod reach anything.
     const open = others
       .flatMap(({ egress }) => egress)

@@ -68,7 +68,10 @@ export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts
     typeof namespace === "object" ? [...existing, namespace as Manifest] : existing,
   );
   return {
-    ...{ version, namespace, denied, existing },
+    version,
+    namespace,
+    denied,
+    existing,
     nodes: await observed(api.list<k8s.V1Node>("/api/v1/nodes", spec.nodes)),
     classes: await observed(api.list<k8s.V1StorageClass>("/apis/storage.k8s.io/v1/storageclasses")),
     volumes: await observed(api.list<k8s.V1PersistentVolume>("/api/v1/persistentvolumes")),

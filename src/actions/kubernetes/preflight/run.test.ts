@@ -11,13 +11,20 @@ const spec = clusterCheckSpec(clusterPlan({ "cluster.storageClass": "ssd" }), im
 const node = { status: { allocatable: { cpu: "8", memory: "32Gi" } } };
 const ssd = { metadata: { name: "ssd" }, provisioner: "disk.example.com" };
 const healthyFacts: ClusterFacts = {
-  ...{ version: "v1.34.1-eks", namespace: {}, records: undefined, gateway: undefined, hasRoutes: true },
-  ...{
-    nodes: Array(4).fill(node),
-    classes: [ssd],
-    drivers: [{ metadata: { name: ssd.provisioner }, spec: {} }],
-  },
-  ...{ volumes: [], denied: [], quotas: [], claims: [], existing: [], dryRuns: withLive(spec.objects, []) },
+  version: "v1.34.1-eks",
+  namespace: {},
+  records: undefined,
+  gateway: undefined,
+  hasRoutes: true,
+  nodes: Array(4).fill(node),
+  classes: [ssd],
+  drivers: [{ metadata: { name: ssd.provisioner }, spec: {} }],
+  volumes: [],
+  denied: [],
+  quotas: [],
+  claims: [],
+  existing: [],
+  dryRuns: withLive(spec.objects, []),
 };
 
 const existing = (one: Omit<Manifest, "apiVersion">) => {

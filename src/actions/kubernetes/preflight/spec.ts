@@ -33,7 +33,14 @@ export function clusterCheckSpec(
   const { target, createNamespace, storageClass, nodes, spread, outside, pullSecrets } = plan.cluster;
   const volumes = plan.services.flatMap((service) => service.volumes.map(({ name }) => ({ name, service })));
   return {
-    ...{ target, createNamespace, storageClass, nodes, spread, outside, pullSecrets, network },
+    target,
+    createNamespace,
+    storageClass,
+    nodes,
+    spread,
+    outside,
+    pullSecrets,
+    network,
     mostMembers: Math.max(...plan.quorums.map(({ members }) => members.length)),
     claims: Object.fromEntries(
       volumes.map(({ name, service }) => [objectName(name), volumeMiB(plan, service)]),

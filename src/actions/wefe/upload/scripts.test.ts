@@ -156,7 +156,8 @@ test("a file replaces an empty directory that Docker created, but not a non-empt
 
 test("a run interrupted while moving files leaves no unmanaged or orphaned files", async () => {
   await upload({ [config.path]: "a=1\n" }, [config]);
-  const [moved, stuck] = [desired("a", "1\n"), desired("b", "1\n")];
+  const moved = desired("a", "1\n");
+  const stuck = desired("b", "1\n");
   await mkdir(join(placement().root, "b/c"), { recursive: true });
   const both = { a: "1\n", b: "1\n" };
   expect((await upload(both, [moved, stuck])).code).not.toBe(0);
@@ -192,7 +193,8 @@ test("the scripts do not follow a symbolic link that a container put in place of
 
 test("a file under a symbolic link counts as changed even if its content matches", async () => {
   await upload({ [config.path]: "a=1\n" }, [config]);
-  const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
+  const inside = join(placement().root, "board/config");
+  const outside = join(base, "outside");
   await rename(inside, outside);
   await symlink(outside, inside);
   expect(await differing([config])).toEqual([config.path]);
@@ -200,7 +202,8 @@ test("a file under a symbolic link counts as changed even if its content matches
 
 test("nothing is written through a link that appears after the first check", async () => {
   await upload({ [config.path]: "a=1\n" }, [config]);
-  const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
+  const inside = join(placement().root, "board/config");
+  const outside = join(base, "outside");
   await mkdir(outside);
   // The script calls cp between that check and the first move.
   const race = `cp() { rm -r "${inside}"; ln -s ${outside} "${inside}"; command cp "$@"; }`;

@@ -67,6 +67,7 @@ function readIpam(cursor: Cursor): string | undefined {
 function isIpv4Range(text: string): boolean {
   const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(text);
   if (!match) return false;
-  const [bytes, prefix] = [match.slice(1, 5).map(Number), Number(match[5])];
+  const bytes = match.slice(1, 5).map(Number);
+  const prefix = Number(match[5]);
   return bytes.every((byte) => byte <= 255) && prefix >= 1 && prefix <= 30;
 }

@@ -132,7 +132,8 @@ function readDeploy(cursor: Cursor): VendorService["limits"] {
 
 /** Reads memory and CPU limits. As in Docker, 0 means unlimited. */
 function limitsOf(memory: Cursor | undefined, cpus: Cursor | undefined): VendorService["limits"] {
-  const [memoryMiB, cpuLimit] = [memory?.mebibytes(), cpus?.number()];
+  const memoryMiB = memory?.mebibytes();
+  const cpuLimit = cpus?.number();
   return { ...(memoryMiB ? { memoryMiB } : {}), ...(cpuLimit ? { cpus: cpuLimit } : {}) };
 }
 
@@ -184,7 +185,8 @@ function shortForm(item: Cursor): VendorPort[] {
   const [ports = "", protocol] = (item.text() ?? "").split("/");
   const [host, target] = lastColon(ports);
   const [address, published] = host === undefined ? [undefined, ""] : lastColon(host);
-  const [outside, inside] = [published === "" ? [] : range(published), range(target)];
+  const outside = published === "" ? [] : range(published);
+  const inside = range(target);
   if (outside === undefined || inside === undefined) return item.refuse(...unreadable) ?? [];
   return pairPorts(item, outside, inside, protocol, address?.replace(/^\[(.*)\]$/, "$1"));
 }

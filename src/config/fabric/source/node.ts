@@ -56,7 +56,10 @@ const settingsFiles = [".npmrc", ".yarnrc", ".yarnrc.yml"];
 
 /** What an installation reads, in addition to package.json and the lock file. */
 const installFiles = [
-  ...[...settingsFiles, "pnpm-workspace.yaml", ".pnpmfile.cjs", "patches"],
+  ...settingsFiles,
+  "pnpm-workspace.yaml",
+  ".pnpmfile.cjs",
+  "patches",
   ...["releases", "plugins", "patches", "cache"].map((name) => `.yarn/${name}`),
 ];
 const versionFiles = [".nvmrc", ".node-version"];

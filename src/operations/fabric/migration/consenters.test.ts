@@ -17,7 +17,8 @@ const planOn = (type: "etcdraft" | "BFT") =>
     { ...stack, fabric: { ...fabric, version: "3.1", ordering: { type, organization: owner, orderers } } },
     "prod",
   );
-const [plan, target] = [planOn("etcdraft"), planOn("BFT")];
+const plan = planOn("etcdraft");
+const target = planOn("BFT");
 const { tlsCaCertificate } = organization("OrdererMSP");
 
 /** Returns the channel of `plan`, on Raft and in maintenance mode. */

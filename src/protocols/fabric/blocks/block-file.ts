@@ -60,9 +60,11 @@ function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end:
     const next = cursor.varint() + cursor.offset;
     const number = cursor.varint();
     if (!(next <= file.length) || file[cursor.offset] !== 32) return { blocks, end };
-    const [dataHash, previousHash] = [cursor.field(), cursor.field()];
+    const dataHash = cursor.field();
+    const previousHash = cursor.field();
     if (number !== 0 && previousHash.length !== 32) return { blocks, end };
-    const [transactions, entries] = [cursor.fields(), cursor.fields()];
+    const transactions = cursor.fields();
+    const entries = cursor.fields();
     if (cursor.offset !== next || sha256(Buffer.concat(transactions)) !== dataHash.toString("hex"))
       return { blocks, end };
     const header = () => create(common.BlockHeader, { number, dataHash, previousHash });

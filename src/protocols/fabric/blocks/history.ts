@@ -29,11 +29,13 @@ export function verifySuccessor(
   own: readonly string[],
   unproven: readonly OrganizationGroup[],
 ): readonly OrganizationGroup[] {
-  const [before, after] = [configOf(trusted), configOf(block)];
+  const before = configOf(trusted);
+  const after = configOf(block);
   const invalid = (why: string) => new Error(`configuration block ${after.number} is invalid: ${why}`);
   if (after.config.getSequence() !== before.config.getSequence() + 1)
     throw invalid(`it does not follow block ${before.number}`);
-  const [was, is] = [groupsIn(before.root), groupsIn(after.root)];
+  const was = groupsIn(before.root);
+  const is = groupsIn(after.root);
   if (!keepsOrganizations(was, is)) throw invalid("a group has a subgroup or another MSP ID");
   // Throws if a second group brings another version of an MSP.
   mspsOf(after.root);
@@ -111,7 +113,8 @@ function keepsOrganizations(was: readonly OrganizationGroup[], is: readonly Orga
 
 /** Returns the distinct identities whose signatures of an update are correct, validated against a configuration. */
 export function signaturesIn(envelope: common.ConfigUpdateEnvelope, root: common.ConfigGroup) {
-  const [msps, capabilities] = [mspsOf(root), capabilitiesIn(root)];
+  const msps = mspsOf(root);
+  const capabilities = capabilitiesIn(root);
   const signed = envelope.getSignaturesList().flatMap((signature) => {
     try {
       const header = signature.getSignatureHeader_asU8();
@@ -143,7 +146,8 @@ export function applyUpdate(
   root: common.ConfigGroup,
   update: common.ConfigUpdate,
 ): common.ConfigGroup | undefined {
-  const [read, write = new common.ConfigGroup()] = [update.getReadSet(), update.getWriteSet()];
+  const read = update.getReadSet();
+  const write = update.getWriteSet() ?? new common.ConfigGroup();
   try {
     return !read || hasVersions(root, read) ? applyGroup(root, read, write) : undefined;
   } catch {

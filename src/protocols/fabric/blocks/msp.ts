@@ -86,7 +86,8 @@ export function mspConfig({
  * @returns `present` itself when nothing changes
  */
 export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scope): Uint8Array {
-  const [merged, planned] = [readMsp(present), readMsp(desired)];
+  const merged = readMsp(present);
+  const planned = readMsp(desired);
   const before = Buffer.from(merged.serializeBinary());
   const roots = (list: "RootCAs" | "IntermediateCAs" | "TLSRootCAs") => {
     const settingOf = (one: Uint8Array) => certificateSetting(planned, list, one);

@@ -132,7 +132,8 @@ function normalized(
 
 /** Yields each field's number and value. Fixed-size values and groups, which Fabric's messages lack, are undefined. */
 function* fieldsOf(bytes: Uint8Array): Generator<[number, bigint | Uint8Array | undefined]> {
-  let [at, openGroups] = [0, 0];
+  let at = 0;
+  let openGroups = 0;
   const malformed = () => new Error("the message is malformed");
   const next = () => {
     for (let [value, shift] = [0n, 0n]; shift < 70n && at < bytes.length; shift += 7n) {

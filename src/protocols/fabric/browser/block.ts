@@ -147,7 +147,8 @@ function describeCall(read: Reader, data: Uint8Array) {
     response.getExtension_asU8(),
   );
   // The endorsed name is the one that peers validate.
-  const [chaincode, name] = [action.getChaincodeId()?.getName() ?? "", textOf(called)];
+  const chaincode = action.getChaincodeId()?.getName() ?? "";
+  const name = textOf(called);
   const definition = chaincode === "_lifecycle" ? describeLifecycleCall(name, args[0] ?? none) : undefined;
   const details = () => {
     const event = read(peer.ChaincodeEvent, bytesAt(3, 4), action.getEvents_asU8());

@@ -87,7 +87,9 @@ export function changedSettingLines(before: unknown, after: unknown, path: Path 
     return Object.keys({ ...before, ...after }).flatMap((key) =>
       changedSettingLines(before[key], after[key], [...path, key]),
     );
-  const [name, was, is] = [formatPath(path), show(before), show(after)];
+  const name = formatPath(path);
+  const was = show(before);
+  const is = show(after);
   if (Array.isArray(before) && Array.isArray(after) && Math.max(was.length, is.length) > shownCharacters) {
     if (before.length === after.length)
       return before.flatMap((one, at) => changedSettingLines(one, after[at], [...path, at]));

@@ -5,8 +5,12 @@ import { type Changes, summaryIn, summaryText } from "./text.js";
 const plan = fabricPlanOf(withCouchdb(referenceStack()), "prod");
 const names = plan.services.map(({ name }) => name);
 const none: Changes = {
-  ...{ settings: [], removed: [], deletedKeys: [] },
-  ...{ created: new Set(), restarted: new Map(), transactions: [] },
+  settings: [],
+  removed: [],
+  deletedKeys: [],
+  created: new Set(),
+  restarted: new Map(),
+  transactions: [],
 };
 const linesOf = (changes: Partial<Changes>) => summaryText(plan, { ...none, ...changes })?.split("\n");
 const restarting = (...services: string[]) => ({ restarted: new Map(services.map((name) => [name, []])) });

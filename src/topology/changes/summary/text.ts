@@ -63,7 +63,8 @@ const labels = [
 export type SummaryRows = Partial<Record<(typeof labels)[number], readonly string[]>>;
 
 /** Longer lists end with the number of omitted items. `pulumi preview` lists every resource. */
-const [mostNames, mostLines] = [8, 20];
+const mostNames = 8;
+const mostLines = 20;
 
 function shortened(items: readonly string[], most: number): readonly string[] {
   return items.length <= most ? items : [...items.slice(0, most - 1), `and ${items.length - most + 1} more`];

@@ -42,7 +42,8 @@ export function specificationParts(
     Object.fromEntries(Object.entries(values).map(([name, value]) => [`${kind} ${name}`, value]));
   const common = ({ env, secrets, command, limits }: PlannedService) => ({
     ...named("variable", { ...env, ...secrets?.env }),
-    ...{ command, memory: limits.memoryMiB },
+    command,
+    memory: limits.memoryMiB,
   });
   if (!hasCluster(plan))
     return (service) => ({

@@ -87,7 +87,8 @@ export function nextAnchorRevisions(
     Object.keys({ ...before, ...now })
       .sort()
       .map((name) => {
-        const [was, peers] = [before[name], now[name] ?? ""];
+        const was = before[name];
+        const peers = now[name] ?? "";
         return [name, was?.peers === peers ? was : { peers, revision: (was?.revision ?? 0) + 1 }];
       }),
   );

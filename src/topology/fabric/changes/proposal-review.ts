@@ -108,7 +108,8 @@ export function objectionsTo(
   const isOwnProposal =
     author === "this stack" ||
     signers.some(({ identity }) => keys.includes(keyFingerprint(identity.certificate)));
-  const [before, after] = [groupsIn(from), groupsIn(to)];
+  const before = groupsIn(from);
+  const after = groupsIn(to);
   const removed = before
     .filter(
       (one) => !isOwnProposal && admins.some(({ mspId }) => mspId === one.mspId) && !counterpart(one, after),

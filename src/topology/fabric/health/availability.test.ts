@@ -41,12 +41,10 @@ function planOf(chaincode: object = {}, channel: object = {}) {
 }
 
 const up: PeerResponse = {
-  ...{
-    container: { status: "running", restarts: 0 },
-    serves: true,
-    heights: { ch: 100 },
-    peersKnown: { ch: 2 },
-  },
+  container: { status: "running", restarts: 0 },
+  serves: true,
+  heights: { ch: 100 },
+  peersKnown: { ch: 2 },
   chaincodes: [{ packageId: "cc_1:0", ready: true }],
 };
 const states: Readonly<Record<string, PeerResponse>> = {
@@ -223,14 +221,12 @@ test.each([
   "the summary names the outages under the deployed policy: %s, case %#",
   (plan, previous, lines) => {
     const text = summaryText(plans[plan], {
-      ...{
-        previous: storedStatus(previous),
-        settings: [],
-        created: new Set(),
-        removed: [],
-        deletedKeys: [],
-        transactions: [],
-      },
+      previous: storedStatus(previous),
+      settings: [],
+      created: new Set(),
+      removed: [],
+      deletedKeys: [],
+      transactions: [],
       restarted: new Map(letters.map((one) => [peer(one), []])),
     });
     expect(text?.match(/(?<=outage +)channel .*/g) ?? []).toEqual(lines);

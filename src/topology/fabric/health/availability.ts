@@ -147,7 +147,11 @@ function channelOf(
     policy: anyPeerOf(peers.map(({ mspId }) => mspId)),
   };
   return {
-    ...{ name, title: `channel ${name}`, nodes, external, usesDiscovery: hasAnchors(fabric, channel) },
+    name,
+    title: `channel ${name}`,
+    nodes,
+    external,
+    usesDiscovery: hasAnchors(fabric, channel),
     // Brokers keep serving their partitions without ZooKeeper.
     quorums: invitation && !addOrderers ? [] : [kafkaQuorum, ordererQuorum],
     // No application relies on a policy that all peers together cannot satisfy.

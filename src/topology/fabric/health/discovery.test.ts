@@ -10,7 +10,12 @@ const peers = [
 /** @param pairs observers and the peers that they list, e.g. `aa ab`. The peer x belongs to a partner */
 const listings = (pairs: string, rest: Partial<Listing> = {}): Listing[] =>
   pairs.split(" ").map(([observer = "", peer = ""]) => ({
-    ...{ observer, peer, channel: "ch", endpoint: peer, incarnation: 1, chaincodes: ["cc"] },
+    observer,
+    peer,
+    channel: "ch",
+    endpoint: peer,
+    incarnation: 1,
+    chaincodes: ["cc"],
     mspId: peers.find(({ name }) => name === peer)?.mspId ?? "X",
     ...rest,
   }));

@@ -32,7 +32,8 @@ export function addressOverrides(
 ): AddressOverride[] {
   const targets = orderers.map(({ name, server, grpcPort: port, owner = "" }) => {
     const direct = { host: placement.addressOf(server), port };
-    const [to, outside] = [endpointText(endpoints[name] ?? direct), external[name]];
+    const to = endpointText(endpoints[name] ?? direct);
+    const outside = external[name];
     const published = outside ? endpointText(outside) : to;
     return { to, published, current: [to, published, endpointText(direct)], name: `${name}:${port}`, owner };
   });

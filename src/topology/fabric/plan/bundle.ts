@@ -142,7 +142,13 @@ export function partnerOf(local: string, bundle: Sealed<Bundle>): Partner {
     }),
   });
   return {
-    ...{ name: local, mspId: msp_id, peers, orderers, hosts, expires, fingerprint },
+    name: local,
+    mspId: msp_id,
+    peers,
+    orderers,
+    hosts,
+    expires,
+    fingerprint,
     msp: Buffer.from(wrapMsp(config).serializeBinary()).toString("base64"),
     anchors: bundle.anchors.map(parseEndpoint),
     tlsCas: tlsCasOf(config),
@@ -190,8 +196,10 @@ export function readInvitation(text: string): Sealed<InvitationFile> & { readonl
 }
 
 function invitationOf({ genesisBlock, configBlock, height, peers, hosts }: InvitationFile): Invitation {
-  const [first, latest] = [Buffer.from(genesisBlock, "base64"), Buffer.from(configBlock, "base64")];
-  const [genesis, config] = [configOf(first), configOf(latest)];
+  const first = Buffer.from(genesisBlock, "base64");
+  const latest = Buffer.from(configBlock, "base64");
+  const genesis = configOf(first);
+  const config = configOf(latest);
   if (!hasValidDataHash(first) || !hasValidDataHash(latest))
     throw new InvalidFileError("a block was altered: its data does not match its hash");
   if (genesis.number !== 0)
@@ -203,7 +211,8 @@ function invitationOf({ genesisBlock, configBlock, height, peers, hosts }: Invit
     throw new InvalidFileError(
       "the channel has the legacy chaincode lifecycle; raise its capability to V2_0",
     );
-  const [former, members] = [membersOf(genesis.root, {}), membersOf(config.root, peers)];
+  const former = membersOf(genesis.root, {});
+  const members = membersOf(config.root, peers);
   const current = members.flatMap(({ orderers, tlsCas }) =>
     tlsCas ? orderers.map((to) => ({ to, ca: tlsCas })) : [],
   );

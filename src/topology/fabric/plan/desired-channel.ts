@@ -48,7 +48,8 @@ function consensusOf<Pem>(
   if (usesBrokers(consensus)) return { type: consensus.type, brokers: consensus.brokers };
   const members = ordering.flatMap(({ planned, certificatesOf }) =>
     planned.orderers.map((name) => {
-      const [endpoint, { identity, tls }] = [endpoints[name], certificatesOf(name)];
+      const endpoint = endpoints[name];
+      const { identity, tls } = certificatesOf(name);
       if (!endpoint) throw new Error(`the plan has no endpoint of ${name}`);
       return { dialled: { ...endpoint, certificate: tls }, signs: { mspId: planned.mspId, identity } };
     }),

@@ -33,7 +33,8 @@ test("a start pauses each channel once, resumes it when it is listed again, and 
 });
 
 describe("a channel that has only bar of Org5", () => {
-  const [bar, foo] = ["bar.org5.example.com", "foo27.org5.example.com"];
+  const bar = "bar.org5.example.com";
+  const foo = "foo27.org5.example.com";
   const stack = referenceStack();
   Object.assign(stack.fabric.channels?.mychannel ?? {}, {
     organizations: ["Org5"],

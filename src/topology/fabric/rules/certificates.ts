@@ -5,7 +5,8 @@ import { domainOf } from "../changes/pki/issued.js";
 import { everyOrganization } from "../plan/organizations.js";
 import type { FabricStack } from "./stack.js";
 
-const [minuteMs, hourMs] = [60_000, 3_600_000];
+const minuteMs = 60_000;
+const hourMs = 3_600_000;
 
 export const certificateLifetime: Rule<FabricStack> = {
   id: "certificate-lifetime",

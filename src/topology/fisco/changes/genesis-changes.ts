@@ -29,7 +29,8 @@ export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: Des
     workaround: string,
     why = genesisReason,
   ) => {
-    const [was, is] = [String(read(recorded)), String(read(desired))];
+    const was = String(read(recorded));
+    const is = String(read(desired));
     const message = `cannot change on a running chain: ${why}`;
     return was === is ? [] : refuse(`fisco.${key}`, message, is, was, `revert to: ${was}; ${workaround}`);
   };

@@ -35,7 +35,9 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
     }),
   );
   return {
-    ...{ plan, fisco, record },
+    plan,
+    fisco,
+    record,
     errors: unsupportedChanges(planned, fisco, storedStatus(state)),
     moving: movingNodes(planned, storedStatus(state)).map(({ name }) => name),
     failed: [recorded, ...state.filter(({ name }) => name !== recorded.name)],
@@ -171,7 +173,8 @@ test("after any updates, one node of each pair dials the other, and a new node c
   fc.assert(
     fc.property(fc.constantFrom("2.9.1", "3.7.3"), fc.array(edit, { maxLength: 8 }), (version, edits) => {
       // Each node has two servers of its own, between which it moves.
-      const [homes, spares] = ["abcdefgh", "ijklmnop"];
+      const homes = "abcdefgh";
+      const spares = "ijklmnop";
       let nodes: Nodes = { n3: "d", n4: "e" };
       let last = update([], nodes, { version });
       let state = last.done;

@@ -39,14 +39,12 @@ function readings({ nodes, parts, but = {} }: ChainScenario): SealerHealth {
     const container = { status: letter === "x" ? "absent" : "running", restarts: 0 };
     if (!runs(index)) return [name, { container, heights: {}, problem: "connection refused" }];
     const first: FiscoNodeState = {
-      ...{
-        nodeId: idOf(index),
-        version: "2.9.1",
-        supportedVersion: "2.9.1",
-        group: "1",
-        height: 37,
-        view: 341,
-      },
+      nodeId: idOf(index),
+      version: "2.9.1",
+      supportedVersion: "2.9.1",
+      group: "1",
+      height: 37,
+      view: 341,
       sealers: weighing1(letters.map((_, other) => idOf(other))),
       observers: [],
       peers: peers(index).map(idOf),

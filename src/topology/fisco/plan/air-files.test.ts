@@ -115,7 +115,8 @@ test.each<{ version: string; differences: readonly Difference[] }>([
     ],
   },
 ])("the files of $version differ from those of build_chain.sh only as listed", ({ version, differences }) => {
-  const [theirs, ours] = [entriesOf(upstream[version]), entriesOf(ownFiles(version))];
+  const theirs = entriesOf(upstream[version]);
+  const ours = entriesOf(ownFiles(version));
   const found = [...new Set([...theirs.keys(), ...ours.keys()])]
     .filter((key) => theirs.get(key) !== ours.get(key))
     .map((key) => [key, theirs.get(key), ours.get(key)]);

@@ -120,7 +120,16 @@ function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNo
       ? { rpcAddress: address, rpcPort: channelPort }
       : { rpcAddress: placement.ownAddress(), rpcPort: settings.rpcPort ?? allocateSecondary(nodePorts.rpc) };
     return {
-      ...{ name, agency, role, weight, server, address, p2pPort, channelPort, ...rpc, onMove },
+      name,
+      agency,
+      role,
+      weight,
+      server,
+      address,
+      p2pPort,
+      channelPort,
+      ...rpc,
+      onMove,
       ...(listenAddress === address ? {} : { listenAddress }),
       ...(dataDirectory === undefined ? {} : { dataDirectory }),
       ...((fisco.nodeConfig ?? settings.nodeConfig) && {

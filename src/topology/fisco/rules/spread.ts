@@ -47,7 +47,8 @@ function spreadFindings(stack: FiscoStack, kind: "server" | "zone", at: At): rea
   );
   return (kind === "zone" ? zones : servers).map(({ place, sealers, by }) => {
     const names = sealers.map(({ name }) => name).join(", ");
-    const [held, total] = [weightOf(sealers), weightOf(all)];
+    const held = weightOf(sealers);
+    const total = weightOf(all);
     const halts = held > faultsTolerated(total);
     const message = halts
       ? `the chain stops when ${kind} ${place} is lost`

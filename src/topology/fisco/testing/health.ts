@@ -37,7 +37,10 @@ export function observedChain(words: string, options: Observed = {}): SealerHeal
     const air = version.startsWith("3.");
     const stalled = "ia".includes(fault);
     const first: FiscoNodeState = {
-      ...{ nodeId: id, version, group: "1", view: 7 },
+      nodeId: id,
+      version,
+      group: "1",
+      view: 7,
       ...(air ? { viewChange: fault === "i" ? "blocking" : "none" } : {}),
       height: fault === "b" ? height - 11 : height,
       genesisHash: (fault === "g" ? "b" : "a").repeat(64),

@@ -35,7 +35,8 @@ export function imageName(written: string): ImageName | undefined {
  * record the source registry and Compose files omit it.
  */
 export function sameImage(a: string, b: string): boolean {
-  const [one, other] = [imageName(a), imageName(b)];
+  const one = imageName(a);
+  const other = imageName(b);
   if (!one || !other || one.path !== other.path) return false;
   if (one.registry !== undefined && other.registry !== undefined && one.registry !== other.registry)
     return false;

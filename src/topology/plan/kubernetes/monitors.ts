@@ -16,7 +16,11 @@ export function monitorSpecs(plan: Plan) {
   if (!first) return [];
   const selected = (key: string) => ({ name: monitorName, key });
   const podMetricsEndpoints = targets.map(({ host, path, labels }) => ({
-    ...{ port: "metrics", path, scheme: "https", interval: "10s", scrapeTimeout: "8s" },
+    port: "metrics",
+    path,
+    scheme: "https",
+    interval: "10s",
+    scrapeTimeout: "8s",
     tlsConfig: {
       serverName: host,
       ca: { secret: selected(clientKeys.ca) },

@@ -88,9 +88,13 @@ export function objectsOf(plan: ClusterPlan, images: PodImages, network: string 
         : []),
       object(pod.workload, metadata, { spec }),
       {
-        ...{ apiVersion: "v1", kind: "Pod", spec: spec.template.spec },
+        apiVersion: "v1",
+        kind: "Pod",
+        spec: spec.template.spec,
         metadata: {
-          ...{ name: pod.name, namespace: metadata.namespace, labels: pod.labels },
+          name: pod.name,
+          namespace: metadata.namespace,
+          labels: pod.labels,
           annotations: pod.settings.podAnnotations,
         },
       },

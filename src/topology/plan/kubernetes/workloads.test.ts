@@ -133,12 +133,10 @@ test.each([
 test("only the listed roles are exposed, and a service's host name is only in its own certificate", () => {
   const own = clusterPlan({
     "cluster.outside": {
-      ...{
-        type: "LoadBalancer",
-        roles: ["peer"],
-        sourceRanges: ["10.0.0.0/8"],
-        annotations: { a: "all", b: "all" },
-      },
+      type: "LoadBalancer",
+      roles: ["peer"],
+      sourceRanges: ["10.0.0.0/8"],
+      annotations: { a: "all", b: "all" },
       services: { "bar.org5.example.com": { host: "bar.bank.example", annotations: { b: "own" } } },
     },
   });

@@ -137,7 +137,8 @@ export function budgetSpec({ name, members }: PlannedQuorum) {
 export function guestBudget({ quorums, services }: ClusterPlan, service: PlannedService) {
   const quorumOf = ({ belongsTo }: PlannedService) =>
     quorums.find(({ members }) => members.some(({ name }) => name === belongsTo));
-  const [quorum, port] = [quorumOf(service), service.ports[0]?.port];
+  const quorum = quorumOf(service);
+  const port = service.ports[0]?.port;
   const group = services.filter(
     (one) => one.role === service.role && one.ports[0]?.port === port && quorumOf(one) === quorum,
   );
@@ -185,7 +186,8 @@ function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, labels }
     const beside = term(node, labelKey.pod, served);
     return { podAffinity: spread === "required" ? requiring(beside) : preferring(100, beside) };
   }
-  const [otherNode, otherZone] = [term(node, labelKey.quorum, quorum), term(zone, labelKey.quorum, quorum)];
+  const otherNode = term(node, labelKey.quorum, quorum);
+  const otherZone = term(zone, labelKey.quorum, quorum);
   return {
     podAntiAffinity:
       spread === "required"

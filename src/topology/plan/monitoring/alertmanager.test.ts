@@ -36,7 +36,8 @@ test.each([
 test("the user's settings and routes take precedence over the defaults", () => {
   const own = "route: {receiver: a, group_wait: 1m, routes: [{receiver: a}]}\nreceivers: [{name: a}]";
   expect(parse(withAlertmanagerDefaults(own)).route).toMatchObject({
-    ...{ group_wait: "1m", group_by: ["alertname", "channel", "quorum"] },
+    group_wait: "1m",
+    group_by: ["alertname", "channel", "quorum"],
     routes: [{ receiver: "a" }, { receiver: "consortium-discarded" }],
   });
 });

@@ -76,7 +76,8 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
   });
   const percent = "{{ $value | humanizePercentage }}";
   const diskText = diskName.map((label) => `{{ $labels.${label} }}`).join(" ");
-  const [tolerance, height] = [`consortium_quorum_tolerance${health}`, `consortium_ledger_height${health}`];
+  const tolerance = `consortium_quorum_tolerance${health}`;
+  const height = `consortium_ledger_height${health}`;
   const unknown = `consortium_quorum_unknown${health} == 1`;
   const expiry = `consortium_certificate_expiry_timestamp_seconds${health}`;
   const lagging = `(${height} < on (stack, ledger) group_left max by (stack, ledger) (${height} offset 1m))`;
@@ -341,7 +342,10 @@ export function grafanaDashboard(subject: AlertSubject) {
     time: { from: "now-6h", to: "now" },
     templating: { list: [{ name: "datasource", type: "datasource", query: "prometheus" }] },
     panels: panelsOf(subject).map(({ title, expr, legend, unit = "none" }, index) => ({
-      ...{ id: index + 1, type: "timeseries", title, datasource },
+      id: index + 1,
+      type: "timeseries",
+      title,
+      datasource,
       gridPos: { x: 12 * (index % 2), y: 8 * Math.floor(index / 2), w: 12, h: 8 },
       fieldConfig: { defaults: { unit }, overrides: [] },
       targets: [{ refId: "A", datasource, expr, legendFormat: legend }],

@@ -8,7 +8,9 @@ const names = ["a", "b", "c"];
 const nowMs = 1e12;
 const network = {
   exporters: names.map((name) => ({
-    ...{ server: name, host: name, port: 1 },
+    server: name,
+    host: name,
+    port: 1,
     services: [{ service: name, role: "orderer", server: name, organization: "" }],
   })),
   quorums: [{ name: "orderers", kind: "etcdraft", members: names.map((name) => ({ name })) }],

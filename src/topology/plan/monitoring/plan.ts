@@ -89,7 +89,10 @@ export function planMonitoring(
     exporters: sites.map(({ probed, ...site }) => ({ ...site, services: probed.map((one) => one.labels) })),
     ...(onServers && { client: client.paths }),
     quorums: networks.quorums.map(({ name, kind, minInSync, shared, members }) => ({
-      ...{ name, kind, ...(minInSync === undefined ? {} : { minInSync }), ...(shared && { shared }) },
+      name,
+      kind,
+      ...(minInSync === undefined ? {} : { minInSync }),
+      ...(shared && { shared }),
       members: members.map((one) => ({
         name: one.name,
         ...(one.memberId === undefined ? {} : { id: one.memberId }),
@@ -226,7 +229,8 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
     const port = service.ports.find((one) => one.name === trait?.port);
     return trait && port && { ...at(port), path: trait.path };
   };
-  const [metrics, health] = [endpointOf(traitsOf(role).metrics), endpointOf(traitsOf(role).health)];
+  const metrics = endpointOf(traitsOf(role).metrics);
+  const health = endpointOf(traitsOf(role).health);
   const planned = ready.flatMap((check) =>
     check.kind === "tcp" || check.kind === "http" ? [{ ...check, host: reach(check.host) }] : [],
   );
@@ -253,7 +257,9 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
   const [requested] = networkTypes.flatMap((kind) => kind.certificates?.trustRequests?.(service) ?? []);
   const requests = requested && materialFile(`${requested.replace(/\W+/g, "-")}.json`, "0600", requested);
   const member = {
-    ...{ kind: quorum.kind, address, port: clientPort.port },
+    kind: quorum.kind,
+    address,
+    port: clientPort.port,
     ...(memberId === undefined ? {} : { id: memberId }),
     ...(clientPort.authority === undefined ? {} : { authority: clientPort.authority }),
     ...(operations && { operations: at(operations) }),
@@ -266,8 +272,19 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
 
 function baseService(context: StackBase, role: MonitoringRole, name: string, server: string): PlannedService {
   return {
-    ...{ name, container: containerOf(context, name), role, phase: monitoringPhase, server, image: role },
-    ...{ command: [], env: {}, hosts: {}, volumes: [], files: [], ports: [], stopSeconds: 10 },
+    name,
+    container: containerOf(context, name),
+    role,
+    phase: monitoringPhase,
+    server,
+    image: role,
+    command: [],
+    env: {},
+    hosts: {},
+    volumes: [],
+    files: [],
+    ports: [],
+    stopSeconds: 10,
     // An exporter reserves no CPU, so that it fits on a server that its nodes fill. This is the weight of 0.1 CPUs.
     limits: { ...limitsOf(context, role), cpuWeight: 102 },
   };

@@ -67,7 +67,8 @@ export function dataFindings(
 
 /** Reports what another package would do to the deployed data. A volume's name follows from its service and source. */
 export function packageChanges(deployed: Plan | undefined, planned: Plan): Finding[] {
-  const [before, after] = [deployed?.networks.wefe, planned.networks.wefe];
+  const before = deployed?.networks.wefe;
+  const after = planned.networks.wefe;
   if (!deployed || !before || !after || before.package.sha256 === after.package.sha256) return [];
   const staying = deployedSides(before)
     .filter((side) => deployedSides(after).some(({ name }) => name === side.name))

@@ -27,7 +27,8 @@ async function whileStopped(
   member: string,
   script: (volume: string) => string,
 ): Promise<void> {
-  const [node, volume] = [await findNode(member), await findVolumePath(member)];
+  const node = await findNode(member);
+  const volume = await findVolumePath(member);
   await testEnv.stack.consortium("service", "stop", member, "--accept=outage", "--yes");
   await runOnMachine(node, script(volume));
   await kubectlInNamespace(`scale statefulset/${(await testEnv.service(member)).server} --replicas=1`);

@@ -26,10 +26,8 @@ const drained: Episode = {
   title: "a node is drained, and the drain of a second one is blocked",
   interrupts: true,
   async run({ testEnv, findings }, load) {
-    const [first, second] = [
-      await findNode("bar.org5.example.com"),
-      await findNode("foo27.org5.example.com"),
-    ];
+    const first = await findNode("bar.org5.example.com");
+    const second = await findNode("foo27.org5.example.com");
     await kubectlInNamespace("wait --for=condition=Ready pods --all --timeout=120s");
     await kubectl(["drain", first, "--delete-emptydir-data", "--timeout=180s"]);
     await load.waitForCommits(8, 120);
@@ -82,7 +80,8 @@ export const emptied: Episode = {
   interrupts: true,
   async run({ testEnv }) {
     const member = "orderer1.example.com";
-    const [node, volume] = [await findNode(member), await findVolumePath(member)];
+    const node = await findNode(member);
+    const volume = await findVolumePath(member);
     await testEnv.stack.consortium("service", "stop", member, "--yes");
     await runOnMachine(node, `rm -r ${volume}/data`);
     await kubectlInNamespace("scale statefulset/orderer1-example-com --replicas=1");

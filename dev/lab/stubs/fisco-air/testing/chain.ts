@@ -158,7 +158,10 @@ export class AirChain {
       readFileSync(join(this.sdk, "conf", name)),
     );
     const outgoing = request(`https://127.0.0.1:${this.#ports[node * 2 + 1]}`, {
-      ...{ ca, cert, key, checkServerIdentity: () => undefined },
+      ca,
+      cert,
+      key,
+      checkServerIdentity: () => undefined,
       method: "POST",
       agent: false,
       signal: AbortSignal.timeout(30_000),

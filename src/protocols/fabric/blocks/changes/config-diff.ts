@@ -56,7 +56,8 @@ function digestOfFields(bytes: Uint8Array, nested: NestedMaps): string {
   const reader = new protobuf.BinaryReader(bytes);
   const fields: string[] = [];
   for (let start = 0; reader.nextField(); start = reader.getCursor()) {
-    const [number, inner] = [reader.getFieldNumber(), nested[reader.getFieldNumber()]];
+    const number = reader.getFieldNumber();
+    const inner = nested[reader.getFieldNumber()];
     if (!inner) reader.skipField();
     fields.push(
       `${number} ${inner ? digestOfFields(reader.readBytes(), inner) : sha256(bytes.subarray(start, reader.getCursor()))}`,
@@ -67,9 +68,11 @@ function digestOfFields(bytes: Uint8Array, nested: NestedMaps): string {
 
 /** Returns one line per change: `+ PATH: VALUE`, `- PATH: VALUE` or `~ PATH: OLD → NEW`. */
 export function configDiff(from: common.ConfigGroup, to: common.ConfigGroup): string[] {
-  const [left, right] = [from.cloneMessage(), to.cloneMessage()];
+  const left = from.cloneMessage();
+  const right = to.cloneMessage();
   prune(left, right);
-  const [before, after] = [new Map(groupEntries(left, "Channel")), new Map(groupEntries(right, "Channel"))];
+  const before = new Map(groupEntries(left, "Channel"));
+  const after = new Map(groupEntries(right, "Channel"));
   const paths = [...new Set([...before.keys(), ...after.keys()])].sort();
   const changed = paths.filter((path) => before.get(path) !== after.get(path));
   // An element's checksum is shown only if nothing else explains its change. A plain name has no dot.
@@ -77,7 +80,8 @@ export function configDiff(from: common.ConfigGroup, to: common.ConfigGroup): st
   return changed
     .filter((path) => !(path.endsWith(" checksum") && explained.has(path.slice(0, -" checksum".length))))
     .map((path) => {
-      const [was, is] = [before.get(path), after.get(path)];
+      const was = before.get(path);
+      const is = after.get(path);
       if (was === undefined || is === undefined)
         return `${was === undefined ? "+" : "-"} ${path}: ${was ?? is}`;
       return `~ ${path}: ${was} → ${is}`;

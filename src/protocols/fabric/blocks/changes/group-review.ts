@@ -34,7 +34,8 @@ export function groupDifferences(
 ): GroupDifference[] {
   const path = `${section}/${mspIdOf(bytesOf(declared, "MSP"))}`;
   const own = readMsp(bytesOf(declared, "MSP"));
-  const [found, expected] = [contentOf(group, path, own), contentOf(declared, path, own)];
+  const found = contentOf(group, path, own);
+  const expected = contentOf(declared, path, own);
   return changedSettings(found, expected)
     .filter((name) => found[name] !== "revoked" && expected[name] !== "listed")
     .map((name) => {

@@ -103,7 +103,8 @@ test("an orderer with new keys is removed and added again, so Raft assigns it a 
       consensus: {
         ...consensus,
         consenters: ["10.0.0.1", "10.0.0.2"].map((host, index) => ({
-          ...{ host, port: 7050 },
+          host,
+          port: 7050,
           certificate: organization(index === 1 ? mspId : "OrdererMSP").tlsCaCertificate,
         })),
       },

@@ -157,7 +157,8 @@ const consensusOptions: Phase = (to, desired, inScope) => {
 
 /** Returns the consenter set accessor. Undefined on Kafka and during a consensus migration. */
 function sameConsensus(to: common.ConfigGroup, desired: common.ConfigGroup): Membership | undefined {
-  const [here, there] = [membershipIn(to), membershipIn(desired)];
+  const here = membershipIn(to);
+  const there = membershipIn(desired);
   return here === there ? here : undefined;
 }
 
@@ -198,7 +199,8 @@ const resetRemovedAcls: Phase = (to, desired, inScope) => {
 
 const capabilities: Phase = (to, desired, inScope) => {
   const raised = inEveryGroup(to, desired, (here, there, path) => {
-    const [is, target] = [capabilityOf(here), capabilityOf(there)];
+    const is = capabilityOf(here);
+    const target = capabilityOf(there);
     const value = there.getValuesMap().get("Capabilities");
     // Fabric never lowers a capability, because nodes may already depend on it.
     if (!value || compareVersions(versionOf(target), versionOf(is)) <= 0) return [];
@@ -215,7 +217,8 @@ const policies: Phase = (to, desired, inScope) => {
   const changed = inEveryGroup(to, desired, (here, there, path) =>
     [...there.getPoliciesMap().entries()].flatMap(([name, entry]) => {
       const present = here.getPoliciesMap().get(name);
-      const [is, target] = [present?.getPolicy(), entry.getPolicy()];
+      const is = present?.getPolicy();
+      const target = entry.getPolicy();
       // On BFT this policy changes with the consenters; otherwise it never changes.
       if (name === "BlockValidation") return [];
       if (!inScope(policySetting(path, name)) || policyText(is) === policyText(target)) return [];
@@ -306,7 +309,8 @@ type Visitor = (
 /** Visits the groups of organisations that both configurations have. */
 function inOrganizationGroups(to: common.ConfigGroup, desired: common.ConfigGroup, visit: Visitor): string[] {
   return organizationGroups.flatMap((path) => {
-    const [here, there] = [groupAt(to, path), groupAt(desired, path)];
+    const here = groupAt(to, path);
+    const there = groupAt(desired, path);
     return here && there ? visit(here, there, path) : [];
   });
 }

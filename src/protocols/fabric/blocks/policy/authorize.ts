@@ -137,7 +137,8 @@ function unsatisfiablePolicy(
   to: common.ConfigGroup,
   own: OwnIdentities<Identity>,
 ): string | undefined {
-  const [before, after] = [existingSigners(from, own), existingSigners(to, own)];
+  const before = existingSigners(from, own);
+  const after = existingSigners(to, own);
   for (const [path, role] of Object.entries(vitalPolicies)) {
     const inRole = ({ principals }: Signer) => principals.some((one) => one.endsWith(`.${role}`));
     const policy = policyAt(to, path);

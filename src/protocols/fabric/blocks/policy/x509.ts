@@ -15,7 +15,8 @@ function firstBlock(bytes: Uint8Array | string) {
   const label = /^-----BEGIN ([^\n]*)-----[ \t]*$/.exec(lines[0] ?? "")?.[1];
   const end = lines.findIndex((line, index) => index > 0 && line.includes("-----"));
   if (label === undefined || (start > 0 && text[start - 1] !== "\n")) return undefined;
-  const [last = "", expected] = [lines[end], `-----END ${label}-----`];
+  const last = lines[end] ?? "";
+  const expected = `-----END ${label}-----`;
   if (!last.startsWith(expected) || /[^ \t]/.test(last.slice(expected.length))) return undefined;
   const first = lines.findIndex((line, index) => index > 0 && !line.includes(":"));
   const body = lines

@@ -12,7 +12,8 @@ const tool = (name: string) => join(folder, name);
 export function decode(type: string, bytes: Uint8Array): unknown {
   return withTempDirectory((work) => {
     // Use files instead of standard streams: the tool opens /dev/stdin and /dev/stdout by name, which fails for sockets.
-    const [input, output] = [join(work, "message"), join(work, "json")];
+    const input = join(work, "message");
+    const output = join(work, "json");
     writeFileSync(input, bytes);
     execFileSync(tool("configtxlator"), [
       "proto_decode",

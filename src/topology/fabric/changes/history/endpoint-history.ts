@@ -110,7 +110,9 @@ export function addedBeforeRemoval(plan: PlanWithFabric, status: Status): Findin
   if (deployed.length - lost.length >= quorumSize(consensus, deployed.length + 1)) return [];
   return [
     {
-      ...{ path: "fabric.ordering.orderers", rule: identityRule.id, severity: "error" },
+      path: "fabric.ordering.orderers",
+      rule: identityRule.id,
+      severity: "error",
       message: `${added.join(", ")} cannot join while the channels still list the lost ${lost.join(", ")}`,
       found: "an addition and a removal",
       allowed: "only the removal",

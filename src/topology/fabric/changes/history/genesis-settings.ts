@@ -90,7 +90,8 @@ export function compareGenesisSettings(
     findings.push({ path, rule, severity, message, found, allowed, remedy });
 
   if (recorded.ground !== desired.ground) {
-    const [recordedTarget, desiredTarget] = [recorded.ground ?? "servers", desired.ground ?? "servers"];
+    const recordedTarget = recorded.ground ?? "servers";
+    const desiredTarget = desired.ground ?? "servers";
     refuse(
       "cluster",
       "the deployment target of an existing network cannot change: ledgers are not migrated, and the channel configuration contains the node addresses",
@@ -113,12 +114,14 @@ export function compareGenesisSettings(
     return findings;
   }
   for (const [field, kind] of Object.entries(memberTypes) as [keyof typeof memberTypes, MemberType][]) {
-    const [was, is] = [recorded[field], desired[field]];
+    const was = recorded[field];
+    const is = desired[field];
     const { what, alternative, free = /^$/ } = kind;
     const article = /^[aeiou]/.test(what) ? "an" : "a";
     for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
       const path = `${kind.path}.${name}`;
-      const [before, now] = [was[name]?.replace(free, ""), is[name]?.replace(free, "")];
+      const before = was[name]?.replace(free, "");
+      const now = is[name]?.replace(free, "");
       if (before === now) continue;
       if (now === undefined) {
         if (kind.shrinks) continue;

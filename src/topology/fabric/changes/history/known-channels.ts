@@ -61,7 +61,9 @@ export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, 
     // An invitation leads to the same ledger again.
     if (name === channelBeingDeleted(status) || (!invitation && deletedChannelsIn(status).includes(name)))
       return {
-        ...{ path: `fabric.channels.${name}`, rule: identityRule.id, severity: "error" },
+        path: `fabric.channels.${name}`,
+        rule: identityRule.id,
+        severity: "error",
         message:
           "this channel was deleted, and a restored node could confuse its ledger with that of a new one",
         found: name,
@@ -74,7 +76,9 @@ export function channelIdentityErrors({ networks: { fabric } }: PlanWithFabric, 
       recordIn(status)[name];
     if (!known || Boolean(known.invited) === Boolean(invitation)) return [];
     return {
-      ...{ path: `fabric.channels.${name}.invitation`, rule: identityRule.id, severity: "error" },
+      path: `fabric.channels.${name}.invitation`,
+      rule: identityRule.id,
+      severity: "error",
       message: known.invited ? "another owner created this channel" : "this stack created this channel",
       found: invitation ? "an invitation" : "nothing",
       allowed: invitation ? "nothing" : "the invitation",
@@ -126,7 +130,9 @@ export function droppedPartners({ networks: { fabric } }: PlanWithFabric, status
     partners
       .filter((mspId) => !fabric.partners?.some((one) => one.mspId === mspId))
       .map((mspId) => ({
-        ...{ path: "fabric.partners", rule: organizationInChannel.id, severity: "error" },
+        path: "fabric.partners",
+        rule: organizationInChannel.id,
+        severity: "error",
         message: `${mspId} was removed, but is still a member of channel ${channel}`,
         found: `no partner with MSP ID ${mspId}`,
         allowed: "every partner that is a member of a channel",
@@ -235,7 +241,9 @@ function droppedConsenters(plan: PlanWithFabric, status: Status): Finding[] {
       ({ name, listed }) => listed && !Object.hasOwn(plan.networks.fabric.ordering.endpoints, name),
     );
     return dropped.slice(0, 1).map(({ name }) => ({
-      ...{ path: "fabric.channels", rule: organizationInChannel.id, severity: "error" },
+      path: "fabric.channels",
+      rule: organizationInChannel.id,
+      severity: "error",
       message: `${name} was removed, but is still a consenter of channel ${channel}`,
       found: `no channel ${channel}`,
       allowed: "every channel whose consenters change",

@@ -9,7 +9,10 @@ const applied = { ...plannedFacts(fabric, "mychannel"), kind: "application", mem
 const withOrg9 = { ...applied, organizations: ["Org1MSP", "Org9MSP"] };
 const volumes = (version: string) => new Map([["Org1-peers", { started: { version, images: [] } }]]);
 const withCollection = desiredDefinition({
-  ...{ name: "mycc", version: "1", sequence: 1, policy: "OR('Org1MSP.peer')" },
+  name: "mycc",
+  version: "1",
+  sequence: 1,
+  policy: "OR('Org1MSP.peer')",
   collections: [{ name: "prices", policy: "OR('Org1MSP.member')" }],
 });
 
@@ -70,7 +73,8 @@ test.each([
       chaincodes: one.chaincodes.map((written) => ({ ...written, sequence })),
     }));
     const status = {
-      ...{ channels: new Map(), versions: new Map() },
+      channels: new Map(),
+      versions: new Map(),
       chaincodes: new Map([
         ["mychannel/mycc", { applied: { sequence: 1, content: '{"policy":{"channel":"/P"}}' } }],
       ]),
@@ -85,7 +89,9 @@ test("`init` alone does not redefine a committed chaincode, and the remedy has i
   if (!written) throw new Error("no chaincode");
   const remedies = (committed: object) =>
     fabricRefusals(fabric, {
-      ...{ channels: new Map(), versions: new Map(), sequences: new Map() },
+      channels: new Map(),
+      versions: new Map(),
+      sequences: new Map(),
       chaincodes: new Map([
         ["mychannel/mycc", { applied: desiredDefinition({ ...written, sequence: 1, ...committed }) }],
       ]),

@@ -122,7 +122,8 @@ export function channelRefusals(
     });
   // Brokers are updated in ID order, and can resolve a new broker's name only after their own update.
   const names = ({ brokers }: ChannelFacts) => brokers.map((address) => address.split(":")[0]);
-  const [had, has] = [names(before), names(now)];
+  const had = names(before);
+  const has = names(now);
   if (usesBrokers({ type: now.consensus }) && had.some((name, index) => has[index] !== name))
     found.push({
       ...error,

@@ -58,7 +58,8 @@ test("editing the stack file cannot revert a network to Kafka", () => {
 test("a Raft network can migrate to BFT, even if it was created on Kafka", () => {
   const raft = onRaft();
   const bft = { ...raft, consensus: "BFT" as const };
-  const [first, second] = [kafkaToRaft(initialSettings, bft, at), raftToBft(raft, bft, at)];
+  const first = kafkaToRaft(initialSettings, bft, at);
+  const second = raftToBft(raft, bft, at);
   if (!first || !second) throw new Error("expected a transition to BFT");
   expect(
     fabricGenesisSettings.compare({ initialValues: initialSettings, transitions: [first, second] }, bft),

@@ -271,7 +271,8 @@ export const intermediateCaKept: Rule<Omit<Subject, "written"> & { readonly now:
   check: ({ fabric, issued, now }, at) =>
     organizationsOf(fabric).flatMap((organization) =>
       trustedCaNames(fabric, organization).flatMap((name, index) => {
-        const [planned, recorded] = [organization.intermediateCas?.[name], issued.intermediateCas?.[name]];
+        const planned = organization.intermediateCas?.[name];
+        const recorded = issued.intermediateCas?.[name];
         if (!planned && !recorded) return [];
         const path = ["intermediateCas", ...(planned ? [planned.entry] : [])];
         const rotate = `npx consortium certs rotate-ca ${organization.name}`;

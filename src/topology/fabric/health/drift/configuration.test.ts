@@ -22,7 +22,8 @@ const drift = (present: ReturnType<typeof channelRoot>, desired: Genesis) =>
   );
 const foreign = Buffer.from(organization("Org5MSP").caCertificate);
 const { ordering } = raftChannel;
-const [reset, manual] = ["pulumi up --replace '**::c-config'", "undo it with a channel update"];
+const reset = "pulumi up --replace '**::c-config'";
+const manual = "undo it with a channel update";
 
 test.each([raftChannel, bftChannel, genesis])(
   "an untouched channel on $ordering.consensus.type has no drift",

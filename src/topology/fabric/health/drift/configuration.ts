@@ -40,7 +40,8 @@ export function configDrift(
   const partners = wanted.partners?.map(({ mspId }) => mspId) ?? [];
   const desired = alignedWith(present, channelRoot(wanted, kind), partners);
   const own = [...wanted.organizations, ...wanted.ordering.organizations].map(({ mspId }) => mspId);
-  const [found, expected] = [settingsOf(withOpaquePartners(present, own)), managedSettings(wanted, kind)];
+  const found = settingsOf(withOpaquePartners(present, own));
+  const expected = managedSettings(wanted, kind);
   const inOwnGroups = (root: common.ConfigGroup) => ownDifferences(root, desired, own);
   const differences = inOwnGroups(present);
   const isForeign = (name: string) =>
@@ -66,7 +67,8 @@ export function configDrift(
   if (others.length + differences.length === 0) return [];
   const everything = updateScope({ revisions: nextRevisions({}, expected), ...managed }, undefined);
   const reset = withOpaquePartners(planChanges(present, desired, everything).at(-1)?.to ?? present, own);
-  const [settings, remaining] = [settingsOf(reset), inOwnGroups(reset).map(({ name }) => name)];
+  const settings = settingsOf(reset);
+  const remaining = inOwnGroups(reset).map(({ name }) => name);
   return [...others, ...differences]
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ name, ...one }) => ({

@@ -61,7 +61,8 @@ export const bftRules = consenterRules<BftView>(
     reconnectMs: 6000,
     ...participationRules(progress, "is behind the other consenters"),
     tolerance(quorum, health, only) {
-      const [size, needed] = [quorum.members.length, bftQuorum(quorum.members.length)];
+      const size = quorum.members.length;
+      const needed = bftQuorum(quorum.members.length);
       const byChannel = progress(quorum, health)
         .filter(({ channel }) => !only || channel === only)
         .map(({ channel, active, waiting }) =>

@@ -50,7 +50,8 @@ describe("the build determines the port, the service and the package", () => {
 
   test("a changed image in an archive of the same name runs alongside the old build", () => {
     const build = (id: string) => planned({ image: "own" }, { own: id });
-    const [first, second] = [build("aaaaaaaaaaaa"), build("bbbbbbbbbbbb")];
+    const first = build("aaaaaaaaaaaa");
+    const second = build("bbbbbbbbbbbb");
     expect(second.service.name).not.toBe(first.service.name);
     expect(second.chaincode.packageId).not.toBe(first.chaincode.packageId);
   });

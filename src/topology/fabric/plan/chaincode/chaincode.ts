@@ -27,7 +27,9 @@ function planChaincode(
   const image = chaincodeImage(named, settings);
   const label = `${name}_${version}`;
   const build = {
-    ...{ channel, name, version },
+    channel,
+    name,
+    version,
     image: context.settings.images.references[image] ?? image,
     imageId: context.packages.imageIds?.[image] || undefined,
     env: sortedEntries(settings.env ?? {}),

@@ -133,7 +133,14 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
       : responding.some((one) => reaches(one, id));
   const external = others.filter(isReached).slice(frozen.length);
   return {
-    ...{ newest, chain, tolerance, highest, responding, idle, ahead, external },
+    newest,
+    chain,
+    tolerance,
+    highest,
+    responding,
+    idle,
+    ahead,
+    external,
     active: new Set([...working.map(({ state }) => state.nodeId), ...external]),
     missing: others
       .filter((id) => !external.includes(id))

@@ -86,7 +86,8 @@ test("a running sealer restarts without a warning if and only if more than two t
     fc.property(fc.integer({ min: 1, max: 3 }), fc.array(node, { maxLength: 8 }), (own, others) => {
       const weightOf = (nodes: typeof others) =>
         nodes.reduce((sum, [weight]) => sum + (Number(weight) || 0), 0);
-      const [total, left] = [own + weightOf(others), weightOf(others.filter(([, fault]) => fault === ""))];
+      const total = own + weightOf(others);
+      const left = weightOf(others.filter(([, fault]) => fault === ""));
       fc.pre(3 * (left + own) > 2 * total);
       const now = [own, ...others.map((one) => one.join(""))].join(" ");
       expect(verdict(now, "1") === "ok").toBe(3 * left > 2 * total);

@@ -18,13 +18,11 @@ function nodes(states: string, weights = (_height: number) => states.replace(/\S
     if (state === "?") return { ...node, running: false, problem: "unreachable" };
     const height = Number(state.replace(/^\D/, ""));
     return {
-      ...{
-        ...node,
-        running: state.startsWith("r"),
-        id: `id${index}`,
-        height,
-        sealers: listOf(weights(height)),
-      },
+      ...node,
+      running: state.startsWith("r"),
+      id: `id${index}`,
+      height,
+      sealers: listOf(weights(height)),
       ...(state === "-" ? { empty: true } : {}),
     };
   });
@@ -171,7 +169,10 @@ test.each([
 ] as const)("with a $role partner node and the sealers $sealers, $required must respond", (row) => {
   const sealers = Object.fromEntries([...row.sealers].map((id) => [id, 1]));
   const own = row.own.map((id) => ({
-    ...{ name: "n", container: "n", server: "s", running: false },
+    name: "n",
+    container: "n",
+    server: "s",
+    running: false,
     ...(id && { id, height: 9, sealers }),
   }));
   const found = foreignNodes(own, [{ name: "shop/n1", id: "p", role: row.role }]);

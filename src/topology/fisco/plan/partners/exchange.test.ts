@@ -35,7 +35,8 @@ const rsa = (modulusLength = 2048) =>
   generateKeyPairSync("rsa", { modulusLength })
     .privateKey.export({ type: "pkcs8", format: "pem" })
     .toString();
-const [shopKey, otherKey] = [rsa(), rsa()];
+const shopKey = rsa();
+const otherKey = rsa();
 const csrOf = (key: string) => signingRequest(agencySubject("shop"), rsaSigner(key));
 const day = (number: number) => new Date(testTime.getTime() + number * 86_400_000);
 const servers = serversOf(Object.fromEntries([..."abcdef"].map((name) => [name, undefined])));
@@ -95,7 +96,10 @@ function update(
     ...unsupportedChanges(planned, fisco, storedStatus(state)),
   ];
   return {
-    ...{ plan, fisco, record, errors: errors.map(({ message }) => message) },
+    plan,
+    fisco,
+    record,
+    errors: errors.map(({ message }) => message),
     dials: (name: string) =>
       Object(
         plan.services.find((one) => one.name === name)?.files.find(({ path }) => path === "/data/nodes.json")
@@ -127,11 +131,11 @@ const created: readonly StoredResource[] = founder({}, []).done();
 const admitted = founder({ shop: requestWith() });
 const issued = generateFiscoMaterial(admitted.fisco, sourcesOf(admitted.fisco));
 const offer: Invitation = {
-  ...{ agency: "shop", founder: ["bank"], genesis: issued.get("fisco/genesis") ?? "" },
-  ...{
-    ca: issued.get("fisco/chain/certificate") ?? "",
-    certificate: issued.get("fisco/agency/shop/certificate") ?? "",
-  },
+  agency: "shop",
+  founder: ["bank"],
+  genesis: issued.get("fisco/genesis") ?? "",
+  ca: issued.get("fisco/chain/certificate") ?? "",
+  certificate: issued.get("fisco/agency/shop/certificate") ?? "",
   nodes: [
     { name: "n1", agency: "bank", address: "10.0.0.1", p2pPort: 30_300 },
     { name: "n1", agency: "shop", address: "10.0.0.6", p2pPort: 30_300 },
@@ -433,7 +437,8 @@ describe("an agency", () => {
       planMaterial(invited.fisco)
         .find(({ name }) => name === "fisco/tls/n1/certificate")
         ?.generate(keys, testTime) ?? "";
-    const [leaf, ca] = [new X509Certificate(bundle), new X509Certificate(offer.certificate)];
+    const leaf = new X509Certificate(bundle);
+    const ca = new X509Certificate(offer.certificate);
     expect([leaf.checkIssued(ca), leaf.verify(ca.publicKey)]).toEqual([true, true]);
     expect(bundle).toBe(leaf.toString() + offer.certificate + offer.ca);
   });

@@ -76,7 +76,8 @@ export function parseRequest(text: string): Sealed<JoinRequest> {
 /** @throws InvalidFileError */
 export function parseInvitation(text: string): Sealed<Invitation> {
   const file = unseal(invitationKind, invitation, text);
-  const [ca, own] = [certificateOf(file.ca), certificateOf(file.certificate)];
+  const ca = certificateOf(file.ca);
+  const own = certificateOf(file.certificate);
   if (!ca.ca || !own.ca || !own.checkIssued(ca) || !own.verify(ca.publicKey))
     throw new InvalidFileError("the agency's certificate is not a CA certificate from the chain's CA");
   if (own.subject !== `CN=${file.agency}\nO=fisco-bcos\nOU=agency`)

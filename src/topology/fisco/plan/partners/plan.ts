@@ -52,7 +52,9 @@ export const partnerWeightRule = {
 export function fileFinding(partner: string | undefined, message: string, more: Partial<Violation> = {}) {
   return {
     path: formatPath(partner === undefined ? ["fisco", "invitation"] : ["fisco", "partners", partner]),
-    ...{ rule: partnerFileRule.id, severity: partnerFileRule.severity, message },
+    rule: partnerFileRule.id,
+    severity: partnerFileRule.severity,
+    message,
     remedy: "ask its sender for a new file, and import that with npx consortium org import",
     ...more,
   } satisfies Finding;
