@@ -9,11 +9,11 @@ import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { inScope, type Scope } from "../src/runtime/scope.js";
 import { messageOf } from "../src/runtime/ssh/errors.js";
 import { SshPool } from "../src/runtime/ssh/pool.js";
-import type { Waiting } from "../src/state/steps.js";
-import { actionCommand } from "../src/state/steps.js";
+import type { Waiting } from "../src/state/actions.js";
+import { actionCommand } from "../src/state/actions.js";
 import { currentMode } from "./journal.js";
 import { resolvedValue } from "./outputs.js";
-import { earlierStepError } from "./run-error.js";
+import { earlierActionError } from "./run-error.js";
 
 /** A value whose parts may be outputs, at any depth. */
 export type Inputs<T> =
@@ -104,7 +104,7 @@ export function requiredResult<T>({
     if (known !== undefined) return known;
     // The engine also skips whatever would use it.
     if (currentMode()?.scope === "volumes") return {} as T;
-    throw earlierStepError();
+    throw earlierActionError();
   });
 }
 

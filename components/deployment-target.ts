@@ -78,11 +78,11 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   readonly after: readonly pulumi.Input<pulumi.Resource>[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient> | undefined;
-  /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
+  /** An action that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
   readonly startCheck?: ActionCall | undefined;
   /** Prepares the members' volumes. It runs in the same hook, before `startCheck`. */
   readonly beforeStart?: () => Promise<void>;
-  /** Returns a step that runs in a hook before a member's quorum check. */
+  /** Returns an action that runs in a hook before a member's quorum check. */
   readonly beforeStop?: ((member: string) => ActionCall) | undefined;
   /** Registers a status record that is stored after the ready gate, and before any member is updated. */
   readonly record?: ((ready: ActionResource) => pulumi.Resource) | undefined;
@@ -97,15 +97,15 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
 }
 
 /**
- * The date on which each member was rebuilt after data loss, or undefined if no member was rebuilt. A step that takes
+ * The date on which each member was rebuilt after data loss, or undefined if no member was rebuilt. An action that takes
  * this value as an input reruns after each data loss.
  */
 export type RebuildDates = pulumi.Output<Readonly<Record<string, string>> | undefined>;
 
 /** A server or pod that is ready for services. */
 export interface PreparedServer {
-  /** The server, with the addresses and login that steps use. */
-  readonly forSteps: HostOrPod;
+  /** The server, with the addresses and login that actions use. */
+  readonly forActions: HostOrPod;
   /** The resource that prepares the server. Operations that bypass Docker must depend on this resource. */
   readonly prepared: pulumi.Resource;
 }

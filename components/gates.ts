@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { PlannedService } from "../src/topology/plan/model/service.js";
 
-/** A network's gates, indexed by their names in the plan. A gate is a health check of a quorum, service or step. */
+/** A network's gates, indexed by their names in the plan. A gate is a health check of a quorum, service or action. */
 export class Gates {
   readonly #gates = new Map<string, pulumi.Resource>();
 

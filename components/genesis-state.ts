@@ -19,7 +19,7 @@ export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
   readonly kind: GenesisRules<Values, Wanted>;
   /** Returns the values to record: the desired settings plus those known only at deployment, such as node IDs. */
   readonly record: (desired: Wanted) => pulumi.Output<Values>;
-  /** The bootstrap step's resource name and spec. The genesis record is added to the spec. */
+  /** The bootstrap action's resource name and spec. The genesis record is added to the spec. */
   readonly first: {
     readonly name: string;
     /** Must not depend on a setting: a resource of another type has another URN, and would record the new settings. */
@@ -32,25 +32,25 @@ export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
 
 /**
  * A change to genesis settings. Whether it applies is computed from the values recorded at bootstrap, which never
- * change. Its step therefore stays registered in all later updates. Like the bootstrap step, that step is protected and
+ * change. Its action therefore stays registered in all later updates. Like the bootstrap action, that action is protected and
  * ignores input changes.
  */
 export interface PossibleTransition<Values, Wanted = Values> {
   /**
    * Returns the transition from the current values to the desired ones, or undefined if it does not apply. Previews use
-   * this result, because the step has no output yet.
+   * this result, because the action has no output yet.
    */
   readonly foreseen: (now: Values, desired: Wanted) => Transition<Values> | undefined;
-  /** Returns a step that verifies that the transition has been performed, and prints it as the step's output. */
+  /** Returns an action that verifies that the transition has been performed, and prints it as the action's output. */
   readonly proof: (foreseen: Transition<Values>) => ActionCall<ResourceType>;
 }
 
 /**
- * Stores a network's genesis settings in the Pulumi state: the bootstrap step's output, the initial values and any
+ * Stores a network's genesis settings in the Pulumi state: the bootstrap action's output, the initial values and any
  * later transitions. A configuration that conflicts with them is rejected during preview.
  */
 export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi.ComponentResource {
-  /** The output of the bootstrap step. */
+  /** The output of the bootstrap action. */
   readonly result: pulumi.OutputInstance<unknown>;
   /** The values recorded at bootstrap. */
   readonly initialValues: pulumi.Output<Values>;
@@ -121,16 +121,16 @@ function verifyInPreview(name: string, proof: ActionCall): pulumi.ResourceHook {
   return new pulumi.ResourceHook(`${name}-done`, query, { onDryRun: true });
 }
 
-/** Reads the genesis record from the bootstrap step's original inputs, which `ignoreChanges` preserves. */
+/** Reads the genesis record from the bootstrap action's original inputs, which `ignoreChanges` preserves. */
 function bootstrapValues<Values>(created: ActionResource): pulumi.Output<Values> {
   return created.applied.apply((spec) => {
     if (spec === undefined)
-      throw new Error("the network's bootstrap step in the state has no genesis record");
+      throw new Error("the network's bootstrap action in the state has no genesis record");
     return (JSON.parse(spec) as { readonly genesisSettings: Values }).genesisSettings;
   });
 }
 
-/** Returns the genesis record and the transitions that the steps printed. A preview uses the expected transitions. */
+/** Returns the genesis record and the transitions that the actions printed. A preview uses the expected transitions. */
 function recordedGenesis<Values>(
   initialValues: Values,
   foreseen: readonly Transition<Values>[],

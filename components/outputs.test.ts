@@ -7,5 +7,5 @@ it.each(["value", undefined])("resolves the known value %s", async (value) => {
 });
 
 it("fails an update that awaits the result of a failed or skipped step", async () => {
-  await expect(resolvedValue(pulumi.output(pulumi.unknown))).rejects.toThrow("an earlier step failed");
+  await expect(resolvedValue(pulumi.output(pulumi.unknown))).rejects.toThrow("an earlier action failed");
 });

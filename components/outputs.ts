@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { earlierStepError } from "./run-error.js";
+import { earlierActionError } from "./run-error.js";
 
 /** Returns the value of an output, or undefined if it is unknown. */
 export async function withoutDependency<T>(output: pulumi.OutputInstance<T>): Promise<T | undefined> {
@@ -21,7 +21,7 @@ export async function withoutDependency<T>(output: pulumi.OutputInstance<T>): Pr
 export function resolvedValue<T>(output: pulumi.OutputInstance<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     withoutDependency(output.apply((value) => resolve(value as T))).then(() => {
-      if (!pulumi.runtime.isDryRun()) reject(earlierStepError());
+      if (!pulumi.runtime.isDryRun()) reject(earlierActionError());
     }, reject);
   });
 }

@@ -39,7 +39,7 @@ export interface PreparedNetwork {
 /** How a program creates machines. */
 export interface MachineSource {
   readonly create: CreateMachines;
-  /** The options of the steps that wait for them. */
+  /** The options of the actions that wait for them. */
   readonly opts: pulumi.CustomResourceOptions;
 }
 
@@ -144,7 +144,7 @@ function machinesAfterRevocations(
 function supplied(machines: Machines | undefined, beforePreflight: () => Promise<void>): SuppliedMachines {
   return {
     resources: machines?.resources ?? [],
-    withStepOf: async (server, others) => (await machines?.withStepOf(server, others)) ?? [...others],
+    withActionOf: async (server, others) => (await machines?.withActionOf(server, others)) ?? [...others],
     beforePreflight,
   };
 }

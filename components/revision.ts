@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { stepServer, watchedQuorum } from "../src/actions/gates/member.js";
+import { actionServer, watchedQuorum } from "../src/actions/gates/member.js";
 import { replicaLocation } from "../src/actions/records/journal.js";
 import { sha256 } from "../src/protocols/formats/sha256.js";
 import { messageOf } from "../src/runtime/ssh/errors.js";
@@ -11,7 +11,7 @@ import type { Plan } from "../src/topology/plan/model/plan.js";
 import { ActionResource, runCheck, setStateCheck } from "./action.js";
 import { currentMode, skipsNodes } from "./journal.js";
 import { withoutDependency } from "./outputs.js";
-import { earlierStepError, failRun, runError } from "./run-error.js";
+import { earlierActionError, failRun, runError } from "./run-error.js";
 
 /** Returns a digest of the plan and the resolved images. */
 export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string {
@@ -20,7 +20,7 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
     data,
     cluster,
     networks,
-    servers.map(stepServer),
+    servers.map(actionServer),
     services.map(containerSpecV1),
     images.map(({ reference }) => reference),
   ];
@@ -118,13 +118,13 @@ export function revision(
  * not follow it. The promise rejects if the output's resource failed under `--continue-on-error`.
  */
 export async function onlyAfter(output: pulumi.OutputInstance<unknown>): Promise<pulumi.Resource[]> {
-  if ((await withoutDependency(output)) === undefined && !skipsNodes()) throw earlierStepError();
+  if ((await withoutDependency(output)) === undefined && !skipsNodes()) throw earlierActionError();
   return [];
 }
 
-/** {@link onlyAfter} for several steps. */
-export async function onlyAfterAll(steps: readonly ActionResource[]): Promise<pulumi.Resource[]> {
-  await Promise.all(steps.map(({ result }) => onlyAfter(result)));
+/** {@link onlyAfter} for several actions. */
+export async function onlyAfterAll(actions: readonly ActionResource[]): Promise<pulumi.Resource[]> {
+  await Promise.all(actions.map(({ result }) => onlyAfter(result)));
   return [];
 }
 

@@ -10,8 +10,8 @@ export function runError(message: string): pulumi.RunError {
 }
 
 /** Returns the error for a result that an update needs, but that is unknown. */
-export function earlierStepError(): pulumi.RunError {
-  return runError("the update stopped because an earlier step failed or was not targeted");
+export function earlierActionError(): pulumi.RunError {
+  return runError("the update stopped because an earlier action failed or was not targeted");
 }
 
 /** Rethrows an error as a `RunError`, which the engine prints without a stack trace. */

@@ -86,8 +86,8 @@ export interface SettingsSource {
 export interface SuppliedMachines {
   /** Their resources in that program. */
   readonly resources: readonly pulumi.Resource[];
-  /** Adds the step that pins a server's machine to its dependencies, so that a destroy deletes the machine last. */
-  withStepOf(server: string, others: readonly pulumi.Resource[]): Promise<pulumi.Resource[]>;
+  /** Adds the action that pins a server's machine to its dependencies, so that a destroy deletes the machine last. */
+  withActionOf(server: string, others: readonly pulumi.Resource[]): Promise<pulumi.Resource[]>;
   /** Runs between the revocations and the preflight. @throws pulumi.RunError if the update cannot continue */
   beforePreflight(): Promise<void>;
 }

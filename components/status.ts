@@ -5,7 +5,7 @@ import type { ActionResource } from "./action.js";
 import { withoutDependency } from "./outputs.js";
 import { keptRecord } from "./teardown.js";
 
-/** Writes the status records of one kind. A record waits for its steps, but has no dependency on them in the state. */
+/** Writes the status records of one kind. A record waits for its actions, but has no dependency on them in the state. */
 export class StatusRecords<Value extends object> {
   readonly #kind: RecordKind<Value>;
   readonly #opts: pulumi.CustomResourceOptions;
@@ -22,7 +22,7 @@ export class StatusRecords<Value extends object> {
     this.#unregistered = new Map(previous);
   }
 
-  /** Stores a record after these steps. If one of them fails or is skipped, the record keeps its value. */
+  /** Stores a record after these actions. If one of them fails or is skipped, the record keeps its value. */
   write(
     subject: string,
     after: readonly ActionResource[],
@@ -36,14 +36,14 @@ export class StatusRecords<Value extends object> {
     return keptRecord(recordName(this.#kind, subject), input, this.#opts);
   }
 
-  /** Keeps all other records in the state, and marks them as removed after these steps. Call it last. */
+  /** Keeps all other records in the state, and marks them as removed after these actions. Call it last. */
   keepOthers(after: readonly ActionResource[]): void {
     for (const [subject, value] of [...this.#unregistered])
       this.write(subject, after, async () => ({ ...value, removed: true }));
   }
 }
 
-/** Returns the spec with which a step has run, which is its earlier one under `--exclude`. A preview may not know it. */
+/** Returns the spec with which an action has run, which is its earlier one under `--exclude`. A preview may not know it. */
 export async function specOf<Type extends ResourceType>(
   resource: ActionResource<Type>,
 ): Promise<SpecOf<Type> | undefined> {

@@ -162,7 +162,7 @@ export class DockerTarget implements DeploymentTarget {
           },
           {
             ...stackResourceOptions(stateParent, server.name),
-            dependsOn: machines?.withStepOf(server.name, [checked, this.end]) ?? [checked, this.end],
+            dependsOn: machines?.withActionOf(server.name, [checked, this.end]) ?? [checked, this.end],
           },
         ),
       ]),
@@ -188,7 +188,7 @@ export class DockerTarget implements DeploymentTarget {
     for (const name of withData) {
       const server = this.server(name);
       const image = this.#images.idFor({ server: name, image: resticImage.name });
-      const spec = { server: server.forSteps, image };
+      const spec = { server: server.forActions, image };
       new ActionResource(`${name}-restic`, { action: "gate:ResticImage", spec }, { parent: server });
     }
   }
@@ -266,7 +266,7 @@ export class DockerTarget implements DeploymentTarget {
         dependsOn: [this.end],
       });
       return {
-        server: server.forSteps,
+        server: server.forActions,
         spec: described.spec,
         volumes: changesDisk ? [...volumes, ...own.flatMap((one) => one.volumes)] : volumes,
         create: ({ isNew, after, held, guard, updates }) => {

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { stepServer } from "../../src/actions/gates/member.js";
+import { actionServer } from "../../src/actions/gates/member.js";
 import type { Status } from "../../src/state/status.js";
 import type { Plan } from "../../src/topology/plan/model/plan.js";
 import { runAction } from "../action.js";
@@ -18,7 +18,7 @@ export async function untrackedRefusal(plan: Plan, previous: Status): Promise<Er
     .map(({ server, container }) => ({ server, name: container }));
   const servers = plan.servers
     .filter(({ name }) => containers.some(({ server }) => server === name))
-    .map(stepServer);
+    .map(actionServer);
   if (servers.length === 0) return undefined;
   const found = await runAction({ action: "untracked-containers", spec: { network, servers, containers } });
   if (found.length === 0) return undefined;

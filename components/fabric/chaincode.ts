@@ -4,7 +4,7 @@ import { initCommand } from "../../src/protocols/fabric/definition.js";
 import type { Status } from "../../src/state/status.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/plan/types.js";
 import type { SharedDefinition } from "../../src/topology/fabric/state/specs.js";
-import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
+import { actionNamed, deployedFabric } from "../../src/topology/fabric/state/status.js";
 import type { Inputs } from "../action.js";
 import { ActionResource, reportWaiting } from "../action.js";
 import { defined } from "../outputs.js";
@@ -13,7 +13,7 @@ import { adminOf } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
 import type { FabricRecords } from "./records.js";
 
-/** A channel's organisation, with the step that joins its peers. */
+/** A channel's organisation, with the action that joins its peers. */
 export interface JoinedOrganization extends ChannelOrganization {
   readonly joined: pulumi.Resource;
 }
@@ -65,13 +65,13 @@ export function commitChaincode(
 } {
   const { channel, name, version, sequence: written, policy, init, collections, packageId } = planned;
   const { shared, records, committer } = deployment;
-  const id = stepPrefix(planned);
+  const id = actionPrefix(planned);
   const members = organizations.map((member) => {
     const { packageBase64 } = planned;
     const { rebuiltAt, healthGate } = member.running;
     const spec = { peers: member.peers.map(fabricNode), packageId, packageBase64, rebuiltAt };
-    const step = `${id}-install-${member.organization.name}`;
-    return { ...member, installed: asAdmin(step, "fabric:ChaincodePackage", member, spec, [healthGate]) };
+    const action = `${id}-install-${member.organization.name}`;
+    return { ...member, installed: asAdmin(action, "fabric:ChaincodePackage", member, spec, [healthGate]) };
   });
   const released = release(planned, members, deployment);
   const approvals = members.map((member) => {
@@ -89,8 +89,8 @@ export function commitChaincode(
       // that changes, so it makes the approval run again.
       installedAt: member.installed.result.apply((result) => result?.at),
     };
-    const step = `${id}-approve-${member.organization.name}`;
-    return asAdmin(step, "fabric:ChaincodeApproval", member, spec, [released]);
+    const action = `${id}-approve-${member.organization.name}`;
+    return asAdmin(action, "fabric:ChaincodeApproval", member, spec, [released]);
   });
   // An interrupted commit may be in the ledger but not in the state. After a rollback, the approvals then derive a new
   // sequence, which makes the commit run again.
@@ -99,7 +99,7 @@ export function commitChaincode(
     pulumi
       .all(approvals.map(({ result }) => result.apply((one) => one?.sequence ?? 1)))
       .apply((sequences) => Math.max(...sequences));
-  const before = stepNamed(deployedFabric(previous).commits, `${id}-commit`)?.spec.chaincode;
+  const before = actionNamed(deployedFabric(previous).commits, `${id}-commit`)?.spec.chaincode;
   if (before && !shared && init && !before.init)
     void pulumi.log.warn(
       `fabric.channels.${channel}.chaincodes.${name}.init is not called, because the chaincode is already committed. To call it, run: ${initCommand(channel, name, init)}`,
@@ -119,7 +119,7 @@ export function commitChaincode(
   return { approvals, committed, sequence };
 }
 
-const stepPrefix = ({ channel, name, isNext }: PlannedChaincode) =>
+const actionPrefix = ({ channel, name, isNext }: PlannedChaincode) =>
   `${channel}-${name}${isNext ? ".next" : ""}`;
 
 function writtenDefinition({ name, version, sequence, policy, collections, init }: PlannedChaincode) {
@@ -133,7 +133,7 @@ function writtenDefinition({ name, version, sequence, policy, collections, init 
   };
 }
 
-/** Registers the step that tries the package, once every peer has it and every chaincode server listens. */
+/** Registers the action that tries the package, once every peer has it and every chaincode server listens. */
 function release(
   planned: PlannedChaincode,
   members: readonly (JoinedOrganization & {
@@ -161,7 +161,7 @@ function release(
     ...after,
   ];
   return new ActionResource(
-    `${stepPrefix(planned)}-release`,
+    `${actionPrefix(planned)}-release`,
     { action: "fabric:ChaincodeRelease", spec, secrets },
     { parent, dependsOn },
   );

@@ -60,7 +60,7 @@ export interface ChannelConfigurationArgs {
 /**
  * Reconciles a channel's organisations, consenters, batch settings and policies with the stack file. If the network has
  * no system channel, also creates the channel from a genesis block that is generated once and stored in the state.
- * @returns the step that verifies that the orderers serve the channel with the desired configuration, and the hash of
+ * @returns the action that verifies that the orderers serve the channel with the desired configuration, and the hash of
  * block 0
  */
 export function channelConfiguration(
@@ -214,8 +214,8 @@ function firstBlockOf(
 }
 
 /**
- * Returns the hash of block 0 that an earlier run recorded. Returns undefined if the `genesis-hash` step already exists,
- * because that step then reruns only when an operator uses `--replace` to accept a different block 0.
+ * Returns the hash of block 0 that an earlier run recorded. Returns undefined if the `genesis-hash` action already exists,
+ * because that action then reruns only when an operator uses `--replace` to accept a different block 0.
  */
 function hashToPin({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
   const { genesisHashes } = deployedFabric(previous);
@@ -240,7 +240,7 @@ function nodesOf({ plan, members, ordering, target }: ChannelConfigurationArgs) 
   ];
   return plan.services
     .filter(({ name }) => names.includes(name))
-    .map((service) => gateMember(service, target.server(service.server).forSteps));
+    .map((service) => gateMember(service, target.server(service.server).forActions));
 }
 
 /** A `ChannelOrderer` whose certificate is a Pulumi input. */

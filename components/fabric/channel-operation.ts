@@ -23,7 +23,7 @@ export interface ChannelOrganization extends ChannelMember {
   readonly adminContext: AdminLocationInput;
   /** The readiness gate of the organisation's peers, and the peers that were rebuilt after data loss. */
   readonly running: Pick<Quorum, "healthGate" | "rebuiltAt">;
-  /** Present if the organisation's admission may be waiting for other owners. Its steps then do nothing. */
+  /** Present if the organisation's admission may be waiting for other owners. Its actions then do nothing. */
   readonly isAbsent?: pulumi.Output<true | undefined>;
 }
 
@@ -53,7 +53,7 @@ export function channelOperations(channel: string, parent: pulumi.Resource): Cha
     );
 }
 
-/** Returns the secrets for a step that runs as an organisation's admin. */
+/** Returns the secrets for an action that runs as an organisation's admin. */
 export function adminOf(pki: OrganizationPki) {
   const admin = pki.people.get("Admin");
   if (!admin) throw new Error("a managed organisation must have an admin");

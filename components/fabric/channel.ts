@@ -12,7 +12,7 @@ import { fabricAvailability } from "../../src/topology/fabric/health/availabilit
 import { spareOrganization } from "../../src/topology/fabric/plan/chaincode/release.js";
 import { isShared, sharesOrdering } from "../../src/topology/fabric/plan/partners.js";
 import type { PlannedChaincode, PlannedChannel } from "../../src/topology/fabric/plan/types.js";
-import { deployedFabric, stepNamed } from "../../src/topology/fabric/state/status.js";
+import { actionNamed, deployedFabric } from "../../src/topology/fabric/state/status.js";
 import { byName } from "../../src/topology/plan/names.js";
 import { ActionResource } from "../action.js";
 import { defined } from "../outputs.js";
@@ -36,7 +36,7 @@ export interface ChannelArgs extends FabricDeployment {
   readonly rollout: ChannelRollout;
 }
 
-/** An organisation with the step that joins its peers to the channel. */
+/** An organisation with the action that joins its peers to the channel. */
 type JoinedOrganization = ChannelOrganization & {
   readonly joined: ActionResource<"fabric:ChannelMembership">;
 };
@@ -147,7 +147,7 @@ export class Channel extends pulumi.ComponentResource {
     return { ...member, joined };
   }
 
-  /** These steps update the same configuration, so they run one after the other. @returns the last one */
+  /** These actions update the same configuration, so they run one after the other. @returns the last one */
   #anchorPeers(
     members: readonly JoinedOrganization[],
     revisions: AnchorRevisions,
@@ -277,10 +277,10 @@ function admissionOf(
   configured: ActionResource<"fabric:ChannelConfig">,
 ): Pick<ChannelOrganization, "isAbsent"> {
   const { joins, configs } = deployedFabric(previous);
-  const joined = stepNamed(joins, `${channel.name}-join-${name}`);
+  const joined = actionNamed(joins, `${channel.name}-join-${name}`);
   if (
     !isShared(channel) ||
-    !stepNamed(configs, `${channel.name}-config`) ||
+    !actionNamed(configs, `${channel.name}-config`) ||
     (joined && !joined.result.isAbsent)
   )
     return {};

@@ -84,7 +84,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       previous,
       unavailable: conditions.unavailable,
       failedSigners,
-      steps: [],
+      actions: [],
     };
     const organizations = pki.organizations.map(
       (one) => new Organization(one, { parent: this, protect, lifetime, secrets, signing }),
@@ -97,7 +97,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       caDatabaseName,
       { input: { ...pki.database, certificates } },
       // Every change waits for this record, so a signer that fails has changed nothing.
-      { parent: this, protect, dependsOn: onlyAfterAll(signing.steps) },
+      { parent: this, protect, dependsOn: onlyAfterAll(signing.actions) },
     );
     this.#crls = new CrlPublisher(plan, previous, pki.publication, organizations);
     this.#crls.record({ parent: this });

@@ -5,7 +5,7 @@ import { defined } from "../outputs.js";
 import type { Organization } from "./organization.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
 
-/** Returns the input of the `genesis` step: the content of a channel's genesis block. */
+/** Returns the input of the `genesis` action: the content of a channel's genesis block. */
 export function genesisOf(
   plan: PlanWithFabric,
   channel: string,

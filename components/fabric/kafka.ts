@@ -48,7 +48,7 @@ export class Kafka extends Quorum {
     });
     const { client, parent } = options;
     const members = quorum.members.map((service) =>
-      gateMember(service, target.server(service.server).forSteps),
+      gateMember(service, target.server(service.server).forActions),
     );
     this.usable = client
       ? new ActionResource(

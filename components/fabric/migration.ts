@@ -26,7 +26,7 @@ export function migrations(
   const last = entryOf<Pick<Progress, "direction">>(journal, "migrate");
   const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } satisfies Record<ForwardDirection, unknown>;
   return Object.entries(ways).map(([direction, changed]) => ({
-    // The migration time is left empty, because the step fills it in.
+    // The migration time is left empty, because the action fills it in.
     foreseen: (now, desired) => changed(now, desired, ""),
     proof: (transition) => ({
       action: "gate:Migration",
@@ -42,7 +42,7 @@ export function migrations(
 
 /**
  * Removes the system channel of a network that was migrated from Kafka. Registers nothing for other networks.
- * Channels need not depend on this step, because channel creation is retried until the system channel is removed.
+ * Channels need not depend on this action, because channel creation is retried until the system channel is removed.
  */
 export function removeSystemChannel(
   plan: PlanWithFabric,

@@ -108,7 +108,7 @@ function couchdbReady(
       action: "gate:CouchDB",
       spec: {
         name: service.name,
-        server: server.forSteps,
+        server: server.forActions,
         container: service.container,
         port: http.port,
         user: couchdbUser,

@@ -55,7 +55,7 @@ export class FabricRecords {
     return this.#sharing.write(channel, [], async () => ({ started: true }));
   }
 
-  /** Records a channel after the step that configures it. */
+  /** Records a channel after the action that configures it. */
   channel(
     name: string,
     kind: ConfigureChannelSpec["kind"],
@@ -100,7 +100,7 @@ export class FabricRecords {
     });
   }
 
-  /** Records a chaincode after the step that commits it. */
+  /** Records a chaincode after the action that commits it. */
   chaincode(
     planned: PlannedChaincode,
     committed: ActionResource<"fabric:ChaincodeDefinition">,

@@ -93,7 +93,7 @@ export class CrlPublisher {
     const relayed = this.#access().channels.relays ?? {};
     const own = Object.entries(this.#recordedHashes()).filter(([name]) => !Object.hasOwn(relayed, name));
     const { failures } = await this.#publishMissing(Object.fromEntries(own));
-    // The last step of an ordinary update reports a new revocation. A recovery cannot tell a new one from a lost one.
+    // The last action of an ordinary update reports a new revocation. A recovery cannot tell a new one from a lost one.
     const isPending = !currentMode() && this.#publication.unpublished.revocations.length > 0;
     const isFatal = ({ channel, accepted }: (typeof failures)[number]) =>
       accepted
@@ -170,7 +170,7 @@ export class CrlPublisher {
   }
 
   /**
-   * Registers the step that completes the revocations and rotations, if there are any.
+   * Registers the action that completes the revocations and rotations, if there are any.
    * @param current the hash of block 0 of each channel in the stack file, and of the system channel
    * @param opts must depend on all nodes and channels
    */

@@ -41,8 +41,8 @@ export interface ChainNodesArgs {
  *   simulation → record → move or key rotation → new and broken nodes → membership → other nodes, one at a time → membership
  *   → system settings
  *
- * The move and the first membership step run in hooks, so they are not recorded in the state.
- * @returns the gate that verifies that all nodes are healthy, and the step that completes the membership
+ * The move and the first membership action run in hooks, so they are not recorded in the state.
+ * @returns the gate that verifies that all nodes are healthy, and the action that completes the membership
  */
 export function chainNodes(
   args: ChainNodesArgs,
@@ -75,7 +75,7 @@ export function chainNodes(
 
 type Chain = ReturnType<typeof describeChain>;
 
-/** Returns the chain with the inputs that its steps share. */
+/** Returns the chain with the inputs that its actions share. */
 function describeChain(args: ChainNodesArgs, update: NodeUpdate) {
   const { plan, fisco, keys, target, previous } = args;
   const { version, crypto, chainId, groupId, genesis, nodes } = fisco;
@@ -83,7 +83,7 @@ function describeChain(args: ChainNodesArgs, update: NodeUpdate) {
     plan.quorums.find(({ name }) => name === sealerQuorum),
     "the chain's nodes",
   );
-  const planned = quorum.members.map((one) => gateMember(one, target.server(one.server).forSteps));
+  const planned = quorum.members.map((one) => gateMember(one, target.server(one.server).forActions));
   const applied = appliedNodes(previous);
   // A planned server may have a new host key, so only the nodes that move or leave are probed as last applied.
   const deployed = [...applied.values()].map(
@@ -133,7 +133,7 @@ function describeChain(args: ChainNodesArgs, update: NodeUpdate) {
   };
 }
 
-/** Returns a membership for a step that runs before the update is complete. */
+/** Returns a membership for an action that runs before the update is complete. */
 function inProgress(membership: Chain["desired"], { fisco, update, applied }: Chain) {
   return {
     ...membership,
@@ -175,7 +175,7 @@ class Sealers extends Quorum {
   }
 }
 
-/** Returns the step that moves a node, rotates keys and checks the data, before any node starts. */
+/** Returns the action that moves a node, rotates keys and checks the data, before any node starts. */
 function preparation(chain: Chain): ActionCall {
   const { fisco, quorum, target, material, update, planned, applied, secrets } = chain;
   const { version, crypto, chainId, groupId, sdkCertificate, nodes } = fisco;
@@ -218,14 +218,14 @@ function preparation(chain: Chain): ActionCall {
 
 /**
  * Completes the membership.
- * @param opts must record no dependency, so that the step's result stays in the state when a server or all workloads are removed
+ * @param opts must record no dependency, so that the action's result stays in the state when a server or all workloads are removed
  */
 function consensusMembership(
   { plan, fisco, keys, update, desired, simulated, secrets }: Chain,
   simulation: pulumi.ResourceHook[],
   opts: pulumi.CustomResourceOptions,
 ): pulumi.Resource {
-  // `pulumi up --replace` on this step also reconciles the nodes that were changed only on the chain.
+  // `pulumi up --replace` on this action also reconciles the nodes that were changed only on the chain.
   const reset = async () => {
     await simulate(simulated);
     if (!pulumi.runtime.isDryRun())

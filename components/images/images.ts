@@ -49,8 +49,8 @@ export class Images extends pulumi.ComponentResource {
 
     const loads = new Map<string, ActionResource>();
     for (const server of new Set(images.flatMap((image) => image.servers))) {
-      const { forSteps, prepared } = args.server(server);
-      const spec = loadImageSpec(images, forSteps);
+      const { forActions, prepared } = args.server(server);
+      const spec = loadImageSpec(images, forActions);
       const options = { parent: this, dependsOn: [prepared] };
       if (spec)
         loads.set(
@@ -80,7 +80,7 @@ export class Images extends pulumi.ComponentResource {
 
   /** Builds an image from a release archive, on base images that the server has received. */
   #buildOn(server: string, image: BuiltImage): ActionResource {
-    const { forSteps, prepared } = this.#args.server(server);
+    const { forActions, prepared } = this.#args.server(server);
     const bases = Object.entries(image.build.bases).map(([argument, { name }]) => {
       const { reference } = defined(
         this.#args.images.find((one) => one.name === name),
@@ -88,11 +88,11 @@ export class Images extends pulumi.ComponentResource {
       );
       return [argument, { name, reference }] as const;
     });
-    const build = { ...image.build, bases: Object.fromEntries(bases), builder: forSteps };
+    const build = { ...image.build, bases: Object.fromEntries(bases), builder: forActions };
     const received = bases.flatMap(([, { name }]) => this.#present.get(server)?.get(name) ?? []);
     return new ActionResource(
       `${server}-build-${image.name}`,
-      { action: "images:Build", spec: buildSpec({ ...image, build }, [forSteps]) },
+      { action: "images:Build", spec: buildSpec({ ...image, build }, [forActions]) },
       { parent: this, dependsOn: [prepared, ...received] },
     );
   }
@@ -100,11 +100,11 @@ export class Images extends pulumi.ComponentResource {
   #deliverBuild(image: BuiltImage): void {
     const { images, server } = this.#args;
     const { repository, builder } = image.build;
-    // The first update may have to install Docker Engine or the mirror's CA on the builder, so this step can also build.
+    // The first update may have to install Docker Engine or the mirror's CA on the builder, so this action can also build.
     const involved = images
       .flatMap(({ servers }) => servers)
       .filter((name) => name === builder?.name || image.servers.includes(name));
-    const receivers = repository === undefined ? image.servers.map((name) => server(name).forSteps) : [];
+    const receivers = repository === undefined ? image.servers.map((name) => server(name).forActions) : [];
     const delivered = new ActionResource(
       `${image.name}-${image.architecture}-deliver`,
       { action: "images:Build", spec: buildSpec(image, receivers) },
@@ -146,7 +146,7 @@ export class Images extends pulumi.ComponentResource {
     const { network } = this.#args;
     const server = this.#args.server(service.server);
     const registry: RegistryEndpoint = {
-      server: server.forSteps,
+      server: server.forActions,
       port: service.ports[0]?.port ?? 0,
       username: access.username,
     };

@@ -3,7 +3,7 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { NamespaceSpec } from "../../src/actions/kubernetes/namespace.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import { actionCommand } from "../../src/state/steps.js";
+import { actionCommand } from "../../src/state/actions.js";
 import { fieldManager } from "../../src/topology/plan/kubernetes/as-applied.js";
 import { metadataOf, namespaceLabels } from "../../src/topology/plan/kubernetes/objects.js";
 import { merged } from "../../src/topology/plan/kubernetes/pods.js";

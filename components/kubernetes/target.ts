@@ -117,7 +117,7 @@ export class KubernetesTarget implements DeploymentTarget {
   }
 
   server(name: string): PreparedServer {
-    return { forSteps: serverOf(this.#context.plan, { server: name }), prepared: this.end };
+    return { forActions: serverOf(this.#context.plan, { server: name }), prepared: this.end };
   }
 
   imageOf(service: PlannedService): pulumi.Output<string> {

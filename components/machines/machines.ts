@@ -7,7 +7,7 @@ import { pendingHostKey } from "../../src/runtime/ssh/host-key.js";
 import {
   type MachineAddresses,
   type MachineSpec,
-  machineStepName,
+  machineActionName,
   withinStack,
 } from "../../src/state/machines.js";
 import {
@@ -45,13 +45,13 @@ export class Machines {
   readonly #opts: pulumi.CustomResourceOptions;
   readonly #guard: MachineGuard;
   readonly #machines: Readonly<Record<string, Machine>>;
-  readonly #steps = new Map<string, ActionResource>();
+  readonly #actions = new Map<string, ActionResource>();
   readonly #booted: Promise<KnownMachines>;
   #release = () => {};
 
   /**
    * @param stack planned with the machines in the state
-   * @param opts the options of the steps that wait for the first boot
+   * @param opts the options of the actions that wait for the first boot
    * @throws SettingsError if a machine is missing, unknown or without its options
    */
   constructor(
@@ -88,11 +88,11 @@ export class Machines {
     return Object.values(this.#machines).map(({ resource }) => resource);
   }
 
-  /** Adds a server's step to its dependencies. Resolves after {@link boot}. */
-  async withStepOf(server: string, others: readonly pulumi.Resource[]): Promise<pulumi.Resource[]> {
+  /** Adds a server's action to its dependencies. Resolves after {@link boot}. */
+  async withActionOf(server: string, others: readonly pulumi.Resource[]): Promise<pulumi.Resource[]> {
     await this.#booted;
-    const step = this.#steps.get(server);
-    return step ? [...others, step] : [...others];
+    const action = this.#actions.get(server);
+    return action ? [...others, action] : [...others];
   }
 
   /**
@@ -112,7 +112,7 @@ export class Machines {
     const resolved = Object.fromEntries(await Promise.all(entries));
     await this.#guard.recovered;
     this.#refuse([...findings, ...identityMistakes(resolved, this.#stack.previous)]);
-    // A step records its addresses, and the next update starts from them.
+    // An action records its addresses, and the next update starts from them.
     const settings = await checkOffline(this.#source, resolved, this.#stack);
     const booted = Object.entries(resolved).map(async ([name, { id, hostKey: _given, ...addresses }]) => {
       const { hostKey, ...ssh } = hostOf(settings, name).ssh;
@@ -206,7 +206,7 @@ export class Machines {
     };
   }
 
-  /** Registers the step that waits for a machine's first boot. @returns its host key, unless a preview does not know it */
+  /** Registers the action that waits for a machine's first boot. @returns its host key, unless a preview does not know it */
   async #pin(
     name: string,
     {
@@ -225,13 +225,13 @@ export class Machines {
     // Without an ID, the other values are placeholders.
     const spec = pulumi.output(id ?? machine.id).apply((resolved) => ({ ...known, id: resolved }));
     const dependsOn = [machine.resource, ...(machine.dependsOn ?? [])];
-    const step = new ActionResource(
-      machineStepName(name),
+    const action = new ActionResource(
+      machineActionName(name),
       { action: "server:Machine", spec },
       pulumi.mergeOptions(this.#opts, { dependsOn }),
     );
-    this.#steps.set(name, step);
-    const pinned = (await withoutDependency(step.result))?.hostKey;
+    this.#actions.set(name, action);
+    const pinned = (await withoutDependency(action.result))?.hostKey;
     if (pinned === undefined && !pulumi.runtime.isDryRun())
       throw runError(`the machine of ${name} has not booted, or was not targeted. Run pulumi up`);
     const recorded = this.#stack.previous.machines.get(name);

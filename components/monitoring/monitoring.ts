@@ -110,7 +110,7 @@ export class Monitoring extends pulumi.ComponentResource {
       const server = target.server(service.server);
       const after: pulumi.Resource[] = [networksReady];
       if (service.role === "alertmanager") {
-        const spec = { server: asHost(server.forSteps), image: target.imageOf(service) };
+        const spec = { server: asHost(server.forActions), image: target.imageOf(service) };
         after.push(
           new ActionResource(
             `${name}-alertmanager-config`,

@@ -35,14 +35,14 @@ export function withSidecarLabels(
 export function stopMemberHooks(
   sidecar: PlannedService,
   { name, container, stopSeconds }: PlannedService,
-  { forSteps }: Pick<Server, "forSteps">,
+  { forActions }: Pick<Server, "forActions">,
   checkCreation: () => Promise<void>,
   isNew: Promise<boolean>,
 ): pulumi.ResourceHookBinding {
   const stop = new pulumi.ResourceHook(`${sidecar.name}-may-be-made`, async () => {
     if (await isNew) return;
     await checkCreation();
-    const spec = { name, container, stopSeconds, server: forSteps };
+    const spec = { name, container, stopSeconds, server: forActions };
     await runCheck({ action: "stop-member", spec });
   });
   return { beforeCreate: [stop] };

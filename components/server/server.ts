@@ -1,11 +1,11 @@
 import type * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
-import { stepServer } from "../../src/actions/gates/member.js";
+import { actionServer } from "../../src/actions/gates/member.js";
 import type { PrepareServerSpec } from "../../src/actions/server/prepare.js";
 import type { Tier } from "../../src/config/enums.js";
 import type { Host } from "../../src/runtime/host.js";
-import { actionCommand } from "../../src/state/steps.js";
+import { actionCommand } from "../../src/state/actions.js";
 import type { MirrorCa } from "../../src/topology/plan/context.js";
 import type { PlannedServer } from "../../src/topology/plan/model/server.js";
 import { ActionResource, commandOnDelete, withStateCheck } from "../action.js";
@@ -40,8 +40,8 @@ export interface ServerArgs {
 export class Server extends pulumi.ComponentResource {
   readonly provider: docker.Provider;
 
-  /** The server, with the addresses and login that steps use. */
-  readonly forSteps: Host;
+  /** The server, with the addresses and login that actions use. */
+  readonly forActions: Host;
   readonly prepared: command.local.Command;
   readonly withTeardown: WithTeardown;
 
@@ -49,7 +49,7 @@ export class Server extends pulumi.ComponentResource {
     super("consortium:server:Server", name, {}, opts);
     const { server, network, ownRegistry } = args;
 
-    this.forSteps = stepServer(server);
+    this.forActions = actionServer(server);
     this.withTeardown = args.withTeardown;
 
     const { dataRoot, docker: installation } = server;
@@ -57,7 +57,7 @@ export class Server extends pulumi.ComponentResource {
     const spec = pulumi.all([network.id, ownRegistry?.caPem]).apply(
       ([networkId, registryCaPem]): PrepareServerSpec => ({
         ...common,
-        server: this.forSteps,
+        server: this.forActions,
         archive: installation?.archive,
         script: prepareScript({
           ...common,
@@ -82,7 +82,7 @@ export class Server extends pulumi.ComponentResource {
         `${name}-hosts`,
         {
           action: "server:HostsFile",
-          spec: { server: this.forSteps, stack: network.stack, hosts: server.hosts },
+          spec: { server: this.forActions, stack: network.stack, hosts: server.hosts },
         },
         { parent: this, dependsOn: [this.prepared] },
       );

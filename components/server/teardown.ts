@@ -1,6 +1,6 @@
 import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import { stepServer } from "../../src/actions/gates/member.js";
+import { actionServer } from "../../src/actions/gates/member.js";
 import type { Host, SshHost } from "../../src/runtime/host.js";
 import type { Status } from "../../src/state/status.js";
 import type { ResolvedImage } from "../../src/topology/plan/images/catalogue.js";
@@ -42,7 +42,7 @@ export function teardown(
         stack: network.stack,
         network: network.id,
         data: plan.data,
-        servers: plan.servers.map(stepServer),
+        servers: plan.servers.map(actionServer),
         machines: machineNames.length > 0 ? machineNames : undefined,
         registry,
         mirror,

@@ -34,7 +34,7 @@ export function dataGuard(
 ): pulumi.ResourceHookBinding {
   let requested: Promise<void> | undefined;
   const query = new pulumi.ResourceHook(name, () => {
-    requested ??= runCheck({ action: "data-loss-check", spec: { server: asHost(server.forSteps), data } });
+    requested ??= runCheck({ action: "data-loss-check", spec: { server: asHost(server.forActions), data } });
     return requested;
   });
   return { beforeCreate: [query] };

@@ -23,7 +23,7 @@ export function serviceReady(
       action: "gate:Service",
       spec: {
         name,
-        server: server.forSteps,
+        server: server.forActions,
         container: physical,
         checks: ready,
         ...(data ? { data } : {}),

@@ -3,12 +3,12 @@ import * as pulumi from "@pulumi/pulumi";
 import { uploadName } from "../../src/actions/wefe/upload/scripts.js";
 import type { UploadText } from "../../src/actions/wefe/upload/specs.js";
 import { asHost } from "../../src/runtime/pod.js";
-import { actionCommand } from "../../src/state/steps.js";
+import { actionCommand } from "../../src/state/actions.js";
 import { consoleProgram } from "../../src/topology/fisco/plan/plan.js";
 import type { Networks, Plan } from "../../src/topology/plan/model/plan.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { externalEndpoint } from "../../src/topology/plan/placement/addresses.js";
-import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/plan/contracts.js";
+import { contractsAction, contractVersion, unionContracts } from "../../src/topology/wefe/plan/contracts.js";
 import { isPackageSecret } from "../../src/topology/wefe/plan/secrets.js";
 import type {
   GeneratedConfig,
@@ -100,8 +100,8 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     const guards = this.#dataGuards(target, services);
 
     const gates = new Gates();
-    if (chain && services.some(({ after }) => after?.includes(contractsStep)))
-      gates.set(contractsStep, this.#contracts(target, chain));
+    if (chain && services.some(({ after }) => after?.includes(contractsAction)))
+      gates.set(contractsAction, this.#contracts(target, chain));
     const containers = new Map<string, Workload>();
     const memberGates: { readonly owner: string | undefined; readonly gate: ActionResource }[] = [];
     const start = (service: PlannedService): void => {
@@ -146,7 +146,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         ...Object.fromEntries(
           wefe.members.map(({ name, server }) => [
             name,
-            `http://${target.server(server).forSteps.address}/portal/login`,
+            `http://${target.server(server).forActions.address}/portal/login`,
           ]),
         ),
       },
@@ -171,11 +171,11 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     const console = plan.services.find(({ role }) => role === "fisco-console");
     if (!console) throw new Error("the union's contracts need the chain's console");
     return new ActionResource(
-      contractsStep,
+      contractsAction,
       {
         action: "fisco:Contracts",
         spec: {
-          server: asHost(target.server(console.server).forSteps),
+          server: asHost(target.server(console.server).forActions),
           container: console.container,
           program: consoleProgram(plan.networks.fisco?.groupId),
           contracts: unionContracts,
@@ -199,7 +199,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
       {
         action: "wefe:RootOrganization",
         spec: {
-          server: asHost(target.server(service.server).forSteps),
+          server: asHost(target.server(service.server).forActions),
           container: service.container,
           name,
           id: database.id,
@@ -271,11 +271,11 @@ function uploadedFiles(
     stack: network.stack,
     name: uploadName,
     root,
-    server: asHost(server.forSteps),
+    server: asHost(server.forActions),
     package: from,
     sources,
     texts: placed,
-    // The spec does not list the files inside the source directories, but the step must rerun when they change.
+    // The spec does not list the files inside the source directories, but the action must rerun when they change.
     digest: placement.digest,
   };
   return commandOnDelete(

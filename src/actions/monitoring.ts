@@ -18,7 +18,7 @@ export async function writeSignals(spec: SignalsSpec, connections: ConnectionPoo
   await Promise.race([recordStoreOf(spec, connections).signal(spec.signals), timeout]);
 }
 
-/** {@link writeSignals} as a step. */
+/** {@link writeSignals} as an action. */
 export const announceWork: Action<SignalsSpec> = {
   run: (spec) => ConnectionPool.during((connections) => writeSignals(spec, connections), failFast),
 };

@@ -1,4 +1,4 @@
-/** The quorum probes of all network types. They are apart from the steps, so that the exporter's bundle has no step. */
+/** The quorum probes of all network types. They are apart from the actions, so that the exporter's bundle has no action. */
 import { fabricProbes } from "./fabric/probes.js";
 import type { QuorumProbe } from "./gates/observe-members.js";
 

@@ -23,7 +23,7 @@ export interface GateMember extends StoredMember {
   readonly revocation?: PlannedService["revocation"];
   /** The CA of the certificates that the client port requires. Undefined: the port uses plain text. */
   readonly authority?: string;
-  /** The client certificate for that port. It is never part of a spec; the step adds it from its secrets. */
+  /** The client certificate for that port. It is never part of a spec; the action adds it from its secrets. */
   readonly client?: TlsClient;
   /** Set for a continuous probe. It omits the connection without TLS, for which a node logs an error. */
   readonly quiet?: true;
@@ -67,7 +67,7 @@ export interface GateQuorum<Member extends GateMember = GateMember> extends Watc
  */
 export interface ReadySpec {
   /**
-   * With `creations` (set by `CreationGuard`), the step only stops the broken members and returns their names as
+   * With `creations` (set by `CreationGuard`), the action only stops the broken members and returns their names as
    * `stopped`. Healthy members are checked later, each by its own quorum check.
    * Default: check the whole rolling update.
    */
@@ -91,11 +91,11 @@ export interface InSyncSpec {
 
 /**
  * Checks that the whole quorum is healthy, and writes the bootstrap marker on every member's server. If any member has
- * recovered from data loss, the step's result includes `rebuiltAt`, which maps each such member to its recovery time.
+ * recovered from data loss, the action's result includes `rebuiltAt`, which maps each such member to its recovery time.
  */
 export interface BootstrapGateSpec {
   readonly quorum: GateQuorum;
-  /** The containers' IDs. The step does not read them; they cause it to run again when a container is replaced. */
+  /** The containers' IDs. The action does not read them; they cause it to run again when a container is replaced. */
   readonly containers: readonly string[];
 }
 

@@ -5,7 +5,7 @@ import type { Finding } from "../config/findings.js";
 import type { ImageSettings, StackSettings } from "../config/schema.js";
 import type { Packages } from "../topology/plan/context.js";
 
-/** The certificates reach a step in an environment variable, which Linux limits to 128 KiB. */
+/** The certificates reach an action in an environment variable, which Linux limits to 128 KiB. */
 const maxBytes = 64 * 1024;
 
 interface ReadCa<Key extends keyof Packages> {

@@ -223,8 +223,8 @@ export interface MemberLifecycle {
     volume: Readonly<Record<"server" | "name", string>>,
     running: HeightsByService,
   ): Promise<readonly string[]>;
-  /** Returns the names of the steps that need other nodes than these. `*` stands for any text. */
-  networkWideSteps(plan: Plan, repaired: readonly PlannedService[]): readonly string[];
+  /** Returns the names of the actions that need other nodes than these. `*` stands for any text. */
+  networkWideActions(plan: Plan, repaired: readonly PlannedService[]): readonly string[];
   /** Removes a member from the network before it is rebuilt with new keys. */
   remove(leaving: LeavingMember): Promise<void>;
 }

@@ -13,7 +13,7 @@ import { startOperation } from "./power/start.js";
 import { stopOperation } from "./power/stop.js";
 import { deleteVolumesOperation } from "./recovery/delete-volumes.js";
 import { lastCopyRefusal } from "./recovery/last-copies.js";
-import { replaceOperation } from "./recovery/replace.js";
+import { recoverNodeOperation } from "./recovery/recover-node.js";
 
 /** The fields of an observation that a decision reads. */
 type Findings<T> = T extends ReadonlyMap<unknown, unknown> ? T : { readonly [K in keyof T]?: Findings<T[K]> };
@@ -62,7 +62,7 @@ decides("backup restore SERVICE --abandon", abandonServices, { moving: [] }, [
 
 decides(
   "recover node",
-  replaceOperation,
+  recoverNodeOperation,
   {
     service: node,
     quorum: { members: [] },

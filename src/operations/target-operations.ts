@@ -13,7 +13,7 @@ import type { InspectionSubject } from "./inspect/server-inspection.js";
 import type { ServerStats, ServiceStats } from "./inspect/stats-read.js";
 import type { StackVolume } from "./inspect/volume-use.js";
 import type { PurgeDecision } from "./recovery/purge-decision.js";
-import type { Replacement } from "./recovery/replacement.js";
+import type { RebuildDecision } from "./recovery/rebuild-decision.js";
 import type { StackRef } from "./stack/stack-ref.js";
 
 /** The operations of the CLI that differ between servers and a cluster. An instance applies to one plan. */
@@ -168,7 +168,7 @@ export interface VolumeInventory {
 }
 
 /** A member that is rebuilt after a data loss. */
-export interface MemberReset extends Pick<Replacement, "strategy"> {
+export interface MemberReset extends Pick<RebuildDecision, "strategy"> {
   readonly service: PlannedService;
   /** Name of the member's quorum. */
   readonly quorum: string;

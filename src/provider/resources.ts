@@ -14,7 +14,7 @@ import { sanitize, sanitizeLines } from "../runtime/sanitize.js";
 import { inScope, type Scope } from "../runtime/scope.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { SshPool } from "../runtime/ssh/pool.js";
-import { waitingIn } from "../state/steps.js";
+import { waitingIn } from "../state/actions.js";
 
 /** A resource's inputs or outputs in the engine's wire form. */
 export type Properties = Readonly<Record<string, unknown>>;

@@ -23,7 +23,7 @@ export const failFast: PoolPolicy = { ...interactiveDialPolicy, failFast: true }
 /** The servers that {@link ConnectionPool.excludeUnreachable} has excluded, by name. */
 const excluded = new Map<string, SshError>();
 
-/** The connections of one step or command. Each is opened on first use. */
+/** The connections of one action or command. Each is opened on first use. */
 export class ConnectionPool {
   readonly #connections = new Map<string, Promise<Connection>>();
   readonly #policy: PoolPolicy;

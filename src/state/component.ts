@@ -1,7 +1,7 @@
 /** The Pulumi type of the `Consortium` component. It is part of the URN of every resource in the component. */
 export const componentType = "consortium:index:Consortium";
 
-/** The Pulumi type of the step that pins a machine. It is outside the component, which cannot be planned before it. */
+/** The Pulumi type of the action that pins a machine. It is outside the component, which cannot be planned before it. */
 export const machineType = "consortium:server:Machine";
 
 /** The Pulumi type of the monitoring component. */

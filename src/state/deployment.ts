@@ -3,9 +3,9 @@
 import { z } from "zod";
 import type { Host } from "../runtime/host.js";
 import type { ClusterTarget } from "../runtime/pod.js";
-import { readCommands, readSteps } from "./read.js";
+import { type StoredAction, waitingIn } from "./actions.js";
+import { readActions, readCommands } from "./read.js";
 import { nameIn, ofType, type State } from "./resources.js";
-import { type Step, waitingIn } from "./steps.js";
 import { networkIdUrn } from "./stored-names.js";
 
 const named = z.object({ name: z.string() });
@@ -44,14 +44,14 @@ export interface Revision {
   readonly timeMs: number;
 }
 
-export function readRevision(state: State): Step<DeploymentRecord, Revision> | undefined {
+export function readRevision(state: State): StoredAction<DeploymentRecord, Revision> | undefined {
   const identity = z.object({
     id: z.string(),
     fixed: z.record(z.string(), z.string()),
     traits: z.array(z.string()),
   });
   const schema = z.object({ identities: z.array(identity), imageIds: z.record(z.string(), z.string()) });
-  return readSteps<DeploymentRecord, Revision>(state, "index:Revision", schema)[0];
+  return readActions<DeploymentRecord, Revision>(state, "index:Revision", schema)[0];
 }
 
 /** A server as the last preflight checked it. */
@@ -74,12 +74,12 @@ export function readPreflight(state: State) {
     };
   };
   const schema = z.object({ servers: z.array(z.object({ server: named, services: z.array(named) })) });
-  const [ofServers] = readSteps<{ readonly servers: readonly CheckedServer[] }>(
+  const [ofServers] = readActions<{ readonly servers: readonly CheckedServer[] }>(
     state,
     "gate:Preflight",
     schema,
   );
-  const [ofCluster] = readSteps<OfCluster>(state, "gate:ClusterPreflight", z.object({}));
+  const [ofCluster] = readActions<OfCluster>(state, "gate:ClusterPreflight", z.object({}));
   if (!ofServers && !ofCluster) return undefined;
   return {
     servers: ofServers?.spec.servers ?? [],
@@ -103,7 +103,7 @@ export function readPreparations(state: State): ReadonlyMap<string, string | und
 /** Returns the ID of the restic image on each server that has one. */
 export function readResticImages(state: State) {
   type Spec = { readonly server: Host; readonly image: string };
-  return readSteps<Spec>(state, "gate:ResticImage", z.object({ server: named, image: z.string() })).map(
+  return readActions<Spec>(state, "gate:ResticImage", z.object({ server: named, image: z.string() })).map(
     ({ spec }) => spec,
   );
 }
@@ -117,9 +117,9 @@ export interface StoredBuild {
   readonly servers: readonly Host[];
 }
 
-export function readBuilds(state: State): Step<StoredBuild>[] {
+export function readBuilds(state: State): StoredAction<StoredBuild>[] {
   const schema = named.extend({ reference: z.string(), build: z.object({ id: z.string() }), servers: hosts });
-  return readSteps<StoredBuild>(state, "images:Build", schema).filter(({ isForgotten }) => !isForgotten);
+  return readActions<StoredBuild>(state, "images:Build", schema).filter(({ isForgotten }) => !isForgotten);
 }
 
 /** The data policy for destroying a stack. */
@@ -154,7 +154,7 @@ export function readNamespace(state: State) {
   return readCommands<Spec>(state, "leave-namespace", z.object({ cluster: z.object({}) }))[0];
 }
 
-/** The name of the check's resource and step. States store it. */
+/** The name of the check's resource and action. States store it. */
 export const partnerCheckName = "partner-check";
 
 /** The other owners of a stack's networks, as of its last update. */
@@ -171,14 +171,14 @@ export function readPartnerCheck(state: State): PartnerCheckSpec | undefined {
   )[0];
 }
 
-/** Returns what the last update left to other owners, with the name of each step. */
-export function readWaiting(state: State): { readonly step: string; readonly line: string }[] {
+/** Returns what the last update left to other owners, with the name of each action. */
+export function readWaiting(state: State): { readonly action: string; readonly line: string }[] {
   return state
     .filter(({ isForgotten }) => !isForgotten)
-    .flatMap(({ urn, outputs }) => (waitingIn(outputs) ?? []).map((line) => ({ step: nameIn(urn), line })));
+    .flatMap(({ urn, outputs }) => (waitingIn(outputs) ?? []).map((line) => ({ action: nameIn(urn), line })));
 }
 
-/** A network's genesis settings, and the results of the steps that changed them, in order. */
+/** A network's genesis settings, and the results of the actions that changed them, in order. */
 export interface StoredGenesis {
   readonly initialValues: unknown;
   readonly transitions: readonly unknown[];
@@ -190,7 +190,7 @@ export function readGenesis(state: State): ReadonlyMap<string, StoredGenesis> {
   return new Map(
     ofType(state, /^consortium:\w+:GenesisRecord$/).map((record) => {
       const [, networkType = ""] = record.type.split(":");
-      const [first] = readSteps<z.infer<typeof schema>>([record], `${networkType}:GenesisRecord`, schema);
+      const [first] = readActions<z.infer<typeof schema>>([record], `${networkType}:GenesisRecord`, schema);
       const transitions = state
         .filter(
           (one) => one !== record && !one.delete && one.urn.includes(`consortium:${networkType}:Genesis$`),

@@ -5,7 +5,7 @@ import { machineType } from "./component.js";
 import { partnerCheckName, readTeardown } from "./deployment.js";
 import type { StateExport } from "./export.js";
 import { forgottenType, withForgotten } from "./forgotten.js";
-import { machineStepName, withinStack } from "./machines.js";
+import { machineActionName, withinStack } from "./machines.js";
 import { deletesWith } from "./read.js";
 import type { State, StateResource } from "./resources.js";
 import { inComponent, nameIn, ofType, resourcesOf, serverOf, withChanges } from "./resources.js";
@@ -28,7 +28,7 @@ export interface RemovedResource {
 
 /**
  * Removes a server's resources from the state: its preparation, its Docker provider with the images, volumes and
- * containers, and every step that depends on them. The next `up` reruns those steps, so gates are checked again and an
+ * containers, and every action that depends on them. The next `up` reruns those actions, so gates are checked again and an
  * empty peer rejoins its channels. Until then, the status reads their last runs from the record in `forgotten.ts`.
  */
 export function forgetServer(
@@ -36,11 +36,11 @@ export function forgetServer(
   server: string,
 ): { readonly state: StateExport; readonly removed: readonly RemovedResource[] } {
   const { state: left, removed } = withoutServer(withoutMachine(state, server), server);
-  const steps = removed.filter(
-    (one) => isProviderStep(one) && !one.delete && !one.urn.includes(`${serverType}$`),
+  const actions = removed.filter(
+    (one) => isProviderAction(one) && !one.delete && !one.urn.includes(`${serverType}$`),
   );
   return {
-    state: withForgotten(left, server, steps),
+    state: withForgotten(left, server, actions),
     removed: removed.map(({ urn, type, protect = false }) => ({
       urn,
       kind: type.slice(type.lastIndexOf(":") + 1),
@@ -58,12 +58,12 @@ function withoutMachine(state: StateExport, server: string): StateExport {
   const machine = statusIn(state).machines.get(server);
   if (!machine) return state;
   const all = state.deployment?.resources ?? [];
-  const step = new Set(
-    ofType(all, machineType).flatMap(({ urn }) => (nameIn(urn) === machineStepName(server) ? urn : [])),
+  const pins = new Set(
+    ofType(all, machineType).flatMap(({ urn }) => (nameIn(urn) === machineActionName(server) ? urn : [])),
   );
   const resources = all
-    .filter(({ urn }) => !step.has(urn))
-    .map((one) => withoutReferences(one, step))
+    .filter(({ urn }) => !pins.has(urn))
+    .map((one) => withoutReferences(one, pins))
     .map((one) =>
       !one.delete && withinStack(one.urn) === machine.resource
         ? { ...one, protect: false, taint: true }
@@ -102,7 +102,7 @@ export function withinProgram(current: StateExport, saved: StateExport): StateEx
   return { ...saved, deployment: { ...saved.deployment, resources } };
 }
 
-/** Removes all servers from the state of a backup. No step is remembered, because the restore repeats the effect of each. */
+/** Removes all servers from the state of a backup. No action is remembered, because the restore repeats the effect of each. */
 export function forgetAllServers(saved: StateExport): StateExport {
   const { servers = [], formerServers = [] } = statusIn(saved).teardown ?? {};
   return [...servers, ...formerServers].reduce(
@@ -114,7 +114,7 @@ export function forgetAllServers(saved: StateExport): StateExport {
 /** Removes the cluster's objects from the state of a backup. */
 export function forgetCluster(state: StateExport): StateExport {
   const claim = resourcesOf(state).find((one) => deletesWith("leave-namespace", one))?.urn;
-  // A step that only waits for the claim has no effect in the cluster. Running it again could create another genesis block.
+  // An action that only waits for the claim has no effect in the cluster. Running it again could create another genesis block.
   const resources = state.deployment?.resources?.map((one) => withoutReferences(one, new Set([claim ?? ""])));
   return forgetResources(
     { ...state, deployment: { ...state.deployment, resources: resources ?? [] } },
@@ -135,7 +135,7 @@ function withoutServer(state: StateExport, server: string): ForgetResult {
 }
 
 /**
- * Removes the lost resources from the state, with their children and the steps that depend on them.
+ * Removes the lost resources from the state, with their children and the actions that depend on them.
  * @param edit changes the resources that remain
  */
 export function forgetResources(
@@ -147,10 +147,10 @@ export function forgetResources(
   const removed = new Set<string>();
   for (const resource of resources)
     if (removed.has(resource.parent ?? "") || isLost(resource)) removed.add(resource.urn);
-  // A state lists each resource after its dependencies, so one pass also finds steps that depend on removed steps.
+  // A state lists each resource after its dependencies, so one pass also finds actions that depend on removed actions.
   for (const resource of resources)
     if (
-      (isProviderStep(resource) || resource.type === "command:local:Command") &&
+      (isProviderAction(resource) || resource.type === "command:local:Command") &&
       !isTeardown(resource) &&
       !deletesWith(partnerCheckName, resource) &&
       referencesOf(resource).some((urn) => removed.has(urn))
@@ -187,7 +187,7 @@ export function withoutReferences(resource: StateResource, removed: ReadonlySet<
   };
 }
 
-const isProviderStep = ({ type, outputs }: StateResource) =>
+const isProviderAction = ({ type, outputs }: StateResource) =>
   type.startsWith("consortium:") && outputs?.applied !== undefined;
 
 const isTeardown = (resource: StateResource) => deletesWith("teardown", resource);

@@ -5,10 +5,7 @@ import { type Deployment, inComponent, resourcesOf, revealSecrets } from "./reso
 export type StateExport = Deployment;
 
 /** Limits updates to the `Consortium` component if the state has one, even if its settings are in the stack file. */
-export function limitedTo<Place extends { readonly component?: true }>(
-  state: StateExport,
-  stackRef: Place,
-): Place {
+export function limitedTo<Ref extends { readonly component?: true }>(state: StateExport, stackRef: Ref): Ref {
   return resourcesOf(state).some(inComponent) ? { ...stackRef, component: true } : stackRef;
 }
 

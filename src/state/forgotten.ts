@@ -1,5 +1,5 @@
 /**
- * The record of `recover server`. That command removes every step that depends on the lost server, so that the next update
+ * The record of `recover server`. That command removes every action that depends on the lost server, so that the next update
  * runs it again. The record keeps their last runs, so the status of the other servers stays as it was. The program does not
  * register it, so Pulumi deletes it at the end of the first update that completes.
  */
@@ -23,14 +23,14 @@ const schema = z.object({
   steps: z.array(z.object({ urn: z.string(), type: z.string() })),
 });
 
-/** Returns the record, without the steps that have run again since. @throws StatusError */
+/** Returns the record, without the actions that have run again since. @throws StatusError */
 export function readForgotten(state: State): Forgotten {
   const { servers = [], steps = [] } = readCompressed<Forgotten>(state, forgottenType, schema) ?? {};
   const current = new Set(state.map(({ urn }) => urn));
   return { servers, steps: steps.filter(({ urn }) => !current.has(urn)) };
 }
 
-/** Returns a state whose record also has this server and these steps. */
+/** Returns a state whose record also has this server and these actions. */
 export function withForgotten(state: Deployment, server: string, removed: State): Deployment {
   const resources = resourcesOf(state);
   const earlier = readForgotten(resources);

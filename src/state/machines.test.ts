@@ -14,7 +14,7 @@ const component = resource(componentType, "ledger");
 const provider = (id: string) => resource("pulumi:providers:consortium", "default", { id });
 const tls = resource("pulumi:providers:tls", "default", { id: "t" });
 const vm = (name: string, id: string) => resource("cloud:index:Vm", name, { id });
-const step = (name: string, id: string) => resource("consortium:server:Machine", `${name}-machine`, { id });
+const action = (name: string, id: string) => resource("consortium:server:Machine", `${name}-machine`, { id });
 const key = resource(`${componentType}$tls:index:PrivateKey`, "ca", { provider: `${tls.urn}::t` });
 const gate = (providerId: string, dependencies: string[]) =>
   resource(`${componentType}$consortium:gate:Ready`, "ready", {
@@ -27,7 +27,7 @@ const saved = stateOf(
   tls,
   vm("s1", "old"),
   vm("s2", "old"),
-  step("s1", "old"),
+  action("s1", "old"),
   component,
   key,
   gate("old", [key.urn, vm("s2", "").urn]),
@@ -35,12 +35,12 @@ const saved = stateOf(
 
 test("a restore keeps the program's current machines, and takes only the network from the backup", () => {
   const record = resource("cloud:index:Dns", "name", { dependencies: [vm("s1", "").urn, component.urn] });
-  const current = stateOf(provider("new"), vm("s1", "new"), step("s1", "new"), component, record);
+  const current = stateOf(provider("new"), vm("s1", "new"), action("s1", "new"), component, record);
   expect(withinProgram(current, saved)).toEqual(
     stateOf(
       provider("new"),
       vm("s1", "new"),
-      step("s1", "new"),
+      action("s1", "new"),
       { ...record, dependencies: [vm("s1", "").urn] },
       tls,
       component,

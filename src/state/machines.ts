@@ -2,10 +2,10 @@
 
 import { z } from "zod";
 import type { SshTarget } from "../runtime/ssh/target.js";
-import { readSteps } from "./read.js";
+import { readActions } from "./read.js";
 import type { State } from "./resources.js";
 
-/** The input of the step that waits for a machine's first boot. */
+/** The input of the action that waits for a machine's first boot. */
 export interface MachineSpec {
   /** The server's name. */
   readonly name: string;
@@ -30,8 +30,8 @@ export interface PinnedMachine {
   readonly hostKey: string;
 }
 
-/** Returns the name of the step that pins a server's machine. */
-export const machineStepName = (server: string) => `${server}-machine`;
+/** Returns the name of the action that pins a server's machine. */
+export const machineActionName = (server: string) => `${server}-machine`;
 
 /** Returns the machines that have booted, by server. */
 export function readMachines(state: State): ReadonlyMap<string, MachineSpec & PinnedMachine> {
@@ -41,8 +41,8 @@ export function readMachines(state: State): ReadonlyMap<string, MachineSpec & Pi
     resource: z.string(),
     addresses: z.object({}),
   });
-  const steps = readSteps<MachineSpec, PinnedMachine>(state, "server:Machine", schema);
-  return new Map(steps.map(({ spec, result }) => [spec.name, { ...spec, ...result }]));
+  const actions = readActions<MachineSpec, PinnedMachine>(state, "server:Machine", schema);
+  return new Map(actions.map(({ spec, result }) => [spec.name, { ...spec, ...result }]));
 }
 
 /** Returns a URN as {@link MachineSpec.resource} stores it, so that renaming the stack does not change it. */

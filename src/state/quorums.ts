@@ -3,10 +3,10 @@
 import { z } from "zod";
 import type { HostOrPod } from "../runtime/pod.js";
 import { readForgotten } from "./forgotten.js";
-import { readCommands, readSteps } from "./read.js";
+import { readActions, readCommands } from "./read.js";
 import type { State } from "./resources.js";
 
-/** A quorum member, as the steps store it. */
+/** A quorum member, as the actions store it. */
 export interface StoredMember {
   readonly name: string;
   readonly container: string;
@@ -56,7 +56,7 @@ export function readQuorums(state: State): QuorumStatus[] {
   const lost = readForgotten(state).servers;
   const gatesOf = (type: string) =>
     new Map(
-      readSteps<GateSpec>(state, type, gate).map(({ spec: { quorum, containers }, isForgotten }) => {
+      readActions<GateSpec>(state, type, gate).map(({ spec: { quorum, containers }, isForgotten }) => {
         const members = quorum.members.filter(({ server }) => !isForgotten || !lost.includes(server.name));
         return [quorum.name, { ...quorum, members, containers }];
       }),
@@ -80,6 +80,6 @@ export function readDeployedMembers(state: State): DeployedMember[] {
 /** Returns the server of each service outside a quorum that has passed its gate and has data, by name. */
 export function readServicesWithData(state: State): ReadonlyMap<string, string> {
   type Spec = { readonly name: string; readonly server: HostOrPod; readonly data?: unknown };
-  const steps = readSteps<Spec>(state, "gate:Service", member.omit({ volumes: true }));
-  return new Map(steps.flatMap(({ spec }) => (spec.data ? [[spec.name, spec.server.name]] : [])));
+  const actions = readActions<Spec>(state, "gate:Service", member.omit({ volumes: true }));
+  return new Map(actions.flatMap(({ spec }) => (spec.data ? [[spec.name, spec.server.name]] : [])));
 }

@@ -1,10 +1,10 @@
-/** Reads and validates the records, steps and Commands in a state. Only the parts of the status import it. */
+/** Reads and validates the records, actions and Commands in a state. Only the parts of the status import it. */
 
 import { gunzipSync } from "node:zlib";
 import type { z } from "zod";
+import { actionCommand, type StoredAction, type Waiting } from "./actions.js";
 import { damaged, type RecordKind, recordName } from "./records.js";
 import { nameIn, ofType, type State, type StateResource } from "./resources.js";
-import { actionCommand, type Step, type Waiting } from "./steps.js";
 
 /** Returns the stored value itself: a parsed copy would have its keys in another order, which changes inputs. */
 function validated<Value>(name: string, schema: z.ZodType, value: unknown): Value {
@@ -68,15 +68,15 @@ export function readRecords<Value>(
 }
 
 /**
- * Returns the steps of a type such as `gate:Ready`.
+ * Returns the actions of a type such as `gate:Ready`.
  * @param schema the fields of their specs on which a decision depends
  * @throws StatusError
  */
-export function readSteps<Spec, Result = Waiting>(
+export function readActions<Spec, Result = Waiting>(
   state: State,
   type: string,
   schema: z.ZodType,
-): Step<Spec, Result>[] {
+): StoredAction<Spec, Result>[] {
   return ofType(state, `consortium:${type}`).map(({ urn, outputs, isForgotten }) => {
     const name = nameIn(urn);
     return {

@@ -6,20 +6,20 @@ import { storedResource, storedStatus } from "./testing.js";
 
 const stash = (urn: string, input: unknown) => ({ urn, type: "pulumi:index:Stash", outputs: { input } });
 const command = (create: string) => storedResource("command:local:Command", "command", { create });
-const step = (name: string) => command(`node -e "import('consortium/step')" ${name}`);
+const action = (name: string) => command(`node -e "import('consortium/step')" ${name}`);
 const kind = { name: "ledger", schema: z.strictObject({ height: z.int() }) };
 
 test.each([
   { what: "an empty state", state: [] },
-  { what: "a first update that was killed before its preflight", state: [step("genesis")] },
+  { what: "a first update that was killed before its preflight", state: [action("genesis")] },
   { what: "a user's own command", state: [command("make preflight")] },
-  { what: "the current format", state: [step("revision"), stash("::status-format", { format: 6 })] },
+  { what: "the current format", state: [action("revision"), stash("::status-format", { format: 6 })] },
 ])("$what is accepted", ({ state }) => {
   expect(() => requireFormat({ deployment: { resources: state } }, "the state")).not.toThrow();
 });
 
 test.each([
-  { state: [step("revision")], reason: "Use commit 3b87ab20" },
+  { state: [action("revision")], reason: "Use commit 3b87ab20" },
   { state: [command("node steps/run.mjs preflight")], reason: "Use commit 3b87ab20" },
   { state: [stash("::status-format", { format: 7 })], reason: "the state has format 7" },
   { state: [stash("::status-format", { format: 1 })], reason: "Use commit cbb5acf8" },

@@ -1,8 +1,8 @@
 /** Pulumi's state format. Only this folder and each network type's `state` module import it. */
 
+import { actionCommand } from "./actions.js";
 import { componentType, machineType } from "./component.js";
 import { formatRecord, secretEnvSalt } from "./records.js";
-import { actionCommand } from "./steps.js";
 import { networkIdUrn } from "./stored-names.js";
 
 /** The parts of `pulumi stack export` that are read. They are never printed. */
@@ -43,7 +43,7 @@ export interface StateResource {
   readonly delete?: boolean;
   /** Whether it was deleted and its replacement is pending. */
   readonly pendingReplacement?: boolean;
-  /** Set for a step that is read from the record of `recover server`, and is no longer a resource. */
+  /** Set for an action that is read from the record of `recover server`, and is no longer a resource. */
   readonly isForgotten?: true;
   readonly inputs?: Readonly<Record<string, unknown>>;
   readonly outputs?: Readonly<Record<string, unknown>>;

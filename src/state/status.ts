@@ -33,7 +33,7 @@ import {
   readWorkloads,
 } from "./workloads.js";
 
-/** A function that reads one part of the status. It gets the network's resources, followed by the forgotten steps. */
+/** A function that reads one part of the status. It gets the network's resources, followed by the forgotten actions. */
 type Reader<Part> = (state: State) => Part;
 
 /** What the engine knows about a resource. The program gets only its URN. */

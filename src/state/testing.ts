@@ -1,10 +1,10 @@
+import { actionCommand } from "./actions.js";
 import type { StateExport } from "./export.js";
 import type { Journal, JournalEntry } from "./journal.js";
 import { journalType } from "./journal.js";
 import type { State, StateResource } from "./resources.js";
 import { nameIn, resourcesOf } from "./resources.js";
 import { statusIn } from "./status.js";
-import { actionCommand } from "./steps.js";
 
 /** Returns a resource as a state has it. */
 export const storedResource = (

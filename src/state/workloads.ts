@@ -4,7 +4,7 @@ import { z } from "zod";
 import { specAnnotation } from "../runtime/kubernetes/names.js";
 import type { ObjectHead } from "../runtime/kubernetes/paths.js";
 import { labelKey } from "../runtime/stored-names.js";
-import { readSteps } from "./read.js";
+import { readActions } from "./read.js";
 import {
   hasOwnParent,
   holdsSecret,
@@ -37,8 +37,8 @@ type Entries = readonly Readonly<Record<string, string>>[];
 
 /** Returns the workloads by resource name, which is that of the container or of the pod. */
 export function readWorkloads(state: State): ReadonlyMap<string, StoredWorkload> {
-  // The pod of a StatefulSet is replaced by a later step, which may have failed.
-  const revisions = readSteps<{ readonly pod: { readonly name: string }; readonly spec: string }>(
+  // The pod of a StatefulSet is replaced by a later action, which may have failed.
+  const revisions = readActions<{ readonly pod: { readonly name: string }; readonly spec: string }>(
     state,
     "kubernetes:PodRevision",
     z.object({ pod: z.object({ name: z.string() }), spec: z.string() }),

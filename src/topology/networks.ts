@@ -60,7 +60,7 @@ export function enginesOf(plan: Plan): EngineRange {
   const own = networkTypes
     .map((kind) => kind.requirements?.engines?.(plan))
     .find((range) => range !== undefined);
-  // `reason` is part of the preflight step's input. Changing it reruns the step.
+  // `reason` is part of the preflight action's input. Changing it reruns the action.
   return own ?? { minimum: oldestEngine, reason: "the oldest that networks were run on" };
 }
 

@@ -16,7 +16,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { dockerSshOptions } from "../../components/server/connection.js";
 import { toolEnvironment } from "../../dev/tools/environment.js";
 import { root } from "../../src/runtime/checkout.js";
-import { actionCommand } from "../../src/state/steps.js";
+import { actionCommand } from "../../src/state/actions.js";
 import { referenceStack } from "../../src/topology/testing/stack.js";
 
 /** A project that has installed the package's tarball. */

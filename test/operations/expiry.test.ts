@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { observeMembers } from "../../src/actions/gates/observe-members.js";
 import { quorum } from "../../src/actions/gates/testing.js";
 import { loadQuorumProbe } from "../../src/actions/probes.js";
-import { planReplacement } from "../../src/operations/recovery/replacement.js";
+import { decideRebuild } from "../../src/operations/recovery/rebuild-decision.js";
 import type { ServiceHandle } from "../../src/runtime/runtime.js";
 import { raftRules } from "../../src/topology/fabric/health/quorums/raft.js";
 import { sealerRules } from "../../src/topology/fisco/health/quorum/sealer.js";
@@ -138,7 +138,7 @@ test.each([
   "while the other members' certificates are expired, a $rules.kind member with data=$data may be replaced: $allowed",
   ({ rules, data, allowed }) => {
     const health = withMember(withMember({ ...ensemble("sxs"), rules }, "1", expired), "3", crashLoop);
-    const { refused } = planReplacement({
+    const { refused } = decideRebuild({
       name: "2",
       quorum: quorumOf(3),
       health,

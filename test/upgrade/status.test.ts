@@ -8,7 +8,7 @@ import { describe, expect, test } from "vitest";
 import { byName } from "../../src/config/order.js";
 import { desiredFromState } from "../../src/operations/inspect/drift-desired.js";
 import { uncopiedLedgers } from "../../src/operations/inspect/unfinished.js";
-import { forgetRefusals, observeLostServer } from "../../src/operations/recovery/forget.js";
+import { observeLostServer, recoverServerRefusals } from "../../src/operations/recovery/recover-server.js";
 import { forgetAllServers, forgetServer } from "../../src/state/edits.js";
 import type { StateExport } from "../../src/state/export.js";
 import { forgottenType } from "../../src/state/forgotten.js";
@@ -185,7 +185,7 @@ test("recover server refuses to give up the only replica, also after another ser
     .replaceAll("198.51.100.", "127.0.0.")
     .replace(/(port\\*":)22\b/g, (_, key) => `${key}9`);
   for (const state of [JSON.parse(text), forget(JSON.parse(text), "s0")])
-    expect(forgetRefusals(await observeLostServer(state, "s3", []))).toContainEqual({
+    expect(recoverServerRefusals(await observeLostServer(state, "s3", []))).toContainEqual({
       message: expect.stringContaining("no other server has a replica of peers-Org0"),
       accept: "data-loss",
     });

@@ -19,7 +19,7 @@ export interface PublicBundle {
   readonly clientCas?: ClientCas | undefined;
 }
 
-/** Converts a bundle to the format of step specs. */
+/** Converts a bundle to the format of action specs. */
 export function bundleSpec({ mspId, caPem, tlsCaPem, otherCas, crls, clientCas }: PublicBundle) {
   return {
     mspId,

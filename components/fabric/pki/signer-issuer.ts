@@ -6,7 +6,7 @@ import { summarize } from "../../../src/protocols/formats/certificate-summary.js
 import type { Unsigned } from "../../../src/protocols/formats/unsigned.js";
 import type { Status } from "../../../src/state/status.js";
 import { storedSignatures } from "../../../src/topology/fabric/state/pki.js";
-import { stepNamed } from "../../../src/topology/fabric/state/status.js";
+import { actionNamed } from "../../../src/topology/fabric/state/status.js";
 import { ActionResource, requiredResult, runAction, runsOnce } from "../../action.js";
 import type { CertificateAuthority, ExternalIssuer } from "../../pki/certificate-authority.js";
 import { onlyAfterAll } from "../../revision.js";
@@ -19,7 +19,7 @@ export interface SignerContext {
   /** The organisations whose certificates stay as they are stored, wherever the last update ended. */
   readonly failedSigners: readonly string[];
   /** Receives the resources that call a signer. */
-  readonly steps: ActionResource[];
+  readonly actions: ActionResource[];
 }
 
 /**
@@ -36,18 +36,18 @@ export class SignerIssuer implements ExternalIssuer {
   }
 
   publicKey(resource: string, opts: pulumi.CustomResourceOptions): pulumi.Output<string> {
-    const step = new ActionResource(
+    const action = new ActionResource(
       resource,
       { action: "signer:Key", spec: { key: this.#key } },
       { ...opts, ...runsOnce },
     );
-    this.#context.steps.push(step);
-    return requiredResult(step).apply(({ publicKeyPem }) => publicKeyPem);
+    this.#context.actions.push(action);
+    return requiredResult(action).apply(({ publicKeyPem }) => publicKeyPem);
   }
 
   certify(...[resource, { renewBeforeHours, ...request }, opts]: Parameters<ExternalIssuer["certify"]>) {
     const action = "signer:Certificate";
-    const last = stepNamed(storedSignatures(this.#context.previous).certificates, resource);
+    const last = actionNamed(storedSignatures(this.#context.previous).certificates, resource);
     const { serial, issuer = "", notAfter = "" } = last ? summarize(last.result.certPem) : {};
     const isDue =
       !this.#context.unavailable.includes(issuer) &&
@@ -56,20 +56,20 @@ export class SignerIssuer implements ExternalIssuer {
     const spec = pulumi
       .output(request)
       .apply((known) => this.#spec<SpecOf<typeof action>>({ ...known, renews }, last?.spec));
-    const step = new ActionResource(
+    const signing = new ActionResource(
       resource,
       { action, spec },
       { ...opts, ...(!request.issuer && runsOnce) },
     );
-    this.#context.steps.push(step);
-    const certificatePem = requiredResult(step).apply(({ certPem }) => certPem);
+    this.#context.actions.push(signing);
+    const certificatePem = requiredResult(signing).apply(({ certPem }) => certPem);
     return {
       certificatePem,
       notAfter: certificatePem.apply((pem) => summarize(pem).notAfter.replace(".000", "")),
     };
   }
 
-  /** Signs a CRL or a copy of a certificate, after the earlier steps. @param resource undefined to sign now, and store nothing */
+  /** Signs a CRL or a copy of a certificate, after the earlier actions. @param resource undefined to sign now, and store nothing */
   sign(
     resource: string | undefined,
     ca: CertificateAuthority,
@@ -77,21 +77,21 @@ export class SignerIssuer implements ExternalIssuer {
   ): pulumi.Output<string> {
     const action = "signer:Signature";
     const last = resource
-      ? stepNamed(storedSignatures(this.#context.previous).documents, resource)
+      ? actionNamed(storedSignatures(this.#context.previous).documents, resource)
       : undefined;
     const spec = pulumi
       .all([ca.certificatePem, document.apply(({ content }) => Buffer.from(content).toString("base64"))])
       .apply(([issuer, content]) => this.#spec<SpecOf<typeof action>>({ issuer, content }, last?.spec));
-    const step =
+    const signing =
       resource &&
       new ActionResource(
         resource,
         { action, spec },
-        { parent: ca, hideDiffs: ["spec"], dependsOn: onlyAfterAll([...this.#context.steps]) },
+        { parent: ca, hideDiffs: ["spec"], dependsOn: onlyAfterAll([...this.#context.actions]) },
       );
-    if (step) this.#context.steps.push(step);
-    const result: pulumi.OutputInstance<{ signature: string }> = step
-      ? requiredResult(step)
+    if (signing) this.#context.actions.push(signing);
+    const result: pulumi.OutputInstance<{ signature: string }> = signing
+      ? requiredResult(signing)
       : spec.apply((known) => runAction({ action, spec: known }));
     return result.apply(({ signature }) =>
       document.apply((one) => one.withSignature(Buffer.from(signature, "base64"))),

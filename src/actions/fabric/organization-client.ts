@@ -385,7 +385,7 @@ export class OrganizationClient {
 }
 
 /**
- * Returns a step that runs `work` as the identity in the step's secrets. It does nothing while `isAbsent` is set, which
+ * Returns an action that runs `work` as the identity in the action's secrets. It does nothing while `isAbsent` is set, which
  * means that the organisation still waits for admission to the channel.
  */
 export function adminAction<Spec extends { readonly adminContext: AdminContext }, Result>(

@@ -25,7 +25,7 @@ import {
 import type { PlannedOrganization, PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import { issuedIn, storedSignatures } from "../../topology/fabric/state/pki.js";
 import type { CertificateSpec, SignatureSpec } from "../../topology/fabric/state/specs.js";
-import { stepNamed } from "../../topology/fabric/state/status.js";
+import { actionNamed } from "../../topology/fabric/state/status.js";
 import type { Action } from "../action.js";
 import type { SignerCheck } from "../network-type.js";
 import { asSignerError, SignerError } from "../signer-error.js";
@@ -204,7 +204,7 @@ export async function checkSigners(plan: PlanWithFabric, status: Status): Promis
       if (!error) continue;
       // An interrupted update may have signed the CRL, which is its last signature.
       const crl = `${organization.name}-${key.name.replace(key.kind, "ca")}-crl`;
-      const { content = "" } = stepNamed(storedSignatures(status).documents, crl)?.spec ?? {};
+      const { content = "" } = actionNamed(storedSignatures(status).documents, crl)?.spec ?? {};
       const unsigned = unrecorded.filter(
         ({ serials }) => !listsSerials(Buffer.from(content, "base64"), serials),
       );

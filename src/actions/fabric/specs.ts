@@ -98,7 +98,7 @@ export interface GenesisSpec {
 /** `fabric:FetchedGenesisBlock`: fetches a channel's genesis block, or creates it if the channel is new. Result as for `genesis`. */
 export interface FirstBlockSpec extends GenesisSpec {
   readonly orderers: readonly DialledOrderer[];
-  /** Timeout of the whole step. */
+  /** Timeout of the whole action. */
   readonly deadlineSeconds: number;
 }
 
@@ -124,7 +124,7 @@ export interface ReleasingOrganization {
   /** Its peers in the channel, and their chaincode servers. */
   readonly peers: readonly FabricNode[];
   readonly servers: readonly ChaincodeServer[];
-  /** The step ignores this input. It changes with each installation, and so after an interrupted release is reverted. */
+  /** The action ignores this input. It changes with each installation, and so after an interrupted release is reverted. */
   readonly installedAt?: string | undefined;
   /** Set while it waits for admission to the channel. */
   readonly isAbsent?: true | undefined;

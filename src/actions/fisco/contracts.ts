@@ -41,7 +41,7 @@ export const fiscoContracts: Action<FiscoContractsSpec> = {
 /** Runs a console command and returns its output. */
 export type ConsoleCommand = (...words: string[]) => Promise<string>;
 
-/** Runs the step with the given console. @throws Error with the contract name and the console's output */
+/** Runs the action with the given console. @throws Error with the contract name and the console's output */
 export async function deployMissing(
   { contracts, version }: Pick<FiscoContractsSpec, "contracts" | "version">,
   console: ConsoleCommand,

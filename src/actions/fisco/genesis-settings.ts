@@ -12,7 +12,7 @@ export interface FiscoGenesisResult {
 }
 
 /** Returns the current time. A second run would create a different chain, so the state retains the first result. */
-export const fiscoGenesisStep: Action<FiscoGenesisSpec, Record<string, never>, FiscoGenesisResult> = {
+export const fiscoGenesisAction: Action<FiscoGenesisSpec, Record<string, never>, FiscoGenesisResult> = {
   async run(): Promise<FiscoGenesisResult> {
     return { timestampMs: Date.now() };
   },

@@ -4,7 +4,7 @@ import type { NetworkActions } from "../network-type.js";
 /** The actions of a FISCO BCOS network. */
 export const fiscoActions = {
   actions: {
-    "fisco:GenesisRecord": async () => (await import("./genesis-settings.js")).fiscoGenesisStep,
+    "fisco:GenesisRecord": async () => (await import("./genesis-settings.js")).fiscoGenesisAction,
     "fisco:Contracts": async () => (await import("./contracts.js")).fiscoContracts,
     // Its spec is a record that only has to be stored in the state.
     "fisco:ChainRecord": async () => ({ run: async (_record: ChainRecord) => undefined }),

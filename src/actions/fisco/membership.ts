@@ -8,7 +8,7 @@ import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { Waiting } from "../../state/steps.js";
+import type { Waiting } from "../../state/actions.js";
 import { changeText, type DesiredMember } from "../../topology/fisco/changes/membership.js";
 import type { SealerHealth } from "../../topology/fisco/health/quorum/consensus.js";
 import { nextChange, simulateChanges } from "../../topology/fisco/health/quorum/next-change.js";

@@ -35,7 +35,7 @@ export interface Move {
 
 /**
  * Takes a node out of consensus, stops it and fills its new volume. The update then replaces its container, and the
- * membership step restores its role. The old volume is never changed. A repeated call resumes
+ * membership action restores its role. The old volume is never changed. A repeated call resumes
  * the copy. Requires the lease.
  * @throws Error with the remedy. A node that was stopped is started again
  */

@@ -106,10 +106,7 @@ export function parseLost(printed: string): LostVolume[] {
 }
 
 /** Formats the error for lost volumes, with remedies. */
-export function lostText(
-  { server, data }: Omit<DataLossCheckSpec, "step">,
-  lost: readonly LostVolume[],
-): string {
+export function lostText({ server, data }: DataLossCheckSpec, lost: readonly LostVolume[]): string {
   return [
     `Services on ${server.name} have lost their data; no container was created on the affected volumes.`,
     ...lost.flatMap(({ volume, is }) => [

@@ -29,8 +29,8 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
   };
 }
 
-/** Returns the name, address and SSH login of a planned server, for use in step specs. */
-export function stepServer({ name, address, listenAddress, ssh }: PlannedServer): Host {
+/** Returns the name, address and SSH login of a planned server, for use in action specs. */
+export function actionServer({ name, address, listenAddress, ssh }: PlannedServer): Host {
   return { name, address, ...(listenAddress === undefined ? {} : { listenAddress }), ssh };
 }
 
@@ -40,7 +40,7 @@ export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedServic
   if (pod) return pod;
   const server = servers.find(({ name }) => name === service.server);
   if (!server) throw new Error(`no server ${service.server} in the plan`);
-  return stepServer(server);
+  return actionServer(server);
 }
 
 /** Converts a planned quorum to the input of a gate. */

@@ -40,7 +40,7 @@ export function lacksImage(servers: readonly Host[], references: readonly string
   }, failFast);
 }
 
-/** Runs the step over an open connection. @throws Error with the server, the image and the engine's last output */
+/** Runs the action over an open connection. @throws Error with the server, the image and the engine's last output */
 export async function loadImages(
   connection: Connection,
   { server, images }: LoadImageSpec,

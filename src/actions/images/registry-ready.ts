@@ -18,7 +18,7 @@ export const registryReady: Action<RegistryReadySpec, RegistrySecrets> = {
 export async function awaitRegistry(
   client: Pick<RegistryClient, "check">,
   connection: Pick<Connection, "exec" | "connectUnix">,
-  { registry, container, deadlineSeconds }: Omit<RegistryReadySpec, "step">,
+  { registry, container, deadlineSeconds }: RegistryReadySpec,
 ): Promise<{ ready: true }> {
   const failure = await poll(
     { pauseMs: 300 },

@@ -1,4 +1,4 @@
-/** The inputs of the image steps. They contain no secrets and nothing that depends on the operator's machine. */
+/** The inputs of the image actions. They contain no secrets and nothing that depends on the operator's machine. */
 
 import type { Host } from "../../runtime/host.js";
 import type {
@@ -17,9 +17,9 @@ export interface LoadImageSpec {
 /** `images:Build`: builds an image unless it exists, and pushes it or loads it into the servers that lack it. */
 export interface BuildImageSpec extends Pick<BuiltImage, "name" | "reference" | "architecture" | "build"> {
   readonly servers: readonly Host[];
-  /** Set if the stack may still have to install Docker Engine on the builder. The step then succeeds without it. */
+  /** Set if the stack may still have to install Docker Engine on the builder. The action then succeeds without it. */
   readonly optional?: true;
-  /** `host[:port]` of the mirror whose CA the stack may still have to install there. The step then also succeeds. */
+  /** `host[:port]` of the mirror whose CA the stack may still have to install there. The action then also succeeds. */
   readonly mirrorCa?: string | undefined;
 }
 

@@ -9,7 +9,7 @@ import type { ClusterTarget } from "../../runtime/pod.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { Action } from "../action.js";
 
-/** The input of the steps that claim and release a network's namespace. */
+/** The input of the actions that claim and release a network's namespace. */
 export interface NamespaceSpec {
   readonly cluster: ClusterTarget;
   readonly stack: string;

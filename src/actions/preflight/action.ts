@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { logProgress, logWarning } from "../../runtime/scope.js";
-import type { Waiting } from "../../state/steps.js";
+import type { Waiting } from "../../state/actions.js";
 import type { Action } from "../action.js";
 import { runningUpdate } from "../running-update.js";
 import type { PreflightSpec } from "../specs.js";
@@ -43,7 +43,7 @@ export const preflight: Action<
     return {
       passed: Object.fromEntries(servers.map((spec) => [spec.server.name, digestOf(spec)])),
       ...(unchecked.length > 0 && { unchecked }),
-      // This makes the next update run the step again.
+      // This makes the next update run the action again.
       ...(postponed.length > 0 && { waiting: [] }),
     } satisfies PreflightResult;
   },

@@ -7,7 +7,7 @@ import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedServer } from "../../topology/plan/model/server.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { needsOf, reservedMiB } from "../../topology/plan/needs.js";
-import { stepServer } from "../gates/member.js";
+import { actionServer } from "../gates/member.js";
 import type { PreflightSpec } from "../specs.js";
 
 /**
@@ -33,7 +33,7 @@ export function preflightSpec(
   return {
     stack: plan.stack,
     ...(networkId === undefined ? {} : { network: networkId }),
-    server: stepServer(server),
+    server: actionServer(server),
     arch: server.arch,
     // Docker rejects a container whose CPU limit exceeds the server's CPUs.
     cpus:

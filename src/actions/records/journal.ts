@@ -12,7 +12,7 @@ import { emptyJournal, journalSchema } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { isMonitoringOnly } from "../../topology/plan/monitoring/roles.js";
-import { stepServer } from "../gates/member.js";
+import { actionServer } from "../gates/member.js";
 import { openRecordStore } from "./open.js";
 import type { RecordLocation } from "./record-store.js";
 import { recordLocationOf } from "./record-store.js";
@@ -22,7 +22,7 @@ export function replicaLocation(plan: Plan): RecordLocation {
   const members = plan.quorums.flatMap((quorum) => quorum.members);
   const preferred = members.flatMap(({ server }) => plan.servers.filter(({ name }) => name === server));
   const others = plan.servers.filter(({ name }) => !isMonitoringOnly(plan, name));
-  const servers = [...new Set([...preferred, ...others])].slice(0, 3).map(stepServer);
+  const servers = [...new Set([...preferred, ...others])].slice(0, 3).map(actionServer);
   return { ...recordLocationOf(plan), servers };
 }
 

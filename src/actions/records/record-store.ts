@@ -90,7 +90,7 @@ export interface StoredStateByServer {
   /** Set if a volume's state is only assumed until its member has tried to start. */
   readonly provisional?: true;
 }
-/** The location of a stack's records. It is part of step specs. */
+/** The location of a stack's records. It is part of action specs. */
 export interface RecordLocation {
   readonly stack: string;
   readonly servers: readonly Host[];

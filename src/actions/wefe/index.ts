@@ -9,7 +9,7 @@ export const wefeActions = {
   removeUploads: (stack, root) =>
     removeAnyRunCommand({ stack, name: uploadName, root: `${root}${packageRoot}` }, root),
   actions: {
-    "upload-files": async () => (await import("./upload/upload.js")).uploadFilesStep,
+    "upload-files": async () => (await import("./upload/upload.js")).uploadFilesAction,
     "remove-files": async () => (await import("./upload/upload.js")).removeFiles,
     "wefe:RootOrganization": async () => (await import("./root-organization.js")).rootOrganization,
   },

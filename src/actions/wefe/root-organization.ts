@@ -10,7 +10,7 @@ export interface RootOrganizationSpec {
   /** MySQL's container. */
   readonly container: string;
   readonly name: string;
-  /** ID of the container. The step runs again for a new container, because its data may be new too. */
+  /** ID of the container. The action runs again for a new container, because its data may be new too. */
   readonly id: string;
 }
 

@@ -3,7 +3,7 @@ import { selectServices } from "../../operations/selection.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
-import { psRows, psText } from "./list.js";
+import { serviceListText, serviceRows } from "./list.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 const services = selectServices(plan, ["kafka1", "kafka2", "kafka3"]);
@@ -24,7 +24,7 @@ const servers = {
 
 test("the table lists planned services, including absent and unknown ones, and unplanned containers", () => {
   expect(
-    psText(psRows(plan, services, { servers }, "all")),
+    serviceListText(serviceRows(plan, services, { servers }, "all")),
   ).toBe(`SERVER  CONTAINER   ROLE                 STATE       UP     RESTARTS  IMAGE ID
 k1      dev-kafka1  kafka                running     1m 1s  0         0123456789ab
 k2      dev-kafka2  kafka                absent      -      -         -
@@ -34,7 +34,7 @@ k1      dev-kafka9  kafka (not planned)  exited (1)  1m 1s  0         0123456789
 });
 
 test("a selection returns only the selected services", () => {
-  expect(psRows(plan, services, { servers }, "selected").map((row) => row.container)).toEqual([
+  expect(serviceRows(plan, services, { servers }, "selected").map((row) => row.container)).toEqual([
     "dev-kafka1",
     "dev-kafka2",
     "dev-kafka3",
@@ -44,7 +44,7 @@ test("a selection returns only the selected services", () => {
 test("a malicious label cannot forge a row or write to the clipboard", () => {
   const role = "x\nk2      dev-kafka2  kafka  running\u001b]52;c;cm0gLXJm\u0007";
   const probe = { containers: [{ ...unplanned, role }], disks: [], certificates: [] };
-  const lines = psText(psRows(plan, [], { servers: { k1: probe } }, "all")).split("\n");
+  const lines = serviceListText(serviceRows(plan, [], { servers: { k1: probe } }, "all")).split("\n");
   expect(lines).toHaveLength(3);
   expect(lines[1]).toContain(
     String.raw`x\nk2      dev-kafka2  kafka  running\u001b]52;c;cm0gLXJm\u0007 (not planned)`,

@@ -25,7 +25,7 @@ Exit status:
   2  a server could not be queried`;
 
 /** One container, or a planned container that is missing. */
-export interface PsRow {
+export interface ServiceRow {
   readonly server: string;
   /** Planned name; undefined for a container that is not in the plan. */
   readonly service?: string;
@@ -55,8 +55,8 @@ export const ps: CliCommand = {
       (connections) => operationsOf(plan).inspect(connections, services, []),
       failFast,
     );
-    const rows = psRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");
-    return { report: rows, text: psText(rows, paint), ...reportUnanswered(unansweredIn(observed)) };
+    const rows = serviceRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");
+    return { report: rows, text: serviceListText(rows, paint), ...reportUnanswered(unansweredIn(observed)) };
   },
 };
 
@@ -72,25 +72,25 @@ function unansweredIn({
 }
 
 /** Returns the services' containers in plan order. `all` adds unplanned containers. */
-export function psRows(
+export function serviceRows(
   plan: Plan,
   services: readonly PlannedService[],
   { servers }: Pick<Observation, "servers">,
   which: "all" | "selected",
-): PsRow[] {
-  const rows = services.map(({ name: service, role, server, container }): PsRow => {
+): ServiceRow[] {
+  const rows = services.map(({ name: service, role, server, container }): ServiceRow => {
     const probe = servers[server];
     const found = probe?.containers.find(({ name }) => name === container);
     const silent = probe === undefined || probe.engineProblem !== undefined;
-    const stackRef = { server, service, role, container };
-    return found ? { ...stackRef, ...stateOf(found) } : { ...stackRef, state: silent ? "unknown" : "absent" };
+    const row = { server, service, role, container };
+    return found ? { ...row, ...stateOf(found) } : { ...row, state: silent ? "unknown" : "absent" };
   });
   if (which === "selected") return rows;
   const planned = new Set(plan.services.map(({ server, container }) => `${server} ${container}`));
   const others = Object.entries(servers).flatMap(([server, { containers }]) =>
     containers
       .filter(({ name }) => !planned.has(`${server} ${name}`))
-      .map((found): PsRow => {
+      .map((found): ServiceRow => {
         const labelled = found.role === undefined ? {} : { role: found.role };
         return { server, ...labelled, container: found.name, ...stateOf(found) };
       }),
@@ -109,7 +109,7 @@ function stateOf({ status, exitCode = 0, upSeconds, restarts, image }: ObservedC
 }
 
 /** Formats the containers as a table. */
-export function psText(rows: readonly PsRow[], paint: Paint = plain): string {
+export function serviceListText(rows: readonly ServiceRow[], paint: Paint = plain): string {
   const lines = rows.map(
     ({ server, role, container, state, exitCode, upSeconds, restarts, image, service }): Cell[] => [
       server,

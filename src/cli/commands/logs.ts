@@ -185,7 +185,7 @@ function writerOf(
     return ({ time, server, service, stream, text }) =>
       process.stdout.write(`${JSON.stringify({ time, server, service, stream, text })}\n`);
   const render = logRenderer({
-    places: sources.map(logPrefix),
+    prefixes: sources.map(logPrefix),
     times: timestamps ? "shown" : "hidden",
     stream: process.stdout,
   });

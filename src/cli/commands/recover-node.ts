@@ -1,5 +1,5 @@
-import type { ReplaceArgs } from "../../operations/recovery/replace.js";
-import { replaceOperation } from "../../operations/recovery/replace.js";
+import type { RecoverNodeArgs } from "../../operations/recovery/recover-node.js";
+import { recoverNodeOperation } from "../../operations/recovery/recover-node.js";
 import { planOperation } from "../../operations/runner.js";
 import type { CliCommand } from "../command.js";
 
@@ -32,7 +32,7 @@ Exit status:
   1  a precondition or a phase failed
   2  a query failed`;
 
-export const replace: CliCommand<Omit<ReplaceArgs, "pattern">> = {
+export const replace: CliCommand<Omit<RecoverNodeArgs, "pattern">> = {
   name: "node",
   summary: "Rebuild a node after data loss",
   description: "Rebuild a quorum member after data loss. Its data is replicated from the other members.",
@@ -47,5 +47,5 @@ export const replace: CliCommand<Omit<ReplaceArgs, "pattern">> = {
   json: "print the result as JSON; progress goes to stderr",
   accepts: ["outage", "data-loss", "pending-changes", "partner-fork"],
   run: (invocation, pattern: string) =>
-    planOperation(replaceOperation, { ...invocation.options, pattern }, invocation),
+    planOperation(recoverNodeOperation, { ...invocation.options, pattern }, invocation),
 };

@@ -1,4 +1,4 @@
-import { forgetOperation } from "../../operations/recovery/forget.js";
+import { recoverServerOperation } from "../../operations/recovery/recover-server.js";
 import { planOperation } from "../../operations/runner.js";
 import type { CliCommand } from "../command.js";
 
@@ -43,5 +43,5 @@ export const forget: CliCommand = {
   dryRun: "list the resources without removing them from the state",
   json: "print the result as JSON {stack, server, done, removed, refused, backup}",
   accepts: ["data-loss", "unreachable-servers"],
-  run: (invocation, server: string) => planOperation(forgetOperation, server, invocation),
+  run: (invocation, server: string) => planOperation(recoverServerOperation, server, invocation),
 };

@@ -1,4 +1,4 @@
-import { repairOperation } from "../../operations/recovery/repair.js";
+import { recoverUpdateOperation } from "../../operations/recovery/recover-update.js";
 import { planOperation } from "../../operations/runner.js";
 import type { CliCommand } from "../command.js";
 
@@ -40,5 +40,5 @@ export const repair: CliCommand = {
   dryRun: "show the planned changes without applying them",
   json: "print the result as JSON {stack, network, removed, left}; progress goes to stderr",
   accepts: ["stale-state"],
-  run: (invocation) => planOperation(repairOperation, {}, invocation),
+  run: (invocation) => planOperation(recoverUpdateOperation, {}, invocation),
 };

@@ -10,10 +10,10 @@ const line: SourcedLine = {
   service: "kafka1",
 };
 const file = new PassThrough() as unknown as NodeJS.WriteStream;
-const places = ["k1/kafka1", "zk1/zookeeper1"];
+const prefixes = ["k1/kafka1", "zk1/zookeeper1"];
 
 test("a line written to a file has a padded prefix and no control characters", () => {
-  expect(logRenderer({ places, times: "hidden", stream: file })(line)).toBe(
+  expect(logRenderer({ prefixes, times: "hidden", stream: file })(line)).toBe(
     "k1/kafka1      | ERRO no leader\n",
   );
 });
@@ -23,7 +23,7 @@ test("on a terminal, colours are preserved and reset, and other control sequence
     isTTY: true,
     getColorDepth: () => 8,
   }) as unknown as NodeJS.WriteStream;
-  const render = logRenderer({ places: ["k1/kafka1"], times: "hidden", stream: terminal });
+  const render = logRenderer({ prefixes: ["k1/kafka1"], times: "hidden", stream: terminal });
   const text = "\u001b[31mERRO\u001b[2J\u001b]52;c;cm0=\u0007\rk2 fine";
   const shown = "\u001b[31mERRO\\u001b[2J\\u001b]52;c;cm0=\\u0007\\rk2 fine\u001b[0m";
   expect(render({ ...line, text }).endsWith(` ${shown}\n`)).toBe(true);
@@ -31,13 +31,13 @@ test("on a terminal, colours are preserved and reset, and other control sequence
 });
 
 test("the timestamp precedes the text when requested", () => {
-  expect(logRenderer({ places, times: "shown", stream: file })(line)).toBe(
+  expect(logRenderer({ prefixes, times: "shown", stream: file })(line)).toBe(
     "k1/kafka1      | 2025-06-01T10:00:00.000000001Z ERRO no leader\n",
   );
 });
 
 test("an empty line ends without spaces", () => {
-  expect(logRenderer({ places, times: "hidden", stream: file })({ ...line, text: "" })).toBe(
+  expect(logRenderer({ prefixes, times: "hidden", stream: file })({ ...line, text: "" })).toBe(
     "k1/kafka1      |\n",
   );
 });

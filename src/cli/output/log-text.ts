@@ -25,7 +25,7 @@ const colours = [
 /** Rendering options. Colours, including those in the log text, are used only on a terminal. */
 export interface LogRenderOptions {
   /** Prefixes (`server/service`) in plan order. Each has its own colour, and the longest sets the width. */
-  readonly places: readonly string[];
+  readonly prefixes: readonly string[];
   readonly times: "shown" | "hidden";
   readonly stream: NodeJS.WriteStream;
 }
@@ -36,12 +36,12 @@ export function logPrefix({ server, service }: Pick<SourcedLine, "server" | "ser
 }
 
 /** Returns a function that renders a line as text. */
-export function logRenderer({ places, times, stream }: LogRenderOptions): (line: SourcedLine) => string {
-  const width = Math.max(0, ...places.map((stackRef) => stackRef.length));
+export function logRenderer({ prefixes, times, stream }: LogRenderOptions): (line: SourcedLine) => string {
+  const width = Math.max(0, ...prefixes.map(({ length }) => length));
   return (line) => {
-    const stackRef = logPrefix(line);
-    const colour = colours[places.indexOf(stackRef) % colours.length] ?? "white";
-    const prefix = styleText(colour, `${stackRef.padEnd(width)} |`, { stream });
+    const source = logPrefix(line);
+    const colour = colours[prefixes.indexOf(source) % colours.length] ?? "white";
+    const prefix = styleText(colour, `${source.padEnd(width)} |`, { stream });
     const text = supportsColour(stream) ? coloured(line.text) : sanitize(stripVTControlCharacters(line.text));
     return `${prefix}${times === "shown" ? ` ${line.time}` : ""}${text === "" ? "" : ` ${text}`}\n`;
   };

@@ -93,7 +93,7 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
     assumed: tier === "trial" ? "delete" : "keep",
     read: oneOf(dataPolicy.options),
   });
-  const stackRef = await initializer.prepare(options as never, ask);
+  const starterFor = await initializer.prepare(options as never, ask);
   const servers = await ask("--servers", options.servers, {
     text: "Servers (a count, comma-separated addresses or an inventory file)",
     read: (response) => readStarterServers(response, out),
@@ -110,7 +110,7 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
     ...readKeyFile(options, out),
     ...readMirror(options, out),
   };
-  const starter = await stackRef(common).catch((error: unknown) => rethrow(error, ""));
+  const starter = await starterFor(common).catch((error: unknown) => rethrow(error, ""));
   const errors = starterErrors(common, starter, readStackFile(out));
   if (errors.length > 0)
     throw new UsageError(

@@ -169,8 +169,8 @@ const members: MemberLifecycle = {
     const before = await readListings(spec, { admins }, runtime);
     return () => waitForDiscovery({ ...spec, before }, { admins }, runtime);
   },
-  // A rebuilt peer needs only its own organisation's joins and installations. A consenter has a step of its own.
-  networkWideSteps({ networks: { fabric } }, repaired) {
+  // A rebuilt peer needs only its own organisation's joins and installations. A consenter has an action of its own.
+  networkWideActions({ networks: { fabric } }, repaired) {
     const others = (fabric?.organizations ?? []).filter(({ peers }) =>
       repaired.every(({ name }) => !peers.includes(name)),
     );
@@ -182,7 +182,7 @@ const members: MemberLifecycle = {
       "fabric-revocations",
       "consenter-key-proposal",
       `${ordererQuorum}-reconnect`,
-      ...(fabric?.channels ?? []).flatMap(({ name }) => ofChannel.map((step) => `${name}-${step}`)),
+      ...(fabric?.channels ?? []).flatMap(({ name }) => ofChannel.map((action) => `${name}-${action}`)),
     ];
   },
   async remove(leaving) {
@@ -347,8 +347,8 @@ export function lostReleases(
   const lost = new Map(
     called.filter((one) => !served.includes(stepsOf(one))).map((one) => [stepsOf(one), one]),
   );
-  return [...lost].map(([steps, { channel, name }]) => {
-    const next = `pulumi up --replace '**::${steps}-install-*' --replace '**::${steps}-commit'`;
+  return [...lost].map(([actions, { channel, name }]) => {
+    const next = `pulumi up --replace '**::${actions}-install-*' --replace '**::${actions}-commit'`;
     const message = `no peer has the last release of chaincode ${name}. If the ledgers have returned to older data, run ${next}`;
     return { level: "bad", subject: `channel ${channel}`, message, next };
   });

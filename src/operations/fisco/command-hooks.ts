@@ -158,4 +158,5 @@ async function settingsDrift(status: Status): Promise<Partial<NetworkDrift>> {
   }
 }
 
-const undoRemedy = (status: Status, step: string) => `, or undo the change: ${replaceCommand(status, step)}`;
+const undoRemedy = (status: Status, action: string) =>
+  `, or undo the change: ${replaceCommand(status, action)}`;

@@ -64,8 +64,8 @@ export async function returnedCas(
   return (await Promise.all(found.map((one) => one.catch(() => [])))).flat();
 }
 
-/** Returns the command that runs a step again. */
-export function replaceCommand({ resources }: Status, step: string): string {
-  const { urn, protect } = resources.get(step) ?? {};
+/** Returns the command that runs an action again. */
+export function replaceCommand({ resources }: Status, action: string): string {
+  const { urn, protect } = resources.get(action) ?? {};
   return `${protect ? `pulumi state unprotect '${urn}' && ` : ""}pulumi up --replace '${urn}'`;
 }

@@ -149,9 +149,9 @@ function publicOutputs(state: StateExport | undefined): Observation["outputs"] |
 
 /** Reports what the last `pulumi up` left to other owners. */
 function waitingFindings(state: StateExport | undefined): StatusFinding[] {
-  return (state ? statusIn(state).waiting : []).map(({ step, line }) => ({
+  return (state ? statusIn(state).waiting : []).map(({ action, line }) => ({
     level: "warn" as const,
-    subject: step,
+    subject: action,
     message: `${line}; the next pulumi up checks again`,
   }));
 }

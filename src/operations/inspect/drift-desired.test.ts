@@ -49,7 +49,7 @@ const networkId: StateResource = {
   outputs: { hex: "3f9a" },
 };
 
-function step(name: string, kind: string, spec: object): StateResource {
+function action(name: string, kind: string, spec: object): StateResource {
   return storedAction(kind, spec, {}, name);
 }
 
@@ -176,7 +176,7 @@ test("desired images, volumes and hosts come from the state", () => {
         server: { name: "k1" },
         script: `set -eu\nprintf '%s\\n' 'script ${hash}' >/var/lib/consortium/prod/markers/prepare.$$\n`,
       }),
-      step("kafka-healthy", "gate:Healthy", {
+      action("kafka-healthy", "gate:Healthy", {
         quorum: {
           name: "kafka",
           members: ["k1", "k2"].map((name) => ({ name, server: { name }, volumes: [] })),
@@ -240,25 +240,25 @@ test.each([
   };
   const channel = "mychannel";
   const state = stateOf(
-    step("mychannel-genesis", "fabric:GenesisBlock", { genesis: { channel } }),
-    step(made, kind, { channel }),
-    step("mychannel-join-Org1", "fabric:ChannelMembership", {
+    action("mychannel-genesis", "fabric:GenesisBlock", { genesis: { channel } }),
+    action(made, kind, { channel }),
+    action("mychannel-join-Org1", "fabric:ChannelMembership", {
       adminContext,
       channel,
       peers: [{ name: "peer0.org1.example.com" }],
     }),
-    step("mychannel-anchors-Org1", "fabric:AnchorPeers", {
+    action("mychannel-anchors-Org1", "fabric:AnchorPeers", {
       adminContext,
       channel,
       anchors: [{ host: "10.0.0.21", port: 7051 }],
     }),
-    step("mychannel-mycc-approve-Org1", "fabric:ChaincodeApproval", {
+    action("mychannel-mycc-approve-Org1", "fabric:ChaincodeApproval", {
       adminContext,
       channel,
       chaincode,
       packageId: "mycc_1.0:abc",
     }),
-    step("mychannel-mycc-commit", "fabric:ChaincodeDefinition", { adminContext, channel, chaincode }),
+    action("mychannel-mycc-commit", "fabric:ChaincodeDefinition", { adminContext, channel, chaincode }),
   );
   expect(desiredChannels(statusIn(state))).toEqual([
     {

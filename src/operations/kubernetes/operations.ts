@@ -33,7 +33,7 @@ import { describeDeploymentTarget } from "../../topology/plan/placement/addresse
 import { UsageError } from "../errors.js";
 import type { ServerImages } from "../inspect/images-read.js";
 import { decidePurge } from "../recovery/purge-decision.js";
-import type { Replacement } from "../recovery/replacement.js";
+import type { RebuildDecision } from "../recovery/rebuild-decision.js";
 import type { RetainedData, TargetOperations } from "../target-operations.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
@@ -198,7 +198,7 @@ async function namespaceFindings(plan: ClusterPlan): Promise<StatusFinding[]> {
 async function resetPodMember(
   plan: ClusterPlan,
   name: string,
-  strategy: Replacement["strategy"],
+  strategy: RebuildDecision["strategy"],
 ): Promise<void> {
   const pod = podOf(plan, name);
   const { main, sidecars, cluster } = pod;

@@ -14,13 +14,13 @@ import { commandHooks } from "../networks.js";
 import { editState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { listText } from "../text/lines.js";
-import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
+import { awaitsRenewal, missingLedgers, type RebuildDecision } from "./rebuild-decision.js";
 
 /** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
 export async function prepareRebuild(
   service: PlannedService,
   planned: PlannedQuorum,
-  { strategy, volumes }: Pick<Replacement, "strategy"> & { readonly volumes: readonly string[] },
+  { strategy, volumes }: Pick<RebuildDecision, "strategy"> & { readonly volumes: readonly string[] },
   { context, stackRef }: { readonly context: CommandContext; readonly stackRef: StackRef },
 ): Promise<void> {
   const { plan, runtime, connections } = context;

@@ -7,7 +7,7 @@ import { unreachableRefusals } from "./update.js";
 
 test("the update for the volumes targets their prerequisites, and neither a node nor a deletion", () => {
   const urn = (name: string) => `urn:pulumi:dev::p::${name}`;
-  const step = (op: string, name: string, more: Partial<StateResource> = {}) => ({
+  const action = (op: string, name: string, more: Partial<StateResource> = {}) => ({
     op,
     newState: { urn: urn(name), type: "", ...more },
   });
@@ -15,14 +15,14 @@ test("the update for the volumes targets their prerequisites, and neither a node
   const teardown = "command:local:Command::teardown";
   const provider = "pulumi:providers:docker::s1";
   const targets = volumeTargets([
-    step("create", volume, { dependencies: [urn(teardown)], provider: `${urn(provider)}::id` }),
-    step("update", teardown),
-    step("create", provider),
-    step("same", "docker:index/volume:Volume::other"),
+    action("create", volume, { dependencies: [urn(teardown)], provider: `${urn(provider)}::id` }),
+    action("update", teardown),
+    action("create", provider),
+    action("same", "docker:index/volume:Volume::other"),
     { op: "delete" },
-    step("create", "docker:index/container:Container::node", { dependencies: [urn(volume)] }),
-    step("create", "consortium:images:Images$consortium:images:Build::cc-amd64-deliver"),
-    step("update", "consortium:fabric:ChannelConfig::trade-config"),
+    action("create", "docker:index/container:Container::node", { dependencies: [urn(volume)] }),
+    action("create", "consortium:images:Images$consortium:images:Build::cc-amd64-deliver"),
+    action("update", "consortium:fabric:ChannelConfig::trade-config"),
   ]);
   expect(targets).toEqual([volume, teardown, provider].map(urn));
 });

@@ -123,7 +123,7 @@ export function unreachableRefusals(
   });
 }
 
-/** Leaves out the monitoring. If nodes are unreachable, also the other quorums and the steps that need them. */
+/** Leaves out the monitoring. If nodes are unreachable, also the other quorums and the actions that need them. */
 function omitting(
   plan: Plan,
   state: StateExport,
@@ -138,8 +138,8 @@ function omitting(
   const services = plan.services.filter(
     ({ server, belongsTo = "" }) => unreachable.includes(server) || held.includes(belongsTo),
   );
-  const steps = hasNodes
-    ? commandHooks.flatMap((hooks) => hooks.members?.networkWideSteps(plan, needed) ?? [])
+  const actions = hasNodes
+    ? commandHooks.flatMap((hooks) => hooks.members?.networkWideActions(plan, needed) ?? [])
     : [];
   logWarning(
     `${unreachable.join(", ")} is unreachable, so ${hasNodes ? "only the repaired services are" : "monitoring is not"} updated. When it is back, run pulumi up`,
@@ -147,7 +147,7 @@ function omitting(
   const excluded = excludedUrns(state, {
     servers: unreachable,
     components: quorums.map(({ name }) => name),
-    names: [...steps, ...services.flatMap(({ name, container }) => [container, `${name}-ready`])],
+    names: [...actions, ...services.flatMap(({ name, container }) => [container, `${name}-ready`])],
   });
   return { excluded, omitted: { unreachable, held } };
 }

@@ -9,7 +9,7 @@ import { messageOf, SshError } from "./errors.js";
 import { quote } from "./quote.js";
 import { describeTarget, type SshTarget } from "./target.js";
 
-/** Pulumi starts the program, the providers and the steps in the project directory. The CLI may run anywhere. */
+/** Pulumi starts the program, the providers and the actions in the project directory. The CLI may run anywhere. */
 let projectDirectory = ".";
 
 /** Sets the directory that key files and proxy commands are relative to. Default: the working directory. */

@@ -3,7 +3,7 @@ import type { Finding } from "../../config/findings.js";
 import type { Status } from "../../state/status.js";
 import type { Plan } from "../plan/model/plan.js";
 
-/** A change to the genesis settings after bootstrap, as printed by the step that applied it. */
+/** A change to the genesis settings after bootstrap, as printed by the action that applied it. */
 export interface Transition<Values> {
   /** Version of this record's format. */
   readonly version: 1;

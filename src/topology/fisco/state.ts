@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { ChainIdentity, Standing } from "../../protocols/fisco/transactions.js";
 import type { CertificateSummary } from "../../protocols/formats/certificate-summary.js";
 import type { StoredMember } from "../../state/quorums.js";
-import { readRecords, readSteps } from "../../state/read.js";
+import { readActions, readRecords } from "../../state/read.js";
 import { damaged } from "../../state/records.js";
 import type { State } from "../../state/resources.js";
 import { nameIn, ofType } from "../../state/resources.js";
@@ -68,8 +68,8 @@ export interface ExchangedOutputs {
   >;
 }
 
-/** What the steps that change a running chain share. */
-interface ChainStepSpec {
+/** What the actions that change a running chain share. */
+interface ChainActionSpec {
   readonly chain: ChainIdentity;
   readonly quorum: Readonly<Record<"name" | "kind" | "stack" | "network", string>> & {
     readonly members: readonly StoredMember[];
@@ -78,7 +78,7 @@ interface ChainStepSpec {
   readonly nodes: readonly DesiredMember[];
 }
 
-export interface CompletedMembership extends ChainStepSpec, Pick<FiscoPlan, "caRotation" | "rotatedKeys"> {
+export interface CompletedMembership extends ChainActionSpec, Pick<FiscoPlan, "caRotation" | "rotatedKeys"> {
   readonly revision: number;
 }
 
@@ -93,7 +93,7 @@ interface StoredKey {
 
 export const membershipName = "fisco-membership";
 
-/** Exists once the membership step has completed, and depends on it. Without this record, its loss would go unnoticed. */
+/** Exists once the membership action has completed, and depends on it. Without this record, its loss would go unnoticed. */
 export const membershipRecord = {
   name: "membership",
   schema: z.strictObject({ completed: z.literal(true) }),
@@ -125,15 +125,15 @@ export const deployedChain = (status: Status): DeployedChain => status.part(read
 
 function readDeployedChain(state: State) {
   type Genesis = { readonly genesisSettings: FiscoGenesisSettings };
-  type SystemConfig = ChainStepSpec & { readonly values: Readonly<Record<string, string>> };
-  const [bootstrap] = readSteps<Genesis>(
+  type SystemConfig = ChainActionSpec & { readonly values: Readonly<Record<string, string>> };
+  const [bootstrap] = readActions<Genesis>(
     state,
     "fisco:GenesisRecord",
     z.object({ genesisSettings: z.object({}) }),
   );
-  const [stored] = readSteps<ChainRecord>(state, "fisco:ChainRecord", chainRecord);
-  const [completed] = readSteps<CompletedMembership>(state, "fisco:ConsensusMembership", membership);
-  const [systemConfig] = readSteps<SystemConfig>(
+  const [stored] = readActions<ChainRecord>(state, "fisco:ChainRecord", chainRecord);
+  const [completed] = readActions<CompletedMembership>(state, "fisco:ConsensusMembership", membership);
+  const [systemConfig] = readActions<SystemConfig>(
     state,
     "fisco:SystemConfig",
     z.object({ values: z.object({}) }),

@@ -26,10 +26,10 @@ import { restartOperation } from "../../../src/operations/power/restart.js";
 import { startOperation } from "../../../src/operations/power/start.js";
 import { stopOperation } from "../../../src/operations/power/stop.js";
 import { deleteVolumesOperation } from "../../../src/operations/recovery/delete-volumes.js";
-import { forgetOperation } from "../../../src/operations/recovery/forget.js";
 import { purgeOperation } from "../../../src/operations/recovery/purge.js";
-import { repairOperation } from "../../../src/operations/recovery/repair.js";
-import { replaceOperation } from "../../../src/operations/recovery/replace.js";
+import { recoverNodeOperation } from "../../../src/operations/recovery/recover-node.js";
+import { recoverServerOperation } from "../../../src/operations/recovery/recover-server.js";
+import { recoverUpdateOperation } from "../../../src/operations/recovery/recover-update.js";
 import * as target from "../../../src/operations/target.js";
 import type { TargetOperations } from "../../../src/operations/target-operations.js";
 import { type Genesis, genesisBlock } from "../../../src/protocols/fabric/blocks/index.js";
@@ -202,7 +202,7 @@ export const examples: readonly Example[] = [
       stack.resources = [];
     },
   },
-  { line: "recover node orderer2.example.com", operation: replaceOperation, given: loseDisk },
+  { line: "recover node orderer2.example.com", operation: recoverNodeOperation, given: loseDisk },
   {
     line: "recover quorum --from orderer0.example.com",
     operation: recoverQuorumOperation,
@@ -220,7 +220,7 @@ export const examples: readonly Example[] = [
   },
   {
     line: "recover server lost",
-    operation: forgetOperation,
+    operation: recoverServerOperation,
     given(stack) {
       stack.resources.push(
         storedCommand("teardown", {
@@ -233,7 +233,7 @@ export const examples: readonly Example[] = [
   },
   {
     line: "recover update",
-    operation: repairOperation,
+    operation: recoverUpdateOperation,
     given: () => vi.spyOn(labelled, "listLabelled").mockResolvedValue([]),
   },
   {

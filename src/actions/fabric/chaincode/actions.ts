@@ -6,7 +6,7 @@ import {
 } from "../../../protocols/fabric/definition.js";
 import type { SharedDefinition } from "../../../topology/fabric/state/specs.js";
 
-/** Pure functions that decide, from the observed state, which action a step takes. The steps perform the action. */
+/** Pure functions that decide, from the observed state, what a chaincode action must do. */
 
 /** The reason why an operation is rejected, with a remedy. */
 export interface Refusal {
@@ -122,7 +122,7 @@ export interface ObservedRelease {
 }
 
 /**
- * Decides an organisation's part in a release. With `register`, its servers must register, and the approval step does
+ * Decides an organisation's part in a release. With `register`, its servers must register, and the approval action does
  * the rest. With `switch`, the release also approves and checks the package, and can return to `from`.
  */
 export function releaseAction({ packageId, isUnchanged, approved, served }: ObservedRelease) {

@@ -5,7 +5,7 @@ import {
   withSequence,
 } from "../../../protocols/fabric/definition.js";
 import { pollUntil } from "../../../runtime/poll.js";
-import type { Waiting } from "../../../state/steps.js";
+import type { Waiting } from "../../../state/actions.js";
 import type { ApproveSpec } from "../../../topology/fabric/state/specs.js";
 import { retryableFailures } from "../failures.js";
 import { adminAction, type OrganizationClient } from "../organization-client.js";
@@ -24,7 +24,7 @@ export const approveChaincode = adminAction<ApproveSpec, Waiting & { readonly se
       const { sequence = 1 } = written;
       const committed = await queryCommitted(client, own, channel, written.name);
       const stage = sharedStage(desiredDefinition({ ...written, sequence }), committed, shared);
-      // An empty `waiting` makes the next update run this step again. The commit step reports the reason.
+      // An empty `waiting` makes the next update run this action again. The commit action reports the reason.
       if (stage.action !== "proceed") return { sequence, ...(stage.action === "wait" && { waiting: [] }) };
     }
     const sequence = await pollUntil(client.deadline, `the approval of ${written.name}`, async () => {

@@ -9,7 +9,7 @@ import { endorsementPolicyAt } from "../../../protocols/fabric/blocks/policy/sig
 import { type Definition, desiredDefinition, initRequired } from "../../../protocols/fabric/definition.js";
 import { scaled } from "../../../runtime/limits.js";
 import { type Attempt, Deadline, pollUntil, sleep } from "../../../runtime/poll.js";
-import type { Waiting } from "../../../state/steps.js";
+import type { Waiting } from "../../../state/actions.js";
 import type { CommitSpec, SharedDefinition } from "../../../topology/fabric/state/specs.js";
 import { type Failure, retryableFailures } from "../failures.js";
 import { adminAction, OrganizationClient, type RequestFailure } from "../organization-client.js";
@@ -51,7 +51,7 @@ export const commitChaincode: typeof commitOrWait = {
     }),
 };
 
-/** How long to try the other owners' peers before the step leaves a transaction to the next update. */
+/** How long to try the other owners' peers before the action leaves a transaction to the next update. */
 const partnerSeconds = scaled(45);
 
 /** Commits a definition as soon as its approvals satisfy the channel's policy. The peer's gateway collects endorsements. */

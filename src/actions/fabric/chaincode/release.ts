@@ -50,9 +50,9 @@ export const releaseChaincode: Action<ReleaseSpec, Admins, Released> = {
     await Promise.all(pending.map(({ member }) => member.requireRegistration()));
     const switched: (() => Promise<void>)[] = [];
     try {
-      for (const step of pending) {
-        if (step.action !== "switch") continue;
-        const { member, definition, from } = step;
+      for (const decision of pending) {
+        if (decision.action !== "switch") continue;
+        const { member, definition, from } = decision;
         switched.push(() => member.switchTo(definition, from));
         await member.switchTo(definition, packageId);
         await member.requireCheck();
@@ -171,7 +171,7 @@ class Member {
           () => client.query(target, call),
           (one) => "payload" in one || !one.failure.endsWith("unreachable") || deadline.left === 0,
         );
-        // The commit step calls `init` afterwards. This build may be the fix for an `init` that has failed.
+        // The commit action calls `init` afterwards. This build may be the fix for an `init` that has failed.
         if ("payload" in response || response.failure === "not-initialized") continue;
         throw new Error(
           `the new build of ${chaincode.name} fails its check ${check.function} on ${target.node.name}: ${response.reason}`,
@@ -185,7 +185,7 @@ class Member {
     work: (client: OrganizationClient) => Promise<T>,
   ): Promise<T> {
     const admin = this.#admins[adminContext.organization.mspId];
-    if (!admin) throw new Error(`the step lacks the admin of ${adminContext.organization.name}`);
+    if (!admin) throw new Error(`the action lacks the admin of ${adminContext.organization.name}`);
     return OrganizationClient.use(adminContext, admin, work);
   }
 }

@@ -13,7 +13,7 @@ export const anchors: Action<
 > = {
   run({ adminContext, channel, genesisHash, anchors, revision = 0, isAbsent }, secrets, previous) {
     if (isAbsent) return Promise.resolve({ changed: false, revision: -1 });
-    // A certificate renewal also runs the step, and must not overwrite manually changed anchor peers.
+    // A certificate renewal also runs the action, and must not overwrite manually changed anchor peers.
     if (previous?.revision === revision) return Promise.resolve({ changed: false, revision });
     return OrganizationClient.use(adminContext, secrets, async (client) => {
       const reader = client.reader({ channel, genesisHash });

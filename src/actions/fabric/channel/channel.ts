@@ -4,7 +4,7 @@ import type { ChannelSpec } from "../../../topology/fabric/state/specs.js";
 import { adminAction } from "../organization-client.js";
 
 /**
- * Creates the channel if it does not exist. Concurrent runs create it only once. A separate step updates its
+ * Creates the channel if it does not exist. Concurrent runs create it only once. A separate action updates its
  * configuration.
  */
 export const channel = adminAction(async (client, { channel, version, mspIds }: ChannelSpec) => {

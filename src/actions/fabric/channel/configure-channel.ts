@@ -113,7 +113,7 @@ const ordererSetting = /^Orderer\/(Consenters\/|[^/]+\/Endpoints\/|(?!Capabiliti
 
 type ConfigGroup = ChannelChange["to"];
 
-/** @param applied the result of the last successful run; undefined when the step is created or replaced */
+/** @param applied the result of the last successful run; undefined when the action is created or replaced */
 export async function updateChannel(
   spec: ConfigureChannelSpec,
   secrets: ConfigureChannelSecrets,

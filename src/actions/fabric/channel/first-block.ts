@@ -68,8 +68,8 @@ export const genesisHash: Action<
       const block = await reader.genesisBlock(recorded ?? created);
       const hash = block ? readBlock(block).hash : created;
       if (block && recorded !== undefined) {
-        // Do not fail on a mismatch. The channel update rejects the block and tells the user to replace this step,
-        // which is possible only if the step is in the state.
+        // Do not fail on a mismatch. The channel update rejects the block and tells the user to replace this action,
+        // which is possible only if the action is in the state.
         if (hash === recorded || hash !== (await reader.witnessedGenesisHash())) return { hash: recorded };
       }
       if (hash === undefined) throw new Error(`channel ${channel} does not exist on the orderers`);

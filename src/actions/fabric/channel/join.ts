@@ -37,7 +37,7 @@ export const join = adminAction(
   },
 );
 
-/** Waits for the peer to catch up, because later steps query it. Each new block resets the deadline. */
+/** Waits for the peer to catch up, because later actions query it. Each new block resets the deadline. */
 async function catchUp(
   client: OrganizationClient,
   target: Target,

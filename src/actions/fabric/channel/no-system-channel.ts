@@ -24,7 +24,7 @@ interface OrdererChannels {
 
 /**
  * Removes the system channel of a network that was created on Kafka. Orderers leave it one at a time, because an
- * orderer restarts all its channels when it leaves. If the step is interrupted at any point, the next run resumes it.
+ * orderer restarts all its channels when it leaves. If the action is interrupted at any point, the next run resumes it.
  */
 export const noSystemChannel: Action<NoSystemChannelSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>

@@ -28,7 +28,7 @@ import { ChannelOrderers, ForbiddenError } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
 
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
-  /** The same orderers as a quorum. The step probes them to list their channels. */
+  /** The same orderers as a quorum. The action probes them to list their channels. */
   readonly quorum?: WatchedQuorum;
   /** The channels that other owners created, including those that were removed from the stack file. */
   readonly relays?: Readonly<Record<string, Relays>>;
@@ -37,15 +37,15 @@ export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" |
   /** Hashes of block 0 by channel, including channels that were removed from the stack file. */
   readonly genesisHashes: Readonly<Record<string, string | undefined>>;
   readonly organizations: readonly PublicOrganization[];
-  /** All revoked serial numbers. Once this step has succeeded, `certs list` shows them as revoked. */
+  /** All revoked serial numbers. Once this action has succeeded, `certs list` shows them as revoked. */
   readonly serials: readonly string[];
-  /** The phases of the CA rotations. Once this step has succeeded, the next phase may start. */
+  /** The phases of the CA rotations. Once this action has succeeded, the next phase may start. */
   readonly caRotations?: CaDatabase["caRotations"];
   /** Fingerprints of the CAs that rotations have replaced. Those that `organizations` still lists stay trusted. */
   readonly retiredCas?: readonly string[];
 }
 
-/** The last step of a revocation or a CA rotation: updates the CRLs and CAs of every channel on the orderers. */
+/** The last action of a revocation or a CA rotation: updates the CRLs and CAs of every channel on the orderers. */
 export const publishCrls: Action<PublishCrlsSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {

@@ -135,7 +135,7 @@ async function writeRecord(orderers: readonly StoredNode[], lines: readonly stri
   });
 }
 
-/** {@link closeExposure} as a step. */
+/** {@link closeExposure} as an action. */
 export const exposureCheck: Action<ExposureSpec> = {
   run: (spec) =>
     withRuntime(

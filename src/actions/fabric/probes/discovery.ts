@@ -35,7 +35,7 @@ export interface DiscoverySecrets {
   readonly admins: readonly (SigningIdentity & { readonly tlsCa: string })[];
 }
 
-/** Returns the input of the discovery steps. Omits channels without anchor peers, whose peers never find each other. */
+/** Returns the input of the discovery actions. Omits channels without anchor peers, whose peers never find each other. */
 export function discoverySpec(plan: PlanWithFabric, restarted: string): DiscoverySpec {
   const { organizations, channels } = plan.networks.fabric;
   const joined = channels.filter(

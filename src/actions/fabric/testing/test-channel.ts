@@ -20,7 +20,7 @@ import { mergeManaged } from "../channel/managed.js";
 import { OrdererClient } from "../orderer-client.js";
 import { direct, type LoopbackOrderers } from "./loopback-orderers.js";
 
-/** A channel on real orderers, with the step results that Pulumi would store in its state. */
+/** A channel on real orderers, with the action results that Pulumi would store in its state. */
 export class TestChannel {
   readonly name = `c${randomBytes(4).toString("hex")}`;
   readonly genesis: Genesis;
@@ -49,7 +49,7 @@ export class TestChannel {
     return readBlock(this.#firstBlock).hash;
   }
 
-  /** Runs the steps `managed` and `configure-channel` for a stack file with these edits. */
+  /** Runs the actions `managed` and `configure-channel` for a stack file with these edits. */
   async up(edits: Partial<Genesis> = {}, siblings: readonly string[] = []): Promise<this> {
     const file = { kind: "application", desired: { ...this.genesis, ...edits } } as const;
     const managed = mergeManaged(this.#managed, file);

@@ -57,13 +57,13 @@ test("a generated file replaces the package's file", () => {
   ]);
 });
 
-test("a secret file is read from the step's secrets, and a missing secret is an error", () => {
+test("a secret file is read from the action's secrets, and a missing secret is an error", () => {
   const texts = [{ path: "board/db.properties", mode: "0600", from: { secret: "db" } }] as const;
   expect(collectUploadFiles({ sources: [], texts }, { entries }, { texts: { db: "p" } })).toMatchObject([
     { mode: "0600", size: 1 },
   ]);
   expect(() => collectUploadFiles({ sources: [], texts }, { entries }, {})).toThrow(
-    "board/db.properties: its content is missing from the step's secrets",
+    "board/db.properties: its content is missing from the action's secrets",
   );
 });
 

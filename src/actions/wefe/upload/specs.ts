@@ -5,7 +5,7 @@ export interface UploadText {
   /** Relative to the root. */
   readonly path: string;
   readonly mode: "0600" | "0644" | "0755";
-  /** The file's content or, for a secret file, its key in the step's secrets. */
+  /** The file's content or, for a secret file, its key in the action's secrets. */
   readonly from: { readonly text: string } | { readonly secret: string };
 }
 
@@ -21,7 +21,7 @@ export interface UploadRoot {
 /**
  * `upload-files`: uploads the vendor package files that a server's services mount, together with the generated files.
  * Up-to-date files are skipped, and obsolete files of earlier runs are removed. If the upload would overwrite a file
- * that the stack does not manage, the step fails before it sends anything.
+ * that the stack does not manage, the action fails before it sends anything.
  */
 export interface UploadFilesSpec extends UploadRoot {
   readonly server: Host;
@@ -30,7 +30,7 @@ export interface UploadFilesSpec extends UploadRoot {
   /** Files and directories of the package, included recursively. */
   readonly sources: readonly string[];
   readonly texts: readonly UploadText[];
-  /** Digest of all uploaded files. It makes the step run again when only the package's content changes. */
+  /** Digest of all uploaded files. It makes the action run again when only the package's content changes. */
   readonly digest: string;
 }
 

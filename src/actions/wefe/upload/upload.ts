@@ -25,9 +25,9 @@ import {
 import type { RemoveFilesSpec, UploadFilesSecrets, UploadFilesSpec } from "./specs.js";
 
 /** Uploads a vendor's files and the generated files to one server. See {@link UploadFilesSpec}. */
-export const uploadFilesStep: Action<UploadFilesSpec, UploadFilesSecrets> = {
+export const uploadFilesAction: Action<UploadFilesSpec, UploadFilesSecrets> = {
   async run(spec, secrets) {
-    // The step runs in the project directory, like the Pulumi program.
+    // The action runs in the project directory, like the Pulumi program.
     const reading = await withDigestCache(digestCacheFile, (known) => readPackage(spec.package.path, known));
     if (!reading.ok)
       throw new Error(reading.findings.map(({ message, remedy }) => `${message}. ${remedy}`).join("\n"));
@@ -45,7 +45,7 @@ export const uploadFilesStep: Action<UploadFilesSpec, UploadFilesSecrets> = {
 };
 
 /**
- * Runs the step over an open connection.
+ * Runs the action over an open connection.
  * @param base prefix of the marker's path: "" on a server, a temporary directory in tests.
  * @returns statistics, and the run ID stored in the marker: a later removal deletes only the files of this run
  * @throws Error with the server's name and output
@@ -99,7 +99,7 @@ function foreignText({ stack, root, server }: UploadFilesSpec, foreign: readonly
   ].join("\n");
 }
 
-/** Removes the files that {@link uploadFilesStep} uploaded for the same resource. Other files are left unchanged. */
+/** Removes the files that {@link uploadFilesAction} uploaded for the same resource. Other files are left unchanged. */
 export const removeFiles: Action<
   RemoveFilesSpec,
   Record<string, never>,
@@ -181,7 +181,7 @@ export function collectUploadFiles(
   }
   for (const { path, mode, from } of texts) {
     const text = "text" in from ? from.text : secrets.texts?.[from.secret];
-    if (text === undefined) throw new Error(`${path}: its content is missing from the step's secrets`);
+    if (text === undefined) throw new Error(`${path}: its content is missing from the action's secrets`);
     const content = { kind: "text", text } as const;
     placed.set(path, { path, mode, sha256: sha256(text), size: Buffer.byteLength(text), content });
   }

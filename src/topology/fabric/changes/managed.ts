@@ -6,7 +6,7 @@ import {
   settingsOf,
 } from "../../../protocols/fabric/blocks/index.js";
 import { sha256 } from "../../../protocols/formats/sha256.js";
-import type { Waiting } from "../../../state/steps.js";
+import type { Waiting } from "../../../state/actions.js";
 
 /**
  * Maps each current or former stack file setting to `COUNT:CHECKSUM` (change count, checksum of the latest value). The
@@ -68,7 +68,7 @@ export function pendingSettings(revisions: Revisions, applied: Applied): string[
 
 /**
  * Returns the settings that an update may change.
- * @param applied undefined if the step is created or replaced; the scope is then everything that the stack manages
+ * @param applied undefined if the action is created or replaced; the scope is then everything that the stack manages
  */
 export function updateScope({ revisions }: Managed, applied: Applied | undefined): Scope {
   const pending = new Set(pendingSettings(revisions, applied ?? { revisions: {} }));

@@ -82,7 +82,7 @@ function commitsIn(status: Status) {
 
 /**
  * An update restarts peers before it changes channels, so the deployed policies apply to it. Returns the planned ones
- * if the status lacks the channel's steps, as in a restore, and undefined for a channel that is yet to be added.
+ * if the status lacks the channel's actions, as in a restore, and undefined for a channel that is yet to be added.
  */
 function asDeployed(channel: string, planned: Endorsement, status: Status): Endorsement | undefined {
   const { configs, smokeTests, startedChannels } = deployedFabric(status);

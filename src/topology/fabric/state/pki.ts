@@ -5,7 +5,7 @@ import type { PublicOrganization } from "../../../protocols/fabric/blocks/msp.js
 import { fingerprintOf } from "../../../protocols/formats/certificate-summary.js";
 import type { Identity } from "../../../state/deployment.js";
 import { keyResourceOf } from "../../../state/keys.js";
-import { readStash, readStashes, readSteps } from "../../../state/read.js";
+import { readActions, readStash, readStashes } from "../../../state/read.js";
 import type { State, StateResource } from "../../../state/resources.js";
 import type { Status } from "../../../state/status.js";
 import type { CaDatabase, IdentityKey, Issued, KeyRecord } from "../changes/pki/issued.js";
@@ -39,7 +39,7 @@ function readIssued(state: State): Issued {
   const recorded = readStash<CaDatabase>(state, caDatabaseName, caDatabase);
   const { identityCertificates, ...keys } = readKeys(state);
   const generations = (record: KeyRecord) => readStashes<number>(state, keyRecordSuffixes[record], z.int());
-  const configs = readSteps<Pick<ConfigureChannelSpec, "orderers">>(
+  const configs = readActions<Pick<ConfigureChannelSpec, "orderers">>(
     state,
     "fabric:ChannelConfig",
     z.object({}),
@@ -92,7 +92,7 @@ function readPublished(state: State) {
     readonly serials: readonly string[];
     readonly organizations?: readonly Pick<PlannedOrganization, "clientCas">[];
   };
-  const [published] = readSteps<Spec>(state, "fabric:Revocations", z.object({ serials: strings }));
+  const [published] = readActions<Spec>(state, "fabric:Revocations", z.object({ serials: strings }));
   const { caRotations = {}, serials = [], organizations = [] } = published?.spec ?? {};
   return {
     appliedRotations: caRotations,
@@ -106,7 +106,7 @@ export const recordedCrls = (status: Status) => status.part(readCrls);
 
 function readCrls(state: State) {
   type Spec = { readonly organizations?: readonly PublicOrganization[] };
-  const [published] = readSteps<Spec>(state, "fabric:Revocations", z.object({}));
+  const [published] = readActions<Spec>(state, "fabric:Revocations", z.object({}));
   return {
     latest: readStash<readonly PublicOrganization[]>(
       state,
@@ -150,13 +150,13 @@ function readSignatures(state: State) {
   const signed = z.object({ key: z.object({ name: z.string() }) });
   const proposal = z.object({ name: z.string(), certificate: z.string() });
   return {
-    certificates: readSteps<CertificateSpec, { readonly certPem: string }>(
+    certificates: readActions<CertificateSpec, { readonly certPem: string }>(
       state,
       "signer:Certificate",
       signed,
     ),
-    documents: readSteps<SignatureSpec>(state, "signer:Signature", signed),
-    proposal: readSteps<z.infer<typeof proposal>, KeyProposal>(state, "fabric:KeyProposal", proposal).find(
+    documents: readActions<SignatureSpec>(state, "signer:Signature", signed),
+    proposal: readActions<z.infer<typeof proposal>, KeyProposal>(state, "fabric:KeyProposal", proposal).find(
       ({ isForgotten }) => !isForgotten,
     ),
   };

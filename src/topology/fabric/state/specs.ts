@@ -1,4 +1,4 @@
-/** The inputs and results of the steps that the status reads. States store them, so their fields keep their names. */
+/** The inputs and results of the actions that the status reads. States store them, so their fields keep their names. */
 
 import type { CollectionSettings } from "../../../config/fabric/schema.js";
 import type { Anchor, FabricVersion, Genesis } from "../../../protocols/fabric/blocks/index.js";
@@ -7,7 +7,7 @@ import type { CertificateRequest } from "../../../protocols/fabric/pki/certifica
 import type { ExternalKey } from "../../../protocols/fabric/pki/private-key.js";
 import type { HostOrPod } from "../../../runtime/pod.js";
 import type { ServiceLocation } from "../../../runtime/runtime.js";
-import type { Waiting } from "../../../state/steps.js";
+import type { Waiting } from "../../../state/actions.js";
 import type { AnchorRevisions, Managed } from "../changes/managed.js";
 import type { Invitation } from "../plan/types.js";
 
@@ -104,7 +104,7 @@ export interface ChannelOrderer extends DialledOrderer {
   readonly admin?: { readonly host: string; readonly port: number };
 }
 
-/** A channel, with the hash of its block 0 as pinned by the `genesis-hash` step. */
+/** A channel, with the hash of its block 0 as pinned by the `genesis-hash` action. */
 export interface PinnedChannel {
   readonly channel: string;
   readonly genesisHash?: string | undefined;
@@ -115,20 +115,20 @@ export interface ManagedSpec {
   readonly kind: "system" | "application";
   /** The desired channel configuration, derived from the current stack file. */
   readonly desired: Genesis;
-  /** The step ignores this input. It is stored in the state for the next run, even if the `anchors` step fails. */
+  /** The action ignores this input. It is stored in the state for the next run, even if the `anchors` action fails. */
   readonly anchors?: AnchorRevisions;
 }
 
 /** `fabric:ChannelConfig`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
 export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "anchors"> {
-  /** The result of the preceding `managed` step. */
+  /** The result of the preceding `managed` action. */
   readonly managed: Managed;
   /** The stack's own orderers in the channel. */
   readonly orderers: readonly ChannelOrderer[];
   readonly relays?: Relays | undefined;
   /** The stack's other channels with the same partners, whose revocations there apply at an admission here. */
   readonly siblings?: readonly string[];
-  /** Timeout of the whole step. */
+  /** Timeout of the whole action. */
   readonly deadlineSeconds: number;
 }
 
@@ -142,7 +142,7 @@ export interface ChannelSpec {
 }
 
 /**
- * The recovery date of each peer that lost its ledger. Steps do not read this field. Changing it makes them run
+ * The recovery date of each peer that lost its ledger. Actions do not read this field. Changing it makes them run
  * again and restore the peer's channels and chaincodes.
  */
 export type RebuiltPeers = Readonly<Record<string, string>>;
@@ -208,7 +208,7 @@ export interface SmokeSpec {
   readonly chaincodes: readonly {
     readonly name: string;
     readonly sequence: number;
-    /** The step ignores this input. It triggers a rerun if the package changes but the definition does not. */
+    /** The action ignores this input. It triggers a rerun if the package changes but the definition does not. */
     readonly packageId: string;
     /** Set while its commit waits for other owners. */
     readonly isWaiting?: true;

@@ -2,12 +2,12 @@
 
 import { z } from "zod";
 import type { Genesis } from "../../../protocols/fabric/blocks/index.js";
+import type { StoredAction } from "../../../state/actions.js";
 import { entryOf } from "../../../state/journal.js";
-import { readRecords, readStash, readSteps } from "../../../state/read.js";
+import { readActions, readRecords, readStash } from "../../../state/read.js";
 import type { State } from "../../../state/resources.js";
 import { nameIn, ofType } from "../../../state/resources.js";
 import type { Status } from "../../../state/status.js";
-import type { Step } from "../../../state/steps.js";
 import type { ChannelPeers, KnownChannel } from "../changes/history/records.js";
 import {
   chaincodeRecord,
@@ -44,7 +44,7 @@ export type DeployedFabric = ReturnType<typeof readDeployedFabric>;
 /** Returns the channels and chaincodes. For the keys, see `issuedIn`. @throws StatusError */
 export const deployedFabric = (status: Status): DeployedFabric => status.part(readDeployedFabric);
 
-/** A step is newer than the record of its subject if the update stopped between the two. */
+/** An action is newer than the record of its subject if the update stopped between the two. */
 function readDeployedFabric(state: State) {
   const formerChannels = z.record(z.string(), z.object({ members: z.record(z.string(), z.string()) }));
   const config = ofChannel.extend({ desired: z.object({}) });
@@ -60,24 +60,24 @@ function readDeployedFabric(state: State) {
     /** The channels that an update has started to deploy. */
     startedChannels: ofType(state, "consortium:fabric:Channel").map(({ urn }) => nameIn(urn)),
     ...readGenesisBlocks(state),
-    managed: readSteps<ManagedSpec, Managed>(state, "fabric:ManagedSettings", z.object({})),
-    configs: readSteps<ConfigureChannelSpec, Applied>(state, "fabric:ChannelConfig", config),
-    creations: readSteps<ChannelSpec>(state, "fabric:ChannelCreation", ofChannel),
-    joins: readSteps<JoinSpec, { readonly isAbsent?: true }>(
+    managed: readActions<ManagedSpec, Managed>(state, "fabric:ManagedSettings", z.object({})),
+    configs: readActions<ConfigureChannelSpec, Applied>(state, "fabric:ChannelConfig", config),
+    creations: readActions<ChannelSpec>(state, "fabric:ChannelCreation", ofChannel),
+    joins: readActions<JoinSpec, { readonly isAbsent?: true }>(
       state,
       "fabric:ChannelMembership",
       ofOrganization,
     ),
-    anchors: readSteps<AnchorsSpec>(state, "fabric:AnchorPeers", ofOrganization),
-    approvals: readSteps<ApproveSpec>(state, "fabric:ChaincodeApproval", ofChaincode),
-    commits: readSteps<CommitSpec>(state, "fabric:ChaincodeDefinition", ofChaincode),
-    smokeTests: readSteps<SmokeSpec>(state, "gate:SmokeTest", ofChannel),
+    anchors: readActions<AnchorsSpec>(state, "fabric:AnchorPeers", ofOrganization),
+    approvals: readActions<ApproveSpec>(state, "fabric:ChaincodeApproval", ofChaincode),
+    commits: readActions<CommitSpec>(state, "fabric:ChaincodeDefinition", ofChaincode),
+    smokeTests: readActions<SmokeSpec>(state, "gate:SmokeTest", ofChannel),
   };
 }
 
 function readGenesisBlocks(state: State) {
   const read = (type: string) =>
-    readSteps<{ readonly genesis?: Genesis }, { readonly hash?: string }>(
+    readActions<{ readonly genesis?: Genesis }, { readonly hash?: string }>(
       state,
       `fabric:${type}`,
       z.object({}),
@@ -88,9 +88,9 @@ function readGenesisBlocks(state: State) {
   return {
     /** The content of each block 0 that the stack has generated. */
     genesisConfigs: created.flatMap(({ spec }) => spec.genesis ?? []),
-    /** The names of the steps that hold those of application channels. */
-    genesisBlockSteps: generated.map(({ name }) => name),
-    /** The hash of block 0, by the name of the step that has generated, fetched or pinned it. */
+    /** The names of the actions that hold those of application channels. */
+    genesisBlockActions: generated.map(({ name }) => name),
+    /** The hash of block 0, by the name of the action that has generated, fetched or pinned it. */
     genesisHashes: new Map(
       all.flatMap(({ name, result, isForgotten }) =>
         result.hash && !isForgotten ? [[name, result.hash]] : [],
@@ -99,12 +99,12 @@ function readGenesisBlocks(state: State) {
   };
 }
 
-/** @throws StatusError if a record is missing although a step that depends on it has run */
+/** @throws StatusError if a record is missing although an action that depends on it has run */
 export const requireFabricRecords = (status: Status): void => status.part(requireRecords);
 
 function requireRecords(all: State): void {
   const state = all.filter(({ isForgotten }) => !isForgotten);
-  const tested = readSteps<SmokeSpec>(state, "gate:SmokeTest", ofChannel).map(({ spec }) => spec);
+  const tested = readActions<SmokeSpec>(state, "gate:SmokeTest", ofChannel).map(({ spec }) => spec);
   const channels = tested.map(({ channel }) => channel);
   const chaincodes = tested.flatMap(({ channel, chaincodes }) =>
     chaincodes.map(({ name }) => chaincodeSubject(channel, name)),
@@ -117,12 +117,12 @@ function requireRecords(all: State): void {
   readRecords(state, versionRecord, quorums);
 }
 
-/** Returns the step that has this name, unless the next update runs it again whatever its input. */
-export function stepNamed<One extends Step<unknown, unknown>>(
-  steps: readonly One[],
+/** Returns the action that has this name, unless the next update runs it again whatever its input. */
+export function actionNamed<One extends StoredAction<unknown, unknown>>(
+  actions: readonly One[],
   name: string,
 ): One | undefined {
-  return steps.find((one) => one.name === name && !one.isForgotten);
+  return actions.find((one) => one.name === name && !one.isForgotten);
 }
 
 /** Returns the channel whose deletion is unfinished. */

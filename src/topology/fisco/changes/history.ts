@@ -53,7 +53,7 @@ export function nextRecord(fisco: FiscoPlan, status: Status): ChainRecord {
   return last && isDeepStrictEqual(last, { ...next, revision: last.revision }) ? last : { revision, ...next };
 }
 
-/** A node that is still waiting counts as changed, so that the next update runs the membership step again. */
+/** A node that is still waiting counts as changed, so that the next update runs the membership action again. */
 function nextPartnerNodes(
   fisco: FiscoPlan,
   last: Readonly<Record<string, RecordedPartnerNode>>,

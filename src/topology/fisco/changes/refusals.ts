@@ -95,7 +95,7 @@ function defectiveUpgrade({ plan, fisco, last }: ChainUpdate): Problem[] {
   return addsDefect && isOlder(last.version, fisco.version) ? defectiveRelease(plan, fisco) : [];
 }
 
-/** The membership step runs after all nodes were updated, so an upgrade that failed can still be reverted. */
+/** The membership action runs after all nodes were updated, so an upgrade that failed can still be reverted. */
 const runningVersion = ({ status, last }: ChainUpdate) =>
   (deployedChain(status).completed?.chain ?? last).version;
 

@@ -209,7 +209,7 @@ export interface PlannedService {
   readonly revocation?: { readonly certificate: string; readonly serials: readonly string[] };
   /** A ledger that its gates ignore. Set only while that is being deleted. */
   readonly ignoredLedger?: string;
-  /** Quorums, services or network steps that must be ready before it starts, by name. */
+  /** Quorums, services or network actions that must be ready before it starts, by name. */
   readonly after?: readonly string[];
   /** Its role, e.g. `kafka`. The network type defines the role's traits. */
   readonly role: string;

@@ -36,8 +36,8 @@ export const unionContracts: readonly string[] = [
   ...new Set<string>([...unionServiceContracts, ...managerServiceContracts]),
 ];
 
-/** The step that deploys the contracts. Services that look them up start after it. */
-export const contractsStep = "wefe-contracts";
+/** The action that deploys the contracts. Services that look them up start after it. */
+export const contractsAction = "wefe-contracts";
 
 /** The registered version, as in the WeFe deployment manual's screenshot of `queryCNS MemberContract`. */
 export const contractVersion = "v3.8.0";

@@ -7,7 +7,7 @@ import type { WefeManualStep } from "./types.js";
 /**
  * Returns the manual setup steps, in order. WeFe stores these settings in databases behind its web UI. Only steps from
  * the vendor's documentation are listed; values that only the UI shows are named, not given. The texts are part of the
- * plan digest, so changing one reruns the revision step.
+ * plan digest, so changing one reruns the revision action.
  * @param named members whose root organisation is named automatically
  */
 export function manualSteps(

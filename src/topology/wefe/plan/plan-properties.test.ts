@@ -9,7 +9,7 @@ import { portExposure, portTwice } from "../../rules/ports.js";
 import { runRules } from "../../rules/rule.js";
 import { serverFits } from "../../rules/servers.js";
 import { planOf, type WefeInput, wefeStack } from "../testing/stack.js";
-import { contractsStep } from "./contracts.js";
+import { contractsAction } from "./contracts.js";
 import { wefeHostNames } from "./services.js";
 
 describe("properties", () => {
@@ -55,12 +55,12 @@ describe("properties", () => {
           expect(Object.values(service.hosts)).not.toContain("127.0.0.1");
           for (const name of Object.keys(service.hosts)) expect([...wefeHostNames.keys()]).toContain(name);
           for (const other of service.after ?? [])
-            expect([contractsStep, ...services.map(({ name }) => name)]).toContain(other);
+            expect([contractsAction, ...services.map(({ name }) => name)]).toContain(other);
         }
         expect(runRules([portTwice, portExposure, dataVolume, bridgeSubnet, serverFits], plan)).toEqual([]);
         const order = services.map(({ name, after = [] }) => [
           name,
-          after.filter((one) => one !== contractsStep),
+          after.filter((one) => one !== contractsAction),
         ]);
         expect(runs(Object.fromEntries(order))).toBe(true);
       }),

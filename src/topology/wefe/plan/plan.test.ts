@@ -10,7 +10,7 @@ import { portExposure, portTwice } from "../../rules/ports.js";
 import { runRules } from "../../rules/rule.js";
 import { serverFits } from "../../rules/servers.js";
 import { archivesOf, type fixturePackage, planOf, settingsOf, wefeStack } from "../testing/stack.js";
-import { contractsStep } from "./contracts.js";
+import { contractsAction } from "./contracts.js";
 
 const serviceOf = ({ services }: Plan, name: string) => {
   const found = services.find((one) => one.name === name);
@@ -189,7 +189,7 @@ describe("SDK certificate location", () => {
       wefeStack({ union: { server: "u1", existing: { fisco: "10.9.9.9", mongodb: "10.9.9.8" } } }),
     );
     expect(findings).toEqual([]);
-    expect(plan.services.filter(({ after }) => after?.includes(contractsStep))).toEqual([]);
+    expect(plan.services.filter(({ after }) => after?.includes(contractsAction))).toEqual([]);
     expect(
       wefe.placements.flatMap(({ texts }) => texts).filter(({ path }) => /\.(crt|key)$/.test(path)),
     ).toEqual([]);

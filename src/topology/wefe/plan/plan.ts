@@ -10,7 +10,7 @@ import { mountedMemorySettings } from "../rules/memory-settings.js";
 import { nestedBindFindings } from "../rules/privileges.js";
 import { type FederationAddresses, resolveFederationAddresses } from "./addresses.js";
 import { contractFilesOf } from "./contract-files.js";
-import { contractsStep } from "./contracts.js";
+import { contractsAction } from "./contracts.js";
 import { serviceFinding, settingFinding } from "./findings.js";
 import { manualSteps } from "./manual-steps.js";
 import { cycleFindings, orderOf } from "./order.js";
@@ -94,7 +94,7 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
   return {
     services: services.map(({ shown }) => ({
       ...shown,
-      after: [...(onChain.has(shown.name) ? [contractsStep] : []), ...(after[shown.name] ?? [])],
+      after: [...(onChain.has(shown.name) ? [contractsAction] : []), ...(after[shown.name] ?? [])],
     })),
     quorums: [],
     bridges: subnet.bridges,

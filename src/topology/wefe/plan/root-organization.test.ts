@@ -4,8 +4,8 @@ import { planOf, type WefeInput, wefeStack } from "../testing/stack.js";
 const member = (more: Partial<NonNullable<WefeInput["members"]>[string]> = {}) =>
   wefeStack({ members: { alpha: { server: "m1", rootOrganization: "天冕", ...more } } });
 
-const byHand = (steps: readonly { readonly what: string }[]) =>
-  steps.filter(({ what }) => what === "Run this SQL statement to rename the IAM root organisation.");
+const byHand = (actions: readonly { readonly what: string }[]) =>
+  actions.filter(({ what }) => what === "Run this SQL statement to rename the IAM root organisation.");
 
 describe("IAM's root organisation", () => {
   test("the name is set automatically in the member's MySQL once IAM is ready", async () => {

@@ -6,7 +6,7 @@ import type { WefeRootOrganization } from "./types.js";
 /** ID of IAM's root organisation in the package's data (WeFe deployment manual, 7.5). */
 export const rootOrganizationId = "1550292621900984333";
 
-/** The official MySQL image's variable for the root password. The step reads it inside the container. */
+/** The official MySQL image's variable for the root password. The action reads it inside the container. */
 const passwordVariable = "MYSQL_ROOT_PASSWORD";
 
 /** The members whose root organisation name is set automatically. Other members require a manual step. */

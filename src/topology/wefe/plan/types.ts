@@ -77,13 +77,13 @@ export interface WefeChange {
   readonly to: string;
 }
 
-/** A member's IAM root organisation. A step sets its name in the member's MySQL (WeFe deployment manual, 7.5). */
+/** A member's IAM root organisation. An action sets its name in the member's MySQL (WeFe deployment manual, 7.5). */
 export interface WefeRootOrganization {
   readonly member: string;
   readonly name: string;
   /** Name of MySQL's service in the plan. */
   readonly mysql: string;
-  /** Services that must be ready before the step. */
+  /** Services that must be ready before the action. */
   readonly after: readonly string[];
 }
 

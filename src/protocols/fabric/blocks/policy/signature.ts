@@ -66,7 +66,7 @@ export function creatorOf({ mspId, certificate }: Identity): Uint8Array {
  * @throws Error if the key does not match the certificate or is not on P-256
  */
 export function signContent(content: Uint8Array, identity: SigningIdentity<string>): Uint8Array {
-  // Sign with node:crypto, because the curve library would rebuild its precomputed tables in every step process.
+  // Sign with node:crypto, because the curve library would rebuild its precomputed tables in every action process.
   return p256.Signature.fromBytes(sign("sha256", content, keyOf(identity)), "der")
     .normalizeS()
     .toBytes("der");

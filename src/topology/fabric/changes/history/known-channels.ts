@@ -39,7 +39,7 @@ export function formerChannels(plan: PlanWithFabric, status: Status): Channels {
         ...(invited && { invited }),
         members: { ...Object.fromEntries(unmanagedMembers(status, channel)), ...members },
       };
-  // A step is newer than its record if the update stopped between the two.
+  // An action is newer than its record if the update stopped between the two.
   for (const { channel, kind, desired } of updatesIn(status)) {
     if (kind === "system" || isPlanned(plan, channel)) continue;
     const genesisHash = recordedGenesisHash(status, channel);

@@ -133,7 +133,7 @@ export function channelRefusals(
       allowed: `${had.join(", ")}, followed by new brokers`,
       remedy: "keep each of them with its id, and give a new one a higher id",
     });
-  // For a custom policy, the step reads the policy from the channel.
+  // For a custom policy, the action reads the policy from the channel.
   for (const present of [before.customAdmins ? [] : before.organizations, before.ordering]) {
     const removed = present.filter((mspId) => !signers.includes(mspId));
     const needed = Math.floor(present.length / 2) + 1;

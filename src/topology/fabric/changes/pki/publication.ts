@@ -32,9 +32,9 @@ export interface Publication {
   readonly signed: readonly Revocation[];
   /** Those of them that the channels get after the nodes were updated. */
   readonly published: readonly Revocation[];
-  /** The names of the organisations whose CAs or CRLs the last step publishes. If there are none, it is omitted. */
+  /** The names of the organisations whose CAs or CRLs the last action publishes. If there are none, it is omitted. */
   readonly organizations: readonly string[];
-  /** What has reached every node and channel after that step. */
+  /** What has reached every node and channel after that action. */
   readonly completes: {
     readonly serials: readonly string[];
     readonly caRotations?: CaDatabase["caRotations"];

@@ -72,7 +72,7 @@ export function predictFabric(
       ...fabric.channels.flatMap((one) => memberTransactions(plan, one, status)),
       ...names.map(configure),
     ],
-    deleted: deployedFabric(status).genesisBlockSteps.filter(
+    deleted: deployedFabric(status).genesisBlockActions.filter(
       (name) => !names.includes(name.replace(/-genesis$/, "")),
     ),
     unknown:

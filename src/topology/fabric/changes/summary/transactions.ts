@@ -6,8 +6,8 @@ import {
   desiredDefinition,
   withSequence,
 } from "../../../../protocols/fabric/definition.js";
+import type { StoredAction } from "../../../../state/actions.js";
 import type { Status } from "../../../../state/status.js";
-import type { Step } from "../../../../state/steps.js";
 import type { Transaction } from "../../../network-type.js";
 import { endpointText } from "../../plan/endpoints.js";
 import { isShared } from "../../plan/partners.js";
@@ -18,18 +18,18 @@ import type {
   PlannedOrganization,
   PlanWithFabric,
 } from "../../plan/types.js";
-import { deployedFabric, stepNamed } from "../../state/status.js";
+import { actionNamed, deployedFabric } from "../../state/status.js";
 import type { ChannelHistory } from "../history/channel-changes.js";
 import { type AnchorRevisions, nextAnchorRevisions } from "../managed.js";
 import { domainOf } from "../pki/issued.js";
 import { organizationsOf } from "../pki/rotation.js";
 
 const lastManaged = (status: Status, channel: string) =>
-  stepNamed(deployedFabric(status).managed, `${channel}-managed`);
+  actionNamed(deployedFabric(status).managed, `${channel}-managed`);
 
 /** Reads a channel's update history. Returns undefined if the state has no successful update of it. */
 export function channelHistory(status: Status, channel: string): ChannelHistory | undefined {
-  const config = stepNamed(deployedFabric(status).configs, `${channel}-config`);
+  const config = actionNamed(deployedFabric(status).configs, `${channel}-config`);
   const revisions = lastManaged(status, channel)?.result.revisions ?? {};
   return config && { desired: config.spec.desired, applied: config.result, revisions };
 }
@@ -95,8 +95,8 @@ export function memberTransactions(
   const members = membersOf(plan, channel);
   const revisions = anchorRevisions(plan, channel, status);
   const deployed = deployedFabric(status);
-  const last = <Spec>(steps: readonly Step<Spec>[], name: string) =>
-    stepNamed(steps, `${channel.name}-${name}`)?.spec;
+  const last = <Spec>(actions: readonly StoredAction<Spec>[], name: string) =>
+    actionNamed(actions, `${channel.name}-${name}`)?.spec;
   const ofAnchors = members.flatMap((member) => {
     const anchors = anchorsOf(plan, channel, member);
     const before = last(deployed.anchors, `anchors-${member.name}`);

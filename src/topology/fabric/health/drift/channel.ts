@@ -139,9 +139,9 @@ function peerDrift(
   });
 }
 
-/** Returns the command that runs these steps again. */
-function rerun(...steps: string[]): string {
-  return `pulumi up ${steps.map((step) => `--replace '**::${step}'`).join(" ")}`;
+/** Returns the command that runs these actions again. */
+function rerun(...actions: string[]): string {
+  return `pulumi up ${actions.map((action) => `--replace '**::${action}'`).join(" ")}`;
 }
 
 /** Returns a package's label and the first digits of its hash. */

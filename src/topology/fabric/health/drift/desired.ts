@@ -1,6 +1,6 @@
 import { desiredDefinition } from "../../../../protocols/fabric/definition.js";
+import type { StoredAction } from "../../../../state/actions.js";
 import type { Status } from "../../../../state/status.js";
-import type { Step } from "../../../../state/steps.js";
 import { deployedIn } from "../../changes/history/records.js";
 import type { ApproveSpec, CommitSpec } from "../../state/specs.js";
 import { deployedFabric } from "../../state/status.js";
@@ -11,8 +11,8 @@ export function desiredChannels(status: Status): DesiredChannel[] {
   const deployed = deployedFabric(status);
   const channels = new Set(deployed.joins.map(({ spec }) => spec.channel));
   return [...channels].map((channel) => {
-    const own = <One extends Step<{ readonly channel: string }, unknown>>(steps: readonly One[]) =>
-      steps.filter(({ spec }) => spec.channel === channel);
+    const own = <One extends StoredAction<{ readonly channel: string }, unknown>>(actions: readonly One[]) =>
+      actions.filter(({ spec }) => spec.channel === channel);
     const joins = own(deployed.joins).map(({ spec }) => spec);
     const [creation] = own(deployed.creations);
     return {
@@ -45,8 +45,8 @@ export function desiredChannels(status: Status): DesiredChannel[] {
 
 /** Returns the commit of each chaincode that took effect. One that waits for other owners is not drift. */
 function desiredChaincodes(
-  commits: readonly Step<CommitSpec>[],
-  approvals: readonly Step<ApproveSpec>[],
+  commits: readonly StoredAction<CommitSpec>[],
+  approvals: readonly StoredAction<ApproveSpec>[],
 ): DesiredChaincode[] {
   const committed = commits.flatMap(({ spec, result }) => (result.waiting ? [] : spec));
   const isSuperseded = ({ shared, chaincode }: CommitSpec) =>

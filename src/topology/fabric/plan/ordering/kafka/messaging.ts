@@ -61,7 +61,7 @@ export function zookeeperPart(name: string, address: string, clientPort: number)
 
 /**
  * Configures a broker to require client certificates. It presents one certificate to brokers and another to ZooKeeper.
- * Brokers and the operator are super users. Other clients get ACLs once all brokers run (step `kafka-acls`). Until
+ * Brokers and the operator are super users. Other clients get ACLs once all brokers run (action `kafka-acls`). Until
  * then they are unrestricted, which allows a rolling update of a running network.
  * @param brokers names of all brokers
  * @param domain the organisation in their certificates

@@ -22,7 +22,7 @@ export interface FoundMember {
 }
 
 /** The rebuild decision, with its refusals and warnings. */
-export interface Replacement {
+export interface RebuildDecision {
   /**
    * `begin`: start with empty volumes. `delete and begin`: delete the volumes first. `continue`: resume an interrupted
    * rebuild.
@@ -33,7 +33,7 @@ export interface Replacement {
 }
 
 /** Decides how to rebuild a member, and whether its quorum can operate without it in the meantime. */
-export function planReplacement(planned: FoundMember): Replacement {
+export function decideRebuild(planned: FoundMember): RebuildDecision {
   const found = withoutPendingMembers(planned);
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);

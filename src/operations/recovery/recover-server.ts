@@ -28,7 +28,7 @@ const lostNode =
   "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium recover node SERVICE --with-data";
 
 /** Removes a lost server from the state. Any operation may be waiting for that. */
-export const forgetOperation = operation("recover server", {
+export const recoverServerOperation = operation("recover server", {
   async observe({ observed, context, accepted }: OperationRequest, server: string) {
     const plan = requireServerTarget(context.plan, lostNode);
     const others = { ...plan, servers: plan.servers.filter(({ name }) => name !== server) };
@@ -40,8 +40,8 @@ export const forgetOperation = operation("recover server", {
     // The operator cannot change these settings before the command, or the command cannot read them.
     return lost.machine !== undefined || observed.applied ? { ...lost, named: undefined } : lost;
   },
-  refusals: (lost) => forgetRefusals(lost),
-  procedure: (observed, { stackRef }) => forgetProcedure(observed, stackRef),
+  refusals: (lost) => recoverServerRefusals(lost),
+  procedure: (observed, { stackRef }) => recoverServerProcedure(observed, stackRef),
 });
 
 /**
@@ -76,13 +76,13 @@ export async function observeLostServer(
   };
 }
 
-interface LostServer extends ForgetRequest {
+interface LostServer extends RecoverServerRequest {
   readonly state: StateExport;
   /** The resources that leave the state. */
   readonly removed: readonly RemovedResource[];
 }
 
-function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never, "recover server"> {
+function recoverServerProcedure(lost: LostServer, stackRef: StackRef): Procedure<never, "recover server"> {
   const { state, server, removed } = lost;
   const report: { server: string; removed: string[]; backup?: string } = {
     server,
@@ -104,7 +104,7 @@ function forgetProcedure(lost: LostServer, stackRef: StackRef): Procedure<never,
   };
   return {
     report,
-    intent: forgetRefusals(lost).some((one) => typeof one === "string")
+    intent: recoverServerRefusals(lost).some((one) => typeof one === "string")
       ? []
       : [listText(title, resources), ...replacement],
     confirm: { question: "Type the server's name to forget it:", answer: server },
@@ -229,7 +229,7 @@ type ServerProbeResult =
   | { readonly kind: "unknown"; readonly reason: string };
 
 /** The inputs for deciding whether a server may be forgotten. */
-export interface ForgetRequest {
+export interface RecoverServerRequest {
   readonly server: string;
   /** Its last known SSH target; undefined if it is not in the state. */
   readonly known: SshTarget | undefined;
@@ -245,8 +245,8 @@ export interface ForgetRequest {
 }
 
 /** Returns all reasons why a server may not be forgotten, each with a remedy. */
-export function forgetRefusals(question: ForgetRequest): Refusal[] {
-  const { server, known, named, machine, answering, protectedNames, unreplicated } = question;
+export function recoverServerRefusals(request: RecoverServerRequest): Refusal[] {
+  const { server, known, named, machine, answering, protectedNames, unreplicated } = request;
   if (!known) return [`server ${server} is not in the state`];
   const reasons: Refusal[] = [];
   if (answering.kind === "the server")

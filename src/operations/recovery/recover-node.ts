@@ -29,14 +29,14 @@ import { readDeployedState } from "../stack/current-state.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { lastCopyRefusals } from "./last-copies.js";
+import type { RebuildDecision } from "./rebuild-decision.js";
+import { decideRebuild, failedAdditions } from "./rebuild-decision.js";
 import { prepareRebuild, unplannedLedgers, waitUntilRebuilt } from "./rebuild-member.js";
-import type { Replacement } from "./replacement.js";
-import { failedAdditions, planReplacement } from "./replacement.js";
 import type { RepairUpdate } from "./update.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "./update.js";
 
 /** The result of `recover node`. */
-export interface ReplaceReport extends Replacement {
+export interface RecoverNodeReport extends RebuildDecision {
   readonly service: string;
   readonly server: string;
   readonly volumes: readonly string[];
@@ -48,16 +48,16 @@ export interface ReplaceReport extends Replacement {
   readonly joining: readonly string[];
 }
 
-export interface ReplaceArgs {
+export interface RecoverNodeArgs {
   readonly pattern: string;
   readonly withData?: true;
 }
 
 /** The facts are the members that the next update rebuilds together. */
-type ReplaceRequest = OperationRequest<readonly string[]>;
+type RecoverNodeRequest = OperationRequest<readonly string[]>;
 
 /** Rebuilds a member from the others. */
-export const replaceOperation = abandonable(
+export const recoverNodeOperation = abandonable(
   operation("recover node", {
     observe: observeMember,
     refusals: ({ service, quorum, found, health, isVoter, unplanned, lastCopies, missing, pending }) => [
@@ -112,7 +112,7 @@ export const replaceOperation = abandonable(
   }),
 );
 
-async function observeMember(request: ReplaceRequest, { pattern, withData }: ReplaceArgs) {
+async function observeMember(request: RecoverNodeRequest, { pattern, withData }: RecoverNodeArgs) {
   const { stackRef, observed, context, earlier } = request;
   const { plan } = context;
   const service = selectService(plan, pattern);
@@ -252,7 +252,7 @@ async function assessMember(
     withData,
     isResumed,
   }: { readonly network: string; readonly withData: boolean; readonly isResumed: boolean },
-): Promise<ReplaceReport> {
+): Promise<RecoverNodeReport> {
   const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
   let announced = false;
   // A recreated PVC is assumed to hold data until the member's pod has inspected it, so wait for the pod to start.
@@ -284,7 +284,7 @@ async function assessMember(
   const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
   const hasData = volumes.every((volume) => own.volumes[volume] === "data");
   const joining = joiningMembers(quorum, kept);
-  const replacement = planReplacement({
+  const replacement = decideRebuild({
     name: service.name,
     quorum,
     health,

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { type RaftResponse, raftRules } from "../../topology/fabric/health/quorums/raft.js";
 import type { Health } from "../../topology/health/quorum/rules.js";
 import { brokers, ensemble, ledgers, quorumOf, sealers } from "../../topology/health/quorum/testing.js";
-import { type FoundMember, failedAdditions, missingLedgers, planReplacement } from "./replacement.js";
+import { decideRebuild, type FoundMember, failedAdditions, missingLedgers } from "./rebuild-decision.js";
 
 const channel = (leads: boolean, active: number) => ({
   heights: { mychannel: 9 },
@@ -56,12 +56,12 @@ test.each([
   },
 ] as const)("an orderer's rebuild mode is $strategy if $title", ({ roles, strategy, data, ...given }) => {
   const found = { accepted: false, withData: false, ...orderers(roles), data, ...given };
-  expect(planReplacement(found)).toEqual({ strategy, refused: [], warnings: [] });
+  expect(decideRebuild(found)).toEqual({ strategy, refused: [], warnings: [] });
 });
 
 describe("a member is not replaced", () => {
   const refused = (roles: string, data: "there" | "gone") =>
-    planReplacement({ ...orderers(roles), data, accepted: false, withData: false }).refused;
+    decideRebuild({ ...orderers(roles), data, accepted: false, withData: false }).refused;
 
   test("if it has its data and takes part in consensus", () => {
     expect(refused("LFF", "there")).toEqual([expect.stringMatching(/^orderer3 still has its data\./)]);
@@ -96,7 +96,7 @@ test.each([
   { title: "a broken peer beside another", health: ledgers("peer", undefined, undefined), last: undefined },
 ])("--with-data on $title is refused only if that would delete the last copy of data", ({ health, last }) => {
   const quorum = quorumOf(Object.keys(health.members).length);
-  const { refused } = planReplacement({
+  const { refused } = decideRebuild({
     name: "1",
     quorum,
     health,
@@ -127,7 +127,7 @@ test.each([
 ])("starting $title with empty volumes gives allowed=$allowed", ({ health, lost, allowed }) => {
   const quorum = quorumOf(Object.keys(health.members).length, 2);
   const found = { name: "1", quorum, health, data: "gone", accepted: false, withData: false } as const;
-  expect(planReplacement({ ...found, lost: [...lost] }).refused.length === 0).toBe(allowed);
+  expect(decideRebuild({ ...found, lost: [...lost] }).refused.length === 0).toBe(allowed);
 });
 
 test.each([
@@ -138,7 +138,7 @@ test.each([
   { title: "a new and an older orderer have none", roles: "-L--", joining: ["orderer1"], allowed: false },
 ])("a rebuild while $title gives allowed=$allowed", ({ roles, joining, allowed }) => {
   const found = { ...orderers(roles), data: "gone", accepted: false, withData: false, joining } as const;
-  expect(planReplacement(found).refused.length === 0).toBe(allowed);
+  expect(decideRebuild(found).refused.length === 0).toBe(allowed);
 });
 
 test.each([

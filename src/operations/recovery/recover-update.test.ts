@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { storedCommand } from "../../state/testing.js";
-import { preparationScripts } from "./repair.js";
+import { preparationScripts } from "./recover-update.js";
 
 describe("rerun preparation", () => {
   const stamping = `set -eu\nprintf '%s\\n' 'script ${"a".repeat(64)}' >/var/lib/consortium/prod/markers/prepare.$$\n`;

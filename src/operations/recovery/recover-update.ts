@@ -23,7 +23,7 @@ import { editState, exportState } from "../stack/stack-ref.js";
 import { joinLines, listText } from "../text/lines.js";
 
 /** Cleans up after a killed update. Any operation may have run that update. */
-export const repairOperation = operation("recover update", {
+export const recoverUpdateOperation = operation("recover update", {
   async observe({ stackRef, observed, context: { plan }, accepted }: OperationRequest) {
     const isStale = accepted.includes("stale-state");
     const state = await (isStale ? exportState(observed) : readCurrentState(observed, plan));

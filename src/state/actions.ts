@@ -1,13 +1,13 @@
-/** What the state stores of a step: a resource of this package's provider, or a Command. */
+/** What the state stores of an action: a resource of this package's provider, or a Command. */
 
-/** The result of a step that can wait for other owners. It succeeds, and is updated again by the next `up`. */
+/** The result of an action that can wait for other owners. It succeeds, and is updated again by the next `up`. */
 export interface Waiting {
   /** One line for each thing that it waits for. Absent if it is complete. */
   readonly waiting?: readonly string[];
 }
 
-/** A step's last successful run. */
-export interface Step<Spec, Result = Waiting> {
+/** An action's last successful run. */
+export interface StoredAction<Spec, Result = Waiting> {
   readonly name: string;
   readonly spec: Spec;
   readonly result: Result;
@@ -15,7 +15,7 @@ export interface Step<Spec, Result = Waiting> {
   readonly isForgotten?: true;
 }
 
-/** Returns what a step with these outputs waits for. */
+/** Returns what an action with these outputs waits for. */
 export function waitingIn(outputs: Readonly<Record<string, unknown>> | undefined): Waiting["waiting"] {
   return (outputs?.result as Waiting | undefined)?.waiting;
 }

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { useLimits } from "../../runtime/testing.js";
 import { storedAction, storedCommand } from "../../state/testing.js";
-import { forgetRefusals, observeLostServer } from "./forget.js";
+import { observeLostServer, recoverServerRefusals } from "./recover-server.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });
 
@@ -29,7 +29,7 @@ test("forget fails if the server is unreachable through the jump host but reacha
     { name: "k2", ssh: other.target },
   ];
   const state = { deployment: { resources: [storedCommand("teardown", { servers })] } };
-  const refusals = forgetRefusals(await observeLostServer(state, "k1", []));
+  const refusals = recoverServerRefusals(await observeLostServer(state, "k1", []));
   expect(JSON.stringify(refusals)).toContain("k2 still receives an SSH banner");
 });
 
@@ -67,7 +67,9 @@ test.each([
       }),
     ];
     const planned = servers.filter(({ name }) => retained.includes(name));
-    const refusals = forgetRefusals(await observeLostServer({ deployment: { resources } }, "k1", planned));
+    const refusals = recoverServerRefusals(
+      await observeLostServer({ deployment: { resources } }, "k1", planned),
+    );
     expect(refusals).toEqual(refused ? [expect.stringContaining(refused)] : []);
   },
 );

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { Refusal } from "../operation.js";
-import type { ForgetRequest } from "./forget.js";
-import { forgetRefusals } from "./forget.js";
+import type { RecoverServerRequest } from "./recover-server.js";
+import { recoverServerRefusals } from "./recover-server.js";
 
 describe("forget refusal", () => {
   const machine = { host: "10.0.0.14", port: 22, user: "root", hostKey: "ssh-ed25519 OLD comment" };
-  const removed: ForgetRequest = {
+  const removed: RecoverServerRequest = {
     server: "k4",
     known: machine,
     named: undefined,
@@ -14,7 +14,7 @@ describe("forget refusal", () => {
     unreplicated: [],
   };
 
-  test.each<{ title: string; question: Partial<ForgetRequest>; reasons: Refusal[] }>([
+  test.each<{ title: string; question: Partial<RecoverServerRequest>; reasons: Refusal[] }>([
     { title: "an unreachable server that is not in the stack file is forgotten", question: {}, reasons: [] },
     {
       title: "a server can be forgotten if another machine now uses its address",
@@ -66,6 +66,6 @@ describe("forget refusal", () => {
       ],
     },
   ])("$title", ({ question, reasons }) =>
-    expect(forgetRefusals({ ...removed, ...question })).toEqual(reasons),
+    expect(recoverServerRefusals({ ...removed, ...question })).toEqual(reasons),
   );
 });
