@@ -14,20 +14,20 @@ import { ActionResource, requiredResult, runCheck, runsOnce } from "./action.js"
 import { runError } from "./run-error.js";
 
 /** The genesis handling that is specific to a network type. */
-export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
+export interface GenesisStateArgs<Values extends Desired, Desired = Values> {
   readonly plan: Plan;
-  readonly kind: GenesisRules<Values, Wanted>;
+  readonly rules: GenesisRules<Values, Desired>;
   /** Returns the values to record: the desired settings plus those known only at deployment, such as node IDs. */
-  readonly record: (desired: Wanted) => pulumi.Output<Values>;
+  readonly record: (desired: Desired) => pulumi.Output<Values>;
   /** The bootstrap action's resource name and spec. The genesis record is added to the spec. */
-  readonly first: {
+  readonly bootstrap: {
     readonly name: string;
     /** Must not depend on a setting: a resource of another type has another URN, and would record the new settings. */
     readonly action: Extract<ResourceType, `${string}:GenesisRecord`>;
     readonly spec: Readonly<Record<string, unknown>>;
   };
   /** Changes to genesis settings that a running network supports, in the order in which they can occur. */
-  readonly transitions: readonly PossibleTransition<Values, Wanted>[];
+  readonly transitions: readonly PossibleTransition<Values, Desired>[];
 }
 
 /**
@@ -35,69 +35,74 @@ export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
  * change. Its action therefore stays registered in all later updates. Like the bootstrap action, that action is protected and
  * ignores input changes.
  */
-export interface PossibleTransition<Values, Wanted = Values> {
+export interface PossibleTransition<Values, Desired = Values> {
   /**
    * Returns the transition from the current values to the desired ones, or undefined if it does not apply. Previews use
    * this result, because the action has no output yet.
    */
-  readonly foreseen: (now: Values, desired: Wanted) => Transition<Values> | undefined;
+  readonly expected: (now: Values, desired: Desired) => Transition<Values> | undefined;
   /** Returns an action that verifies that the transition has been performed, and prints it as the action's output. */
-  readonly proof: (foreseen: Transition<Values>) => ActionCall<ResourceType>;
+  readonly verification: (expected: Transition<Values>) => ActionCall<ResourceType>;
 }
 
 /**
  * Stores a network's genesis settings in the Pulumi state: the bootstrap action's output, the initial values and any
  * later transitions. A configuration that conflicts with them is rejected during preview.
  */
-export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi.ComponentResource {
+export class GenesisState<Values extends Desired, Desired = Values> extends pulumi.ComponentResource {
   /** The output of the bootstrap action. */
   readonly result: pulumi.OutputInstance<unknown>;
   /** The values recorded at bootstrap. */
   readonly initialValues: pulumi.Output<Values>;
   /** The kinds of the applied transitions. Usually empty. */
-  readonly taken: pulumi.Output<readonly string[]>;
+  readonly appliedTransitions: pulumi.Output<readonly string[]>;
   readonly #accepted: pulumi.Output<boolean>;
 
   constructor(
     type: string,
     name: string,
-    { plan, kind, record, first, transitions }: GenesisStateArgs<Values, Wanted>,
+    { plan, rules, record, bootstrap, transitions }: GenesisStateArgs<Values, Desired>,
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super(type, name, {}, opts);
-    const planned = kind.of(plan);
+    const planned = rules.of(plan);
     if (planned === undefined) throw new Error(`the plan has no network for ${name}`);
     const desired = record(planned);
-    const frozen = { parent: this, protect: plan.data === "keep", ...runsOnce };
+    const immutable = { parent: this, protect: plan.data === "keep", ...runsOnce };
     const created = new ActionResource(
-      first.name,
-      { action: first.action, spec: { ...first.spec, genesisSettings: desired } },
-      frozen,
+      bootstrap.name,
+      { action: bootstrap.action, spec: { ...bootstrap.spec, genesisSettings: desired } },
+      immutable,
     );
     this.result = requiredResult(created);
     this.initialValues = bootstrapValues<Values>(created);
     const history = this.initialValues.apply((initialValues) => {
-      const foreseen: Transition<Values>[] = [];
-      const taken: ActionResource[] = [];
-      for (const one of transitions) {
-        const next = one.foreseen(currentGenesisSettings({ initialValues, transitions: foreseen }), planned);
+      const expected: Transition<Values>[] = [];
+      const actions: ActionResource[] = [];
+      for (const transition of transitions) {
+        const next = transition.expected(
+          currentGenesisSettings({ initialValues, transitions: expected }),
+          planned,
+        );
         if (!next) continue;
-        foreseen.push(next);
-        const proof = one.proof(next);
-        const named = `${name}-transition-${foreseen.length}`;
-        const hooks = { beforeCreate: [verifyInPreview(named, proof)] };
-        taken.push(new ActionResource(named, proof, { ...frozen, hooks }));
+        expected.push(next);
+        const verification = transition.verification(next);
+        const actionName = `${name}-transition-${expected.length}`;
+        const hooks = { beforeCreate: [verifyInPreview(actionName, verification)] };
+        actions.push(new ActionResource(actionName, verification, { ...immutable, hooks }));
       }
-      return { initialValues, foreseen, taken };
+      return { initialValues, expected, actions };
     });
-    this.taken = history.apply(({ foreseen }) => foreseen.map(({ kind }) => kind));
+    this.appliedTransitions = history.apply(({ expected }) => expected.map(({ kind }) => kind));
     this.#accepted = history
-      .apply(({ initialValues, foreseen, taken }) => recordedGenesis<Values>(initialValues, foreseen, taken))
+      .apply(({ initialValues, expected, actions }) =>
+        recordedGenesis<Values>(initialValues, expected, actions),
+      )
       .apply((recorded) => {
         // Compare the planned values first, because `desired` is unknown during preview if a node was added.
-        rejectGenesisConflicts(plan.stack, kind.compare(recorded, planned));
+        rejectGenesisConflicts(plan.stack, rules.compare(recorded, planned));
         return desired.apply((complete) => {
-          rejectGenesisConflicts(plan.stack, kind.compare(recorded, complete));
+          rejectGenesisConflicts(plan.stack, rules.compare(recorded, complete));
           return true;
         });
       });
@@ -114,9 +119,9 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
 }
 
 /** Returns a hook that verifies a new transition during preview, and fails if the transition was not performed. */
-function verifyInPreview(name: string, proof: ActionCall): pulumi.ResourceHook {
+function verifyInPreview(name: string, verification: ActionCall): pulumi.ResourceHook {
   const query = async () => {
-    if (pulumi.runtime.isDryRun()) await runCheck(proof);
+    if (pulumi.runtime.isDryRun()) await runCheck(verification);
   };
   return new pulumi.ResourceHook(`${name}-done`, query, { onDryRun: true });
 }
@@ -133,13 +138,13 @@ function bootstrapValues<Values>(created: ActionResource): pulumi.Output<Values>
 /** Returns the genesis record and the transitions that the actions printed. A preview uses the expected transitions. */
 function recordedGenesis<Values>(
   initialValues: Values,
-  foreseen: readonly Transition<Values>[],
-  taken: readonly ActionResource[],
+  expected: readonly Transition<Values>[],
+  actions: readonly ActionResource[],
 ): pulumi.Output<GenesisHistory<Values>> {
-  const results = pulumi.runtime.isDryRun() ? undefined : taken.map(requiredResult);
+  const results = pulumi.runtime.isDryRun() ? undefined : actions.map(requiredResult);
   return pulumi
     .all(results ?? [])
-    .apply((known) => ({ initialValues, transitions: results ? (known as Transition<Values>[]) : foreseen }));
+    .apply((known) => ({ initialValues, transitions: results ? (known as Transition<Values>[]) : expected }));
 }
 
 /** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */

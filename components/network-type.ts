@@ -29,7 +29,7 @@ export interface DeployedNetwork {
   readonly operations?: pulumi.Output<unknown>;
   readonly own: Partial<NetworkTypeOutputs>;
   /** Values for the stack's other networks: resources to depend on, and crypto material by its name in the plan. */
-  readonly offers?: { readonly ready: readonly pulumi.Resource[]; readonly material: Material };
+  readonly shared?: { readonly ready: readonly pulumi.Resource[]; readonly material: Material };
 }
 
 /** A network's inputs in addition to its plan. */
@@ -37,7 +37,7 @@ export interface NetworkInputs {
   /** Passwords from vendor packages, by their names in the plan. */
   readonly secrets: PackageSecrets;
   /** Networks that were created before this one, by network type. */
-  readonly made: ReadonlyMap<string, DeployedNetwork>;
+  readonly deployed: ReadonlyMap<string, DeployedNetwork>;
 }
 
 /** A network's component. Its constructor creates its keys and genesis record. */
@@ -48,7 +48,7 @@ export interface NetworkComponent extends pulumi.Resource {
    */
   afterGenesisCheck?<T>(value: pulumi.Output<T>): pulumi.Output<T>;
   /** Creates the network's services and returns its outputs. Call it once. */
-  deployTo(target: DeploymentTarget, around: NetworkInputs): DeployedNetwork;
+  deployTo(target: DeploymentTarget, inputs: NetworkInputs): DeployedNetwork;
 }
 
 /** What a network's constructor knows about the update. */

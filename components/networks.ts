@@ -122,7 +122,7 @@ export function createNetworks(
   const target = createTarget(args, stateParent);
   const created = new Map<string, DeployedNetwork>();
   for (const { key, network } of networks)
-    created.set(key, network.deployTo(target, { secrets, made: created }));
+    created.set(key, network.deployTo(target, { secrets, deployed: created }));
   const all = [...created.values()];
   const ofNetworks = pulumi
     .all(all.map((one) => one.certificates))
@@ -137,7 +137,7 @@ export function createNetworks(
         certificates: ofNetworks,
         alertmanagerConfig: stack.alertmanagerConfig,
         trust: Object.assign({}, ...all.map(({ trust }) => trust)),
-        material: new Map(all.flatMap(({ offers }) => [...(offers?.material ?? [])])),
+        material: new Map(all.flatMap(({ shared }) => [...(shared?.material ?? [])])),
         after: networks.map(({ network }) => network),
       },
       parent ? { parent } : {},

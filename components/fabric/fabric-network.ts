@@ -109,9 +109,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       name,
       {
         plan,
-        kind: fabricGenesisSettings,
+        rules: fabricGenesisSettings,
         record: (desired) => pulumi.output(desired),
-        first: { name: `${name}-genesis`, action: "fabric:GenesisRecord", spec: this.#systemChannelSpec() },
+        bootstrap: {
+          name: `${name}-genesis`,
+          action: "fabric:GenesisRecord",
+          spec: this.#systemChannelSpec(),
+        },
         transitions: migrations(plan, previous),
       },
       { parent: this },
@@ -186,7 +190,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       members,
     );
     const trust = enforcedTrust(plan.networks.fabric, this.#pki, this.#previous);
-    return { ...outputs, trust, offers: { ready: [], material: deployment.material } };
+    return { ...outputs, trust, shared: { ready: [], material: deployment.material } };
   }
 
   #deploymentOn(target: DeploymentTarget): FabricDeployment {
@@ -246,7 +250,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       healthGate: orderers?.healthGate ?? target.end,
       isNew: orderers?.isNew ?? Promise.resolve(false),
       previous: this.#previous,
-      migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
+      migrated: this.#genesis.appliedTransitions.apply((taken) => taken.includes("kafka-to-raft")),
     };
   }
 

@@ -27,8 +27,8 @@ export function migrations(
   const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } satisfies Record<ForwardDirection, unknown>;
   return Object.entries(ways).map(([direction, changed]) => ({
     // The migration time is left empty, because the action fills it in.
-    foreseen: (now, desired) => changed(now, desired, ""),
-    proof: (transition) => ({
+    expected: (now, desired) => changed(now, desired, ""),
+    verification: (transition) => ({
       action: "gate:Migration",
       spec: {
         stack,

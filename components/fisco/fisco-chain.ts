@@ -81,14 +81,14 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       name,
       {
         plan,
-        kind: fiscoGenesisSettings,
+        rules: fiscoGenesisSettings,
         record: (desired) =>
           pulumi
             .all([keys.nodeIds, keys.admin?.address])
             .apply(([ids, admin]) =>
               withNodeIds({ ...desired, ...(admin === undefined ? {} : { admin }) }, ids),
             ),
-        first: {
+        bootstrap: {
           name: `${name}-genesis`,
           action: "fisco:GenesisRecord",
           spec: {},
@@ -122,7 +122,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       this.registerOutputs(this.#exchanged());
       return { endpoints: {}, own: { nodeIds: this.#keys.nodeIds } };
     }
-    const around = (...after: readonly pulumi.Resource[]) => ({
+    const optionsAfter = (...after: readonly pulumi.Resource[]) => ({
       material: this.#material,
       parent: this,
       after,
@@ -146,7 +146,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
         serviceReady(
           service,
           target.server(service.server),
-          target.service(service, around(...gates.before(service))),
+          target.service(service, optionsAfter(...gates.before(service))),
           { parent: this },
         ),
       );
@@ -155,7 +155,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     return {
       version: plan.networks.fisco.version,
       trust: removedNodes(plan.networks.fisco, this.#keys.formerIds),
-      offers: { ready: [healthGate, membership, ...consoles], material: this.#material },
+      shared: { ready: [healthGate, membership, ...consoles], material: this.#material },
       endpoints: Object.fromEntries(
         plan.networks.fisco.nodes.map(({ name, address, channelPort }) => [
           name,

@@ -46,7 +46,7 @@ declare module "../network-type.js" {
 
 const federationType = "consortium:wefe:Federation";
 
-type Offers = NonNullable<DeployedNetwork["offers"]>;
+type Shared = NonNullable<DeployedNetwork["shared"]>;
 
 /**
  * A WeFe federation from the vendor package: a WeFe union, WeFe members, or both.
@@ -63,10 +63,10 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   }
 
   /** Creates the federation's services and returns its outputs. Call it once. */
-  deployTo(target: DeploymentTarget, { secrets, made }: NetworkInputs): DeployedNetwork {
+  deployTo(target: DeploymentTarget, { secrets, deployed }: NetworkInputs): DeployedNetwork {
     const plan = this.#plan;
     // The FISCO BCOS chain that the union writes to, if this stack deploys one.
-    const chain = made.get("fisco")?.offers;
+    const chain = deployed.get("fisco")?.shared;
     const { wefe } = plan.networks;
     const material: Material = new Map([
       ...(chain?.material ?? []),
@@ -166,7 +166,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   }
 
   /** Uses the chain's console to deploy any missing contracts that the union and manager services need. */
-  #contracts(target: DeploymentTarget, { ready }: Offers): ActionResource {
+  #contracts(target: DeploymentTarget, { ready }: Shared): ActionResource {
     const plan = this.#plan;
     const console = plan.services.find(({ role }) => role === "fisco-console");
     if (!console) throw new Error("the union's contracts need the chain's console");

@@ -46,7 +46,7 @@ function keysTable(keys: Readonly<Record<string, ComposeKey>>): string {
 
 function handlingCells(key: ComposeKey): [string, string] {
   if ("to" in key) return [key.to, ""];
-  if ("idle" in key) return ["(ignored)", key.idle];
+  if ("ignored" in key) return ["(ignored)", key.ignored];
   return ["**rejected**", `${key.refused}; ${key.remedy}`];
 }
 

@@ -113,7 +113,7 @@ export async function planWithoutArtifacts(
 
 /** Checks whether an update would publish revocations before its preflight. */
 export function hasPendingRevocations(plan: Plan, previous: Status): boolean {
-  return networkTypes.some((kind) => kind.certificates?.hasPendingRevocations?.(plan, previous));
+  return networkTypes.some((network) => network.certificates?.hasPendingRevocations?.(plan, previous));
 }
 
 /** Returns the findings about an update's changes if a revocation depends on that update, and otherwise none. */
@@ -154,7 +154,7 @@ async function loadImageCatalogue(
   const names = archivesToRead(settings.images, needed).filter((name) => !builds[name]);
   const vendor = vendorImages(
     needed.filter(({ name }) => names.includes(name)),
-    networkTypes.flatMap((kind) => kind.vendorPackage?.archives(packages) ?? []),
+    networkTypes.flatMap((network) => network.vendorPackage?.archives(packages) ?? []),
   );
   const others = archivesToRead(settings.images, vendor.rest);
   const registry = plan.services.find((service) => service.role === "registry");

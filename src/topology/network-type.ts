@@ -91,7 +91,7 @@ export interface NetworkType {
   readonly phases: readonly string[];
   readonly quorums: readonly QuorumRules[];
   /** Known exit causes whose log messages are misleading. */
-  readonly reasons?: readonly KnownReason[];
+  readonly exitReasons?: readonly ExitReason[];
   readonly history?: HistoryRules;
   readonly certificates?: CertificateRules;
   readonly requirements?: ServerRequirements;
@@ -221,11 +221,11 @@ export interface AvailabilityRules {
 }
 
 /** A known reason why a process exits, with an explanation that is clearer than the process's own log message. */
-export interface KnownReason {
+export interface ExitReason {
   /** The log pattern. */
-  readonly reported: RegExp;
+  readonly pattern: RegExp;
   /** The explanation, as a sentence without a full stop. */
-  readonly means: string;
+  readonly explanation: string;
 }
 
 /** A resource requirement on a server. */

@@ -16,7 +16,7 @@ export const networkTypes: readonly NetworkType[] = [fabricNetworkType, fiscoNet
 /** The start phases of the first `pulumi up`. A phase starts when all services of the previous phase are ready. */
 export const phases: readonly string[] = [
   registryPhase,
-  ...networkTypes.flatMap((kind) => kind.phases),
+  ...networkTypes.flatMap((network) => network.phases),
   monitoringPhase,
 ];
 
@@ -58,7 +58,7 @@ export function quorumRulesOf(kind: string): QuorumRules {
 /** Returns the supported Docker Engine versions, from the first network type that restricts them. */
 export function enginesOf(plan: Plan): EngineRange {
   const own = networkTypes
-    .map((kind) => kind.requirements?.engines?.(plan))
+    .map((network) => network.requirements?.engines?.(plan))
     .find((range) => range !== undefined);
   // `reason` is part of the preflight action's input. Changing it reruns the action.
   return own ?? { minimum: oldestEngine, reason: "the oldest that networks were run on" };
@@ -66,11 +66,13 @@ export function enginesOf(plan: Plan): EngineRange {
 
 /** Returns the explanation for a log that matches a known exit cause. */
 export function explainExitLog(log: string): string | undefined {
-  return networkTypes.flatMap(({ reasons = [] }) => reasons).find(({ reported }) => reported.test(log))
-    ?.means;
+  return networkTypes.flatMap(({ exitReasons = [] }) => exitReasons).find(({ pattern }) => pattern.test(log))
+    ?.explanation;
 }
 
 /** Returns the validity of the leaf certificates that `pulumi up` renews. */
 export function leafLifetime(plan: Plan): Lifetime {
-  return networkTypes.flatMap((kind) => kind.certificates?.lifetime?.(plan) ?? [])[0] ?? defaultLifetime;
+  return (
+    networkTypes.flatMap((network) => network.certificates?.lifetime?.(plan) ?? [])[0] ?? defaultLifetime
+  );
 }

@@ -34,11 +34,11 @@ const transition: Transition<FabricGenesisSettings> = {
 function network(name: string, systemChannel: string) {
   return new GenesisState("consortium:fabric:Genesis", name, {
     plan: planWith(systemChannel),
-    kind: fabricGenesisSettings,
+    rules: fabricGenesisSettings,
     record: (desired) => pulumi.output(desired),
-    first: { name: `${name}-genesis`, action: "fabric:GenesisRecord", spec: {} },
+    bootstrap: { name: `${name}-genesis`, action: "fabric:GenesisRecord", spec: {} },
     transitions: [
-      { foreseen: () => transition, proof: () => ({ action: "fabric:GenesisRecord", spec: {} }) },
+      { expected: () => transition, verification: () => ({ action: "fabric:GenesisRecord", spec: {} }) },
     ],
   });
 }

@@ -43,7 +43,10 @@ export function preflightSpec(
     diskMiB: server.diskMiB ?? server.needs.diskMiB,
     ...(undeclared.length === 0 ? {} : { undeclared }),
     ...(server.dataRoot === undefined ? {} : { dataRoot: server.dataRoot }),
-    ...Object.assign({}, ...networkTypes.map((kind) => kind.requirements?.preflight?.(plan, server.name))),
+    ...Object.assign(
+      {},
+      ...networkTypes.map((network) => network.requirements?.preflight?.(plan, server.name)),
+    ),
     needs: server.needs,
     rows: needsOf(plan, server.name).rows.map(({ name }) => name),
     services: services.map(preflightService),

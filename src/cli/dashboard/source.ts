@@ -7,7 +7,7 @@ import { pageSize } from "./api.js";
 import type { DashboardSource } from "./server.js";
 
 /** Reuses a result until it is `ms` old, so that several pages cause one query. A failure is not reused. */
-function reused<T>(ms: number, read: () => Promise<T>): () => Promise<T> {
+function cached<T>(ms: number, read: () => Promise<T>): () => Promise<T> {
   let last: Promise<T> | undefined;
   const forget = () => {
     last = undefined;
@@ -28,7 +28,7 @@ function parseNumber(text: string | undefined): number {
 /** Returns the data of `status`, `block` and `tx` for a stack. */
 export function stackSource(stack: StackRef): DashboardSource {
   // Reading the state starts Pulumi, and it changes only in an update.
-  const load = reused(60_000, async () => {
+  const load = cached(60_000, async () => {
     const stackRef = withSharedState(stack);
     const plan = await loadDeployedPlan(stackRef);
     const ledgers = ledgerReaders.flatMap((reader) =>
@@ -51,7 +51,7 @@ export function stackSource(stack: StackRef): DashboardSource {
       const owners = plan.services.flatMap(({ name, owner }) => (owner === undefined ? [] : [[name, owner]]));
       return { stack: stack.stack, owners: Object.fromEntries(owners), ledgers: ledgers.map(({ id }) => id) };
     },
-    status: reused(3000, async () => {
+    status: cached(3000, async () => {
       const { stackRef, plan } = await load();
       return { ...(await collectStatus(stackRef, plan, plan.services)), checkedAt: new Date().toISOString() };
     }),

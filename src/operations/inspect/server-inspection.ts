@@ -147,7 +147,7 @@ function certificatesIn(container: string, material: string, pem: string): Obser
   return blocks.slice(0, 1).map((block) => {
     const certificate = new X509Certificate(block);
     const notAfter = new Date(certificate.validTo).toISOString();
-    const [own] = networkTypes.flatMap((kind) => kind.certificates?.outputName(material) ?? []);
+    const [own] = networkTypes.flatMap((network) => network.certificates?.outputName(material) ?? []);
     const commonName = /^CN=(.*)$/m.exec(certificate.subject)?.[1];
     return { name: own ?? commonName ?? material, container, notAfter };
   });

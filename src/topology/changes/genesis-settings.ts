@@ -25,15 +25,15 @@ export interface GenesisHistory<Values> {
 }
 
 /** Reads and compares the genesis settings of a network type. */
-export interface GenesisRules<Values extends Wanted, Wanted = Values> {
+export interface GenesisRules<Values extends Desired, Desired = Values> {
   /** Returns the genesis settings of a plan that are known before any key is generated. */
-  of(plan: Plan): Wanted | undefined;
+  of(plan: Plan): Desired | undefined;
   /** Returns a finding for each difference between the desired and recorded settings that cannot be applied. */
-  compare(recorded: GenesisHistory<Values>, desired: Wanted): Finding[];
+  compare(recorded: GenesisHistory<Values>, desired: Desired): Finding[];
   /** Returns the transitions that lead to the desired settings, and an error for each that was not performed. */
   pendingTransitions?(
     recorded: Values,
-    desired: Wanted,
+    desired: Desired,
     status: Status,
   ): { readonly transitions: readonly Transition<Values>[]; readonly findings: readonly Finding[] };
 }

@@ -4,8 +4,8 @@ import type { Status } from "../../state/status.js";
 import type {
   CertificateRules,
   CheckedUpdate,
+  ExitReason,
   HistoryRules,
-  KnownReason,
   NetworkType,
 } from "../network-type.js";
 import { oldestEngine } from "../plan/engine-range.js";
@@ -62,28 +62,28 @@ import {
 } from "./state/status.js";
 
 /** Peer log messages about CouchDB failures (Fabric 2.4 to 3.1), with explanations. */
-const couchdbReasons: readonly KnownReason[] = [
+const couchdbReasons: readonly ExitReason[] = [
   {
-    reported: /unexpected format\. db info = \[CouchDB for state database\]/,
-    means:
+    pattern: /unexpected format\. db info = \[CouchDB for state database\]/,
+    explanation:
       "the peer's CouchDB contains databases that the peer did not create. A peer needs a dedicated CouchDB that is empty at first start; running peer node upgrade-dbs does not help",
   },
   {
-    reported: /Check the admin username and password|Status Code:401/,
-    means: "CouchDB rejects the peer's password",
+    pattern: /Check the admin username and password|Status Code:401/,
+    explanation: "CouchDB rejects the peer's password",
   },
   {
-    reported:
+    pattern:
       /unable to connect to CouchDB, check the hostname and port|error during commit to txmgr.*connection refused/,
-    means: "the peer's CouchDB did not respond",
+    explanation: "the peer's CouchDB did not respond",
   },
 ];
 
 /** Exit messages of chaincodes that do not start as a server (fabric-chaincode-go, shim/shim.go). */
-const chaincodeReasons: readonly KnownReason[] = [
+const chaincodeReasons: readonly ExitReason[] = [
   {
-    reported: /flag 'peer\.address' must be set/,
-    means:
+    pattern: /flag 'peer\.address' must be set/,
+    explanation:
       "the chaincode calls shim.Start, which connects to a peer. It must run as a server: if a variable selects that mode, set it in `env`. Otherwise, use the contract API 1.2.0 or later, or start a shim.ChaincodeServer with CHAINCODE_ID and CHAINCODE_SERVER_ADDRESS",
   },
 ];
@@ -181,7 +181,7 @@ export const fabricNetworkType: NetworkType = {
   roles: fabricRoles,
   phases: ["zookeeper", "kafka", "orderer", "couchdb", "peer", "chaincode"],
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
-  reasons: [...couchdbReasons, ...chaincodeReasons],
+  exitReasons: [...couchdbReasons, ...chaincodeReasons],
   history: fabricHistory,
   certificates: fabricCertificates,
   kubernetes: {

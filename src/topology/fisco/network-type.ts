@@ -98,10 +98,10 @@ export const fiscoNetworkType: NetworkType = {
         : [],
   },
   status: fiscoStatus,
-  reasons: [
+  exitReasons: [
     {
-      reported: /The Genesis Data is inconsistent/,
-      means: "its volume holds the ledger of a chain with another genesis block",
+      pattern: /The Genesis Data is inconsistent/,
+      explanation: "its volume holds the ledger of a chain with another genesis block",
     },
   ],
   history: {

@@ -18,7 +18,7 @@ type Planned = Pick<Plan, "tier" | "services" | "networks">;
 /** Returns a server's requirements: the sizes of its services, plus any totals that a network declares. */
 export function needsOf(plan: Planned, server: string): ServerNeeds {
   const own = networkTypes
-    .map((kind) => kind.requirements?.needs?.(plan, server))
+    .map((network) => network.requirements?.needs?.(plan, server))
     .find((needs) => needs !== undefined);
   const covered = new Set(own?.covers ?? []);
   const each = servicesOn(plan.services, server)

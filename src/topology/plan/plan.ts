@@ -196,14 +196,14 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
 function planNetworks(stack: StackBase): Required<NetworkPart> {
   const context: StackContext = {
     ...stack,
-    contracts: networkTypes.flatMap((kind) => kind.vendorPackage?.contracts(stack) ?? []),
+    contracts: networkTypes.flatMap((network) => network.vendorPackage?.contracts(stack) ?? []),
     share: (limits, place) =>
       networkTypes.reduce(
         (left, kind) => kind.requirements?.share?.(left, stack.settings, place) ?? left,
         limits,
       ),
   };
-  const planners = networkTypes.flatMap((kind) => kind.planner(context) ?? []);
+  const planners = networkTypes.flatMap((network) => network.planner(context) ?? []);
   for (const { claimPorts } of planners) claimPorts();
   const own: Networks = {};
   const parts = planners.map(({ plan }) => {

@@ -19,7 +19,7 @@ export function renderServices(
 ): string {
   const rendered = services.map((service) => {
     const { name, files, properties: _, ...container } = service;
-    const [uploads] = networkTypes.flatMap((kind) => kind.vendorPackage?.uploads(plan, service) ?? []);
+    const [uploads] = networkTypes.flatMap((network) => network.vendorPackage?.uploads(plan, service) ?? []);
     const contents = [...files, ...(uploads?.files ?? [])].map(({ path, mode, source }) => [
       path,
       source.kind === "text" ? { mode, content: source.text } : { mode, fromState: source.name },

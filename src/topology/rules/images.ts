@@ -60,7 +60,7 @@ export const referenceUnused: Rule<LoadedSettings> = {
 /** Domains that are reserved for documentation (RFC 2606). */
 const exampleHost = /^([^/]*\.)?(example\.(com|net|org)|example|invalid)(:\d+)?(\/|$)/;
 
-/** A repeated pattern, or one of the digests in the example stacks . */
+/** A repeated pattern, or one of the digests in the example stacks. */
 const exampleDigest =
   /@sha256:((.{1,16})\2+$|6db33b18a34c1fe9|e62fe32b9339e359|08c102a2e47473de|c75063072e25beed|aa63125eaa43205e)/;
 
@@ -224,5 +224,5 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
 };
 
 function hasOwnArchives(stack: LoadedSettings): boolean {
-  return networkTypes.some((kind) => kind.vendorPackage?.hasOwnArchives(stack));
+  return networkTypes.some((network) => network.vendorPackage?.hasOwnArchives(stack));
 }

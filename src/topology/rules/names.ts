@@ -15,7 +15,7 @@ export const nameTwice: Rule<LoadedSettings> = {
   check(settings, at) {
     const spaces = [
       named(["servers"], settings.servers),
-      ...networkTypes.flatMap((kind) => kind.names?.(settings) ?? []),
+      ...networkTypes.flatMap((network) => network.names?.(settings) ?? []),
     ];
     return spaces
       .flatMap((space) => repeated(space, ({ name }) => name.toLowerCase()))

@@ -172,7 +172,7 @@ export function serverReferences(settings: LoadedSettings): ServerReference[] {
   const { registry } = settings.images;
   const monitoring = settings.monitoring?.server;
   return [
-    ...networkTypes.flatMap((kind) => kind.servers(settings)),
+    ...networkTypes.flatMap((network) => network.servers(settings)),
     ...(registry ? [{ server: registry.server, path: ["images", "registry", "server"] }] : []),
     ...(monitoring === undefined ? [] : [{ server: monitoring, path: ["monitoring", "server"] }]),
   ];

@@ -120,7 +120,7 @@ export const wefeNetworkType: NetworkType = {
   roles: wefeRoles,
   phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
   quorums: [],
-  reasons: [registeredTwice],
+  exitReasons: [registeredTwice],
   history: {
     identities: (settings, { networks: { wefe, fisco } }) => [
       ...(wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({

@@ -161,21 +161,30 @@ export async function publishMissing(
       // The deadline starts again.
       orderers = await connect();
     }
-    await revoke(accepted, orderers, spec.organizations).catch(async (error: unknown) => {
+    await revoke(accepted, orderers, spec.organizations).catch((error: unknown) => {
       const mspIds = new Set(accepted.map(({ mspId }) => mspId));
       if (!(error instanceof SignerError) || mspIds.size === 1) throw error;
       // The other organisations do not need the signer that failed.
-      const errors: unknown[] = [];
-      for (const own of mspIds) {
-        const keys = accepted.filter(({ mspId }) => mspId === own);
-        await revoke(keys, await connect(), spec.organizations).catch((one: unknown) => errors.push(one));
-      }
-      if (errors.length > 0) throw errors[0];
+      return revokeByOrganization(accepted, connect, spec.organizations);
     });
     return { accepted };
   } catch (error) {
     return { ...(accepted.length > 0 && { accepted }), error: messageOf(error) };
   }
+}
+
+/** {@link revoke} with one update for each organisation. @throws the first error, after all have been tried */
+async function revokeByOrganization(
+  revoked: readonly RevokedCertificate[],
+  connect: () => Promise<ChannelOrderers>,
+  organizations: readonly PublicOrganization[],
+): Promise<void> {
+  const errors: unknown[] = [];
+  for (const mspId of new Set(revoked.map((certificate) => certificate.mspId))) {
+    const own = revoked.filter((certificate) => certificate.mspId === mspId);
+    await revoke(own, await connect(), organizations).catch((error: unknown) => errors.push(error));
+  }
+  if (errors.length > 0) throw errors[0];
 }
 
 /** Adds CRLs until the channel rejects all of these certificates. */

@@ -189,7 +189,7 @@ describe("an unsupported key is reported with its line and a remedy", () => {
 });
 
 describe("a key without effect is ignored", () => {
-  test.each(everyKey.filter(({ known }) => "idle" in known))(
+  test.each(everyKey.filter(({ known }) => "ignored" in known))(
     "$key in $section is ignored",
     ({ section, key }) => {
       expect(readText(fileWithKey[section](`${key}: "1"`), files).findings).toEqual([]);

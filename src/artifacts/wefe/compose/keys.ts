@@ -8,13 +8,14 @@ export type ComposeKey =
   /** Mapped to the described setting. */
   | { readonly to: string }
   /** Ignored, for the given reason. */
-  | { readonly idle: string }
+  | { readonly ignored: string }
   /** Rejected, with a reason and a remedy. */
   | { readonly refused: string; readonly remedy: string };
 
-const swarm = { idle: "only Docker Swarm reads it" } as const;
+const swarm = { ignored: "only Docker Swarm reads it" } as const;
 const ignoredLabels = {
-  idle: "the stack sets its own labels, and services cannot read labels because they may not mount the Docker socket",
+  ignored:
+    "the stack sets its own labels, and services cannot read labels because they may not mount the Docker socket",
 } as const;
 const swarmConfigs = {
   refused: "Docker without Swarm has no configs",
@@ -46,8 +47,8 @@ const serverWideSetting = { refused: "it is a server-wide network setting", reme
 /** Keys by section of the file. */
 export const composeKeys = {
   file: {
-    version: { idle: "Compose itself ignores it" },
-    name: { idle: "the stack names containers, networks and volumes" },
+    version: { ignored: "Compose itself ignores it" },
+    name: { ignored: "the stack names containers, networks and volumes" },
     services: { to: "the package's services" },
     networks: { to: "the server's bridge network and its subnet" },
     volumes: { to: "names of data volumes" },
@@ -58,7 +59,7 @@ export const composeKeys = {
   },
   service: {
     annotations: ignoredLabels,
-    attach: { idle: "containers run detached" },
+    attach: { ignored: "containers run detached" },
     blkio_config: scheduler,
     build: { refused: "images are loaded from archives", remedy: "set `image`" },
     cap_add: { to: "capabilities beyond Docker's default" },
@@ -82,7 +83,7 @@ export const composeKeys = {
     credential_spec: windows,
     depends_on: { to: "the start order (wait until the dependency is started or healthy)" },
     deploy: { to: "limits and restart policy; the other keys apply only to Swarm" },
-    develop: { idle: "only `docker compose watch` reads it" },
+    develop: { ignored: "only `docker compose watch` reads it" },
     device_cgroup_rules: notSupported,
     devices: { to: "host devices" },
     dns: { to: "name servers" },
@@ -92,7 +93,7 @@ export const composeKeys = {
     entrypoint: { to: "the entrypoint; a string is split into words as Compose does" },
     env_file: { to: "environment variables, read from files in the package" },
     environment: { to: "environment" },
-    expose: { idle: "services on one network can always reach each other's ports" },
+    expose: { ignored: "services on one network can always reach each other's ports" },
     extends: { to: "the base service, from the same package" },
     external_links: {
       refused: "it links to containers of other projects",
@@ -114,14 +115,14 @@ export const composeKeys = {
       remedy: "connect to the service by its name or by a name in extra_hosts",
     },
     logging: {
-      idle: "the stack rotates every container's logs: json-file, five files of 50 MB",
+      ignored: "the stack rotates every container's logs: json-file, five files of 50 MB",
     },
     mac_address: fixedAddress,
     mem_limit: { to: "the memory limit" },
     mem_reservation: {
-      idle: "servers are sized for the sum of the hard limits, so reservations are unnecessary",
+      ignored: "the tier sets each service's memory",
     },
-    mem_swappiness: { idle: "containers of the stack never swap" },
+    mem_swappiness: { ignored: "containers of the stack never swap" },
     memswap_limit: {
       refused: "containers of the stack never swap",
       remedy: "remove it; raise mem_limit if the service needs more memory",
@@ -146,8 +147,8 @@ export const composeKeys = {
       remedy: "remove it; list optional services in wefe.members.NAME.optional",
     },
     provider: notSupported,
-    pull_policy: { idle: "images are delivered before anything starts" },
-    pull_refresh_after: { idle: "images are delivered before anything starts" },
+    pull_policy: { ignored: "images are delivered before anything starts" },
+    pull_refresh_after: { ignored: "images are delivered before anything starts" },
     read_only: { to: "a read-only root file system" },
     restart: { to: "validated only: services always restart unless stopped manually; `no` is rejected" },
     runtime: noGpu,
@@ -186,7 +187,9 @@ export const composeKeys = {
   "services.NAME.depends_on.NAME": {
     condition: { to: "whether to wait until the dependency is started or healthy" },
     required: { to: "whether the dependency must exist" },
-    restart: { idle: "a replaced service keeps its DNS names, so its clients reconnect without a restart" },
+    restart: {
+      ignored: "a replaced service keeps its DNS names, so its clients reconnect without a restart",
+    },
   },
   "services.NAME.healthcheck": {
     test: { to: "the command" },
@@ -194,7 +197,9 @@ export const composeKeys = {
     timeout: { to: "timeout of a check (default: 30 s)" },
     retries: { to: "consecutive failures before the container is unhealthy (default: 3)" },
     start_period: { to: "initial period during which failures are ignored (default: 0 s)" },
-    start_interval: { idle: "this key requires Docker Engine 25; `interval` is used during startup instead" },
+    start_interval: {
+      ignored: "this key requires Docker Engine 25; `interval` is used during startup instead",
+    },
     disable: { to: "disables the check, including the image's" },
   },
   "services.NAME.ports[]": {
@@ -203,7 +208,7 @@ export const composeKeys = {
     host_ip: { to: "the host address to bind to" },
     protocol: { to: "TCP; other protocols are rejected" },
     name: { to: "the port's name in the plan" },
-    app_protocol: { idle: "informational only" },
+    app_protocol: { ignored: "informational only" },
     mode: swarm,
   },
   "services.NAME.volumes[]": {
@@ -214,7 +219,7 @@ export const composeKeys = {
     bind: { to: "see below" },
     volume: { to: "see below" },
     tmpfs: { to: "see below" },
-    consistency: { idle: "Docker on Linux ignores it" },
+    consistency: { ignored: "Docker on Linux ignores it" },
     image: notSupported,
   },
   "services.NAME.volumes[].bind": {
@@ -223,7 +228,7 @@ export const composeKeys = {
       remedy: "remove it to use Docker's default, rprivate",
     },
     create_host_path: {
-      idle: "package paths are uploaded before the container starts, and all other paths become volumes",
+      ignored: "package paths are uploaded before the container starts, and all other paths become volumes",
     },
     recursive: notSupported,
     selinux: { refused: "SELinux labels are not set", remedy: "remove it" },
@@ -259,7 +264,7 @@ export const composeKeys = {
   },
   "services.NAME.deploy.resources.reservations": {
     cpus: swarm,
-    memory: { idle: "servers are sized for the sum of the hard limits, so reservations are unnecessary" },
+    memory: { ignored: "the tier sets each service's memory" },
     devices: noGpu,
     generic_resources: swarm,
   },
@@ -267,7 +272,7 @@ export const composeKeys = {
     condition: {
       to: "validated only: services always restart unless stopped manually; `none` is rejected",
     },
-    delay: { idle: "Docker applies its own restart backoff" },
+    delay: { ignored: "Docker applies its own restart backoff" },
     max_attempts: { refused: "the service would stay down after the last attempt", remedy: "remove it" },
     window: swarm,
   },
@@ -288,8 +293,8 @@ export const composeKeys = {
     mac_address: fixedAddress,
     interface_name: notSupported,
     driver_opts: notSupported,
-    priority: { idle: "a service has one network" },
-    gw_priority: { idle: "a service has one network" },
+    priority: { ignored: "a service has one network" },
+    gw_priority: { ignored: "a service has one network" },
   },
   "networks.NAME": {
     driver: { to: "validated only: must be `bridge`" },

@@ -107,7 +107,7 @@ export function fingerprintsOf(update: Update, sources: MaterialSources = source
     sources: Object.assign(
       {},
       update.sources,
-      ...networkTypes.map((kind) => kind.certificates?.checksums?.(plan)),
+      ...networkTypes.map((network) => network.certificates?.checksums?.(plan)),
     ),
     sourceFiles: update.sourceFiles,
     certificates: Object.fromEntries(

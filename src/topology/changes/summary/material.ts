@@ -19,7 +19,7 @@ export function materialSources(
   exporter: string | undefined,
 ): MaterialSources {
   const networks = mergeSources(
-    networkTypes.flatMap((kind) => kind.certificates?.sources(plan, status, conditions) ?? []),
+    networkTypes.flatMap((network) => network.certificates?.sources(plan, status, conditions) ?? []),
   );
   const lifetime = leafLifetime(plan);
   const ofRegistry = plan.services

@@ -13,7 +13,8 @@ export function channelsOf(
   status: Status = emptyStatus,
 ): readonly Channel[] {
   return (
-    plan.deployedChannels ?? networkTypes.flatMap((kind) => kind.availability?.channels(plan, status) ?? [])
+    plan.deployedChannels ??
+    networkTypes.flatMap((network) => network.availability?.channels(plan, status) ?? [])
   );
 }
 

@@ -4,14 +4,14 @@ import type { Drift } from "./types.js";
 
 /** Returns how many days before expiry a warning starts. This is half the renewal window, or 30 days by default. */
 export function warningDays(name: string, lifetime: Lifetime): number {
-  const renewedManually = networkTypes.some((kind) => kind.certificates?.renewal(name) !== undefined);
+  const renewedManually = networkTypes.some((network) => network.certificates?.renewal(name) !== undefined);
   return (renewedManually ? defaultLifetime : lifetime).renewBeforeHours / 2 / 24;
 }
 
 /** Returns the instructions for renewing a certificate. @param name as in the stack output */
 export function renewalOf(name: string): string {
   const own = networkTypes
-    .map((kind) => kind.certificates?.renewal(name))
+    .map((network) => network.certificates?.renewal(name))
     .find((strategy) => strategy !== undefined);
   return own ?? "run pulumi up to renew the certificate with the same key";
 }

@@ -33,7 +33,7 @@ export function requiredImages(settings: LoadedSettings): RequiredImage[] {
     ...(settings.images.registry ? [referenced("registry", { image: defaultImages.registry })] : []),
     ...(settings.backup ? [referenced(resticImage.name, resticImage.published)] : []),
     ...monitoringImages(settings),
-    ...networkTypes.flatMap((kind) => kind.images(settings)),
+    ...networkTypes.flatMap((network) => network.images(settings)),
   ];
 }
 

@@ -252,9 +252,9 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
       : undefined;
 
   const { client: clientPort, operations } = memberPortsOf(service);
-  const [material] = networkTypes.flatMap((kind) => kind.certificates?.probeClient(own, service) ?? []);
+  const [material] = networkTypes.flatMap((network) => network.certificates?.probeClient(own, service) ?? []);
   const tls = material && tlsFiles(material.key.replace(/\W+/g, "-"), material);
-  const [requested] = networkTypes.flatMap((kind) => kind.certificates?.trustRequests?.(service) ?? []);
+  const [requested] = networkTypes.flatMap((network) => network.certificates?.trustRequests?.(service) ?? []);
   const requests = requested && materialFile(`${requested.replace(/\W+/g, "-")}.json`, "0600", requested);
   const member = {
     kind: quorum.kind,

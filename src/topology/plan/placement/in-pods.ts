@@ -8,7 +8,7 @@ export function inPods<Settings extends StackSettings>(settings: Settings): Sett
   return Object.assign(
     {},
     settings,
-    ...networkTypes.map((kind) => kind.kubernetes?.reassignServers(settings, podName)),
+    ...networkTypes.map((network) => network.kubernetes?.reassignServers(settings, podName)),
   );
 }
 

@@ -5,7 +5,7 @@
  * that deploy the contracts. The union service therefore starts only after data-sync has caught up.
  */
 
-import type { KnownReason } from "../../network-type.js";
+import type { ExitReason } from "../../network-type.js";
 import type { CaughtUpCheck } from "../../plan/model/service.js";
 
 /** Reads data-sync's log, which needs no access to MongoDB or the chain. The stack may own neither. */
@@ -19,8 +19,8 @@ export const dataSyncCaughtUp: CaughtUpCheck = {
 };
 
 /** The union service's exit when the chain has its record and MongoDB does not. */
-export const registeredTwice: KnownReason = {
-  reported: /registerUnionNode to blockchain failed[\s\S]{0,300}data already exists/,
-  means:
+export const registeredTwice: ExitReason = {
+  pattern: /registerUnionNode to blockchain failed[\s\S]{0,300}data already exists/,
+  explanation:
     "the chain has the union service's registration, but MongoDB does not. It should recover once wefe-blockchain-data-sync has caught up; see docs/networks/wefe.md",
 };

@@ -16,7 +16,7 @@ export type KafkaStack = FabricStack & { readonly fabric: KafkaSettings };
 
 /** Checks whether the ordering service uses Kafka. */
 export function onKafka<T extends { readonly fabric: FabricSettings }>(
-  of: T,
-): of is T & { readonly fabric: KafkaSettings } {
-  return of.fabric.ordering.type === "kafka";
+  stack: T,
+): stack is T & { readonly fabric: KafkaSettings } {
+  return stack.fabric.ordering.type === "kafka";
 }
