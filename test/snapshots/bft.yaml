@@ -40,7 +40,7 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
-  orderers-healthy: e2202e9d641d0178
+  orderers-healthy: bdf61e4ce141eacd
   peers-Org1-healthy: b1e2b6034ee15fd6
   peers-Org5-healthy: 18580ca835daa559
 consortium:gate:InSync:
@@ -52,9 +52,9 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: 5d6e689a24d670cb
+  preflight: f1fb304b8e1c26f8
 consortium:gate:Ready:
-  orderers-ready: a9bc9aae108c1dac
+  orderers-ready: a44a82c9e991eea9
   peers-Org1-ready: 67af50e5ad5f2d43
   peers-Org5-ready: 66f8e894d904f695
 consortium:gate:Registry:
@@ -84,10 +84,10 @@ docker:index/container:Container:
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
-  bft-orderer0.example.com: 35d2c15d2c0dce00 spec 72cb529cef809114
-  bft-orderer1.example.com: 797e891b132f7d70 spec cca9bf64585fe332
-  bft-orderer2.example.com: 59f36ee59f3c735b spec 2b2ccf9a9605eee3
-  bft-orderer3.example.com: 91327cd5156fad03 spec 3b3a0fdb594a56d7
+  bft-orderer0.example.com: b0ed32fa768e34c8 spec 0dcc2bae60f61ba1
+  bft-orderer1.example.com: fd15661f4a60ac93 spec 065088342e37ed52
+  bft-orderer2.example.com: 0dcc6ffe1e5a929e spec 56195640e350e493
+  bft-orderer3.example.com: ded4b79d505f5c97 spec c3298d3455bad4cd
   bft-peer0.org1.example.com: 5ff634f4cb5e052e spec 4bd58089a6de2cb2
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:

@@ -17,13 +17,13 @@ command:local:Command:
   insurer1-quorum-check: c7dadd0c585f7a35
   network-teardown: 8c57ad5fbbef3a24
 consortium:fisco:ChainRecord:
-  fisco-record: b19a322be334d6fc
+  fisco-record: 539bf36958715c63
 consortium:fisco:ConsensusMembership:
-  fisco-membership: 12feb95be87ade46
+  fisco-membership: f83adbed1e9b78d9
 consortium:fisco:GenesisRecord:
-  fisco-genesis: 28c67f437eb1f54b
+  fisco-genesis: c8b808019f73bb22
 consortium:gate:Healthy:
-  fisco-healthy: e156a7a3be3adb69
+  fisco-healthy: 783a678991c61828
 consortium:gate:InSync:
   auditor0-in-sync: 28a8fa4e3fda2288
   auditor1-in-sync: 154b4bf88f89e040
@@ -36,38 +36,38 @@ consortium:gate:InSync:
 consortium:gate:Preflight:
   preflight: dc92761bd9507ec8
 consortium:gate:Ready:
-  fisco-ready: d476a4a5b1cf9ca5
+  fisco-ready: c178afe711294aab
 consortium:images:Build:
-  a1-build-fisco-bcos-air: bc74ef1f8d5fe273
-  a2-build-fisco-bcos-air: 30e2bc144d768b0f
-  b1-build-fisco-bcos-air: 095edb13d796b536
-  b2-build-fisco-bcos-air: 0a541a0b597adbc7
-  c1-build-fisco-bcos-air: 87e57847ed25f711
-  c2-build-fisco-bcos-air: 4a5dff5e9e208a38
-  d1-build-fisco-bcos-air: fb96d4a1ccc21ce2
-  d2-build-fisco-bcos-air: 41cc6dc779e4c452
+  a1-build-fisco-bcos-air: 62e7423d1089924a
+  a2-build-fisco-bcos-air: 2cb90b668df00930
+  b1-build-fisco-bcos-air: 0fba961cb9d05333
+  b2-build-fisco-bcos-air: c9a2d7332b7e3f04
+  c1-build-fisco-bcos-air: 542991c12e122a88
+  c2-build-fisco-bcos-air: f26e05d7edd654c3
+  d1-build-fisco-bcos-air: 4a5a7b0c012315a2
+  d2-build-fisco-bcos-air: 720e3049a454aff8
 consortium:index:PublishedRevision:
   revision-publish: 6cce9760e2fb4bc5
 consortium:index:Revision:
   revision: e755ccbd3587cc54
 docker:index/container:Container:
-  fisco3-prod-auditor0: 2e417a6da3b4e34f spec cbdda06c6d636ff0
-  fisco3-prod-auditor1: f12dbf79fb1e5b64 spec c5717e81267971cc
-  fisco3-prod-bank0: 1b91bea2502ec945 spec 38aa927a7c6249c0
-  fisco3-prod-bank1: 179e31a8070f3631 spec 1eb5501563dc3da0
-  fisco3-prod-exchange0: 9c37626f965f715d spec 6842cf3ad4c68d23
-  fisco3-prod-exchange1: 1052dec69f5e0963 spec d4d53cb7c23f8fb6
-  fisco3-prod-insurer0: 98e13c3f832243f7 spec a9c6dcdded352455
-  fisco3-prod-insurer1: 7017fc37fd398142 spec e78887195a96b643
+  fisco3-prod-auditor0: 443f2d818d33961d spec 292597520308db31
+  fisco3-prod-auditor1: de93cf22b65b490e spec 2b13cfc98e31780b
+  fisco3-prod-bank0: b7f341b4764940ff spec c9e5ccee8c4fb320
+  fisco3-prod-bank1: 337daf63cda2b816 spec 5a9d632ff893a666
+  fisco3-prod-exchange0: 32db3d0c587ff3a0 spec 6785de5594e80843
+  fisco3-prod-exchange1: 55b59968af590e2a spec 4bd5eb8520edead0
+  fisco3-prod-insurer0: bb26ab1b6025b514 spec 61bb208e4ddc8326
+  fisco3-prod-insurer1: 8a7f25de85c53d7a spec ffc13283bd59bbc8
 docker:index/remoteImage:RemoteImage:
-  fisco-bcos-air-c9f58bb3-on-a1: 08e652b10279a3d0
-  fisco-bcos-air-c9f58bb3-on-a2: 08e652b10279a3d0
-  fisco-bcos-air-c9f58bb3-on-b1: 08e652b10279a3d0
-  fisco-bcos-air-c9f58bb3-on-b2: 08e652b10279a3d0
-  fisco-bcos-air-c9f58bb3-on-c1: 08e652b10279a3d0
-  fisco-bcos-air-c9f58bb3-on-c2: 08e652b10279a3d0
-  fisco-bcos-air-c9f58bb3-on-d1: 08e652b10279a3d0
-  fisco-bcos-air-c9f58bb3-on-d2: 08e652b10279a3d0
+  fisco-bcos-air-fffa719b-on-a1: c97b3c45b04fbff7
+  fisco-bcos-air-fffa719b-on-a2: c97b3c45b04fbff7
+  fisco-bcos-air-fffa719b-on-b1: c97b3c45b04fbff7
+  fisco-bcos-air-fffa719b-on-b2: c97b3c45b04fbff7
+  fisco-bcos-air-fffa719b-on-c1: c97b3c45b04fbff7
+  fisco-bcos-air-fffa719b-on-c2: c97b3c45b04fbff7
+  fisco-bcos-air-fffa719b-on-d1: c97b3c45b04fbff7
+  fisco-bcos-air-fffa719b-on-d2: c97b3c45b04fbff7
   ubuntu-23233ab5-on-a1: 44dfdb2821b6fccd
   ubuntu-23233ab5-on-a2: 44dfdb2821b6fccd
   ubuntu-23233ab5-on-b1: 44dfdb2821b6fccd

@@ -1,13 +1,13 @@
 command:local:Command:
   data-check: 7811bc6f01b04722
   m1-prepare: c22719c72e708bef
-  m1-wefe-files: e44fc5f0c9b717cc
+  m1-wefe-files: de6ea1d1d26f0b98
   network-teardown: 981d285a3cea2f6d
   node0-quorum-check: 3a1bc804c2c35299
   node1-quorum-check: b3a542a2d568adba
   records-check: 7811bc6f01b04722
   u1-prepare: 09b70548d098f747
-  u1-wefe-files: f1f3bc729acfc6ea
+  u1-wefe-files: 645807b90a76f74a
 consortium:fisco:ChainRecord:
   fisco-record: 459f5fbad5e340f9
 consortium:fisco:ConsensusMembership:
@@ -22,7 +22,7 @@ consortium:gate:InSync:
   node0-in-sync: b30a21a2e4106bd0
   node1-in-sync: 7c732b1c7eff0fe7
 consortium:gate:Preflight:
-  preflight: 381da7182f60c445
+  preflight: 44912d87bf3489d3
 consortium:gate:Ready:
   fisco-ready: a16fe0b262f97555
 consortium:gate:Registry:
@@ -66,7 +66,7 @@ docker:index/container:Container:
   wefe-demo-alpha-wefe-board-service: 70fe96e98eb60a05 spec ce3f1f42ecff68f9
   wefe-demo-alpha-wefe-board-website: 46ea2b48c53dbd7f spec 1f04d52c67d7eb4e
   wefe-demo-alpha-wefe-flow: 7fa8c18382278ad4 spec c97106d773956529
-  wefe-demo-alpha-wefe-gateway: 36c51bf975103776 spec 81db226958b4033d
+  wefe-demo-alpha-wefe-gateway: 51888def7579ebd3 spec 70a6503392477d8b
   wefe-demo-alpha-wefe-serving-service: 3c3c0cc094a03cb9 spec 414e3dd98c0106cb
   wefe-demo-alpha-wefe-serving-website: 150538ea4d26aa8f spec 32e3e37b3bfa6b9f
   wefe-demo-alpha-welab-gateway: cd56732b2804ef4a spec 725c61807a7c0cf3

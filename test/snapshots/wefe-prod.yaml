@@ -3,18 +3,18 @@ command:local:Command:
   f2-prepare: a1226e97751a268a
   f3-prepare: 09bb43ef7617ea16
   m1-prepare: ed6e36530aea7b1b
-  m1-wefe-files: efd8725ff11def0d
+  m1-wefe-files: 916788bc3e82595b
   m2-prepare: c4db0fb49734a2c7
-  m2-wefe-files: c8ce86d98eb45a80
+  m2-wefe-files: ded60ce19f298099
   m3-prepare: 5de14f30b3998810
-  m3-wefe-files: f6c8d56d3169c264
+  m3-wefe-files: 051cb3d03901fc18
   network-teardown: 3449b41cc759b909
   node0-quorum-check: f7443e0c75d0909e
   node1-quorum-check: 9bfda290b3f2e330
   node2-quorum-check: ecc3bac1ce5a5fa5
   node3-quorum-check: 35b36f63c7e9a727
   u1-prepare: 4969d93f04a5f041
-  u1-wefe-files: db5ac7d66a9b31ad
+  u1-wefe-files: d4ce5bf69a3616ac
 consortium:fisco:ChainRecord:
   fisco-record: 90b07e41d87b36ab
 consortium:fisco:ConsensusMembership:
@@ -31,7 +31,7 @@ consortium:gate:InSync:
   node2-in-sync: 7c896a405cc5924f
   node3-in-sync: a97a4771fc6377ab
 consortium:gate:Preflight:
-  preflight: 1ff2c7e800ab55a9
+  preflight: a518dc0b2c4cefa3
 consortium:gate:Ready:
   fisco-ready: f5a87eb54d71c4b6
 consortium:gate:Registry:
@@ -108,7 +108,7 @@ docker:index/container:Container:
   wefe-prod-alpha-wefe-flow: b582c12f1b5b637d spec 6d3e14ccf0e17f48
   wefe-prod-alpha-wefe-fusion-service: f2594502a29af3d2 spec d38c10ac18b942b5
   wefe-prod-alpha-wefe-fusion-website: 12103ff5f7473ad9 spec 35ad00612047845e
-  wefe-prod-alpha-wefe-gateway: a0aa62a47f74ef0b spec 4c6d30e3ae2e51d9
+  wefe-prod-alpha-wefe-gateway: d3d7790c000a4533 spec 05a3fdae9f75c7ce
   wefe-prod-alpha-wefe-serving-service: ee6d5725011e3353 spec 452264b5c7b440e4
   wefe-prod-alpha-wefe-serving-website: be34b08a1848e9c2 spec 5c0b8abde04494f9
   wefe-prod-alpha-welab-gateway: 5cfac3e558d18948 spec a9cee803c1eb8615
@@ -122,7 +122,7 @@ docker:index/container:Container:
   wefe-prod-beta-wefe-board-service: a857bfe76a16ecc3 spec 7c1cf8d4a7f5319e
   wefe-prod-beta-wefe-board-website: 5291bd927f3c3b04 spec 90615bb2f3cceba7
   wefe-prod-beta-wefe-flow: fb6969fcbc487ce8 spec 912ff84ae8cf54d0
-  wefe-prod-beta-wefe-gateway: 4214426eee56dd05 spec e230ad528edcbae1
+  wefe-prod-beta-wefe-gateway: 60bc08f6c4910a5a spec 08630db4938f709f
   wefe-prod-beta-welab-gateway: 53ef4530563ab55e spec b09ae5b23ad32d5a
   wefe-prod-beta-welab-iam: 5120bcd356cd0052 spec b0db560098982e23
   wefe-prod-fisco-console: d8f34e6ee594662b spec 33e7ad14bc2e9866
@@ -135,7 +135,7 @@ docker:index/container:Container:
   wefe-prod-gamma-wefe-board-service: f11cd72b064a4553 spec 848ad067723f8ef4
   wefe-prod-gamma-wefe-board-website: db708708ae8d5722 spec e98110bb22839790
   wefe-prod-gamma-wefe-flow: 5ca5ca45e1848dab spec 95df671e258f7b39
-  wefe-prod-gamma-wefe-gateway: f488b41cf47e3d37 spec 8e2b92ecca5600e9
+  wefe-prod-gamma-wefe-gateway: 503fcfcfb35ddd6f spec e4cb949b58b75ceb
   wefe-prod-gamma-welab-gateway: abeb88382b52406b spec cea73dbb2c8b4f01
   wefe-prod-gamma-welab-iam: d8e1465224a7bb8b spec e86308b7143c1577
   wefe-prod-node0: eb60c9ff76e21905 spec 6ed4c3a1bfac8407

@@ -9,7 +9,7 @@ import { inspectionScript, parseInspection } from "./server-inspection.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 const services = plan.services.filter(({ server }) => server === "p1");
-const certificates = join(import.meta.dirname, "../../topology/fabric/blocks/testing/certificates");
+const certificates = join(import.meta.dirname, "../../protocols/fabric/blocks/testing/certificates");
 const tlsCa = readFileSync(join(certificates, "Org1MSP-tlsca.pem"));
 
 const running = `container {"Name":"/dev-peer0.org1.example.com","State":{"Status":"running","Running":true,"OOMKilled":false,"ExitCode":0,"StartedAt":"2025-06-01T10:00:00.123456789Z"},"RestartCount":2,"Image":"sha256:ab","Config":{"Labels":{"consortium.service":"peer0.org1.example.com","consortium.role":"peer"}}}`;

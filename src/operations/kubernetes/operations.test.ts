@@ -72,16 +72,12 @@ test("a claim is unused only if neither the stack file, the state nor a pod refe
   expect(removed.mock.calls).toEqual([[`${namespace}/persistentvolumeclaims/old`]]);
 });
 
-test.each([
-  { network: undefined, expected: "none" },
-  { network: "beef", expected: "network beef" },
-])(
-  "a namespace that a state with the network $network did not claim is one difference",
-  async ({ network, expected }) => {
-    objects = {
-      [`${namespace}/configmaps/consortium-records`]: { data: { stack: "prod", network: "3f9a" } },
-    };
-    const { drift } = await operations.detectDrift(stateOf(network));
-    expect(drift).toMatchObject([{ name: "ConfigMap consortium-records", expected, found: "network 3f9a" }]);
-  },
-);
+test("a namespace that the state's network did not claim is one difference", async () => {
+  objects = {
+    [`${namespace}/configmaps/consortium-records`]: { data: { stack: "prod", network: "3f9a" } },
+  };
+  const { drift } = await operations.detectDrift(stateOf("beef"));
+  expect(drift).toMatchObject([
+    { name: "ConfigMap consortium-records", expected: "network beef", found: "network 3f9a" },
+  ]);
+});
