@@ -162,7 +162,7 @@ export const fabricUpgraded: Scenario = {
     ]);
     await backUpAndRestore(stage, {
       name: "fabric-upgraded-backup",
-      killAt: /^orderer.*: restarting/,
+      killAt: /^orderer.* stopped after/,
       node: "foo27.org5.example.com",
       prepare: revocations,
     });
