@@ -1,5 +1,6 @@
 /** Writes and accepts invitations to channels. */
 
+import type { common } from "@hyperledger/fabric-protos";
 import { queryAllCommitted } from "../../actions/fabric/chaincode/lifecycle.js";
 import { queryPeerHeight } from "../../actions/fabric/peers.js";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
@@ -29,7 +30,11 @@ import { definitionText } from "../../protocols/fabric/definition.js";
 import { sha256 } from "../../protocols/formats/sha256.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { statusIn } from "../../state/status.js";
-import { declaredOrganizations, undeclaredIn } from "../../topology/fabric/changes/proposal-review.js";
+import {
+  type DeclaredOrganization,
+  declaredOrganizations,
+  undeclaredIn,
+} from "../../topology/fabric/changes/proposal-review.js";
 import {
   type InvitationFile,
   invitationKind,
@@ -39,7 +44,7 @@ import {
 } from "../../topology/fabric/plan/bundle.js";
 import { hostsOf } from "../../topology/fabric/plan/endpoints.js";
 import { foreignMembers } from "../../topology/fabric/plan/partners.js";
-import type { Invitation } from "../../topology/fabric/plan/types.js";
+import type { FabricPlan, Invitation } from "../../topology/fabric/plan/types.js";
 import { invitationUsable } from "../../topology/fabric/rules/partners.js";
 import { deployedFabric } from "../../topology/fabric/state/status.js";
 import { runRules } from "../../topology/rules/rule.js";
@@ -201,6 +206,52 @@ function sentBundle(
   });
 }
 
+/** Checks that the channel admits the stack's admins, and fits its other channels. @throws InvalidFileError */
+function requireJoinable(
+  { partners = [], channels }: FabricPlan,
+  invitation: Invitation,
+  root: common.ConfigGroup,
+  admins: readonly Identity[],
+): void {
+  const { channel } = invitation;
+  const known = channels.find(({ name }) => name === channel);
+  const invalid = validateAll(root, admins).find(({ problem }) => problem);
+  if (invalid)
+    throw new InvalidFileError(
+      `its ${invalid.identity.mspId} does not accept the stack's admin: ${invalid.problem}`,
+    );
+  requireOwnHosts(invitation, [
+    ...partners,
+    ...channels.flatMap((other) => (other !== known && other.invitation) || []),
+  ]);
+  if (admins.length === 0)
+    throw new InvalidFileError(`no organisation of this stack is a member of its channel ${channel}`);
+  if (known && known.invitation?.genesisHash !== invitation.genesisHash)
+    throw new InvalidFileError(`the stack has another channel named ${channel}`);
+  if (invitation.height < (known?.invitation?.height ?? 0))
+    throw new InvalidFileError("it is older than the invitation that the stack has");
+}
+
+/** Checks that the channel defines these organisations as their owner did. @throws UsageError with the differences */
+function requireAsDeclared(
+  path: string,
+  root: common.ConfigGroup,
+  declared: readonly DeclaredOrganization[],
+): void {
+  const differences = undeclaredIn(root, declared);
+  if (differences.length === 0) return;
+  throw new UsageError(
+    joinLines(
+      listText(
+        `${path}: the channel does not have your organisation as you declared it; nothing was changed`,
+        differences,
+      ),
+      "Others may be able to act in its name. Ask the channel's creator to admit it from your bundle, unchanged.",
+      "If you have changed its CAs, CRLs or anchor peers since you sent the bundle, pass that file with --bundle",
+    ).trimEnd(),
+  );
+}
+
 /** Adds the channel of an invitation to the stack file. @throws UsageError */
 export async function accept(
   stackRef: StackRef,
@@ -226,24 +277,7 @@ export async function accept(
       certificate: identities.Admin?.certificate ?? "",
     }));
   const known = plan.networks.fabric.channels.find(({ name }) => name === channel);
-  fromFile(path, () => {
-    const invalid = validateAll(root, admins).find(({ problem }) => problem);
-    if (invalid)
-      throw new InvalidFileError(
-        `its ${invalid.identity.mspId} does not accept the stack's admin: ${invalid.problem}`,
-      );
-    const { partners = [], channels: present } = plan.networks.fabric;
-    requireOwnHosts(invitation, [
-      ...partners,
-      ...present.flatMap((one) => (one !== known && one.invitation) || []),
-    ]);
-    if (admins.length === 0)
-      throw new InvalidFileError(`no organisation of this stack is a member of its channel ${channel}`);
-    if (known && known.invitation?.genesisHash !== invitation.genesisHash)
-      throw new InvalidFileError(`the stack has another channel named ${channel}`);
-    if (invitation.height < (known?.invitation?.height ?? 0))
-      throw new InvalidFileError("it is older than the invitation that the stack has");
-  });
+  fromFile(path, () => requireJoinable(plan.networks.fabric, invitation, root, admins));
   const organizations = admins.map(({ name }) => name);
   const channels = [{ name: channel, organizations, invitation, peers: [], chaincodes: [] }];
   const [unusable] = runRules([invitationUsable], {
@@ -262,21 +296,11 @@ export async function accept(
   const joined = deployedFabric(statusIn(await exportState(stackRef)))
     .joins.filter(({ spec }) => spec.channel === channel)
     .map(({ spec }) => spec.adminContext.organization.mspId);
-  const differences = undeclaredIn(
+  requireAsDeclared(
+    path,
     root,
     declared.filter(({ mspId }) => !joined.includes(mspId)),
   );
-  if (differences.length > 0)
-    throw new UsageError(
-      joinLines(
-        listText(
-          `${path}: the channel does not have your organisation as you declared it; nothing was changed`,
-          differences,
-        ),
-        "Others may be able to act in its name. Ask the channel's creator to admit it from your bundle, unchanged.",
-        "If you have changed its CAs, CRLs or anchor peers since you sent the bundle, pass that file with --bundle",
-      ).trimEnd(),
-    );
   const confirm = fingerprintPrompt(path, fingerprint, options.fingerprint);
   const file = fabric.channels[channel]?.invitation ?? `${partnersDirectory}/${channel}.invitation.json`;
   const definitions = Object.entries(chaincodes).map(
