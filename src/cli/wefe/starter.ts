@@ -61,7 +61,7 @@ export function wefeStarter(answers: CommonAnswers, members: readonly string[]):
       "        amd64:",
       "          - path: vendor/x86_64/allImages.tar",
       `    union: { server: ${word(union)} }`,
-      "    # To add optional services to a member, e.g.: optional: [serving]. Each increases its size by 1/16.",
+      "    # To add optional services to a member, e.g.: optional: [serving]. Each of its containers adds 1/16 to the size.",
       "    members:",
       ...members.map((name, at) => `      ${word(name)}: { server: ${word(ofMembers[at] ?? "")} }`),
     ],
