@@ -122,7 +122,7 @@ export const fiscoSimulation: Action<
       throw new Error(
         `fisco.agencies: the membership cannot change now: ${result.obstacle}. No node was changed.\n` +
           `Inactive nodes: ${result.inactive.join(", ") || "sealers outside this stack"}\n` +
-          `Next: restore them, e.g. with npx consortium service start --stack ${quorum.stack}, then run pulumi up again.`,
+          `Next: restore them, e.g. with npx consortium service start --stack ${quorum.stack}, then run pulumi up again. If that repair needs an update, first revert this change in the stack file, including a new entry of fisco.rotatedKeys.`,
       );
     }, failFast),
 };

@@ -111,7 +111,8 @@ async function requireVersion(
   const printed = await connections.runAsRoot(
     asHost(server),
     "running the node's image",
-    `${commandLine(run)} 2>&1 || true`,
+    // A stopped engine must fail with its own error, not as a wrong image.
+    `docker version >/dev/null && { ${commandLine(run)} 2>&1 || true; }`,
   );
   const [, found] = /^FISCO BCOS Version\s*: (\S+)/m.exec(printed) ?? [];
   if (found === version) return;

@@ -11,6 +11,8 @@ interface Behaviour {
   /** The node that never receives the new block. */
   readonly stuck?: number;
   readonly rejects?: true;
+  /** The node without peers. */
+  readonly isolated?: number;
 }
 
 /**
@@ -24,7 +26,7 @@ async function verify(ledgers: string[], write?: Behaviour) {
     const rpc: NodeRpc = {
       systemConfig: async () => "",
       block: () => Promise.reject(new Error("not used")),
-      state: async () => ({ height: last() }) as never,
+      state: async () => ({ height: last(), peers: index === write?.isolated ? [] : ["peer"] }) as never,
       blockHash: async (number) =>
         ledgers[index]?.[number]?.repeat(64) ?? Promise.reject(new Error("no block")),
       async send() {
@@ -59,6 +61,10 @@ test.each([
     text: expect.stringContaining(message),
     senders: [],
   });
+});
+
+test("--write sends no transaction to an isolated node", async () => {
+  expect(await verify(["0a", "0a"], { isolated: 0 })).toMatchObject({ senders: [1] });
 });
 
 test("--write sends one transaction to the highest node and waits until every node has its block", async () => {

@@ -72,7 +72,8 @@ export async function compareBlocks(
   const first = await Promise.all(nodes.map((node) => read(node)));
   const heights = first.flatMap(({ height }) => height ?? []);
   // The transaction's block limit is computed from the sender's height, so the sender must not be behind.
-  const sender = nodes[first.findIndex(({ height }) => height === Math.max(...heights))];
+  const highest = nodes.filter((_, index) => first[index]?.height === Math.max(...heights));
+  const sender = write ? await bestConnected(highest) : highest[0];
   if (!sender) return { group, written: false, nodes: first };
   const block = write ? await commit(sender, chain) : Math.min(...heights);
   const end = new Deadline(write ? deadline : 0);
@@ -93,6 +94,13 @@ export async function compareBlocks(
     );
   });
   return { group, block, written: write === true, nodes: await Promise.all(readings) };
+}
+
+/** Returns the node with the most peers. On an idle chain, an isolated node has the highest block too. */
+async function bestConnected(nodes: readonly VerifiedNode[]): Promise<VerifiedNode | undefined> {
+  const countPeers = async ({ rpc }: VerifiedNode) => (await (await rpc()).state()).peers.length;
+  const counts = await Promise.all(nodes.map((node) => countPeers(node).catch(() => 0)));
+  return nodes[counts.indexOf(Math.max(...counts))];
 }
 
 /** Reads a node's height, and its hash of `block` if it has that block. */

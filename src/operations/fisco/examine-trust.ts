@@ -55,7 +55,7 @@ export async function returnedCas(
       .map(({ name }) => ({
         level: "bad",
         subject: member.name,
-        message: `trusts the CA ${name}, which the stack has removed, so its container is an older one; run ${next}, then pulumi up`,
+        message: `trusts the CA ${name}, which the stack has removed, so its container is an older one; run ${next}, then pulumi up. If that changes nothing, its files were edited: run npx consortium drift`,
         alarm: "trust-returned",
         next,
       }));

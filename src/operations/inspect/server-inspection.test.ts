@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { planNetwork } from "../../topology/plan/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { inspectionScript, parseInspection } from "./server-inspection.js";
@@ -79,6 +79,17 @@ describe("parsing the inspection output", () => {
       "fisco channel-node/node0",
       "fisco chain",
     ]);
+  });
+
+  test("a corrupt certificate is named in a warning, and the others are read", () => {
+    const warnings = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    onTestFinished(() => warnings.mockRestore());
+    const corrupt = Buffer.from(String(tlsCa).replace("MII", "AAA"));
+    const printed = [corrupt, tlsCa].map(
+      (pem) => `certificate dev-peer0 Org1/tlsca ${pem.toString("base64")}`,
+    );
+    expect(parseInspection(printed.join("\n")).certificates).toHaveLength(1);
+    expect(warnings.mock.calls.join()).toContain("dev-peer0: the certificate Org1/tlsca is corrupt");
   });
 
   test("an unresponsive Docker daemon is reported with its error", () => {

@@ -4,6 +4,7 @@ import type { ObservedContainer } from "../../runtime/docker/container-state.js"
 import { inspectContainersCommand, toObservedContainer } from "../../runtime/docker/inspect.js";
 import { readContainerFiles } from "../../runtime/docker/read-files.js";
 import { scaled } from "../../runtime/limits.js";
+import { logWarning } from "../../runtime/scope.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 import { directoryFormat } from "../../runtime/volume-directory.js";
@@ -139,13 +140,17 @@ export function parseInspection(printed: string): ObservedServer {
   };
 }
 
-/**
- * Parses the first certificate of a PEM file and names it as the stack outputs do.
- */
+/** Parses the first certificate of a PEM file and names it as the stack outputs do. Warns if it is corrupt. */
 function certificatesIn(container: string, material: string, pem: string): ObservedCertificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return blocks.slice(0, 1).map((block) => {
-    const certificate = new X509Certificate(block);
+  return blocks.slice(0, 1).flatMap((block) => {
+    let certificate: X509Certificate;
+    try {
+      certificate = new X509Certificate(block);
+    } catch {
+      logWarning(`${container}: the certificate ${material} is corrupt; run npx consortium drift`);
+      return [];
+    }
     const notAfter = new Date(certificate.validTo).toISOString();
     const [own] = networkTypes.flatMap((network) => network.certificates?.outputName(material) ?? []);
     const commonName = /^CN=(.*)$/m.exec(certificate.subject)?.[1];

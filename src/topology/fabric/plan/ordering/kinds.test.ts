@@ -10,6 +10,7 @@ test.each([
   { wal: [], heartbeatMs: 10_000, runs: ["orderer"] },
   { wal: ["mychannel"], heartbeatMs: 10_000, runs: ["sleep 13", "orderer"] },
   { wal: ["mychannel"], heartbeatMs: 1_500, runs: ["sleep 5", "orderer"] },
+  { wal: ["mychannel"], heartbeatMs: 60_000, runs: ["orderer"] },
 ])("a BFT orderer with the logs $wal and a timeout of $heartbeatMs ms runs $runs", (example) => {
   const directory = mkdtempSync(join(tmpdir(), "bft-start-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -41,6 +41,9 @@ export function planConsensus(context: FabricContext): Consensus {
 /** SmartBFT checks the heartbeat timeout once a second, and the view change takes a few messages. */
 const viewChangeSeconds = 3;
 
+/** A longer delay would cost as much as the stall, and the gates would count the orderer as down after 20 s. */
+const maxDelaySeconds = 15;
+
 /**
  * Returns a command that delays the restart of a BFT consenter until the others would have replaced it as their leader.
  * A leader that returns sooner keeps its role, but never gets the votes for its first block: each follower sends its
@@ -50,6 +53,7 @@ const viewChangeSeconds = 3;
  */
 export function startAfterViewChange(wal: string, heartbeatTimeoutMs: number): string[] {
   const seconds = Math.ceil(heartbeatTimeoutMs / 1000) + viewChangeSeconds;
+  if (seconds > maxDelaySeconds) return ["orderer"];
   // As a container's first process, the shell ignores SIGTERM unless it has a trap.
   const delay = `trap exit TERM; echo "waiting ${seconds} s for a view change"; sleep ${seconds} & wait`;
   return ["sh", "-c", `if ls ${wal}/* >/dev/null 2>&1; then ${delay}; fi; exec orderer`];

@@ -195,9 +195,10 @@ export function simulateChanges(
   const changes = [...leaving, ...planChanges(afterLeaving, desired, live)];
   // A node moves before any other is started.
   const immobile = quorumObstacle(newest, leaving, running);
-  const inactive = desired.filter(
-    ({ id, role }) => !(immobile ? running : live).has(id) && (id in newest.sealers || role !== "free"),
-  );
+  // A node's new ID cannot be active yet.
+  const isExpected = ({ id, name, role }: DesiredMember) =>
+    id in newest.sealers || (role !== "free" && !rekeyed.includes(name));
+  const inactive = desired.filter((node) => isExpected(node) && !(immobile ? running : live).has(node.id));
   const postponed = planChanges(
     newest,
     nodes.filter((node) => waiting.some(({ name }) => name === node.name)),
