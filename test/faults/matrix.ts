@@ -30,7 +30,7 @@ const features: Readonly<Record<string, readonly Cell[]>> = {
     ["fabric-upgraded"],
     [],
     [],
-    ["2027-01-04", "kubernetes-fabric-upgraded"],
+    ["kubernetes-fabric-upgraded"],
     ["fisco-upgraded"],
     "n/a",
     [],

@@ -4,6 +4,7 @@ import { fabricPeer } from "../../../dev/lab/images/fabric-peer/image.js";
 import { orderingAfter } from "../../../src/topology/fabric/changes/migration/stack-file.js";
 import type { MinorVersion } from "../../../src/topology/fabric/plan/versions.js";
 import { documented } from "../../support/guides.js";
+import { retryUntil } from "../../support/load/load.js";
 import { applyChange } from "../changes.js";
 import { importOnAllNodes } from "../cluster.js";
 import { organizationOf } from "../edits.js";
@@ -92,7 +93,8 @@ const killedUpgrade = (killAt: RegExp): Episode => ({
     const when = (line: string) => killAt.test(line);
     const { at } = await interruptUp(testEnv.stack, { when, delayMs: 300, how: "kill group" });
     findings.expect(at !== undefined, "the update was not killed");
-    await testEnv.stack.consortium("recover", "update", "--yes");
+    // The program outlives the killed CLI briefly, and holds the lease until it exits. The lease itself lasts 180 s.
+    await retryUntil(Date.now() + 60_000, () => testEnv.stack.consortium("recover", "update", "--yes"));
     await testEnv.up("--skip-preview=false");
     await expectVersion(stage, "3.1", "V3_0,V2_5");
   },
