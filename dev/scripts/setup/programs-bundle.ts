@@ -14,7 +14,7 @@ const inputsFile = cachePath("bundle", "inputs.json");
 const inputs = z.array(z.object({ path: z.string() }));
 
 /** Sources that locate neighbouring files with `import.meta.url`. In a bundle, that URL would point to the bundle. */
-const ownSources = /\/(components|src\/cli)\/.*\.ts$/;
+const ownSources = /\/(components|src)\/.*\.ts$/;
 
 /** Rewrites `import.meta.url` to the original source file's URL, as seen from the bundle's directory. */
 const besideSources = (outdir: string): Plugin => ({
