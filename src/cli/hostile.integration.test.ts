@@ -31,7 +31,18 @@ const inspectedContainer = {
   Config: { Labels: { "consortium.role": hostile, "consortium.service": hostile } },
 };
 
+/** `drift` contacts only the servers in a state that has a network. For other commands, Pulumi is hostile too. */
+const networkId = { urn: "::network-id", type: "random:index/randomId:RandomId", outputs: { hex: "3f9a" } };
+const volume = {
+  urn: "::data",
+  type: "docker:index/volume:Volume",
+  provider: "urn:pulumi:hostile::consortium::pulumi:providers:docker::up1-docker::id",
+  inputs: { name: "data" },
+};
+const state = JSON.stringify({ deployment: { resources: [networkId, volume] } });
+
 const docker = `#!/bin/sh
+[ "$1 $2 $TESTED_COMMAND" != "stack export drift" ] || { echo '${state}'; exit; }
 case "$1 $2" in
   "version --format") echo 24.0.7 ;;
   "ps -a") echo f1 ;;
@@ -117,6 +128,7 @@ afterAll(async () => {
 
 /** Runs a command as the CLI does and returns its output. */
 async function printedBy(command: string): Promise<string> {
+  vi.stubEnv("TESTED_COMMAND", command);
   let printed = "";
   const streams = [process.stdout, process.stderr].map((stream) => {
     const spy = vi.spyOn(stream, "write").mockImplementation((chunk) => {

@@ -1,10 +1,10 @@
 import type { LoadedSettings } from "../../config/load.js";
 import type { ToySettings } from "../../config/toy/schema.js";
-import { containerOf, dataVolume, limitsOf, type StackContext } from "../context.js";
-import type { PlannedService } from "../model/service.js";
-import { sortedEntries } from "../names.js";
 import type { NetworkPart, NetworkType } from "../network-type.js";
-import { placedOn } from "../placed-on.js";
+import { containerOf, dataVolume, limitsOf, type StackContext } from "../plan/context.js";
+import type { PlannedService } from "../plan/model/service.js";
+import { sortedEntries } from "../plan/names.js";
+import { placedOn } from "../plan/placed-on.js";
 import { type Rule, referenced, runRules } from "../rules/rule.js";
 import { toyRules } from "./quorum.js";
 
@@ -13,7 +13,7 @@ export interface ToyPlan {
   readonly members: readonly string[];
 }
 
-declare module "../model/plan.js" {
+declare module "../plan/model/plan.js" {
   interface Networks {
     readonly toy?: ToyPlan;
   }

@@ -1,5 +1,5 @@
-import type { MemberProbeResult } from "../quorum/rules.js";
-import { noLoss, type QuorumRules, refusal, remainingMembers } from "../quorum/rules.js";
+import type { MemberProbeResult } from "../health/quorum/rules.js";
+import { noLoss, type QuorumRules, refusal, remainingMembers } from "../health/quorum/rules.js";
 
 /** A member's response with its current count. */
 export interface ToyResponse extends MemberProbeResult {
