@@ -125,7 +125,7 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; summary: stri
     change: "a removed peer",
     edit: ({ fabric }) => delete fabric.organizations.Org0?.peers.peer1,
     summary: [
-      "setting  fabric.organizations.Org0.peers.peer1: removed",
+      "setting  fabric.organizations.Org0.peers.peer1: removed (it was {server: s5, logLevel: info})",
       expect.stringMatching(/^remove {3}cc0-.*, cc1-.*, peer1.org0.example.com$/),
       "outage   none",
       "data     DELETES the private keys peer1.org0.example.com-identity-key, peer1.org0.example.com-tls-key; the volumes of peer1.org0.example.com are kept",
@@ -326,7 +326,9 @@ describe("a large spec", () => {
     const steps = await updates();
     expect(steps).toMatchObject(withLastResult);
     expect(steps[0]?.specBytes).toBeGreaterThan(128 * 1024);
-    expect((await stack.up("--expect-no-changes")).steps).toEqual([]);
+    // Each update of a stack with a revocation compares it with the channels.
+    const checks = ["check-revision", "check-clock", "publish-crls-first", "exposure-check"];
+    expect((await stack.up("--expect-no-changes")).steps.map(({ name }) => name)).toEqual(checks);
   });
 
   test("is read by the CLI without the secrets", async () => {
