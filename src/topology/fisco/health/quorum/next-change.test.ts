@@ -105,5 +105,17 @@ describe("the preview's simulation", () => {
     expect(simulate("1 1 1 1", desired, moving)?.obstacle).toBeUndefined();
   });
 
+  test("does not call a node inactive because its new ID is not in use yet", () => {
+    const health = observedChain("1 1 1 1u");
+    const desired = desiredOf("f 1 1 1");
+    const rotated = { name: "1", id: "new", role: "sealer", weight: 1 } as const;
+    expect(simulateChanges(membersOf(health), health, [...desired, rotated], undefined, ["1"])).toMatchObject(
+      {
+        obstacle: expect.stringContaining("would leave the chain with an active weight"),
+        inactive: ["4"],
+      },
+    );
+  });
+
   test("has no result if no node responds", () => expect(simulate("1u 1u", "1 o")).toBeUndefined());
 });
