@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { partnerCheckSpec } from "../../src/actions/partners.js";
 import { preflightSpec } from "../../src/actions/preflight/specs.js";
+import type { PreflightSpec } from "../../src/actions/specs.js";
 import type { PartnerCheckSpec } from "../../src/state/deployment.js";
 import { changesSubnet } from "../../src/topology/changes/summary/workloads.js";
 import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
@@ -47,8 +48,7 @@ import { dataCheck, type WithTeardown, withTeardown } from "../teardown.js";
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
 
-/**
- * The deployment target for Docker servers that are accessed over SSH.  */
+/** The deployment target for Docker servers that are accessed over SSH. */
 export class DockerTarget implements DeploymentTarget {
   readonly network: NetworkIdentity;
   /** The teardown resource, on which every volume and container depends. */
@@ -100,20 +100,6 @@ export class DockerTarget implements DeploymentTarget {
       stackResourceOptions(stateParent, "preflight"),
     );
 
-    const checkEngine = async (name: string) => {
-      const isUnchecked = (await withoutDependency(checked.result))?.unchecked?.includes(name);
-      const own = (await withoutDependency(spec))?.servers.find(({ server }) => server.name === name);
-      const runsStack = plan.services.some(
-        (one) => one.server === name && stack.previous.workloads.has(one.name),
-      );
-      const last = stack.previous.preflight?.servers.find(({ server }) => server.name === name);
-      const isChanged = !isDeepStrictEqual(JSON.parse(JSON.stringify(own ?? null)), last);
-      if (isUnchecked && own && (isChanged || !runsStack))
-        await runCheck({ action: "engine-preflight", spec: own, secrets: login ? { login } : {} }).catch(
-          failRun,
-        );
-    };
-
     const registryService = plan.services.find((service) => service.role === "registry");
     const access =
       registryService &&
@@ -158,7 +144,7 @@ export class DockerTarget implements DeploymentTarget {
             ownRegistry,
             mirrorCa,
             withTeardown: this.withTeardown,
-            checkEngine: () => checkEngine(server.name),
+            checkEngine: () => checkEngine(server.name, stack, spec, checked),
           },
           {
             ...stackResourceOptions(stateParent, server.name),
@@ -374,4 +360,23 @@ function stackResourceOptions({ parent, before }: StateParent, plain: string): p
 
 function bridgeKey(server: string, name: string): string {
   return `${server} ${name}`;
+}
+
+/** Runs the part of the preflight that needs a running engine, if the preflight has left it unchecked on this server. */
+async function checkEngine(
+  name: string,
+  stack: DeploymentTargetArgs["stack"],
+  spec: pulumi.Output<{ servers: PreflightSpec[] }>,
+  checked: ActionResource<"gate:Preflight">,
+): Promise<void> {
+  const { plan, login } = stack;
+  const isUnchecked = (await withoutDependency(checked.result))?.unchecked?.includes(name);
+  const own = (await withoutDependency(spec))?.servers.find(({ server }) => server.name === name);
+  const runsStack = plan.services.some(
+    (one) => one.server === name && stack.previous.workloads.has(one.name),
+  );
+  const last = stack.previous.preflight?.servers.find(({ server }) => server.name === name);
+  const isChanged = !isDeepStrictEqual(JSON.parse(JSON.stringify(own ?? null)), last);
+  if (isUnchecked && own && (isChanged || !runsStack))
+    await runCheck({ action: "engine-preflight", spec: own, secrets: login ? { login } : {} }).catch(failRun);
 }

@@ -29,33 +29,33 @@ declare module "../network-type.js" {
   }
 }
 
+/** The keys and addresses of a deployed network. */
+interface OutputSources {
+  /** The orderers' TLS CA certificates. */
+  readonly ordererTlsCa: pulumi.Output<string>;
+  /** Hashes of block 0, by channel. */
+  readonly genesisHashes: ReadonlyMap<string, pulumi.Output<string>>;
+  /** All organisations whose keys this stack holds. */
+  readonly organizations: readonly Organization[];
+  readonly messaging: MessagingPki | undefined;
+  readonly outside: DeploymentTarget["outside"];
+}
+
 /** Builds a network's outputs from its plan and keys. */
 export function fabricOutputs(
   plan: PlanWithFabric,
-  {
+  sources: OutputSources,
+  members: readonly ChannelOrganization[],
+): DeployedNetwork {
+  const {
     ordererTlsCa,
-    genesisHashes,
     organizations,
     messaging,
     outside = pulumi.output<Record<string, string>>({}),
-  }: {
-    /** The orderers' TLS CA certificates. */
-    readonly ordererTlsCa: pulumi.Output<string>;
-    /** Hashes of block 0, by channel. */
-    readonly genesisHashes: ReadonlyMap<string, pulumi.Output<string>>;
-    /** All organisations whose keys this stack holds. */
-    readonly organizations: readonly Organization[];
-    readonly messaging: MessagingPki | undefined;
-    readonly outside: DeploymentTarget["outside"];
-  },
-  members: readonly ChannelOrganization[],
-): DeployedNetwork {
-  const { ordering } = plan.networks.fabric;
+  } = sources;
   const external = Object.fromEntries(
     Object.entries(plan.networks.fabric.external ?? {}).map(([node, at]) => [node, endpointText(at)]),
   );
-  const owner =
-    organizations.find(({ planned }) => planned.name === ordering.organizations[0]?.name) ?? organizations[0];
   const tlsCas = pulumi.output({
     peers: Object.fromEntries(members.map(({ organization, pki }) => [organization.name, pki.tlsCaBundle])),
     orderers: ordererTlsCa,
@@ -95,48 +95,60 @@ export function fabricOutputs(
         ]),
       ),
     ),
-    operations: pulumi.secret({
-      stack: plan.stack,
-      ...(messaging ? { messaging: messaging.clients } : {}),
-      orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
-      ...(owner ? { administrators: administrators(plan, owner, organizations) } : {}),
-      ordering: organizations
-        .filter(({ planned }) => planned.orderers.length > 0)
-        .map(({ planned: { name }, pki }) => ({
-          name,
-          ...bundleSpec(pki),
-          tlsCaCertificate: pki.tlsCaBundle,
-          identities: userIdentities(pki),
-          client: pki.ordererAdmin,
-        })),
-      organizations: members.map(({ organization, pki, adminContext }) => ({
-        name: organization.name,
+    operations: operationsOutput(plan, sources, members),
+  };
+}
+
+/** Builds the secret output from which commands take their endpoints and identities. */
+function operationsOutput(
+  plan: PlanWithFabric,
+  { ordererTlsCa, genesisHashes, organizations, messaging }: OutputSources,
+  members: readonly ChannelOrganization[],
+) {
+  const { ordering } = plan.networks.fabric;
+  const owner =
+    organizations.find(({ planned }) => planned.name === ordering.organizations[0]?.name) ?? organizations[0];
+  return pulumi.secret({
+    stack: plan.stack,
+    ...(messaging ? { messaging: messaging.clients } : {}),
+    orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
+    ...(owner ? { administrators: administrators(plan, owner, organizations) } : {}),
+    ordering: organizations
+      .filter(({ planned }) => planned.orderers.length > 0)
+      .map(({ planned: { name }, pki }) => ({
+        name,
         ...bundleSpec(pki),
         tlsCaCertificate: pki.tlsCaBundle,
-        server: adminContext.server,
-        peers: peerServices(plan, organization).map(fabricNode),
         identities: userIdentities(pki),
-        requested: pki.requested,
+        client: pki.ordererAdmin,
       })),
-      channels: plan.networks.fabric.channels.map(
-        ({ name, organizations: own, peers, invitation, chaincodes }) => ({
-          name,
-          genesisHash: genesisHashes.get(name),
-          organizations: own,
-          peers,
-          ...(invitation && {
-            relays: relaysOf(plan, organizations, { organizations: own, peers, invitation }),
-          }),
-          chaincodes: chaincodes
-            .filter(({ isNext }) => !isNext)
-            .map(({ name: chaincode, check }) => ({
-              name: chaincode,
-              ...(check ? { check } : {}),
-            })),
+    organizations: members.map(({ organization, pki, adminContext }) => ({
+      name: organization.name,
+      ...bundleSpec(pki),
+      tlsCaCertificate: pki.tlsCaBundle,
+      server: adminContext.server,
+      peers: peerServices(plan, organization).map(fabricNode),
+      identities: userIdentities(pki),
+      requested: pki.requested,
+    })),
+    channels: plan.networks.fabric.channels.map(
+      ({ name, organizations: own, peers, invitation, chaincodes }) => ({
+        name,
+        genesisHash: genesisHashes.get(name),
+        organizations: own,
+        peers,
+        ...(invitation && {
+          relays: relaysOf(plan, organizations, { organizations: own, peers, invitation }),
         }),
-      ),
-    }),
-  };
+        chaincodes: chaincodes
+          .filter(({ isNext }) => !isNext)
+          .map(({ name: chaincode, check }) => ({
+            name: chaincode,
+            ...(check ? { check } : {}),
+          })),
+      }),
+    ),
+  });
 }
 
 /** Returns `name → address:port` for the services that clients connect to. */

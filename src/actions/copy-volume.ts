@@ -39,18 +39,7 @@ export async function copyVolume(
   target: CopiedVolume,
   previous: "keep" | "delete",
 ): Promise<void> {
-  // A killed command's script may still be running.
-  const write: VolumeShell = (script, options) => {
-    requireLease();
-    return target.shell(`if command -v flock >/dev/null; then exec 9<.; flock 9; fi\n${script}`, {
-      ...unlimited,
-      ...options,
-    });
-  };
-  const writeAll = async (commands: readonly string[]) => {
-    for (let at = 0; at < commands.length; at += batchSize)
-      await write(commands.slice(at, at + batchSize).join("\n"));
-  };
+  const write = exclusiveShell(target);
   const entries = await listEntries(source);
   logProgress(`comparing ${target.name} with ${source.name}`);
   await write(`mkdir -p ${stagingDirectory}`);
@@ -59,21 +48,70 @@ export async function copyVolume(
     checksums(write, "."),
     checksums(write, stagingDirectory),
   ]);
-  const to = (path: string) => quote(`${stagingDirectory}/${path}`);
   const has = (sums: ReadonlyMap<string, string>, path: string) => sums.get(path) === desired.get(path);
   const unstaged = entries.filter(({ path }) => desired.has(path) && !has(staged, path));
   const missing = unstaged.filter(({ path }) => !has(present, path));
-  await writeAll([
-    ...[...staged.keys()].filter((path) => !has(staged, path)).map((path) => `rm -f ${to(path)}`),
-    ...entries.filter(({ isDirectory }) => isDirectory).map(({ path }) => `mkdir -p ${to(path)}`),
-    ...unstaged.filter(({ path }) => has(present, path)).map(({ path }) => `ln ${quote(path)} ${to(path)}`),
+  await runBatched(write, [
+    ...[...staged.keys()].filter((path) => !has(staged, path)).map((path) => `rm -f ${stagedPath(path)}`),
+    ...entries.filter(({ isDirectory }) => isDirectory).map(({ path }) => `mkdir -p ${stagedPath(path)}`),
+    ...unstaged
+      .filter(({ path }) => has(present, path))
+      .map(({ path }) => `ln ${quote(path)} ${stagedPath(path)}`),
   ]);
-  const neededKiB = missing.reduce((sum, { bytes }) => sum + Math.ceil(bytes / 1024), 0);
+  await transferFiles(source, target, missing);
+  logProgress(`verifying the copy in ${target.name}`);
+  if (!isDeepStrictEqual(await checksums(write, stagingDirectory), desired))
+    throw new Error(`${target.name}: the checksum of the copy differs from the original's`);
+  // In a pod, the files belong to its only user already.
+  if (String(await write("id -u")).trim() === "0")
+    await runBatched(
+      write,
+      entries.map(
+        ({ path, owner, mode }) =>
+          `at=${path === "." ? "." : stagedPath(path)}; chown ${owner} "$at"; chmod ${mode} "$at"`,
+      ),
+    );
+  const old = `.replaced-${Date.now()}`;
+  const isKept = previous === "keep" && [...present.keys()].some((path) => !has(present, path));
+  await write(`${isKept ? `mkdir ${old}` : ""}
+find . -mindepth 1 -maxdepth 1 ! -name ${stagingDirectory} ! -name '.replaced-*' ! -name lost+found -exec ${isKept ? `sh -c 'mv "$@" ${old}' sh` : "rm -rf"} {} +
+find ${stagingDirectory} -mindepth 1 -maxdepth 1 -exec sh -c 'mv "$@" .' sh {} +
+sync -f .; rmdir ${stagingDirectory}`);
+}
+
+function stagedPath(path: string): string {
+  return quote(`${stagingDirectory}/${path}`);
+}
+
+/** Returns a shell that needs the lease, and waits for a killed command's script that may still be running. */
+function exclusiveShell({ shell }: CopiedVolume): VolumeShell {
+  return (script, options) => {
+    requireLease();
+    return shell(`if command -v flock >/dev/null; then exec 9<.; flock 9; fi\n${script}`, {
+      ...unlimited,
+      ...options,
+    });
+  };
+}
+
+async function runBatched(shell: VolumeShell, commands: readonly string[]): Promise<void> {
+  for (let at = 0; at < commands.length; at += batchSize)
+    await shell(commands.slice(at, at + batchSize).join("\n"));
+}
+
+/** Copies files into the target's staging directory, and reports the progress. @throws Error if they do not fit */
+async function transferFiles(
+  source: CopiedVolume,
+  target: CopiedVolume,
+  files: readonly { readonly path: string; readonly bytes: number }[],
+): Promise<void> {
+  const write = exclusiveShell(target);
+  const neededKiB = files.reduce((sum, { bytes }) => sum + Math.ceil(bytes / 1024), 0);
   const freeKiB = Number(String(await write("df -Pk . | awk 'NR == 2 { print $4 }'")));
   if (freeKiB < neededKiB)
     throw new Error(`${target.name}: the copy needs ${neededKiB} KiB, but only ${freeKiB} KiB are free`);
-  logProgress(`copying ${Math.ceil(neededKiB / 1024)} MiB to ${target.name}`);
   const totalMiB = Math.ceil(neededKiB / 1024);
+  logProgress(`copying ${totalMiB} MiB to ${target.name}`);
   const meter = new Meter(0, totalMiB);
   let copiedMiB = 0;
   let reportedAt = Date.now();
@@ -86,39 +124,25 @@ export async function copyVolume(
   };
   if (source.server === target.server) {
     const root = String(await source.shell("pwd")).trim();
-    for (let at = 0; at < missing.length; at += batchSize) {
-      const batch = missing.slice(at, at + batchSize);
-      await writeAll(batch.map(({ path }) => `cp -p ${quote(`${root}/${path}`)} ${to(path)}`));
+    for (let at = 0; at < files.length; at += batchSize) {
+      const batch = files.slice(at, at + batchSize);
+      await runBatched(
+        write,
+        batch.map(({ path }) => `cp -p ${quote(`${root}/${path}`)} ${stagedPath(path)}`),
+      );
       report(batch.reduce((sum, { bytes }) => sum + bytes, 0));
     }
   } else
-    for (const { path, bytes } of missing)
+    for (const { path, bytes } of files)
       for (let skip = 0; skip === 0 || skip * 1024 ** 2 < bytes; skip += chunkMiB) {
         const limit = { timeoutSeconds: limits.transferSeconds };
         const stdin = await source.shell(
           `dd if=${quote(path)} bs=1048576 skip=${skip} count=${chunkMiB} | gzip -1`,
           limit,
         );
-        await write(`head -c ${stdin.length} | gunzip >>${to(path)}`, { ...limit, stdin });
+        await write(`head -c ${stdin.length} | gunzip >>${stagedPath(path)}`, { ...limit, stdin });
         report(Math.min(chunkMiB * 1024 ** 2, bytes - skip * 1024 ** 2));
       }
-  logProgress(`verifying the copy in ${target.name}`);
-  if (!isDeepStrictEqual(await checksums(write, stagingDirectory), desired))
-    throw new Error(`${target.name}: the checksum of the copy differs from the original's`);
-  // In a pod, the files belong to its only user already.
-  if (String(await write("id -u")).trim() === "0")
-    await writeAll(
-      entries.map(
-        ({ path, owner, mode }) =>
-          `at=${path === "." ? "." : to(path)}; chown ${owner} "$at"; chmod ${mode} "$at"`,
-      ),
-    );
-  const old = `.replaced-${Date.now()}`;
-  const isKept = previous === "keep" && [...present.keys()].some((path) => !has(present, path));
-  await write(`${isKept ? `mkdir ${old}` : ""}
-find . -mindepth 1 -maxdepth 1 ! -name ${stagingDirectory} ! -name '.replaced-*' ! -name lost+found -exec ${isKept ? `sh -c 'mv "$@" ${old}' sh` : "rm -rf"} {} +
-find ${stagingDirectory} -mindepth 1 -maxdepth 1 -exec sh -c 'mv "$@" .' sh {} +
-sync -f .; rmdir ${stagingDirectory}`);
 }
 
 /** Returns the SHA-256 of each file in a directory of a volume, by path. */

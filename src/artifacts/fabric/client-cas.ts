@@ -3,7 +3,8 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
-import { type Finding, formatPath } from "../../config/findings.js";
+import type { FabricSettings } from "../../config/fabric/schema.js";
+import { type Finding, formatPath, type Path } from "../../config/findings.js";
 import { type ClientCas, crlLimits, serialsInCrl } from "../../protocols/fabric/blocks/index.js";
 import { fingerprintOf, summarize } from "../../protocols/formats/certificate-summary.js";
 import { caServerName, clientCasOf } from "../../topology/fabric/changes/pki/client-cas.js";
@@ -25,88 +26,118 @@ const expected = {
 export const clientCaFiles: PackageReader = {
   path: () => undefined,
   async read({ fabric }, directory) {
+    const files = new CaFiles(directory);
     const clientCas: Record<string, ClientCas> = {};
     const caServers: Record<string, CaServer[]> = {};
-    const findings: Finding[] = [];
-    const known = new Set<string>();
     for (const [organization, settings] of Object.entries(fabric?.organizations ?? {})) {
-      const own: X509Certificate[] = [];
-      const crls: string[] = [];
-      const servers: CaServer[] = [];
-      for (const [index, entry] of settings.clientCas.entries()) {
-        const read = async <T>(
-          key: keyof typeof expected,
-          parse: (text: string) => T,
-        ): Promise<T | undefined> => {
-          const file = entry[key];
-          if (file === undefined) return undefined;
-          const text = await readFile(resolve(directory, file), "utf8").catch(() => undefined);
-          try {
-            if (text === undefined) throw new InvalidFile("the file cannot be read");
-            return parse(text);
-          } catch (error) {
-            findings.push({
-              path: formatPath(["fabric", "organizations", organization, "clientCas", index, key]),
-              rule: text === undefined ? "file" : "malformed",
-              severity: "error",
-              message: error instanceof InvalidFile ? error.message : "the file cannot be decoded",
-              found: file,
-              allowed: expected[key],
-              remedy: "correct the path or the file (docs/guides/applications.md#trust-your-own-ca)",
-            });
-            return undefined;
-          }
-        };
-        const cas = await read("certificateFile", (text) => parseCas(text, known));
-        own.push(...(cas ?? []));
-        crls.push(...((cas && (await read("crlFile", (text) => parseCrls(text, cas)))) ?? []));
-        const { url, caName } = entry;
-        const tlsCas = ((await read("tlsCaFile", parseCertificates)) ?? cas ?? []).map(String);
-        if (url) servers.push({ name: caServerName(entry), url, ...(caName && { caName }), tlsCas });
-      }
+      const { cas, servers } = await readClientCas(organization, settings.clientCas, files);
+      if (cas) clientCas[organization] = cas;
       if (servers.length > 0) caServers[organization] = servers;
-      const roots = own.filter((ca) => isIssuer(ca, ca));
-      const intermediates = own.filter((ca) => !roots.includes(ca)).map(String);
-      if (own.length > 0) clientCas[organization] = { roots: roots.map(String), intermediates, crls };
     }
-    const intermediateCas: Record<string, IntermediateCa> = {};
-    const organizations = fabric ? everyOrganization(fabric) : [];
-    const domains = organizations.map(({ domain }) => domain);
-    for (const [entry, { certificateFile, key: privateKey }] of Object.entries(
-      fabric?.intermediateCas ?? {},
-    )) {
-      const text = await readFile(resolve(directory, certificateFile), "utf8").catch(() => undefined);
-      try {
-        if (text === undefined) throw new InvalidFile("the file cannot be read");
-        const chain = parseChain(text, domains, known);
-        const { name, key } = summarize(chain[0] ?? "");
-        if (name in intermediateCas) throw new InvalidFile(`another entry has the name ${name}`);
-        if (Object.values(intermediateCas).some((other) => summarize(other.chain[0] ?? "").key === key))
-          throw new InvalidFile("another entry has the same key");
-        const owner = organizations.find(({ domain }) => domain === domainOf(name))?.name ?? "";
-        const clientKeys = clientCasOf({ clientCas: clientCas[owner] }).map((pem) => summarize(pem).key);
-        // Admins and nodes are restricted to the organisation's own CA only while its MSP has a second root.
-        const shared = chain.map(summarize).find((one) => clientKeys.includes(one.key));
-        if (shared)
-          throw new InvalidFile(
-            `${shared.name} is also in the clientCas of ${owner}, which must have another root`,
-          );
-        intermediateCas[name] = { entry, chain, ...(privateKey === undefined && { isExternal: true }) };
-      } catch (error) {
-        findings.push({
-          path: formatPath(["fabric", "intermediateCas", entry, "certificateFile"]),
-          rule: text === undefined ? "file" : "malformed",
-          severity: "error",
-          message: error instanceof InvalidFile ? error.message : "the file cannot be decoded",
-          found: certificateFile,
-          allowed: "the PEM certificate of a P-256 CA, followed by its issuers up to the root",
-          remedy: "correct the path or the file (docs/guides/certificates.md#use-your-own-root)",
-        });
-      }
-    }
-    return { packages: { clientCas, caServers, intermediateCas }, findings };
+    const intermediateCas = fabric ? await readIntermediateCas(fabric, clientCas, files) : {};
+    return { packages: { clientCas, caServers, intermediateCas }, findings: files.findings };
   },
 };
+
+/** Parses the CA files of one stack, and collects a finding for each invalid one. */
+class CaFiles {
+  readonly findings: Finding[] = [];
+  /** The CAs of the files so far. */
+  readonly known = new Set<string>();
+  readonly #directory: string;
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  /** @param setting the setting that names the file, what it allows, and the section of its guide */
+  async parse<T>(
+    file: string,
+    setting: { readonly path: Path; readonly allowed: string; readonly guide: string },
+    parse: (text: string) => T,
+  ): Promise<T | undefined> {
+    const text = await readFile(resolve(this.#directory, file), "utf8").catch(() => undefined);
+    try {
+      if (text === undefined) throw new InvalidFile("the file cannot be read");
+      return parse(text);
+    } catch (error) {
+      this.findings.push({
+        path: formatPath(setting.path),
+        rule: text === undefined ? "file" : "malformed",
+        severity: "error",
+        message: error instanceof InvalidFile ? error.message : "the file cannot be decoded",
+        found: file,
+        allowed: setting.allowed,
+        remedy: `correct the path or the file (${setting.guide})`,
+      });
+      return undefined;
+    }
+  }
+}
+
+async function readClientCas(
+  organization: string,
+  entries: FabricSettings["organizations"][string]["clientCas"],
+  files: CaFiles,
+) {
+  const own: X509Certificate[] = [];
+  const crls: string[] = [];
+  const servers: CaServer[] = [];
+  for (const [index, entry] of entries.entries()) {
+    const read = async <T>(key: keyof typeof expected, parse: (text: string) => T) => {
+      const file = entry[key];
+      const path = ["fabric", "organizations", organization, "clientCas", index, key];
+      const guide = "docs/guides/applications.md#trust-your-own-ca";
+      return file === undefined
+        ? undefined
+        : files.parse(file, { path, allowed: expected[key], guide }, parse);
+    };
+    const cas = await read("certificateFile", (text) => parseCas(text, files.known));
+    own.push(...(cas ?? []));
+    crls.push(...((cas && (await read("crlFile", (text) => parseCrls(text, cas)))) ?? []));
+    const { url, caName } = entry;
+    const tlsCas = ((await read("tlsCaFile", parseCertificates)) ?? cas ?? []).map(String);
+    if (url) servers.push({ name: caServerName(entry), url, ...(caName && { caName }), tlsCas });
+  }
+  if (own.length === 0) return { servers };
+  const roots = own.filter((ca) => isIssuer(ca, ca));
+  const intermediates = own.filter((ca) => !roots.includes(ca)).map(String);
+  return { cas: { roots: roots.map(String), intermediates, crls }, servers };
+}
+
+async function readIntermediateCas(
+  fabric: FabricSettings,
+  clientCas: Readonly<Record<string, ClientCas>>,
+  files: CaFiles,
+): Promise<Record<string, IntermediateCa>> {
+  const intermediateCas: Record<string, IntermediateCa> = {};
+  const organizations = everyOrganization(fabric);
+  const domains = organizations.map(({ domain }) => domain);
+  for (const [entry, { certificateFile, key: privateKey }] of Object.entries(fabric.intermediateCas ?? {})) {
+    const setting = {
+      path: ["fabric", "intermediateCas", entry, "certificateFile"],
+      allowed: "the PEM certificate of a P-256 CA, followed by its issuers up to the root",
+      guide: "docs/guides/certificates.md#use-your-own-root",
+    };
+    await files.parse(certificateFile, setting, (text) => {
+      const chain = parseChain(text, domains, files.known);
+      const { name, key } = summarize(chain[0] ?? "");
+      if (name in intermediateCas) throw new InvalidFile(`another entry has the name ${name}`);
+      if (Object.values(intermediateCas).some((other) => summarize(other.chain[0] ?? "").key === key))
+        throw new InvalidFile("another entry has the same key");
+      const owner = organizations.find(({ domain }) => domain === domainOf(name))?.name ?? "";
+      const clientKeys = clientCasOf({ clientCas: clientCas[owner] }).map((pem) => summarize(pem).key);
+      // Admins and nodes are restricted to the organisation's own CA only while its MSP has a second root.
+      const shared = chain.map(summarize).find((one) => clientKeys.includes(one.key));
+      if (shared)
+        throw new InvalidFile(
+          `${shared.name} is also in the clientCas of ${owner}, which must have another root`,
+        );
+      intermediateCas[name] = { entry, chain, ...(privateKey === undefined && { isExternal: true }) };
+    });
+  }
+  return intermediateCas;
+}
 
 /** Returns the certificates of an identity CA and its issuers. @param known the keys of the client CAs */
 function parseChain(text: string, domains: readonly string[], known: ReadonlySet<string>): string[] {

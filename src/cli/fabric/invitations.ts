@@ -3,6 +3,7 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { queryAllCommitted } from "../../actions/fabric/chaincode/lifecycle.js";
 import { queryPeerHeight } from "../../actions/fabric/peers.js";
+import type { Operations } from "../../actions/fabric/specs.js";
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
 import { UsageError } from "../../operations/errors.js";
@@ -62,25 +63,7 @@ export async function invite(
   const { fabric } = plan.networks;
   const ownIds = [...fabric.organizations, ...fabric.ordering.organizations].map((one) => one.mspId);
   const channel = selectNamed(operations.channels, "deployed channel", name);
-  const read = await asCaller(
-    selectCaller(operations, channel, { user: "Admin" }),
-    async (client, target) => {
-      const reader = client.reader({
-        channel: name,
-        genesisHash: channel.genesisHash,
-        own: ownIds,
-        accepted: channel.relays?.accepted,
-      });
-      const config = await reader.configBlock();
-      reader.requireProven(() => true);
-      return {
-        genesis: await reader.genesisBlock(),
-        config,
-        height: await queryPeerHeight(client, target, name),
-        committed: await queryAllCommitted(client, target, name),
-      };
-    },
-  );
+  const read = await readChannel(operations, channel, ownIds);
   if (!read.genesis || !read.config) throw new UsageError(`channel ${name} does not exist on the orderers`);
   const { root, number } = configOf(read.config);
   const mspId = fabric.partners?.find((one) => one.name === organization)?.mspId ?? organization;
@@ -130,13 +113,44 @@ export async function invite(
       out,
       seal(invitationKind, content, new Date()),
     );
-  const report = { file: out, fingerprint: sha256(read.genesis), hosts: content.hosts };
+  return genesisBlockOutcome(name, mspId, out, content);
+}
+
+/** Reads a channel's blocks and chaincode definitions from the network. @param ownIds the MSP IDs of this stack */
+function readChannel(
+  operations: Operations,
+  channel: Operations["channels"][number],
+  ownIds: readonly string[],
+) {
+  const { name } = channel;
+  return asCaller(selectCaller(operations, channel, { user: "Admin" }), async (client, target) => {
+    const reader = client.reader({
+      channel: name,
+      genesisHash: channel.genesisHash,
+      own: ownIds,
+      accepted: channel.relays?.accepted,
+    });
+    const config = await reader.configBlock();
+    reader.requireProven(() => true);
+    return {
+      genesis: await reader.genesisBlock(),
+      config,
+      height: await queryPeerHeight(client, target, name),
+      committed: await queryAllCommitted(client, target, name),
+    };
+  });
+}
+
+/** Writes only block 0, for an owner who uses Fabric's own tools. */
+function genesisBlockOutcome(name: string, mspId: string, out: string, content: InvitationFile): Outcome {
+  const block = Buffer.from(content.genesisBlock, "base64");
+  const report = { file: out, fingerprint: sha256(block), hosts: content.hosts };
   const lines = [
     ...Object.entries(content.hosts).map(([host, address]) => `its nodes must resolve ${host} to ${address}`),
     `fingerprint (sha256sum): ${report.fingerprint}`,
   ];
   const apply = async () => {
-    writePublicFile(out, Buffer.from(content.genesisBlock, "base64"));
+    writePublicFile(out, block);
     return { report, text: joinLines(listText(`wrote the genesis block of ${name} to ${out}`, lines)) };
   };
   return {

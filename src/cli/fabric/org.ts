@@ -246,59 +246,11 @@ admission; afterwards, only the partner changes them. Import a bundle again when
 
   async importFile(stackRef, path, options, show) {
     const { plan, fabric } = await loadFabric(stackRef);
-    const { bundleKind, partnerOf, readBundle } = await import("../../topology/fabric/plan/bundle.js");
-    const { mspId, peer: peers = [], orderer: orderers = [], channel: channels = [] } = options;
-    if (mspId === undefined && (options.peer ?? options.orderer ?? options.hostAlias))
-      throw new UsageError("--peer, --orderer and --host-alias apply only with --msp-id");
-    const { organizations, ordering, partners = [] } = plan.networks.fabric;
-    const { bundle, text, fingerprint, partner } = fromFile(path, () => {
-      const directory = mspId === undefined ? undefined : readMspDirectory(path);
-      const nodes = { anchors: peers.slice(0, 1), peers, orderers, hosts: aliasesIn(options) };
-      const content = {
-        name: options.name ?? mspId?.replace(/(?<=.)MSP$/, ""),
-        msp_id: mspId,
-        ...directory?.fields,
-        ...nodes,
-      };
-      const text = directory
-        ? sealedText(seal(bundleKind, content, new Date()))
-        : readExchangedFile(path).toString();
-      const bundle = readBundle(text);
-      requireUnexpired(bundle, new Date());
-      const partner = partnerOf(options.name ?? bundle.name, bundle);
-      requireDistinct(partner, [
-        ...organizations,
-        ...ordering.organizations,
-        ...partners.filter(({ name }) => name !== partner.name),
-      ]);
-      const invitations = plan.networks.fabric.channels.flatMap(({ invitation }) => invitation ?? []);
-      requireOwnHosts(partner, [...partners, ...invitations]);
-      const known = partners.find(({ name }) => name === partner.name);
-      if (known && known.mspId === partner.mspId && Date.parse(known.expires) > Date.parse(bundle.expires))
-        throw new InvalidFileError(`it is older than the bundle of ${known.name} that the stack has`);
-      return { bundle, text, partner, fingerprint: directory?.fingerprint ?? bundle.fingerprint };
-    });
+    const { mspId, channel: channels = [] } = options;
+    const { bundle, text, fingerprint, partner } = await readPartner(plan, path, options);
     const { name } = partner;
-    const namesake = [...organizations, ...ordering.organizations, ...partners].find(
-      (one) =>
-        one.name.toLowerCase() === name.toLowerCase() && (one.mspId !== partner.mspId || one.name !== name),
-    );
-    if (namesake || !/^[A-Za-z][A-Za-z0-9-]*$/.test(name))
-      throw new UsageError(
-        `the name ${name} is ${namesake ? `that of ${namesake.mspId}` : "invalid"}; choose another with --name`,
-      );
-    for (const channel of channels) {
-      const { chaincodes, invitation } = selectNamed(plan.networks.fabric.channels, "channel", channel);
-      if (invitation)
-        throw new UsageError(
-          `only the stack that created ${channel} admits organisations to it; omit --channel`,
-        );
-      const derived = chaincodes.find(({ sequence }) => sequence === undefined);
-      if (derived)
-        throw new UsageError(
-          `all owners must approve the same sequence. First set fabric.channels.${channel}.chaincodes.${derived.name}.sequence to the one that npx consortium chaincode list shows`,
-        );
-    }
+    requireFreeName(plan, partner);
+    for (const channel of channels) requireAdmissible(plan, channel);
     const confirm = fingerprintPrompt(path, fingerprint, options.fingerprint);
     const { reviewBundle, removalWarnings } = await import("./bundle-review.js");
     const changes = await reviewBundle(stackRef, plan, {
@@ -351,3 +303,65 @@ admission; afterwards, only the partner changes them. Import a bundle again when
     return { report, change: { confirm, audit: { name, fingerprint }, apply } };
   },
 };
+
+/** Reads a partner's bundle, or its MSP directory with `--msp-id`. @throws UsageError */
+async function readPartner(plan: PlanWithFabric, path: string, options: ImportOptions) {
+  const { bundleKind, partnerOf, readBundle } = await import("../../topology/fabric/plan/bundle.js");
+  const { mspId, peer: peers = [], orderer: orderers = [] } = options;
+  if (mspId === undefined && (options.peer ?? options.orderer ?? options.hostAlias))
+    throw new UsageError("--peer, --orderer and --host-alias apply only with --msp-id");
+  const { organizations, ordering, partners = [] } = plan.networks.fabric;
+  return fromFile(path, () => {
+    const directory = mspId === undefined ? undefined : readMspDirectory(path);
+    const nodes = { anchors: peers.slice(0, 1), peers, orderers, hosts: aliasesIn(options) };
+    const content = {
+      name: options.name ?? mspId?.replace(/(?<=.)MSP$/, ""),
+      msp_id: mspId,
+      ...directory?.fields,
+      ...nodes,
+    };
+    const text = directory
+      ? sealedText(seal(bundleKind, content, new Date()))
+      : readExchangedFile(path).toString();
+    const bundle = readBundle(text);
+    requireUnexpired(bundle, new Date());
+    const partner = partnerOf(options.name ?? bundle.name, bundle);
+    requireDistinct(partner, [
+      ...organizations,
+      ...ordering.organizations,
+      ...partners.filter(({ name }) => name !== partner.name),
+    ]);
+    const invitations = plan.networks.fabric.channels.flatMap(({ invitation }) => invitation ?? []);
+    requireOwnHosts(partner, [...partners, ...invitations]);
+    const known = partners.find(({ name }) => name === partner.name);
+    if (known && known.mspId === partner.mspId && Date.parse(known.expires) > Date.parse(bundle.expires))
+      throw new InvalidFileError(`it is older than the bundle of ${known.name} that the stack has`);
+    return { bundle, text, partner, fingerprint: directory?.fingerprint ?? bundle.fingerprint };
+  });
+}
+
+function requireFreeName(
+  plan: PlanWithFabric,
+  { name, mspId }: { readonly name: string; readonly mspId: string },
+): void {
+  const { organizations, ordering, partners = [] } = plan.networks.fabric;
+  const namesake = [...organizations, ...ordering.organizations, ...partners].find(
+    (one) => one.name.toLowerCase() === name.toLowerCase() && (one.mspId !== mspId || one.name !== name),
+  );
+  if (namesake || !/^[A-Za-z][A-Za-z0-9-]*$/.test(name))
+    throw new UsageError(
+      `the name ${name} is ${namesake ? `that of ${namesake.mspId}` : "invalid"}; choose another with --name`,
+    );
+}
+
+/** @throws UsageError unless this stack can admit a partner to the channel */
+function requireAdmissible(plan: PlanWithFabric, channel: string): void {
+  const { chaincodes, invitation } = selectNamed(plan.networks.fabric.channels, "channel", channel);
+  if (invitation)
+    throw new UsageError(`only the stack that created ${channel} admits organisations to it; omit --channel`);
+  const derived = chaincodes.find(({ sequence }) => sequence === undefined);
+  if (derived)
+    throw new UsageError(
+      `all owners must approve the same sequence. First set fabric.channels.${channel}.chaincodes.${derived.name}.sequence to the one that npx consortium chaincode list shows`,
+    );
+}

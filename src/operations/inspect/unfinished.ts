@@ -11,6 +11,7 @@ import { ledgerMoves, staysOnServer } from "../../topology/changes/ledger-moves.
 import type { StatusReport, UnfinishedWork } from "../../topology/health/status/report.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { type Plan, workloadName } from "../../topology/plan/model/plan.js";
+import type { PlannedQuorum } from "../../topology/plan/model/quorum.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { readStopped } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
@@ -81,9 +82,10 @@ interface InspectedStack extends Pick<CommandContext, "plan" | "connections"> {
 /** Returns the commands that lead to a healthy network, the most urgent first. */
 export async function recommendedCommands(
   { stackRef, plan, state, journal, connections }: InspectedStack,
-  { services, findings, quorums, heights }: StatusReport,
+  report: StatusReport,
   unfinished: readonly UnfinishedWork[],
 ): Promise<string[]> {
+  const { services, findings } = report;
   const having = (...alarms: string[]) =>
     services.filter(({ alarm = "" }) => alarms.includes(alarm)).map(({ service }) => service);
   // A compromised node must not start with its old key. The update starts it.
@@ -103,22 +105,9 @@ export async function recommendedCommands(
     (name) => !revoked.includes(name) && losses.every(({ lost }) => !lost.includes(name)),
   );
   const missing = having("create-failed", "volume-emptied");
-  const rebuilds = losses.flatMap(({ planned, lost }) => {
-    const isLost = (quorums.find(({ name }) => name === planned.name)?.tolerates ?? 0) < 0;
-    if (!network || (lost.length === 0 && planned.members.every(({ name }) => !missing.includes(name))))
-      return [];
-    const blocksOf = (name: string) =>
-      Object.values(heights).reduce((sum, ledger) => sum + (ledger[name] ?? 0), 0);
-    const [survivor] = planned.members
-      .map(({ name }) => name)
-      .filter((name) => !lost.includes(name))
-      .sort((a, b) => blocksOf(b) - blocksOf(a));
-    const recovery = isLost && survivor && quorumRulesOf(planned.kind).recovery?.(survivor);
-    const update = "pulumi up --refresh";
-    // With all data present, recreating the containers may restore the quorum.
-    if (recovery) return lost.length > 0 ? [recovery] : [update, recovery];
-    return lost.map((name) => `npx consortium recover node ${name}`);
-  });
+  const rebuilds = network
+    ? losses.flatMap(({ planned, lost }) => rebuildCommands(planned, report, lost, missing))
+    : [];
   const on = (commands: readonly (string | false)[]) =>
     commands.flatMap((one) => (one ? `${one} --stack ${stackRef.stack}` : []));
   const continuing = (byUpdate: boolean) =>
@@ -151,4 +140,30 @@ export async function recommendedCommands(
     ...on([isOnlyBackupDue && "npx consortium backup create"]),
   ];
   return [...new Set(all)];
+}
+
+/**
+ * Returns the commands that rebuild a quorum's members, or recover the quorum if it is lost.
+ * @param lost the members whose data is gone
+ * @param missing the services whose container is absent, or whose volume was emptied
+ */
+function rebuildCommands(
+  planned: PlannedQuorum,
+  { quorums, heights }: StatusReport,
+  lost: readonly string[],
+  missing: readonly string[],
+): string[] {
+  const isLost = (quorums.find(({ name }) => name === planned.name)?.tolerates ?? 0) < 0;
+  if (lost.length === 0 && planned.members.every(({ name }) => !missing.includes(name))) return [];
+  const blocksOf = (name: string) =>
+    Object.values(heights).reduce((sum, ledger) => sum + (ledger[name] ?? 0), 0);
+  const [survivor] = planned.members
+    .map(({ name }) => name)
+    .filter((name) => !lost.includes(name))
+    .sort((a, b) => blocksOf(b) - blocksOf(a));
+  const recovery = isLost && survivor && quorumRulesOf(planned.kind).recovery?.(survivor);
+  const update = "pulumi up --refresh";
+  // With all data present, recreating the containers may restore the quorum.
+  if (recovery) return lost.length > 0 ? [recovery] : [update, recovery];
+  return lost.map((name) => `npx consortium recover node ${name}`);
 }

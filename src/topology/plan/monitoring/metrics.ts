@@ -63,7 +63,7 @@ export function networkMetrics(
   { exporters, quorums, channels }: MonitoredNetwork,
   readings: Readings,
 ): string {
-  const { reports, kinds, certificates, startedMs, nowMs } = readings;
+  const { reports, kinds, certificates, nowMs } = readings;
   // A server can report only its own services.
   const services = new Map(
     exporters.flatMap(({ server, services: own }) =>
@@ -127,23 +127,7 @@ export function networkMetrics(
       );
     }
 
-  const faults = new Map<string, Fault>();
-  for (const [name, { report }] of services)
-    if (report?.services[name]?.passes !== true)
-      faults.set(name, { state: report?.services[name] ? "down" : "unknown", reason: "does not respond" });
-  for (const channel of channels) {
-    let state = "unknown";
-    try {
-      state = availabilityOf(channel, { quorums: observed, faults }).state;
-    } catch {
-      // A malformed report leaves the state unknown.
-    }
-    const labels = { channel: channel.name, title: channel.title };
-    samples.push(
-      ["channel_unavailable", labels, state === "unavailable"],
-      ["channel_unknown", labels, state === "unknown"],
-    );
-  }
+  samples.push(...channelSamples(channels, services, observed));
 
   for (const [name, { labels, report }] of services)
     if (report?.services[name])
@@ -153,18 +137,49 @@ export function networkMetrics(
       );
   for (const [name, { labels, report }] of services)
     samples.push(...trustSamples(labels, readings.trust, report?.services[name]?.trust));
-  for (const { name: certificate, expiresMs, warnsMs } of certificates)
-    samples.push(
-      ["certificate_expiry_timestamp_seconds", { certificate }, expiresMs / 1000],
-      ["certificate_warning_timestamp_seconds", { certificate }, warnsMs / 1000],
-    );
+  samples.push(...certificates.flatMap(certificateSamples), backupSample(readings));
+  return exposition(samples);
+}
+
+/** @param services the report of each service's server, by service */
+function channelSamples(
+  channels: MonitoredNetwork["channels"],
+  services: ReadonlyMap<string, { readonly report: ExporterReport | undefined }>,
+  quorums: ChannelObservation["quorums"],
+): Sample[] {
+  const faults = new Map<string, Fault>();
+  for (const [name, { report }] of services)
+    if (report?.services[name]?.passes !== true)
+      faults.set(name, { state: report?.services[name] ? "down" : "unknown", reason: "does not respond" });
+  return channels.flatMap((channel): Sample[] => {
+    let state = "unknown";
+    try {
+      state = availabilityOf(channel, { quorums, faults }).state;
+    } catch {
+      // A malformed report leaves the state unknown.
+    }
+    const labels = { channel: channel.name, title: channel.title };
+    return [
+      ["channel_unavailable", labels, state === "unavailable"],
+      ["channel_unknown", labels, state === "unknown"],
+    ];
+  });
+}
+
+function certificateSamples({ name: certificate, expiresMs, warnsMs }: MonitoredCertificate): Sample[] {
+  return [
+    ["certificate_expiry_timestamp_seconds", { certificate }, expiresMs / 1000],
+    ["certificate_warning_timestamp_seconds", { certificate }, warnsMs / 1000],
+  ];
+}
+
+function backupSample({ reports, startedMs, nowMs }: Readings): Sample {
   const backups = [...reports.values()]
     .map(({ signals }) => numberIn(signals[signalName.backup]))
     .filter((time) => time <= nowMs + skewMs)
     .sort((a, b) => a - b);
   // The lower median, so that one server cannot claim a backup.
-  samples.push(["backup_timestamp_seconds", {}, (backups[(backups.length - 1) >> 1] ?? startedMs) / 1000]);
-  return exposition(samples);
+  return ["backup_timestamp_seconds", {}, (backups[(backups.length - 1) >> 1] ?? startedMs) / 1000];
 }
 
 function trustSamples(labels: ServiceLabels, enforced: Readings["trust"], reported: unknown): Sample[] {

@@ -58,6 +58,17 @@ interface Monitored {
   readonly own: Networks;
 }
 
+/** A server with an exporter, and the services that this exporter probes. */
+interface Site {
+  readonly server: string;
+  /** Where the central exporter and Prometheus reach it. */
+  readonly host: string;
+  readonly port: number;
+  readonly probed: readonly (NonNullable<ReturnType<typeof probeOf>> & { readonly labels: ServiceLabels })[];
+}
+
+const clientFiles = () => tlsFiles("client", monitoringMaterial.tls("client"));
+
 /** Returns the monitoring services and targets, or undefined if the stack has no monitoring. */
 export function planMonitoring(
   context: StackBase,
@@ -75,7 +86,7 @@ export function planMonitoring(
   const nodeExporters = onServers ? servers.map((server) => nodeExporter(context, server)) : [];
   const all = [...networks.services, ...nodeExporters];
 
-  const sites = servers.sort(byName).map((server) => {
+  const sites = servers.sort(byName).map((server): Site => {
     const own = all.filter((one) => !onServers || one.server === server);
     const probed = own.flatMap((service) => {
       const found = probeOf(context, networks, service);
@@ -84,77 +95,10 @@ export function planMonitoring(
     const host = server === central ? addressWithin(context, server) : placement.addressOf(server);
     return { server, host, port, probed };
   });
-  const client = tlsFiles("client", monitoringMaterial.tls("client"));
-  const network: MonitoredNetwork = {
-    exporters: sites.map(({ probed, ...site }) => ({ ...site, services: probed.map((one) => one.labels) })),
-    ...(onServers && { client: client.paths }),
-    quorums: networks.quorums.map(({ name, kind, minInSync, shared, members }) => ({
-      name,
-      kind,
-      ...(minInSync === undefined ? {} : { minInSync }),
-      ...(shared && { shared }),
-      members: members.map((one) => ({
-        name: one.name,
-        ...(one.memberId === undefined ? {} : { id: one.memberId }),
-      })),
-    })),
-    channels: channelsOf({ networks: networks.own, services: networks.services }),
-    certificates: `${directory}/certificates.json`,
-    trust: `${directory}/trust.json`,
-  };
-  const exporters = sites.map(({ server, probed }): PlannedService => {
-    const name = onServers ? `exporter-${server}` : exporterPod;
-    const tls = tlsFiles("server", monitoringMaterial.tls(name));
-    const directories = dataDirectoriesOn(server, networks.services);
-    const config: ExporterConfig = {
-      server,
-      listen: { host: placement.listenAddress(server), port },
-      tls: tls.paths,
-      signals: signalsDirectory,
-      services: probed.map(({ service }) => service),
-      // Docker mounts /etc/hostname from its data-root.
-      ...(onServers && {
-        disks: {
-          "data-root": "/etc/hostname",
-          ...Object.fromEntries(directories.map(({ name, path }) => [name, path])),
-        },
-      }),
-      ...(server === central && { network }),
-    };
-    const files = [
-      materialFile("exporter.mjs", "0644", monitoringMaterial.script),
-      textFile("exporter.json", JSON.stringify(config, null, 1)),
-      ...tls.files,
-      ...probed.flatMap((one) => one.files),
-      ...(server === central
-        ? [
-            materialFile("certificates.json", "0644", monitoringMaterial.certificates),
-            materialFile("trust.json", "0644", monitoringMaterial.trust),
-          ]
-        : []),
-      ...(server === central && onServers ? client.files : []),
-    ];
-    // Only a client certificate opens the port, so on a cluster any pod may connect.
-    const callers = onServers
-      ? { callingServers: [central], callers: externalPrometheus ? ["clients"] : [] }
-      : { callers: ["everyone"] };
-    return {
-      ...baseService(context, "exporter", name, server),
-      options: { entrypoint: ["node"] },
-      // V8 would otherwise keep 48 MiB for new objects.
-      command: ["--max-semi-space-size=1", `${directory}/exporter.mjs`, `${directory}/exporter.json`],
-      files: [...new Map(files.map((file) => [file.path, file])).values()],
-      ports: [{ ...placement.sharedPort("metrics", server, port), ...callers }],
-      ...(onServers && {
-        binds: [{ from: storedPaths(stack).signals, path: signalsDirectory }, ...directories].map(
-          ({ from, path }) => ({ from, path, access: "read" }),
-        ),
-      }),
-      ready: [{ kind: "tcp", host: placement.addressOf(server), port }],
-    };
-  });
+  const network = monitoredNetwork(context, networks, sites);
+  const exporters = sites.map((site) => planExporter(context, networks, site, { server: central, network }));
 
-  const targetsFrom = (hostOf: (site: (typeof sites)[number]) => string): ScrapeTarget[] =>
+  const targetsFrom = (hostOf: (site: Site) => string): ScrapeTarget[] =>
     sites.flatMap((site) => {
       const at = { server: site.server, host: hostOf(site), port };
       return [
@@ -176,6 +120,95 @@ export function planMonitoring(
   return {
     services: [...exporters, ...nodeExporters, ...own],
     monitoring: { targets: targetsFrom(({ server }) => placement.addressOf(server)), runbookUrl, labels },
+  };
+}
+
+/** Returns what the central exporter evaluates. */
+function monitoredNetwork(
+  { placement }: StackBase,
+  networks: Monitored,
+  sites: readonly Site[],
+): MonitoredNetwork {
+  return {
+    exporters: sites.map(({ probed, ...site }) => ({ ...site, services: probed.map((one) => one.labels) })),
+    ...(placement.usesHostNetwork && { client: clientFiles().paths }),
+    quorums: networks.quorums.map(({ name, kind, minInSync, shared, members }) => ({
+      name,
+      kind,
+      ...(minInSync === undefined ? {} : { minInSync }),
+      ...(shared && { shared }),
+      members: members.map((one) => ({
+        name: one.name,
+        ...(one.memberId === undefined ? {} : { id: one.memberId }),
+      })),
+    })),
+    channels: channelsOf({ networks: networks.own, services: networks.services }),
+    certificates: `${directory}/certificates.json`,
+    trust: `${directory}/trust.json`,
+  };
+}
+
+/** @param central the server of the exporter that evaluates the reports of all */
+function planExporter(
+  context: StackBase,
+  networks: Monitored,
+  { server, port, probed }: Site,
+  central: { readonly server: string; readonly network: MonitoredNetwork },
+): PlannedService {
+  const { stack, settings, placement } = context;
+  const onServers = placement.usesHostNetwork;
+  const isCentral = server === central.server;
+  const name = onServers ? `exporter-${server}` : exporterPod;
+  const tls = tlsFiles("server", monitoringMaterial.tls(name));
+  const directories = dataDirectoriesOn(server, networks.services);
+  const config: ExporterConfig = {
+    server,
+    listen: { host: placement.listenAddress(server), port },
+    tls: tls.paths,
+    signals: signalsDirectory,
+    services: probed.map(({ service }) => service),
+    // Docker mounts /etc/hostname from its data-root.
+    ...(onServers && {
+      disks: {
+        "data-root": "/etc/hostname",
+        ...Object.fromEntries(directories.map(({ name, path }) => [name, path])),
+      },
+    }),
+    ...(isCentral && { network: central.network }),
+  };
+  const files = [
+    materialFile("exporter.mjs", "0644", monitoringMaterial.script),
+    textFile("exporter.json", JSON.stringify(config, null, 1)),
+    ...tls.files,
+    ...probed.flatMap((one) => one.files),
+    ...(isCentral
+      ? [
+          materialFile("certificates.json", "0644", monitoringMaterial.certificates),
+          materialFile("trust.json", "0644", monitoringMaterial.trust),
+        ]
+      : []),
+    ...(isCentral && onServers ? clientFiles().files : []),
+  ];
+  // Only a client certificate opens the port, so on a cluster any pod may connect.
+  const callers = onServers
+    ? {
+        callingServers: [central.server],
+        callers: settings.monitoring?.externalPrometheus ? ["clients"] : [],
+      }
+    : { callers: ["everyone"] };
+  return {
+    ...baseService(context, "exporter", name, server),
+    options: { entrypoint: ["node"] },
+    // V8 would otherwise keep 48 MiB for new objects.
+    command: ["--max-semi-space-size=1", `${directory}/exporter.mjs`, `${directory}/exporter.json`],
+    files: [...new Map(files.map((file) => [file.path, file])).values()],
+    ports: [{ ...placement.sharedPort("metrics", server, port), ...callers }],
+    ...(onServers && {
+      binds: [{ from: storedPaths(stack).signals, path: signalsDirectory }, ...directories].map(
+        ({ from, path }) => ({ from, path, access: "read" }),
+      ),
+    }),
+    ready: [{ kind: "tcp", host: placement.addressOf(server), port }],
   };
 }
 
@@ -370,7 +403,7 @@ function prometheusServices(
   };
   const { at: alertsAt, ...alertmanager } = service("alertmanager", 9093);
   const { at: _, ...prometheus } = service("prometheus", 9090);
-  const client = tlsFiles("client", monitoringMaterial.tls("client"));
+  const client = clientFiles();
   const configuration = {
     rule_files: [`${directory}/rules.yml`],
     alerting: { alertmanagers: [{ static_configs: [{ targets: [alertsAt] }] }] },

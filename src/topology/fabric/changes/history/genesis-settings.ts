@@ -84,93 +84,108 @@ export function compareGenesisSettings(
   recorded: FabricGenesisSettings,
   desired: FabricGenesisSettings,
 ): Finding[] {
-  const findings: Finding[] = [];
-  const { id: rule, severity } = genesisSettingsRule;
-  const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
-    findings.push({ path, rule, severity, message, found, allowed, remedy });
+  const recordedTarget = recorded.ground ?? "servers";
+  const desiredTarget = desired.ground ?? "servers";
+  if (recordedTarget !== desiredTarget)
+    return [
+      refusal(
+        "cluster",
+        "the deployment target of an existing network cannot change: ledgers are not migrated, and the channel configuration contains the node addresses",
+        desiredTarget,
+        recordedTarget,
+        `revert the target to ${recordedTarget}; to use the new target, create a separate stack (docs/networks/kubernetes.md)`,
+      ),
+    ];
+  const recordedConsensus = recorded.consensus ?? "kafka";
+  const desiredConsensus = desired.consensus ?? "kafka";
+  if (recordedConsensus !== desiredConsensus)
+    return [
+      refusal(
+        "fabric.ordering.type",
+        "the consensus type of a running network changes only through a migration",
+        desiredConsensus,
+        recordedConsensus,
+        `restore type: ${recordedConsensus}; use npx consortium network migrate raft for Kafka to Raft, and npx consortium network migrate bft for Raft to BFT`,
+      ),
+    ];
+  const types = Object.entries(memberTypes) as [keyof typeof memberTypes, MemberType][];
+  return [
+    ...types.flatMap(([field, type]) => compareMembers(type, recorded[field], desired[field])),
+    // A migrated network retains its original Kafka settings.
+    ...(hasSystemChannel({ type: desiredConsensus }) ? compareKafkaSettings(recorded, desired) : []),
+  ];
+}
 
-  if (recorded.ground !== desired.ground) {
-    const recordedTarget = recorded.ground ?? "servers";
-    const desiredTarget = desired.ground ?? "servers";
-    refuse(
-      "cluster",
-      "the deployment target of an existing network cannot change: ledgers are not migrated, and the channel configuration contains the node addresses",
-      desiredTarget,
-      recordedTarget,
-      `revert the target to ${recordedTarget}; to use the new target, create a separate stack (docs/networks/kubernetes.md)`,
+function refusal(path: string, message: string, found: string, allowed: string, remedy: string): Finding {
+  const { id: rule, severity } = genesisSettingsRule;
+  return { path, rule, severity, message, found, allowed, remedy };
+}
+
+function compareMembers(
+  type: MemberType,
+  recorded: Readonly<Record<string, string>>,
+  desired: Readonly<Record<string, string>>,
+): Finding[] {
+  const { what, alternative, free = /^$/ } = type;
+  const article = /^[aeiou]/.test(what) ? "an" : "a";
+  return [...new Set([...Object.keys(recorded), ...Object.keys(desired)])].flatMap((name) => {
+    const path = `${type.path}.${name}`;
+    const before = recorded[name]?.replace(free, "");
+    const now = desired[name]?.replace(free, "");
+    if (before === now) return [];
+    if (now === undefined)
+      return type.shrinks
+        ? []
+        : refusal(
+            path,
+            `${what} ${name} of the running network is missing from the stack; its data would be orphaned`,
+            "absent",
+            before ?? "",
+            `restore ${name}; removing ${article} ${what} is not supported (${alternative})`,
+          );
+    if (before === undefined)
+      return type.grows
+        ? []
+        : refusal(
+            path,
+            `adding ${article} ${what} to a running network is not supported`,
+            name,
+            Object.keys(recorded).join(", "),
+            `remove ${name}; ${alternative}`,
+          );
+    return refusal(
+      path,
+      `${what} ${name} is immutable in a running network`,
+      now,
+      before,
+      `restore ${before}; ${alternative}`,
     );
-    return findings;
-  }
-  const { consensus: ran = "kafka" } = recorded;
-  const { consensus: runs = "kafka" } = desired;
-  if (ran !== runs) {
-    refuse(
-      "fabric.ordering.type",
-      "the consensus type of a running network changes only through a migration",
-      runs,
-      ran,
-      `restore type: ${ran}; use npx consortium network migrate raft for Kafka to Raft, and npx consortium network migrate bft for Raft to BFT`,
-    );
-    return findings;
-  }
-  for (const [field, kind] of Object.entries(memberTypes) as [keyof typeof memberTypes, MemberType][]) {
-    const was = recorded[field];
-    const is = desired[field];
-    const { what, alternative, free = /^$/ } = kind;
-    const article = /^[aeiou]/.test(what) ? "an" : "a";
-    for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
-      const path = `${kind.path}.${name}`;
-      const before = was[name]?.replace(free, "");
-      const now = is[name]?.replace(free, "");
-      if (before === now) continue;
-      if (now === undefined) {
-        if (kind.shrinks) continue;
-        refuse(
-          path,
-          `${what} ${name} of the running network is missing from the stack; its data would be orphaned`,
-          "absent",
-          before ?? "",
-          `restore ${name}; removing ${article} ${what} is not supported (${alternative})`,
-        );
-      } else if (before === undefined) {
-        if (kind.grows) continue;
-        refuse(
-          path,
-          `adding ${article} ${what} to a running network is not supported`,
-          name,
-          Object.keys(was).join(", "),
-          `remove ${name}; ${alternative}`,
-        );
-      } else
-        refuse(
-          path,
-          `${what} ${name} is immutable in a running network`,
-          now,
-          before,
-          `restore ${before}; ${alternative}`,
-        );
-    }
-  }
-  // The remaining values apply to Kafka only. A migrated network retains its original ones.
-  if (!hasSystemChannel({ type: runs })) return findings;
+  });
+}
+
+function compareKafkaSettings(recorded: FabricGenesisSettings, desired: FabricGenesisSettings): Finding[] {
   const scalars = [
     ["fabric.ordering.systemChannel", "systemChannel"],
     ["fabric.ordering.organization.mspId", "ordererMspId"],
   ] as const;
-  for (const [path, field] of scalars) {
-    const { [field]: was = "" } = recorded;
-    const { [field]: is = "" } = desired;
-    if (was !== is) refuse(path, "this value is fixed by the genesis block", is, was, `restore ${was}`);
-  }
-  const { messaging: was = "plain" } = recorded;
-  const { messaging: is = "plain" } = desired;
-  if (was !== is)
-    refuse(
-      "fabric.ordering.tls",
-      "members with and without TLS cannot communicate, so a rolling update is not possible",
-      is,
-      was,
-      `restore tls: ${was === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric.md#kafka)`,
+  const findings = scalars.flatMap(([path, field]) => {
+    const before = recorded[field] ?? "";
+    const now = desired[field] ?? "";
+    return before === now
+      ? []
+      : refusal(path, "this value is fixed by the genesis block", now, before, `restore ${before}`);
+  });
+  const before = recorded.messaging ?? "plain";
+  const now = desired.messaging ?? "plain";
+  if (before !== now)
+    findings.push(
+      refusal(
+        "fabric.ordering.tls",
+        "members with and without TLS cannot communicate, so a rolling update is not possible",
+        now,
+        before,
+        `restore tls: ${before === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric.md#kafka)`,
+      ),
     );
   return findings;
 }
