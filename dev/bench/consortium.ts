@@ -1,6 +1,7 @@
 import { lastLines } from "../../src/runtime/process.js";
 import type { LabStack } from "../../test/e2e/support/stack.js";
 import { type BenchEnvironment, loadImages } from "./environment.js";
+import { recordResourceCount } from "./floor.js";
 import type { ContenderOperations } from "./operation.js";
 
 /** Returns the benchmark operations for consortium, which run Pulumi as a user would. */
@@ -15,6 +16,7 @@ export function consortium(target: BenchEnvironment): ContenderOperations {
         });
       },
       measured: () => stack.up(),
+      after: () => recordResourceCount(target),
     },
     preview: { measured: () => succeed(stack, "preview", "--expect-no-changes") },
     "second run": { measured: () => stack.up("--expect-no-changes") },

@@ -1,8 +1,8 @@
 /** Compares the operations on the demo with another checkout and with the floor, and values of `--parallel`. */
 
 import { statSync, watch } from "node:fs";
-import { appendFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { selecting } from "../../src/cli/testing.js";
 import { loadPlan } from "../../src/operations/stack/stack-ref.js";
@@ -11,15 +11,16 @@ import { inParallel } from "../../src/runtime/in-parallel.js";
 import { run } from "../../src/runtime/process.js";
 import { generatedNetwork } from "../../test/support/simulated/network.js";
 import type * as simulated from "../../test/support/simulated/stack.js";
-import { labEnvironment } from "../lab/environment.js";
 import { up as labUp } from "../lab/hosts.js";
 import type { Inventory } from "../lab/inventory.js";
 import { currentLab } from "../lab/lab.js";
 import { hostNames } from "../lab/names.js";
 import { compare, type Figures, timesOf } from "./comparison.js";
 import { loadImages, removeHosts } from "./environment.js";
+import { createFloorProject } from "./floor.js";
 import { delayProxy } from "./latency.js";
 import { sshUsageDelta, timed } from "./measure.js";
+import { createProject, type Project } from "./project.js";
 import { networkSize } from "./scale.js";
 import { countSsh, sshUse } from "./ssh-use.js";
 
@@ -113,10 +114,7 @@ async function measureDemo(checkout: string): Promise<Figures> {
 }
 
 async function measureFloor(resources: number): Promise<Figures> {
-  // The state also has the stack and the provider.
-  const project = await createProject(root, "dev/bench/floor.mjs", {
-    FLOOR_RESOURCES: String(resources - 2),
-  });
+  const project = await createFloorProject(resources);
   return {
     ...(await measureFirstUp(project)),
     ...(await measureUnchanged(project)),
@@ -165,36 +163,6 @@ async function simulate(checkout: string): Promise<() => Promise<Figures>> {
   await stack.configure(generatedNetwork(networkSize(48)));
   await stack.up();
   return () => timesOf("preview", () => stack.pulumi("preview", "--expect-no-changes"));
-}
-
-type Project = Awaited<ReturnType<typeof createProject>>;
-
-/** Creates an empty stack that uses a checkout's tools. @param main the program, relative to the checkout */
-async function createProject(checkout: string, main: string, variables: Readonly<Record<string, string>>) {
-  const folder = join(checkout, ".cache", "bench", "demo");
-  await rm(folder, { recursive: true, force: true });
-  await mkdir(folder, { recursive: true });
-  const env = {
-    ...(await labEnvironment()),
-    PATH: `${join(checkout, ".cache", "tools", "bin")}:${process.env.PATH}`,
-    PULUMI_HOME: join(checkout, ".cache", "pulumi"),
-    PULUMI_BACKEND_URL: `file://${folder}`,
-    ...variables,
-  };
-  const project = parse(await readFile(join(checkout, "Pulumi.yaml"), "utf8"));
-  for (const provider of project.plugins?.providers ?? []) provider.path = join(checkout, provider.path);
-  await writeFile(
-    join(folder, "Pulumi.yaml"),
-    stringify({ ...project, main: relative(folder, join(checkout, main)) }),
-  );
-  const pulumi = (args: readonly string[], added: typeof variables = {}) =>
-    run(["pulumi", ...args, "--stack", "bench", "--non-interactive"], {
-      cwd: folder,
-      env: { ...env, ...added },
-    });
-  await pulumi(["stack", "init"]);
-  const stacks = join(folder, ".pulumi", "stacks", project.name);
-  return { folder, file: join(folder, "Pulumi.bench.yaml"), stacks, env, pulumi };
 }
 
 /** Creates new hosts, and a stack with a checkout's stack file and this checkout's images. */

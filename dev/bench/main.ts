@@ -6,7 +6,9 @@ import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
 import { resolve } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
+import manifest from "../../package.json" with { type: "json" };
 import { cachePath, checkoutPath } from "../../src/runtime/checkout.js";
+import { currentCommit } from "../../test/faults/commit.js";
 import { currentLab } from "../lab/lab.js";
 import { ensureProgramsBundle } from "../scripts/setup/programs-bundle.js";
 import { benchBackup } from "./backup.js";
@@ -20,6 +22,7 @@ import {
   rejectOtherStacks,
   removeBenchEnvironment,
 } from "./environment.js";
+import { floor } from "./floor.js";
 import { benchLedger } from "./ledger.js";
 import { lineOf, measure } from "./measure.js";
 import { benchMonitoring } from "./monitoring.js";
@@ -47,12 +50,14 @@ import { setUp } from "./tools.js";
 const resultsFile = checkoutPath("dev", "bench", "results.csv");
 const reportFile = checkoutPath("dev", "bench", "RESULTS.md");
 const nodeFile = checkoutPath("dev", "bench", "results-node.txt");
+const originFile = checkoutPath("dev", "bench", "results-origin.txt");
 const plotFile = checkoutPath("dev", "bench", "results.svg");
 
 const operationsByContender: Readonly<
   Record<ContenderName, (target: BenchEnvironment) => ContenderOperations>
 > = {
   consortium,
+  floor,
   shell,
   ansible,
   pyinfra,
@@ -83,11 +88,19 @@ async function bench({ resume, runs, ...requested }: Options): Promise<void> {
   const measured = open?.measured ?? [];
   await writeFile(plotFile, plotOf(measured));
   const node = measured.some(({ servers }) => servers === "4-fisco") ? await readFile(nodeFile, "utf8") : "";
-  await writeFile(reportFile, reportOf(measured, `${await machine()} ${node}`.trim()));
+  await writeFile(
+    reportFile,
+    reportOf(measured, `${(await readFile(originFile, "utf8")).trim()} ${node}`.trim()),
+  );
   console.log(`\n${await readFile(reportFile, "utf8")}`);
 }
 
 async function measureAll(rounds: readonly Round[], resumed: Results | undefined): Promise<Results> {
+  const origin = `${await machine()}\n`;
+  if (resumed?.measured.length && origin !== (await readFile(originFile, "utf8")))
+    throw new Error(
+      "the existing results are from another commit or machine (see dev/bench/results-origin.txt). Run without --resume",
+    );
   const servers = sizes.filter((size) => rounds.some((round) => round.servers === size));
   await setUp([...new Set(rounds.map(({ contender }) => contender))], console.log);
   // With a stale bundle, every step would load the sources, which doubles the time of a first up.
@@ -95,6 +108,7 @@ async function measureAll(rounds: readonly Round[], resumed: Results | undefined
   await rejectOtherStacks(servers);
   // Start the file only after the checks above, so that a failed check keeps the previous results.
   const results = resumed ?? (await startResults(resultsFile, cachePath("bench", "results-before.csv")));
+  await writeFile(originFile, origin);
   for (const size of servers)
     await measureSize(
       size,
@@ -106,7 +120,7 @@ async function measureAll(rounds: readonly Round[], resumed: Results | undefined
 
 async function measureSize(size: Size, rounds: readonly Round[], results: Results): Promise<void> {
   const target = await createBenchEnvironment(size, console.log);
-  const others = rounds.filter(({ contender }) => contender !== "consortium");
+  const others = rounds.filter(({ contender }) => contender !== "consortium" && contender !== "floor");
   if (others.some(({ contender }) => contender === "ansible"))
     await installPython(currentLab(), target.hosts, console.log);
   if (target.node) {
@@ -142,6 +156,7 @@ async function machine(): Promise<string> {
   const system = /^PRETTY_NAME="(.*)"/m.exec(release)?.[1] ?? "unknown system";
   const memory = Math.round(totalmem() / 1024 ** 3);
   return (
+    `Version ${manifest.version}, commit ${await currentCommit(checkoutPath())}. ` +
     `One machine ran both the deployment tools and all hosts: ${availableParallelism()} CPUs ` +
     `(${cpus()[0]?.model.trim() ?? "unknown"}), ${memory} GiB, ${system}, Node ${process.version}. ` +
     "The benchmark used the fallback providers in `dev/providers/` and the images that the lab builds."
@@ -151,7 +166,7 @@ async function machine(): Promise<string> {
 const details = `
 The benchmark creates lab hosts and removes them afterwards. It fails if another stack runs on one of these hosts.
 4-fisco is a FISCO BCOS 3.x chain on 4 servers. It runs on a stub, unless CONSORTIUM_FISCO3_IMAGE names an image archive.
-The shell contender runs on 6, 13 and 4-fisco, and ansible and pyinfra on 13. Each measurement is written to dev/bench/results.csv immediately.
+The floor runs on every size, the shell contender on 6, 13 and 4-fisco, and ansible and pyinfra on 13. Each measurement is written to dev/bench/results.csv immediately.
 At the end, dev/bench/RESULTS.md and dev/bench/results.svg are generated from that file. Requires: npm run setup.
 
 Examples:

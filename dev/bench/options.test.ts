@@ -10,7 +10,7 @@ test("an unknown value is rejected with the list of valid ones", () => {
   expect(() => parseSizes("7")).toThrow(
     '"7" is not one of 1, 4, 6, 13, 4-fisco; separate multiple values with commas',
   );
-  expect(() => parseContenders("")).toThrow('"" is not one of consortium, shell, ansible, pyinfra');
+  expect(() => parseContenders("")).toThrow('"" is not one of consortium, floor, shell, ansible, pyinfra');
 });
 
 test.each(["0", "100", "2.5", "many"])("--runs %s is rejected", (text) => {

@@ -16,7 +16,7 @@ const style = `
     .page { fill: #ffffff } text { font: 13px system-ui, sans-serif; fill: #1f2328 }
     .title { font-weight: 600; font-size: 15px } .figure, .tick { font-size: 12px }
     .tick { fill: #59636e } .grid { stroke: #d1d9e0 } .whisker { stroke: #1f2328; stroke-width: 1.5 }
-    .consortium { fill: #0969da } .shell { fill: #7d8590 } .ansible { fill: #d1572b } .pyinfra { fill: #1a9c7b }
+    .consortium { fill: #0969da } .floor { fill: #a475f9 } .shell { fill: #7d8590 } .ansible { fill: #d1572b } .pyinfra { fill: #1a9c7b }
     @media (prefers-color-scheme: dark) {
       .page { fill: #0d1117 } text { fill: #e6edf3 } .tick { fill: #9198a1 } .grid { stroke: #3d444d }
       .whisker { stroke: #e6edf3 } .consortium { fill: #4493f8 } .shell { fill: #8b949e }

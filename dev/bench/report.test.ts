@@ -41,6 +41,7 @@ test("ratios compare medians on 13 servers, and missing measurements are marked"
       "| operation | consortium | consortium : shell | consortium : ansible |",
       "| --- | --- | --- | --- |",
       "| first up | 65.0 s | **1.30** of 50.0 s | **0.50** of 130.0 s |",
+      "| preview | not measured | not measured | not measured |",
       "| second run | 12.0 s | not measured | **0.50** of 24.0 s |",
       "| destroy | not measured | not measured | not measured |",
     ].join("\n"),

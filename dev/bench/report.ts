@@ -4,7 +4,7 @@ import { type ContenderName, contenders, type OperationName, type Size, sizeText
 import { median, spread } from "./statistics.js";
 
 /** The operations that the other contenders also perform. */
-const compared = ["first up", "second run", "destroy"] as const satisfies readonly OperationName[];
+const compared = ["first up", "preview", "second run", "destroy"] as const satisfies readonly OperationName[];
 
 /** Renders the report: the contenders' ratios, then the median and spread of each operation by size. */
 export function reportOf(measurements: readonly Measurement[], machine: string): string {

@@ -1,5 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { isComplete, type Measured, ofCompleteRounds, operationsOf, roundsOf } from "./schedule.js";
+import {
+  contenders,
+  isComplete,
+  type Measured,
+  ofCompleteRounds,
+  operationsOf,
+  roundsOf,
+} from "./schedule.js";
 
 describe("the schedule", () => {
   test("consortium runs on every network size, but the rolling change is measured only if brokers span several servers", () => {
@@ -31,6 +38,12 @@ describe("the schedule", () => {
     expect(operationsOf("pyinfra", 13)).toEqual(["first up", "second run", "destroy"]);
     expect(operationsOf("shell", 13)).toEqual(["first up", "destroy"]);
     expect(operationsOf("shell", 4)).toEqual([]);
+  });
+
+  test("the floor follows consortium, whose number of resources it needs, and makes no change", () => {
+    const rounds = roundsOf({ servers: [1], contenders, runs: 1 });
+    expect(rounds.map(({ contender }) => contender)).toEqual(["consortium", "floor"]);
+    expect(operationsOf("floor", 13)).toEqual(["first up", "preview", "second run", "destroy"]);
   });
 
   test("contenders alternate within each network size", () => {

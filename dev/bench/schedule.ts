@@ -14,8 +14,8 @@ export function sizeText(size: Size): string {
   return size === "4-fisco" ? "4 servers, FISCO BCOS" : `${size} ${size === 1 ? "server" : "servers"}`;
 }
 
-/** This project, and the tools that create the same containers. */
-export const contenders = ["consortium", "shell", "ansible", "pyinfra"] as const;
+/** This project, Pulumi alone, and the tools that create the same containers. */
+export const contenders = ["consortium", "floor", "shell", "ansible", "pyinfra"] as const;
 export type ContenderName = (typeof contenders)[number];
 
 /** Everything that is measured, in the order of a round. */
@@ -44,7 +44,7 @@ export interface Measured extends Round {
 
 /** Returns a contender's operations. The other tools need one role per server. Ansible and pyinfra need Kafka. */
 export function operationsOf(contender: ContenderName, servers: Size): readonly OperationName[] {
-  if (contender === "consortium" && servers === "4-fisco")
+  if (contender === "floor" || (contender === "consortium" && servers === "4-fisco"))
     return ["first up", "preview", "second run", "destroy"];
   if (contender === "consortium")
     return servers === 1 || servers === 6
