@@ -46,6 +46,9 @@ const brokers = ["kafka1", "kafka2", "kafka3", "kafka4"];
 const orderers = ["orderer0.example.com", "orderer1.example.com", "orderer2.example.com"];
 const peers = ["peer0.org1.example.com", "foo27.org5.example.com", "bar.org5.example.com"];
 
+/** Set by a refused update, which has stored the network's ID and keys. */
+let hasState = false;
+
 beforeAll(async () => {
   await labUp(lab, {
     names: [...referenceHostNames],
@@ -69,6 +72,7 @@ describe("a wrong host key and a host that is down", { tags: "full" }, () => {
       "--stack",
       stack.name,
     );
+    hasState = true;
     await healFaults(lab, ["k4", "p3"]);
     const text = stdout + stderr;
     expect(code).not.toBe(0);
@@ -101,8 +105,9 @@ describe("the first up", () => {
     expect(last(zookeepers)).toBeLessThan(first(brokers));
     expect(last(brokers)).toBeLessThan(first(orderers));
     expect(last(orderers)).toBeLessThan(first(peers));
-    // One each for the provider, the hooks, the preparation and Docker.
-    expect(Math.max(...Object.values(newLogins(before, await countLogins())))).toBeLessThanOrEqual(4);
+    // One each for the provider, the hooks, the preparation and Docker. With a state, the update first reads the leases.
+    const logins = Math.max(...Object.values(newLogins(before, await countLogins())));
+    expect(logins).toBeLessThanOrEqual(hasState ? 5 : 4);
   });
 
   test("leaves A=10 and B=20 on every peer", async () => {
