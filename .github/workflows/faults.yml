@@ -1,4 +1,4 @@
-# Runs the fault scenarios every week, except those that need the binaries of Fabric 3.1 or Fabric CA.
+# Runs the fault scenarios every week, except those that need the binaries of Fabric 3.1 or Fabric CA, or the previous release.
 # This workflow has not yet run on GitHub. See docs/internals/faults.md.
 name: fault scenarios (not yet run)
 on:

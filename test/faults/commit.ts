@@ -10,6 +10,8 @@ export async function currentCommit(cwd: string): Promise<string> {
     ":!test/faults/results.json",
     ":!test/faults/RESULTS.md",
     ":!docs/reference/tested.md",
+    ":!dev/bench/RESULTS.md",
+    ":!dev/bench/results[.-]*",
     ":!partners/faults-*",
   ];
   const changes = await run(["git", "status", "--porcelain", "--", ...paths], { cwd });

@@ -9,7 +9,7 @@ import { importOnAllNodes } from "./cluster.js";
 import { type Edit, mychannelOf, organizationOf, redefineChaincode, useArchives } from "./edits.js";
 import type { EnvironmentName } from "./environments.js";
 import { chainHosts, prepareChain } from "./fisco/environment.js";
-import { fabricArchives, missingFabricImages, useFabric } from "./releases.js";
+import { fabricArchives, missingFabricImages, previousArchive, useFabric } from "./releases.js";
 
 /** The specification of a test environment. */
 export interface EnvironmentSpec {
@@ -158,6 +158,14 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     prepare: async () => retainDataWithTls,
   },
   raftKept,
+  previousRelease: {
+    ...onRaft,
+    stack: "faults-release",
+    missingPrerequisite: () =>
+      previousArchive
+        ? checkMicromamba()
+        : "set CONSORTIUM_PREVIOUS_ARCHIVE to the consortium.tgz of the previous release",
+  },
   signer: {
     ...raftKept,
     stack: "faults-signer",

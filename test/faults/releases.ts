@@ -35,3 +35,6 @@ export function withoutMsp(image: LabImage, variable: string): LabImage {
     },
   };
 }
+
+/** The path of the previous release of this package. */
+export const previousArchive: string | undefined = process.env.CONSORTIUM_PREVIOUS_ARCHIVE;

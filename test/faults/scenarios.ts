@@ -43,6 +43,7 @@ import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
+import { releaseUpgraded } from "./scenarios/release-upgraded.js";
 import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
 import { podsRotated, rotated } from "./scenarios/rotated.js";
@@ -87,6 +88,7 @@ export const scenarios: readonly Scenario[] = [
   signer,
   bftChanged,
   fabricUpgraded,
+  releaseUpgraded,
   kafkaExpired,
   kafkaRevoked,
   kafkaMigrated,

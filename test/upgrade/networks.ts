@@ -5,6 +5,7 @@ import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
 import type { StackInput } from "../../src/config/schema.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import { withJournal } from "../../src/state/journal.js";
 import { generatedNetwork } from "../support/simulated/network.js";
 import type { SimulatedStack } from "../support/simulated/stack.js";
@@ -26,6 +27,11 @@ const common = (...images: string[]) =>
   }) as const;
 const members = (role: string, ids: number[]) =>
   Object.fromEntries(ids.map((id) => [`${role}${id}`, { server: `s${id - 1}`, id }]));
+
+const chain = {
+  version: "3.16.3",
+  agencies: { bank: { nodes: { node0: "s0", node1: "s1", node2: "s2", node3: "s3" } } },
+};
 
 const networks = {
   raft: {
@@ -56,13 +62,20 @@ const networks = {
       channels: { ch0: { organizations: ["Org0"] } },
     },
   },
-  fisco: {
-    ...common("fisco-bcos-air"),
-    fisco: {
-      version: "3.16.4",
-      agencies: { bank: { nodes: { node0: "s0", node1: "s1", node2: "s2", node3: "s3" } } },
+  bft: {
+    ...common("fabric-orderer", "fabric-peer", "basic"),
+    fabric: {
+      ...fabric,
+      version: "3.1",
+      ordering: {
+        type: "BFT",
+        organization: fabric.ordering.organization,
+        orderers: { orderer0: "s0", orderer1: "s1", orderer2: "s2", orderer3: "s3" },
+      },
     },
   },
+  fisco: { ...common("fisco-bcos-air"), fisco: chain },
+  sm: { ...common("fisco-bcos-air"), fisco: { ...chain, crypto: "sm" } },
 } satisfies Record<string, StackInput>;
 
 /** Deploys to an empty stack. @returns the files of the project that an update needs, apart from the stack file */
@@ -79,7 +92,9 @@ const fromStackFile =
 export const deployments: Readonly<Record<string, Deployment>> = {
   raft: fromStackFile(networks.raft),
   kafka: fromStackFile(networks.kafka),
+  bft: fromStackFile(networks.bft),
   fisco: fromStackFile(networks.fisco),
+  sm: fromStackFile(networks.sm),
 
   async wefe(stack) {
     const vendorPackage = await writeWefeFixture(stack.folder, stack.folder);
@@ -129,6 +144,15 @@ await Consortium.create("network", ${JSON.stringify({ ...networks.raft, data: "d
     await writeFile(join(stack.folder, "program.mjs"), program);
     await stack.up();
     return ["program.mjs"];
+  },
+
+  /** The program creates the servers. */
+  async machines(stack) {
+    await stack.useProgram(await readFile(checkoutPath("test/support/simulated/machines.mjs"), "utf8"));
+    await writeFile(join(stack.folder, "cloud.json"), "{}\n");
+    const zones = Object.keys(servers).map((name) => [name, { zone: name }]);
+    await fromStackFile({ ...networks.raft, servers: Object.fromEntries(zones) })(stack);
+    return ["program.mjs", "cloud.json"];
   },
 
   /** Two of the three phases are applied. */

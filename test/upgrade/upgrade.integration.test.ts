@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
+import { isReplacementAnnounced } from "./announced.js";
 import { fixtureStack, fixtures } from "./stack.js";
 
 const names = readdirSync(fixtures, { recursive: true, encoding: "utf8" }).flatMap(
@@ -33,6 +34,8 @@ async function imported(name: string) {
   copyFileSync(join(fixtures, `${name}.yaml`), join(stack.folder, "Pulumi.sim.yaml"));
   for (const file of existsSync(join(fixtures, name)) ? readdirSync(join(fixtures, name)) : [])
     writeFileSync(join(stack.folder, file.replace(/\.br$/, "")), unpack(join(name, file)));
+  const program = join(name, "program.mjs.br");
+  if (existsSync(join(fixtures, program))) await stack.useProgram(unpack(program).toString());
   const state = unpack(`${name}.json.br`).toString();
   await stack.importState(JSON.parse(state));
   const before = durableResources(state);
@@ -44,9 +47,6 @@ async function imported(name: string) {
   return { stack, lost };
 }
 
-/** The containers whose replacement the changelog announces. */
-const announced = /^sim-(exporter-s\d|prometheus|\w+-wefe-flow)$/;
-
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
 
@@ -57,7 +57,6 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
     const { stack, lost } = await imported(name);
     if (name.endsWith("/component")) {
       // Its settings are in the program, so commands read the applied ones.
-      await stack.useProgram(readFileSync(join(stack.folder, "program.mjs"), "utf8"));
       expect(await stack.consortium("firewall")).toContain("198.51.100.4");
       expect((await stack.plan()).stderr).toContain("run: pulumi preview");
     } else {
@@ -67,12 +66,14 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
     const { text } = await stack.up();
     const gone = (await lost()).map((one): Record<"type" | "name", string> => JSON.parse(one));
     const isAnnounced = (one: (typeof gone)[number]) =>
-      one.type.endsWith(":Container") && announced.test(one.name);
+      one.type.endsWith(":Container") && isReplacementAnnounced(name, one.name.replace(/^sim-/, ""));
     expect(
       gone.filter((one) => !isAnnounced(one)),
       text,
     ).toEqual([]);
     expect(Number(/(\d+) replaced$/m.exec(text)?.[1] ?? 0), text).toBe(gone.length);
+    // The program of the fixture `machines` logs each change of a machine.
+    expect(existsSync(join(stack.folder, "cloud.log")), text).toBe(false);
   },
 );
 

@@ -20,10 +20,12 @@ import { onHost } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
 import { type BackupServer, startBackupServer } from "../../support/backup-server.js";
 import { documented } from "../../support/guides.js";
+import type { LoadRecord } from "../../support/load/record.js";
 import { importOnAllNodes, kubectlInNamespace } from "../cluster.js";
 import { interruptCommand } from "../interrupt.js";
 import type { ScenarioContext } from "../scenario.js";
 import type { TestEnvironment } from "../test-environment.js";
+import { underLoad } from "../under-load.js";
 
 const password = randomBytes(16).toString("hex");
 
@@ -301,4 +303,24 @@ export async function loseAndRestoreService(
   }
   await stack.consortium(...restore);
   findings.note(`restore of ${name}, with kills: ${Math.round((Date.now() - begun) / 1000)} s`);
+}
+
+/** Checks that a restored network commits, and has every transaction of `record` from before the backup had `begun`. */
+export async function expectRestored(
+  name: string,
+  stage: ScenarioContext,
+  record: LoadRecord,
+  begun: number,
+): Promise<void> {
+  const { findings } = stage;
+  await underLoad(`${name}-after`, stage, async (load) => {
+    const transactions = record.transactions.filter(({ ended }) => ended < begun);
+    const { lost, differing } = await load.audit({ ...record, transactions }, 60);
+    const committed = transactions.filter(({ outcome }) => outcome === "committed").length;
+    findings.note(`${committed} transactions were committed before the backup; ${lost.length} are missing`);
+    findings.expect(
+      committed > 0 && lost.length + differing.length === 0,
+      "the restored ledgers lack transactions",
+    );
+  });
 }

@@ -20,6 +20,7 @@ import {
   backUp,
   checkDamage,
   checkProjectFiles,
+  expectRestored,
   loseAndRestore,
   loseAndRestoreService,
   withBackups,
@@ -80,16 +81,7 @@ export function backUpAndRestore(
 
     await loseAndRestore(stage, killRestoreAt);
     await afterRestore();
-    await underLoad(`${name}-after`, stage, async (load) => {
-      const transactions = record.transactions.filter(({ ended }) => ended < begun);
-      const { lost, differing } = await load.audit({ ...record, transactions }, 60);
-      const committed = transactions.filter(({ outcome }) => outcome === "committed").length;
-      findings.note(`${committed} transactions were committed before the backup; ${lost.length} are missing`);
-      findings.expect(
-        committed > 0 && lost.length + differing.length === 0,
-        "the restored ledgers lack transactions",
-      );
-    });
+    await expectRestored(name, stage, record, begun);
     findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
     await testEnv.stack.consortium("drift");
   });

@@ -14,10 +14,14 @@ import type { Scenario } from "../scenario.js";
 import { ownAddress } from "./backup-steps.js";
 
 /** Gives a user's project what a backup does not have: the images, and the current addresses and host keys. */
-async function provide({ home }: PackageUser, folder: string): Promise<void> {
+export async function provideImagesAndInventory(
+  { home }: PackageUser,
+  folder: string,
+  furtherImages: readonly string[] = [],
+): Promise<void> {
   const project = join(home, folder);
   await mkdir(join(project, "archives"));
-  for (const name of ["fabric-orderer", "fabric-peer", "mycc", "restic"])
+  for (const name of ["fabric-orderer", "fabric-peer", "mycc", "restic", ...furtherImages])
     await copyFile(cachePath("images", `${name}.tar`), join(project, "archives", `${name}.tar`));
   const servers = Object.entries(parse(await readFile(inventoryFile, "utf8")) as Inventory);
   const own = servers.map(([name, server]) => [
@@ -58,7 +62,7 @@ export const totalLoss: Scenario = {
         join(first.home, "network/Pulumi.prod.yaml"),
         stringify({ config: { ...config, ...own } }),
       );
-      await provide(first, "network");
+      await provideImagesAndInventory(first, "network");
       for (const line of [
         "pulumi stack init prod",
         `pulumi config set --secret --path consortium:backup.password ${password}`,
@@ -81,7 +85,7 @@ export const totalLoss: Scenario = {
         "recovered/files",
         JSON.parse(await second.shell(".", "cat recovered/manifest.json")).project,
       );
-      await provide(second, project);
+      await provideImagesAndInventory(second, project);
       const restore = documented("disaster-recovery.md", /unreachable-servers/).join(" ");
       const output = await second.shell(
         project,

@@ -1,0 +1,11 @@
+/** The services whose containers an upgrade replaces according to the changelog, by fixture. */
+const replaced: Readonly<Record<string, RegExp>> = {
+  "0.2.0/bft": /^orderer\d\./,
+  "0.2.0/monitoring": /^(exporter-s\d|prometheus)$/,
+  "0.2.0/wefe": /-wefe-flow$/,
+};
+
+/** @param fixture `VERSION/NAME` */
+export function isReplacementAnnounced(fixture: string, service: string): boolean {
+  return replaced[fixture]?.test(service) ?? false;
+}
