@@ -65,13 +65,16 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
     }
     const { text } = await stack.up();
     const gone = (await lost()).map((one): Record<"type" | "name", string> => JSON.parse(one));
+    const serviceOf = (one: (typeof gone)[number]) => one.name.replace(/^sim-/, "");
     const isAnnounced = (one: (typeof gone)[number]) =>
-      one.type.endsWith(":Container") && isReplacementAnnounced(name, one.name.replace(/^sim-/, ""));
+      one.type.endsWith(":Container") && isReplacementAnnounced(name, serviceOf(one));
     expect(
       gone.filter((one) => !isAnnounced(one)),
       text,
     ).toEqual([]);
-    expect(Number(/(\d+) replaced$/m.exec(text)?.[1] ?? 0), text).toBe(gone.length);
+    // The replacement of a container runs its quorum check, which Pulumi also counts as replaced.
+    const checks = gone.filter((one) => text.includes(`${serviceOf(one)}-quorum-check replaced`));
+    expect(Number(/(\d+) replaced$/m.exec(text)?.[1] ?? 0), text).toBe(gone.length + checks.length);
     // The program of the fixture `machines` logs each change of a machine.
     expect(existsSync(join(stack.folder, "cloud.log")), text).toBe(false);
   },
