@@ -1,6 +1,5 @@
 import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import { parse, stringify } from "yaml";
 import { ensureImages } from "../../../dev/lab/images/build.js";
 import { monitoringImages } from "../../../dev/lab/images/monitoring/image.js";
@@ -131,10 +130,8 @@ async function upgrade(
   previous: string,
 ): Promise<void> {
   const { stack, hosts } = testEnv;
-  const listVolumes = () =>
-    onHosts("docker volume inspect --format '{{.Name}} {{.CreatedAt}}' $(docker volume ls -q)", hosts);
   const containers = await testEnv.containers();
-  const volumes = await listVolumes();
+  const volumes = await listVolumes(hosts);
   await user.shell(project, "cp ../first.tgz consortium.tgz && npm install ./consortium.tgz");
   findings.expectOutput(await user.shell(project, "npx consortium --version"), manifest.version);
   // An operator may inspect the network between the installation and the update.
@@ -148,8 +145,26 @@ async function upgrade(
     (service) => !isReplacementAnnounced(`${previous}/monitoring`, service),
   );
   findings.expect(unannounced.length === 0, `the changelog does not announce ${unannounced.join(", ")}`);
-  findings.expect(isDeepStrictEqual(volumes, await listVolumes()), "the upgrade changed the volumes");
+  const remaining = await listVolumes(hosts);
+  const gone = volumes.filter((volume) => !remaining.includes(volume));
+  findings.expect(gone.length === 0, `the upgrade replaced these volumes: ${gone.join(", ")}`);
+  findings.note(`${volumes.length} volumes before the upgrade, ${remaining.length} after it`);
   await testEnv.up("--expect-no-changes");
   await stack.consortium("status");
   await stack.consortium("drift");
+}
+
+/**
+ * Lists each named volume with its directory's birth time. In Docker 20.10, `CreatedAt` changes with the directory's entries.
+ * Anonymous volumes come from an image's `VOLUME`, hold none of the stack's data, and are removed with their container.
+ */
+async function listVolumes(hosts: readonly string[]): Promise<string[]> {
+  const script =
+    "stat -c '%n %w' $(docker volume inspect --format '{{.Mountpoint}}' $(docker volume ls -q -f name=prod-))";
+  return Object.entries(await onHosts(script, hosts)).flatMap(([host, output]) =>
+    output
+      .trim()
+      .split("\n")
+      .map((line) => `${host} ${line}`),
+  );
 }
