@@ -84,7 +84,7 @@ export const checks = {
   },
   image: {
     passes:
-      "the engine can read the manifest of each image that it has yet to pull, within the registry's rate limit",
+      "the engine can read the manifest of each image that it has yet to pull, within the registry's rate limit; the base images of builds are not checked",
     warns: "the request fails for an unknown reason, or `check` needs a password that is a Pulumi secret",
   },
   "listen address": {
