@@ -155,7 +155,7 @@ async function upgrade(
 }
 
 /**
- * Lists each named volume with its directory's birth time. In Docker 20.10, `CreatedAt` changes with the directory's entries.
+ * Lists each named volume with its directory's creation time. In Docker 20.10, `CreatedAt` changes with the directory's entries.
  * Anonymous volumes come from an image's `VOLUME`, hold none of the stack's data, and are removed with their container.
  */
 async function listVolumes(hosts: readonly string[]): Promise<string[]> {
