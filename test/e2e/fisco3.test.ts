@@ -54,6 +54,14 @@ function configure(node0: object = {}, settings: object = { compatibilityVersion
   });
 }
 
+/** Moves node0's ledger, and raises the system settings. The compatibility version cannot be lowered again. */
+function configureRaised(): Promise<void> {
+  return configure(
+    { dataDirectory: "/mnt/disk2/ledgers" },
+    { compatibilityVersion: version, systemConfig: { tx_count_limit: 2000 } },
+  );
+}
+
 /** Removes the observer with a transaction, as an operator would in the console. @returns the receipt's status */
 async function removeObserver(account: "admin" | "another account"): Promise<number> {
   const chain = (await loadPlan(await resolveStack({ cwd: stack.folder, stack: stack.name }))).networks.fisco;
@@ -154,10 +162,7 @@ test("only the admin account can remove a node", { tags: "full" }, async () => {
 test("an update of another node and of the system settings does not undo that removal, but the remedy from drift does", {
   tags: "full",
 }, async () => {
-  await configure(
-    { dataDirectory: "/mnt/disk2/ledgers" },
-    { compatibilityVersion: version, systemConfig: { tx_count_limit: 2000 } },
-  );
+  await configureRaised();
   const { text } = await stack.up();
   expect(text).toContain("tx_count_limit: 1000 → 2000 (block");
   expect(text).toContain(`compatibility_version: 3.7.2 → ${version} (IRREVERSIBLE) (block`);
@@ -210,7 +215,7 @@ test("before a change to data: keep is applied, even destroy --continue-on-error
   await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
   const destroy = ["destroy", "--yes", "--skip-preview", "--continue-on-error", "--stack", stack.name];
   expect((await stack.pulumi(...destroy)).stdout).toContain("No volume or key was deleted");
-  await configure();
+  await configureRaised();
   await expect(stack.up("--suppress-outputs")).rejects.toThrow("is partly destroyed");
   await withAccepted(stack.name, ["stale-state"], async () => {
     const { stdout } = await stack.pulumi("preview", "--stack", stack.name);
