@@ -4,8 +4,9 @@ import { basename } from "node:path";
 import { afterAll, beforeAll, expect, TestRunner } from "vitest";
 
 // Not VITEST_POOL_ID: two workers can have the same. The name is short because it is part of socket paths.
+// The files must differ in these letters, as machines and macos do, or one removes the hosts of the other.
 const file = basename(expect.getState().testPath ?? expect.unreachable());
-process.env.CONSORTIUM_LAB = `${process.env.CONSORTIUM_LAB ?? ""}${file.slice(0, 3)}`;
+process.env.CONSORTIUM_LAB = `${process.env.CONSORTIUM_LAB ?? ""}${file.slice(0, 4)}`;
 // Checkpoints matter only to a command that is killed, and `LabStack` enables them for those.
 process.env.PULUMI_SKIP_CHECKPOINTS = "true";
 
