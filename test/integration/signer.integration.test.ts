@@ -19,7 +19,12 @@ import { summarize } from "../../src/protocols/formats/certificate-summary.js";
 import { emptyStatus, type Status } from "../../src/state/status.js";
 import { storedResources, storedStatus } from "../../src/state/testing.js";
 import { summaryIn } from "../../src/topology/changes/summary/text.js";
-import { type Issued, latestKey, pendingRevocations } from "../../src/topology/fabric/changes/pki/issued.js";
+import {
+  crlRecordName,
+  type Issued,
+  latestKey,
+  pendingRevocations,
+} from "../../src/topology/fabric/changes/pki/issued.js";
 import { reconcileRevocations } from "../../src/topology/fabric/changes/pki/revocation.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
@@ -440,6 +445,7 @@ test("a missing image archive does not delay a revocation, and no workload chang
   const others = () =>
     state
       .filter(({ urn }) => !/pki:Authority|fabric-ca-database|ManagedSettings|providers:consortium/.test(urn))
+      .filter(({ urn }) => !urn.endsWith(`::${crlRecordName}`))
       .map(({ urn, outputs }) => [urn, outputs] as const);
   const before = new Map(others());
   Object.assign(settings, { images: { archives: "." } });

@@ -13,6 +13,8 @@ interface Spec {
   readonly id: string;
   readonly ssh: { readonly hostKey?: string };
   readonly quorums: readonly { readonly members: readonly { readonly name: string }[] }[];
+  readonly genesisHashes: Readonly<Record<string, unknown>>;
+  readonly revoked: readonly { readonly wasEnforced?: boolean }[];
 }
 
 const offline = [
@@ -34,6 +36,12 @@ const results: Record<string, (spec: Spec) => unknown> = {
   "server:Machine": ({ id, ssh }) => ({ id, hostKey: ssh.hostKey ?? hostKeyOf(id) }),
   "machine-may-restart": () => ["a service"],
   "nodes-in-use": ({ quorums }) => quorums.flatMap(({ members }) => members.map(({ name }) => name)),
+  // A simulated channel loses no revocation, so it accepts only the certificates of new ones.
+  "publish-crls-first": ({ genesisHashes, revoked }) => {
+    const accepted = revoked.filter(({ wasEnforced }) => !wasEnforced);
+    const result = accepted.length > 0 ? { accepted } : {};
+    return Object.fromEntries(Object.keys(genesisHashes).map((channel) => [channel, result]));
+  },
   "untracked-containers": () => [],
   "gate:Migration": ({ transition }) => transition,
   "fabric:GenesisHash": () => ({ hash: sha256("block 0") }),
