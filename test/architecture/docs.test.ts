@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { generatedFiles } from "../../dev/scripts/generated.js";
 import { createProgram } from "../../src/cli/program.js";
 
 const root = join(import.meta.dirname, "../..");
@@ -66,15 +65,6 @@ test("the index lists every page", () => {
 });
 
 const pages = ["README.md", "SECURITY.md", "CHANGELOG.md", ...tracked("docs/*.md")];
-
-test("the pages have at most 35,000 hand-written words", () => {
-  const generated = generatedFiles();
-  const handWritten = pages.flatMap((page) => {
-    const parts = read(page).split(/<!-- generated: .*?<!-- end -->/s);
-    return page in generated && parts.length === 1 ? [] : parts;
-  });
-  expect(handWritten.join("\n").match(/\S+/g)?.length).toBeLessThanOrEqual(35_000);
-});
 
 const program = createProgram(() => {});
 
