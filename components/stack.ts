@@ -53,9 +53,10 @@ import {
 } from "../src/topology/plan/machines.js";
 import type { Plan } from "../src/topology/plan/model/plan.js";
 import type { PackageSecrets } from "../src/topology/plan/package-secrets.js";
+import { updateRefusals } from "../src/topology/rules/updates.js";
 import { runCheck } from "./action.js";
 import { untrackedRefusal } from "./docker/untracked.js";
-import { currentMode, heldMembers, obeyJournal } from "./journal.js";
+import { createsOnlyMachines, currentMode, heldMembers, obeyJournal } from "./journal.js";
 import { readPreviousStatus } from "./previous-state.js";
 import { checkBeforeChanges, planDigest } from "./revision.js";
 import { runError, warnOnce } from "./run-error.js";
@@ -243,7 +244,7 @@ export async function checkedStack(
     if (pulumi.runtime.hasEngine()) requirePackage();
     const unfinished = obeyJournal(stack, previous);
     const machines = machinesIn?.(previous);
-    const { planned, refusal = unfinished } = await planOrRevoke(load(source, machines), previous);
+    const { planned, refusal = unfinished } = await planOrRevoke(load(source, machines), shown, previous);
     const { plan, settings, written, secrets, images, imageIds, sources, sourceFiles, packages, warnings } =
       planned;
     warn(warnings);
@@ -305,13 +306,15 @@ export async function checkedStack(
 
 /**
  * Plans the update.
- * @returns also a refusal, if an error in a source or an image must wait for the revocations
+ * @returns also a refusal, if an error in a source, in an image or of an update rule must wait for the revocations
  * @throws ConfigurationError
  */
-async function planOrRevoke(loaded: LoadedStack, previous: Status) {
+async function planOrRevoke(loaded: LoadedStack, written: SettingsSource["shown"], previous: Status) {
   try {
     const planned = await planUpdate(loaded, process.cwd(), previous);
     if (!currentMode()) throwOnErrors(loaded.stack, revocationObstacles(planned, previous));
+    if (!currentMode() && !createsOnlyMachines(loaded.stack))
+      throwOnErrors(loaded.stack, updateRefusals({ ...planned, written, status: previous }));
     return { planned };
   } catch (error) {
     if (!(error instanceof ConfigurationError) || currentMode()) throw error;

@@ -195,6 +195,11 @@ export class Status {
     return this.part(readWaiting);
   }
 
+  /** Whether no update has passed the preflight. A destroy that keeps the data does not make a stack new. */
+  get isNew(): boolean {
+    return (this.settings ?? this.teardown ?? this.namespace) === undefined;
+  }
+
   /** Whether an interrupted destroy may have removed keys or genesis blocks. */
   get isPartlyDestroyed(): boolean {
     // The engine deletes the preflight before the keys and genesis blocks, and the settings last. After a failed deletion,

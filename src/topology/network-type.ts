@@ -23,7 +23,7 @@ import type { Limits, PlannedFile, PlannedService } from "./plan/model/service.j
 import type { TlsFiles } from "./plan/monitoring/types.js";
 import type { Override } from "./plan/overrides.js";
 import type { PackageSecrets } from "./plan/package-secrets.js";
-import type { Named, RequiredImage, RuleGroup } from "./rules/rule.js";
+import type { Named, RequiredImage, RuleGroup, UpdateRule } from "./rules/rule.js";
 
 /** A network's contribution to the plan: services, quorums, bridge networks and its type-specific part. */
 export interface NetworkPart {
@@ -66,6 +66,8 @@ export interface NetworkRules {
   settings(settings: LoadedSettings): Finding[];
   /** Validates the plan. */
   plan?(plan: Plan): Finding[];
+  /** The rules that block only `validate` and updates. Do not list them in `groups`. */
+  readonly updates?: readonly UpdateRule[];
 }
 
 /**

@@ -17,6 +17,7 @@ import { changedSettingLines, comparableSettings } from "../../topology/changes/
 import type { SummaryRows } from "../../topology/changes/summary/text.js";
 import { plainUpdate } from "../../topology/changes/update-conditions.js";
 import { droppedMachines, knownMachines, serversWithoutMachine } from "../../topology/plan/machines.js";
+import { updateRefusals } from "../../topology/rules/updates.js";
 import { readSettings } from "../stack/project.js";
 import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
 
@@ -78,9 +79,13 @@ export async function planReport(
   if (absent !== undefined) return onlySettings(`the package ${absent} is not on this machine`);
   const planned = await planUpdate(loaded, directory, previous, "where present");
   const { plan, findings: refusals } = checkChanges(planned.settings, planned.plan, previous, now);
-  const conflicts = hasErrors(refusals)
-    ? refusals
-    : [...refusals, ...genesisRefusals(plan, previous), ...droppedMachines(plan, previous, machines ?? [])];
+  const conflicts = [
+    ...updateRefusals({ ...planned, written: raw, status: previous }),
+    ...refusals,
+    ...(hasErrors(refusals)
+      ? []
+      : [...genesisRefusals(plan, previous), ...droppedMachines(plan, previous, machines ?? [])]),
+  ];
   // The deployed state can turn a warning into an error.
   const isRaised = ({ rule, path }: Finding) =>
     conflicts.some((one) => one.rule === rule && one.path === path);

@@ -35,6 +35,7 @@ import { overrideRules } from "./overrides.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
 import { type Rule, type RuleGroup, runRules } from "./rule.js";
 import { jumpAndProxy, jumpHost, loginTwice, proxySecret, serverFits, unknownServer } from "./servers.js";
+import { updateRules } from "./updates.js";
 
 const stackRules: readonly Rule<LoadedSettings>[] = [
   addressTwice,
@@ -88,6 +89,7 @@ const describedRules: readonly RuleDescription[] = [
   ...overrideRules,
   ...planRules,
   ...plannerRules,
+  ...updateRules,
   ...schemaRules,
   ...imageRules,
   imagePlatform,
@@ -105,6 +107,7 @@ export const ruleGroups: readonly RuleGroup[] = [
   { title: "Generated plan", rules: [...planRules, ...plannerRules] },
   { title: "Images, checked by pulumi preview and up", rules: imageRules },
   { title: "Changes to a deployed stack, checked by pulumi preview and up", rules: [identityRule] },
+  { title: "Rules that block only validate and updates", rules: updateRules },
   { title: "File and schema", rules: schemaRules },
 ];
 

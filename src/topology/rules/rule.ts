@@ -1,6 +1,9 @@
 import { unlessAssumed } from "../../config/errors/assumed.js";
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
+import type { LoadedSettings } from "../../config/load.js";
+import type { Status } from "../../state/status.js";
 import type { ImageBuild } from "../plan/images/build.js";
+import type { Plan } from "../plan/model/plan.js";
 import { groupedBy } from "../plan/services-on.js";
 
 /** A rule violation at one path. */
@@ -62,6 +65,23 @@ export type At = (path: Path, violation: Violation) => Finding;
 export interface Rule<Subject> extends RuleDescription {
   /** Returns one finding or a list of findings. The list is empty if the rule holds. */
   check(subject: Subject, at: At): Finding | readonly Finding[];
+}
+
+/** A valid stack, and the state to which an update would apply it. */
+export interface ProposedUpdate {
+  /** With their defaults. */
+  readonly settings: LoadedSettings;
+  /** The values under `consortium:` as they are written, with placeholders for the encrypted ones. */
+  readonly written: Readonly<Record<string, unknown>>;
+  readonly plan: Plan;
+  readonly status: Status;
+}
+
+/** A rule that blocks only `validate` and updates (`updates.ts`). Its paths start at the top of the settings. */
+export interface UpdateRule extends Rule<ProposedUpdate> {
+  readonly severity: "error";
+  /** Set if a deployed stack may keep what a new one is refused. Without the state, `validate` then only warns. */
+  readonly sparesDeployed?: true;
 }
 
 /** Runs rules over a subject whose path in the configuration is `base`. A rule that reads an assumed value is skipped. */

@@ -1,0 +1,36 @@
+/**
+ * Rules that block only `validate` and updates. A running network that violates one can still be inspected, backed up
+ * and recovered, and its revocations are published. Its planner must therefore keep what is deployed.
+ */
+
+import type { Finding } from "../../config/findings.js";
+import { locate } from "../../config/servers.js";
+import { networkTypes } from "../networks.js";
+import { type ProposedUpdate, runRules, type UpdateRule } from "./rule.js";
+
+const stackRules: readonly UpdateRule[] = [];
+
+/** The update rules of the stack and of all network types. */
+export const updateRules: readonly UpdateRule[] = [
+  ...stackRules,
+  ...networkTypes.flatMap(({ rules }) => rules.updates ?? []),
+];
+
+/** Returns the errors that refuse an update. The update that completes `recover server` has none. @throws StatusError */
+export function updateRefusals(update: ProposedUpdate): Finding[] {
+  if (update.status.forgottenServers.length > 0) return [];
+  return runRules(updateRules, update).map((finding) => ({
+    ...finding,
+    path: locate(finding.path, update.settings.inventory),
+  }));
+}
+
+/** Turns a refusal into a warning if it may not apply, because the state cannot be read. */
+export function withUnknownState(finding: Finding): Finding {
+  if (!updateRules.some(({ id, sparesDeployed }) => id === finding.rule && sparesDeployed)) return finding;
+  return {
+    ...finding,
+    severity: "warning",
+    message: `${finding.message}. The state cannot be read; pulumi up refuses this unless it is deployed already`,
+  };
+}
