@@ -41,8 +41,10 @@ function sectionsOf(schema: Schema, path: string): string[] {
       tableOf(form, `${path}, ${inner.def.discriminator}: ${name}`, metaOf(schema).description),
       ...below(form, path),
     ]);
-  if (!(inner instanceof z.ZodObject)) return [];
-  return [tableOf(inner, path, metaOf(schema).description), ...below(inner, path)];
+  const forms = inner instanceof z.ZodUnion ? inner.options : [inner];
+  const [map, ...others] = forms.filter((one) => one instanceof z.ZodObject);
+  if (!map || others.length > 0) return [];
+  return [tableOf(map, path, metaOf(schema).description), ...below(map, path)];
 }
 
 function tableOf({ shape }: z.ZodObject, path: string, description: string | undefined): string {

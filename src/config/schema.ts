@@ -64,10 +64,15 @@ export const stackSchema = z.strictObject({
   }),
   images,
   overrides,
-  backup: backup.optional().meta({
-    description:
-      "Settings of `npx consortium backup` and `restore`. They deliver the image `restic` to the servers.",
-  }),
+  backup: z
+    .union([backup, z.literal("none")], { error: "a map with the keys repository and password, or none" })
+    .transform((value) => (value === "none" ? undefined : value))
+    .optional()
+    .meta({
+      description:
+        "Settings of `npx consortium backup` and `restore`. They deliver the image `restic` to the servers. Outside the trial tier, a new stack needs them, or `none` to run without backups.",
+      remedy: "follow docs/guides/backup.md, or write none to run without backups",
+    }),
   monitoring: monitoring.optional().meta({
     description:
       "Deploys exporters, and Prometheus with Alertmanager or the objects for your own. No ledger node restarts.",

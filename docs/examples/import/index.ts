@@ -14,6 +14,8 @@ const server = (address: string, key: string) => ({
 const network = await Consortium.create("chain", {
   tier: "economy",
   data: "keep",
+  // Backups need the settings in a stack file, and Consortium.fromStackFile.
+  backup: "none",
   servers: {
     f1: server("198.51.100.31", "AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampf1A"),
     f2: server("198.51.100.32", "AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampf2A"),

@@ -293,3 +293,28 @@ test.each([
 test("a new Fabric network has the block size of Fabric's performance guide", async () => {
   expect(await written({ servers: "1" })).toMatch(/maxMessageCount: 500,?\s+preferredMaxBytes: 2MiB/);
 });
+
+test.each([
+  { network: "fabric", tier: "trial", isAsked: false },
+  { network: "fabric", tier: "production", isAsked: true },
+  { network: "fisco", tier: "economy", isAsked: true },
+  { network: "wefe", tier: "economy", isAsked: true },
+])("backups are a next step for $network in tier $tier: $isAsked", async ({ isAsked, ...options }) => {
+  const servers = options.network === "wefe" ? "6" : "4";
+  const { answers } = await collectAnswers(
+    { cwd: directory, stack: "start", servers, ...options },
+    undefined,
+  );
+  writeStarter(answers, out, "keep");
+  const { text, complete } = buildInitReport(out, answers, []);
+  expect([text.includes("--path consortium:backup.repository"), complete]).toEqual([isAsked, true]);
+  expect(readFileSync(out, "utf8")).not.toMatch(/^ *consortium:backup/m);
+});
+
+test("outside the trial tier, the file is valid once its backup line is uncommented", async () => {
+  const text = await written({ servers: "4", tier: "economy" });
+  writeFileSync(out, text.replaceAll(/# hostKey: .*/g, `hostKey: ${newKey().public.trim()}`));
+  expect(await errorsOf(out)).toEqual(["backup backup-missing"]);
+  writeFileSync(out, readFileSync(out, "utf8").replace("# consortium:backup", "consortium:backup"));
+  expect(await errorsOf(out)).toEqual([]);
+});

@@ -10,6 +10,7 @@ import { table } from "../../operations/text/table.js";
 import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
 import { quote } from "../../runtime/ssh/quote.js";
+import { lacksBackupChoice } from "../../topology/rules/backup.js";
 import { checkStack } from "../../topology/rules/check.js";
 import type { CliCommand } from "../command.js";
 import { addExtensionOptions, extendedHelp } from "../command-extension.js";
@@ -163,7 +164,7 @@ export function writeStarter(responses: Answers, out: string, existing: "keep" |
 /** Builds the report: the written file, its validation result and the next steps. `complete` is false on errors. */
 export function buildInitReport(
   out: string,
-  { starter }: Answers,
+  { starter, tier }: Answers,
   observed: readonly ScannedServer[],
 ): { readonly text: string; readonly complete: boolean } {
   const { stack, directory, raw } = readStackFile(out);
@@ -178,6 +179,8 @@ export function buildInitReport(
     hostKey === undefined ? [] : [[address, fingerprint(parseHostKey(hostKey).blob)]],
   );
   const unmeasured = observed.flatMap(({ address, problem }) => (problem ? [[address, problem]] : []));
+  const needsBackup = lacksBackupChoice({ tier }, raw);
+  const count = hasErrors(findings) || needsBackup ? "" : `   # currently ${countFindings(findings)}`;
   const text = joinLines(
     `Created ${out}`,
     "",
@@ -202,10 +205,16 @@ export function buildInitReport(
     unpinned.length > 0 &&
       `Pin the images by digest (required outside the trial tier): npx consortium images pin ${selection}`,
     starter.todo ?? [],
+    needsBackup &&
+      "Set up backups (required outside the trial tier): see docs/guides/backup.md. To run without them, write `consortium:backup: none` instead of running pulumi config set",
     "Next:",
-    `  npx consortium validate ${selection}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,
     "  pulumi login --local   # unless you already have a state backend",
     `  pulumi stack init ${stack}`,
+    needsBackup && [
+      "  pulumi config set --path consortium:backup.repository s3:https://s3.example.com/BUCKET",
+      "  pulumi config set --secret --path consortium:backup.password   # and the credentials, in consortium:backup.env",
+    ],
+    `  npx consortium validate ${selection}${count}`,
     "  pulumi up",
     "The pages that messages name are in node_modules/consortium. Start with docs/tutorial.md.",
   );

@@ -7,7 +7,8 @@ import { fabricStarter } from "./starter/text.js";
 
 const help = `
 By default, the network uses Raft with 3 orderers. In the production tier, it has 5 orderers if there are at least 5
-servers. --topology kafka uses Kafka ordering (removed in Fabric 3), with 3 ZooKeeper servers and 4 brokers.`;
+servers. --topology kafka uses Kafka ordering (removed in Fabric 3), with 3 ZooKeeper servers and 4 brokers.
+An organisation has 1 peer in the trial tier, and 2 in the others.`;
 
 interface FabricInitOptions {
   readonly topology?: Answers["topology"];
@@ -24,7 +25,7 @@ export const fabricInitializer: Initializer<FabricInitOptions> = {
   examples: [
     "init",
     "init --stack demo --servers 10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14 --scan",
-    "init --stack live --tier production --organizations Org1:2,Org5=org5.example.org --servers 8",
+    "init --stack live --tier production --organizations Org1:3,Org5=org5.example.org --servers 8",
   ],
   options: [
     new Option("--topology <kind>", "consensus type of the ordering service [raft]").choices(

@@ -32,6 +32,11 @@ export interface Destination {
   readonly schema: string;
 }
 
+const backupLines = [
+  "  # Required before the first pulumi up: set up backups (docs/guides/backup.md), or uncomment this line to run without.",
+  "  # consortium:backup: none",
+];
+
 /** Renders a commented starter stack file. */
 export function starterText(answers: CommonAnswers, starter: Starter, to: Destination): string {
   const { tier, data } = answers;
@@ -46,6 +51,7 @@ export function starterText(answers: CommonAnswers, starter: Starter, to: Destin
     `  consortium:tier: ${tier}`,
     "  # keep: volumes are protected, so pulumi destroy fails. delete: pulumi destroy removes the data.",
     `  consortium:data: ${data}`,
+    ...(tier === "trial" ? [] : backupLines),
     "",
     ...sshLines(answers),
     ...(answers.servers.kind === "inventory"

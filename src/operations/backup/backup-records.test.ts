@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
-import { evaluateAge } from "./backup-records.js";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { planNetwork } from "../../topology/plan/plan.js";
+import { settingsWith } from "../../topology/rules/testing/stack.js";
+import { backupFindings, evaluateAge } from "./backup-records.js";
 
 const hour = 3_600_000;
 
@@ -15,3 +18,14 @@ test.each([
     expect(evaluateAge(times, 26 * hour, 100 * hour)[0]?.message).toBe(message);
   },
 );
+
+test.each([
+  { tier: "production", backup: undefined, alarms: ["backup-missing"] },
+  { tier: "production", backup: "none", alarms: [] },
+  { tier: "trial", backup: undefined, alarms: [] },
+])("in tier $tier with backup $backup, status has the alarms $alarms", async ({ alarms, ...raw }) => {
+  const plan = planNetwork(settingsWith(raw), { stack: "prod" });
+  const sources = { file: "Pulumi.none.yaml", applied: { raw, origin: "program" } } as const;
+  const findings = await backupFindings(plan, sources, undefined, new ConnectionPool());
+  expect(findings.map(({ alarm }) => alarm)).toEqual(alarms);
+});

@@ -10,8 +10,10 @@ import { statusIn } from "../../state/status.js";
 import type { StatusFinding } from "../../topology/health/status/report.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
+import { lacksBackupChoice } from "../../topology/rules/backup.js";
 import type { CommandContext } from "../command-context.js";
 import { commandHooks } from "../networks.js";
+import { readSettings, type SettingsSources } from "../stack/project.js";
 import { operationsOf } from "../target.js";
 
 /** The record `{ timeMs, keys }`, with the start and the {@link keysDigest} of the latest complete backup. */
@@ -78,13 +80,21 @@ export function keysDigest(state: StateExport): string {
   return sha256(String([...status.privateKeys.versions, ...revocations].sort())).slice(0, 16);
 }
 
-/** Warns if a backup is due, and names what a backup has stopped. Unreachable servers are reported elsewhere. */
+const notSetUp: StatusFinding = {
+  level: "warn",
+  subject: "backup",
+  message: "backups are not set up",
+  alarm: "backup-missing",
+};
+
+/** Warns if backups are not set up or one is due, and names what a backup has stopped. Unreachable servers are reported elsewhere. */
 export async function backupFindings(
   plan: Plan,
+  sources: SettingsSources,
   state: StateExport | undefined,
   connections: ConnectionPool,
 ): Promise<StatusFinding[]> {
-  if (!plan.backup) return [];
+  if (!plan.backup) return lacksBackupChoice(plan, readSettings(sources).raw) ? [notSetUp] : [];
   const replicas = openRecordStore(recordLocationOf(plan), connections).replicas<{
     timeMs?: unknown;
     keys?: unknown;

@@ -184,8 +184,8 @@ export async function openStore(stackRef: StackRef): Promise<BackupStore> {
     throw new UsageError(
       "the secrets of consortium:backup are in another stack file. Pass it with --config-file",
     );
-  if (readSettings(stackRef).raw.backup === undefined)
-    throw new UsageError(`${stackRef.file} has no consortium:backup; see docs/guides/backup.md`);
+  if ((readSettings(stackRef).raw.backup ?? "none") === "none")
+    throw new UsageError(`${stackRef.file} has no consortium:backup.repository; see docs/guides/backup.md`);
   const args = ["config", "get", "consortium:backup", "--json", "--config-file", stackRef.file];
   const { code, stdout, stderr } = await callBackend(args, stackRef);
   if (code !== 0) throw new UsageError(`cannot decrypt consortium:backup\n${lastLines(stderr, 5)}`);

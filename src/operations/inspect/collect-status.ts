@@ -69,7 +69,7 @@ export function collectStatus(
         Promise.all([
           ...commandHooks.map(examine),
           operationsOf(plan).findings(services),
-          state.then((known) => backupFindings(plan, known, connections)),
+          state.then((known) => backupFindings(plan, stackRef, known, connections)),
           running.then((known) => notificationFindings(plan, known, runtime)),
           state.then(waitingFindings),
           published.then(async (known) => externalAccessFindings(await running, known?.outside)),

@@ -1,7 +1,32 @@
 import type { LoadedSettings } from "../../config/load.js";
 import { backupMethodOf } from "../plan/backup.js";
 import type { Plan } from "../plan/model/plan.js";
-import type { Rule } from "./rule.js";
+import type { ProposedUpdate, Rule, UpdateRule } from "./rule.js";
+
+/** Checks whether a stack outside the trial tier states neither `backup` nor `backup: none`. */
+export function lacksBackupChoice({ tier }: Pick<Plan, "tier">, written: ProposedUpdate["written"]): boolean {
+  return tier !== "trial" && written.backup === undefined;
+}
+
+/** A deployed stack gets the alarm of the same name instead. */
+export const backupMissing: UpdateRule = {
+  id: "backup-missing",
+  severity: "error",
+  sparesDeployed: true,
+  holds: "outside the trial tier, a new stack must have `backup` or state `backup: none`",
+  source:
+    "project rule: replicas do not protect against a deletion, or against the loss of a site or of the state",
+  check({ plan, written, status }, at) {
+    if (!status.isNew || !lacksBackupChoice(plan, written)) return [];
+    return at(["backup"], {
+      message: `a new stack in the ${plan.tier} tier needs backups`,
+      found: "nothing",
+      allowed: "a map with the keys repository and password, or none",
+      remedy:
+        "set up backups as in docs/guides/backup.md, or write `consortium:backup: none` to run without them",
+    });
+  },
+};
 
 /** A backup that silently omits a volume is discovered only during the restore. */
 export const backupComplete: Rule<Plan> = {
@@ -18,7 +43,7 @@ export const backupComplete: Rule<Plan> = {
       message: "backups of these roles are not supported",
       found: [...new Set(omitted.map(({ role }) => role))].join(", "),
       allowed: "the networks that docs/guides/backup.md lists",
-      remedy: "remove consortium:backup, and copy the volumes while the network is hibernated",
+      remedy: "write `consortium:backup: none`, and copy the volumes while the network is hibernated",
     });
   },
 };

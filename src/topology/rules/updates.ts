@@ -6,9 +6,10 @@
 import type { Finding } from "../../config/findings.js";
 import { locate } from "../../config/servers.js";
 import { networkTypes } from "../networks.js";
+import { backupMissing } from "./backup.js";
 import { type ProposedUpdate, runRules, type UpdateRule } from "./rule.js";
 
-const stackRules: readonly UpdateRule[] = [];
+const stackRules: readonly UpdateRule[] = [backupMissing];
 
 /** The update rules of the stack and of all network types. */
 export const updateRules: readonly UpdateRule[] = [

@@ -48,6 +48,7 @@ export function generatedNetwork({ servers, organizations, channels }: NetworkSi
   return {
     tier: "production",
     data: "delete",
+    backup: "none",
     servers: named("s", servers, server),
     images: { references: Object.fromEntries(images) },
     fabric: {

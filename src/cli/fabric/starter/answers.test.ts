@@ -3,7 +3,7 @@ import { parseOrganizations } from "./answers.js";
 
 test("an organisation is a name with an optional domain and peer count", () => {
   expect(parseOrganizations("Org1, Org5=org5.example.org:2,Bank:3", "example.com")).toEqual([
-    { name: "Org1", domain: "org1.example.com", peers: 1 },
+    { name: "Org1", domain: "org1.example.com", peers: undefined },
     { name: "Org5", domain: "org5.example.org", peers: 2 },
     { name: "Bank", domain: "bank.example.com", peers: 3 },
   ]);

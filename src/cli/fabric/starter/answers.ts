@@ -5,8 +5,8 @@ import { AnswerError, type CommonAnswers, checked, starterLimits, words } from "
 export interface StarterOrganization {
   readonly name: string;
   readonly domain: string;
-  /** Number of peers: peer0, peer1, … */
-  readonly peers: number;
+  /** Number of peers: peer0, peer1, … The default depends on the tier. */
+  readonly peers: number | undefined;
 }
 
 /** The consensus types available for a starter stack. */
@@ -37,9 +37,9 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
     const organization = {
       name: checked(name, match[1], "letters, digits and hyphens, e.g. Org1"),
       domain: parseDomain(match[2] ?? `${match[1].toLowerCase()}.${base}`),
-      peers: Number(match[3] ?? 1),
+      peers: match[3] === undefined ? undefined : Number(match[3]),
     };
-    if (organization.peers < 1 || organization.peers > maxPeers)
+    if (organization.peers !== undefined && (organization.peers < 1 || organization.peers > maxPeers))
       throw new AnswerError(`${word}: ${organization.peers} peers; specify 1 to ${maxPeers}`);
     return organization;
   });

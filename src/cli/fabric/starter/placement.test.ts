@@ -88,3 +88,24 @@ test("the larger servers of an inventory get the peers", () => {
   expect(placed.servers).toEqual(["a", "b", "c", "d"]);
   expect([...(placed.peers.Org1 ?? []), ...(placed.peers.Org2 ?? [])].sort()).toEqual(["b", "c", "d"]);
 });
+
+test.each([
+  { tier: "trial", peers: undefined, count: 1 },
+  { tier: "economy", peers: undefined, count: 2 },
+  { tier: "professional", peers: undefined, count: 2 },
+  { tier: "production", peers: undefined, count: 2 },
+  { tier: "production", peers: 1, count: 1 },
+] as const)(
+  "in tier $tier, the answer of $peers peers gives $count on separate servers",
+  ({ tier, peers, count }) => {
+    const servers = {
+      kind: "inventory",
+      path: "hosts.yaml",
+      memoryMiB: { a: 99_000, b: 98_000, c: 900_000 },
+    } as const;
+    const three = ["A", "B", "C"].map((name) => ({ name, domain: `${name}.example.com`, peers }));
+    const placed = placeStarter(answers(1, { topology: "raft", tier, servers, organizations: three }));
+    for (const own of Object.values(placed.peers))
+      expect([own.length, new Set(own).size]).toEqual([count, count]);
+  },
+);

@@ -33,7 +33,12 @@ export interface StarterPlacement {
  * @throws AnswerError if there are more servers than services
  */
 export function placeStarter(answers: Answers): StarterPlacement {
-  const { tier, organizations, servers } = answers;
+  const { tier, servers } = answers;
+  // With one peer, an organisation's private data has no replica.
+  const organizations = answers.organizations.map(({ name, peers }) => ({
+    name,
+    peers: peers ?? (tier === "trial" ? 1 : 2),
+  }));
   const counts = countsFor(
     answers,
     servers.kind === "listed" ? servers.servers.length : Object.keys(servers.memoryMiB).length,
@@ -51,18 +56,25 @@ export function placeStarter(answers: Answers): StarterPlacement {
     free: servers.kind === "inventory" ? (servers.memoryMiB[name] ?? 0) : 0,
     roles: [] as Role[],
   }));
-  const place = (role: Role, count: number): string[] =>
-    Array.from({ length: count }, () => {
+  /** Places the replicas of one service, such as the peers of one organisation. */
+  const place = (role: Role, count: number): string[] => {
+    const placed: string[] = [];
+    return Array.from({ length: count }, () => {
       const [best] = [...load].sort(
-        (a, b) => sameRole(a.roles, role) - sameRole(b.roles, role) || b.free - a.free,
+        (a, b) =>
+          occurrences(placed, a.name) - occurrences(placed, b.name) ||
+          occurrences(a.roles, role) - occurrences(b.roles, role) ||
+          b.free - a.free,
       );
       if (!best) throw new AnswerError("the inventory has no servers");
+      placed.push(best.name);
       best.roles.push(role);
       best.free -= limitsFor(tier, role).memoryMiB;
       // Each peer will run a chaincode.
       if (role === "peer") best.free -= limitsFor(tier, "chaincode").memoryMiB;
       return best.name;
     });
+  };
   if (dedicated) return dedicatedPlacement(organizations, peerCount, counts);
   // Place the largest services first, so that the smaller ones even out the memory usage.
   const kafka = place("kafka", counts.kafka);
@@ -77,7 +89,7 @@ export function placeStarter(answers: Answers): StarterPlacement {
 }
 
 function dedicatedPlacement(
-  organizations: Answers["organizations"],
+  organizations: readonly { readonly name: string; readonly peers: number }[],
   peerCount: number,
   counts: Counts,
 ): StarterPlacement {
@@ -90,6 +102,6 @@ function dedicatedPlacement(
   return { servers, zookeeper, kafka, orderers, peers: Object.fromEntries(peers) };
 }
 
-function sameRole(roles: readonly Role[], role: Role): number {
-  return roles.filter((one) => one === role).length;
+function occurrences(list: readonly string[], item: string): number {
+  return list.filter((one) => one === item).length;
 }

@@ -135,6 +135,10 @@ export const commonAlarms = {
       "the node is rebuilding its databases from its own blocks, and serves no client until it has finished",
     action: "wait while the figures rise; see docs/guides/scale.md for the time that it takes",
   },
+  "backup-missing": {
+    cause: "the stack is outside the trial tier, and has no consortium:backup",
+    action: "follow docs/guides/backup.md, or write `consortium:backup: none` to run without backups",
+  },
   "backup-overdue": {
     cause:
       "the scheduled backup failed or did not run, or none was created since the set-up, a restore, or a change of keys or revocations",

@@ -21,6 +21,7 @@ function validStack(): Record<string, unknown> {
   return {
     ...manual,
     tier: "production",
+    backup: "none",
     servers: Object.fromEntries(
       Object.entries(servers).map(([name, { zone }], index) => [
         name,
