@@ -6,7 +6,13 @@ import { hasRunner, publishUpdate } from "../src/actions/running-update.js";
 import { machinesOnlyVariable } from "../src/state/component.js";
 import { blockingUpdate } from "../src/state/in-progress.js";
 import type { Journal, UpdateMode } from "../src/state/journal.js";
-import { abandonCommand, journalType, unfinishedIn, unfinishedText } from "../src/state/journal.js";
+import {
+  abandonCommand,
+  journalType,
+  storedJournal,
+  unfinishedIn,
+  unfinishedText,
+} from "../src/state/journal.js";
 import { conflictsOf } from "../src/state/phases.js";
 import type { Status } from "../src/state/status.js";
 import { runError, warnOnce } from "./run-error.js";
@@ -53,6 +59,6 @@ export function obeyJournal(
 export class JournalRecord extends pulumi.ComponentResource {
   constructor(journal: Journal, opts: pulumi.ComponentResourceOptions) {
     super(journalType, "journal", {}, opts);
-    this.registerOutputs({ json: JSON.stringify(journal) });
+    this.registerOutputs({ json: JSON.stringify(storedJournal(journal)) });
   }
 }

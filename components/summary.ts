@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
+import { formatRecord } from "../src/state/records.js";
 import { type AppliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
 import { completedSettings } from "../src/topology/changes/deployed.js";
 import { compareUpdate, fingerprintsOf, type Update } from "../src/topology/changes/summary/compare.js";
@@ -51,7 +52,7 @@ export function trackedKey(name: string, opts: pulumi.CustomResourceOptions): pu
 class SettingsRecord extends pulumi.ComponentResource {
   constructor(gzip: pulumi.Output<string>, opts: pulumi.ComponentResourceOptions) {
     super(settingsType, "settings", {}, opts);
-    this.registerOutputs({ gzip });
+    this.registerOutputs({ ...formatRecord.input, gzip });
   }
 }
 

@@ -16,7 +16,11 @@ const entry = z.strictObject({
   architectures: z.array(z.string()),
 });
 
+/** The version of the lock file. A file without one has version 1. */
+const version = 1;
+
 const lockSchema = z.strictObject({
+  version: z.literal(version).optional(),
   images: z.record(z.string(), entry),
   releases: z.record(z.string(), z.string().regex(/^[0-9a-f]{64}$/)).optional(),
 });
@@ -60,7 +64,15 @@ export function readImageLock(
     allowed: "a file that npx consortium images pin wrote",
     remedy: "restore the file from version control, or delete it and run npx consortium images pin",
   };
-  return { lock, findings: [invalid] };
+  const written = content.ok ? Object(content.value).version : undefined;
+  if (!(Number.isInteger(written) && written > version)) return { lock, findings: [invalid] };
+  const newer = {
+    message: "a later version of consortium has written the lock file",
+    found: `version ${written}`,
+    allowed: `version ${version}`,
+    remedy: "install the version of consortium that wrote it",
+  };
+  return { lock, findings: [{ ...invalid, ...newer }] };
 }
 
 /** Renders a lock file, with the entries sorted by name. */
@@ -72,5 +84,5 @@ export function imageLockText(
     { images, ...(Object.keys(releases).length > 0 && { releases }) },
     { sortMapEntries: true, lineWidth: 0, aliasDuplicateObjects: false },
   );
-  return `# Written by npx consortium images pin. Commit this file.\n${text}`;
+  return `# Written by npx consortium images pin. Commit this file.\nversion: ${version}\n${text}`;
 }

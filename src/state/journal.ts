@@ -3,7 +3,8 @@
 import { z } from "zod";
 import type { StateExport } from "./export.js";
 import { type OperationKind, type PhaseName, phaseOf } from "./phases.js";
-import { damaged, formatRecord } from "./records.js";
+import { parseJson } from "./read.js";
+import { damaged, formatRecord, StatusError } from "./records.js";
 import type { State } from "./resources.js";
 import { nameIn, resourcesOf, withComponent } from "./resources.js";
 
@@ -44,8 +45,20 @@ const entry = z.object({
   update: updateMode.optional(),
 });
 
+/** The version of the stored journal. A journal without one has version 1. */
+const version = 1;
+
 /** The journal as the state and its replicas store it. Each write increments `serial`. */
-export const journalSchema = z.object({ serial: z.int().min(0), entries: z.array(entry).readonly() });
+export const journalSchema = z
+  .object({
+    version: z.literal(version).optional(),
+    serial: z.int().min(0),
+    entries: z.array(entry).readonly(),
+  })
+  .transform(({ serial, entries }) => ({ serial, entries }));
+
+/** Returns the value that the state and the replicas store. */
+export const storedJournal = (journal: Journal): object => ({ version, ...journal });
 
 export type Journal = z.output<typeof journalSchema>;
 export type UpdateMode = z.output<typeof updateMode>;
@@ -59,14 +72,19 @@ export type JournalEntry<Facts = unknown> = StoredEntry & {
 /** The journal of a stack that has had no operation. */
 export const emptyJournal: Journal = { serial: 0, entries: [] };
 
-/** @throws StatusError if the journal is invalid */
+/** @throws StatusError if the journal is invalid, or of a later version */
 export function readStoredJournal(state: State): Journal {
   const json = state.find(({ type }) => type === journalType)?.outputs?.json;
-  try {
-    return json === undefined ? emptyJournal : journalSchema.parse(JSON.parse(String(json)));
-  } catch {
-    throw damaged("journal", "invalid");
-  }
+  if (json === undefined) return emptyJournal;
+  const stored = parseJson("journal", () => json);
+  const found = Object(stored).version;
+  if (Number.isInteger(found) && found > version)
+    throw new StatusError(
+      `the journal has version ${found}, but this version of consortium reads only version ${version}. Nothing was changed. Install the version that wrote it`,
+    );
+  const { data } = journalSchema.safeParse(stored);
+  if (!data) throw damaged("journal", "invalid");
+  return data;
 }
 
 /** Returns a state with this journal. Its resource has the parent and the protection of the format's record. */
@@ -77,7 +95,7 @@ export function withJournal(state: StateExport, journal: Journal, now: Date): St
     name: "journal",
     ...(format?.protect && { protect: true }),
     modified: now.toISOString(),
-    outputs: { json: JSON.stringify(journal) },
+    outputs: { json: JSON.stringify(storedJournal(journal)) },
   });
 }
 

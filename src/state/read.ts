@@ -15,7 +15,8 @@ function validated<Value>(name: string, schema: z.ZodType, value: unknown): Valu
   throw damaged(name, `invalid at "${[...(issue?.path ?? []), ...keys].join(".")}"`);
 }
 
-function parseJson(name: string, json: () => unknown): unknown {
+/** Parses the JSON of a record. @throws StatusError */
+export function parseJson(name: string, json: () => unknown): unknown {
   try {
     return JSON.parse(String(json()));
   } catch {

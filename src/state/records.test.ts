@@ -5,24 +5,23 @@ import { readRecords } from "./read.js";
 import { storedResource, storedStatus } from "./testing.js";
 
 const stash = (urn: string, input: unknown) => ({ urn, type: "pulumi:index:Stash", outputs: { input } });
-const command = (create: string) => storedResource("command:local:Command", "command", { create });
-const action = (name: string) => command(`node -e "import('consortium/step')" ${name}`);
+const revision = storedResource("consortium:index:Revision", "revision", {});
 const kind = { name: "ledger", schema: z.strictObject({ height: z.int() }) };
 
 test.each([
   { what: "an empty state", state: [] },
-  { what: "a first update that was killed before its preflight", state: [action("genesis")] },
-  { what: "a user's own command", state: [command("make preflight")] },
-  { what: "the current format", state: [action("revision"), stash("::status-format", { format: 6 })] },
+  { what: "a user's own command", state: [storedResource("command:local:Command", "preflight", {})] },
+  { what: "the format of 0.2.0 and 0.3.0", state: [revision, stash("::status-format", { format: 6 })] },
+  { what: "the current format", state: [revision, stash("::status-format", { format: 7 })] },
 ])("$what is accepted", ({ state }) => {
   expect(() => requireFormat({ deployment: { resources: state } }, "the state")).not.toThrow();
 });
 
 test.each([
-  { state: [action("revision")], reason: "Use commit 3b87ab20" },
-  { state: [command("node steps/run.mjs preflight")], reason: "Use commit 3b87ab20" },
-  { state: [stash("::status-format", { format: 7 })], reason: "the state has format 7" },
-  { state: [stash("::status-format", { format: 1 })], reason: "Use commit cbb5acf8" },
+  { state: [revision], reason: "status-format in the state is missing" },
+  { state: [stash("::status-format", { format: "7" })], reason: "status-format in the state is invalid" },
+  { state: [stash("::status-format", { format: 8 })], reason: "the state has format 8" },
+  { state: [stash("::status-format", { format: 5 })], reason: "reads only the formats 6 to 7" },
 ])("another format is refused: $reason", ({ state, reason }) => {
   expect(() => requireFormat({ deployment: { resources: state } }, "the state")).toThrow(reason);
 });

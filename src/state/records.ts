@@ -7,8 +7,8 @@ import type { z } from "zod";
 /** A state whose status cannot be read. The message has the remedy. */
 export class StatusError extends Error {}
 
-/** The record of the state's format. Release 0.2.0 has format 6. To raise it, follow the upgrade policy in CONTRIBUTING.md. */
-export const formatRecord = { name: "status-format", input: { format: 6 } } as const;
+/** The record of the state's format. Raise it, and extend `upgrade.ts`, whenever a record or an action changes. */
+export const formatRecord = { name: "status-format", input: { format: 7 } } as const;
 
 /** The records of one kind of subject. */
 export interface RecordKind<Value> {

@@ -1,5 +1,8 @@
 /** The settings and the plan of the last update that passed the preflight. They hold no secret. */
 import { gzipSync } from "node:zlib";
+import { z } from "zod";
+import { readCompressed } from "./read.js";
+import type { State } from "./resources.js";
 
 /** The record is the output of a component, which Pulumi does not count as a change. */
 export const settingsType = "consortium:index:Settings";
@@ -7,8 +10,8 @@ export const settingsType = "consortium:index:Settings";
 export interface AppliedSettings<Plan> {
   /** The result of `comparableSettings`. */
   readonly settings: unknown;
-  /** The settings as written, without secrets. Commands read them if they have no stack file. Absent in 0.2.0. */
-  readonly written?: Readonly<Record<string, unknown>> | undefined;
+  /** The settings as written, without secrets. Commands read them if they have no stack file. */
+  readonly written: Readonly<Record<string, unknown>>;
   /** Set if `Consortium.create` has passed them. */
   readonly isInCode?: true | undefined;
   /** The settings of the last complete update before this one, if they differ. A revert returns to them. */
@@ -42,4 +45,9 @@ interface ServiceFingerprint {
 /** Returns the record's outputs. They are compressed, because each checkpoint writes them. */
 export function settingsOutput(applied: AppliedSettings<unknown>): string {
   return gzipSync(JSON.stringify(applied)).toString("base64");
+}
+
+/** @throws StatusError */
+export function readSettingsRecord(state: State): AppliedSettings<unknown> | undefined {
+  return readCompressed(state, settingsType, z.object({ plan: z.object({}) }));
 }

@@ -1,4 +1,3 @@
-import { z } from "zod";
 import {
   readBuilds,
   readGenesis,
@@ -19,11 +18,10 @@ import { readStoredJournal } from "./journal.js";
 import { readKeyResources, readPrivateKeys } from "./keys.js";
 import { readMachines } from "./machines.js";
 import { readDeployedMembers, readQuorums, readServicesWithData } from "./quorums.js";
-import { readCompressed } from "./read.js";
 import type { State, StateResource } from "./resources.js";
 import { isLeftOutside, nameIn, ofType, resourcesOf } from "./resources.js";
-import type { AppliedSettings } from "./settings.js";
-import { settingsType } from "./settings.js";
+import { readSettingsRecord, settingsType } from "./settings.js";
+import { upgrade } from "./upgrade.js";
 import {
   readBridges,
   readClusterObjects,
@@ -50,7 +48,7 @@ export class Status {
 
   /** Use {@link statusIn}. */
   constructor(state: StateExport) {
-    this.#resources = resourcesOf(state);
+    this.#resources = upgrade(resourcesOf(state));
   }
 
   /** Returns a part. A network type defines its own in its `state` module. */
@@ -214,10 +212,6 @@ export class Status {
 
 function readResources(state: State): ReadonlyMap<string, ResourceFacts> {
   return new Map(state.filter((one) => !one.delete && !one.isForgotten).map((one) => [nameIn(one.urn), one]));
-}
-
-function readSettingsRecord(state: State): AppliedSettings<unknown> | undefined {
-  return readCompressed(state, settingsType, z.object({ plan: z.object({}) }));
 }
 
 const statuses = new WeakMap<StateExport, Status>();

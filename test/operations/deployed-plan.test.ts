@@ -45,6 +45,7 @@ async function inspectWith(edit: (stack: ReferenceStack) => unknown, others: rea
   const raw = referenceStack();
   const gzip = settingsOutput({
     plan: deployed,
+    written: {},
     settings: storedSettings("1.0"),
     preceding: storedSettings("0.9"),
   });

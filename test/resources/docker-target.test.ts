@@ -33,6 +33,7 @@ beforeAll(async () => {
           previous: emptyStatus,
           conditions: plainUpdate(new Date(), () => false),
           settings: {},
+          written: {},
           sources: {},
           record: { digest: "", identities: [], imageIds: {} },
         },

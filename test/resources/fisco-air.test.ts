@@ -57,6 +57,7 @@ async function update(
       const created = createNetworks(
         {
           settings: {},
+          written: {},
           sources: {},
           previous: storedStatus(previous),
           conditions: plainUpdate(new Date(), () => false),

@@ -73,6 +73,7 @@ beforeAll(async () => {
         previous: emptyStatus,
         conditions: plainUpdate(new Date(), () => false),
         settings: {},
+        written: {},
         sources: {},
         record: { digest: "", identities: [], imageIds: {} },
         plan,

@@ -8,7 +8,7 @@ import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { scaled } from "../../runtime/limits.js";
 import type { StateExport } from "../../state/export.js";
 import type { Journal } from "../../state/journal.js";
-import { emptyJournal, journalSchema } from "../../state/journal.js";
+import { emptyJournal, journalSchema, storedJournal } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { isMonitoringOnly } from "../../topology/plan/monitoring/roles.js";
@@ -57,7 +57,9 @@ export async function writeReplicas(
   connections: ConnectionPool,
   journal: Journal,
 ): Promise<void> {
-  await Promise.allSettled(replicasAt(location, connections).map((replica) => replica.write(journal)));
+  await Promise.allSettled(
+    replicasAt(location, connections).map((replica) => replica.write(storedJournal(journal))),
+  );
 }
 
 /** Returns the journal of a stack, or undefined if it is unknown. @param state undefined if it is unreadable */

@@ -10,7 +10,7 @@ import {
 import { refuseUnfinishedDestroy } from "./unfinished.js";
 
 const settings = storedResource(settingsType, "settings", {
-  gzip: settingsOutput({ settings: {}, plan: {} }),
+  gzip: settingsOutput({ settings: {}, written: {}, plan: {} }),
 });
 const preflight = storedAction("gate:Preflight", { servers: [] });
 const teardown = storedCommand("teardown", { servers: [], data: "delete" });

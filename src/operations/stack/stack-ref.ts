@@ -168,16 +168,13 @@ function warnWithoutState(file: string, reason: string): void {
 /** Returns the settings of the last update, if the stack file has only some of them or none. */
 function appliedSource(status: Status, local: StackFile, isIncomplete: boolean): StackRef["applied"] {
   if (!status.settings) return undefined;
-  const { written, settings, isInCode } = status.settings;
-  // 0.2.0 stored only the settings with their defaults, and with the servers of an inventory.
-  const { inventory: _, ...complete } = Object(settings);
-  const raw = written ?? complete;
+  const { written: raw, isInCode } = status.settings;
   if (local.hasEnvironment) {
-    const lacksKeys = Object.keys(written ?? {}).some((key) => !(key in local.raw));
+    const lacksKeys = Object.keys(raw).some((key) => !(key in local.raw));
     return isIncomplete || lacksKeys ? { raw, origin: "ESC environment" } : undefined;
   }
   if (Object.keys(local.raw).length > 0 || !isIncomplete) return undefined;
-  return { raw, origin: (isInCode ?? (!written && !status.isOutsideComponent)) ? "program" : "another file" };
+  return { raw, origin: isInCode ? "program" : "another file" };
 }
 
 /** Checks whether a value that the schema requires is missing. */
