@@ -40,8 +40,8 @@ const variants: readonly Variant[] = [
   { name: "SendBufferSize 10, 10 transactions per block", batch: sampleBatch, overrides: sendBuffer("10") },
   { name: "10 transactions per block", batch: sampleBatch },
   { name: "500 transactions per block", batch: productionBatch },
-  { name: "gateway limit 500, a block every 10 s", batch: slowBatch },
-  { name: "gateway limit 20000, a block every 10 s", batch: slowBatch, overrides: gatewayLimit("20000") },
+  { name: "gateway limit 500, a block every 10 s", batch: slowBatch, overrides: gatewayLimit("500") },
+  { name: "gateway limit 20000, a block every 10 s", batch: slowBatch },
 ];
 
 /** Returns the report. The variants alternate on one Raft network of 6 hosts. Each sends through one gateway for 30 s. */

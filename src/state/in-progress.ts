@@ -11,6 +11,11 @@ export function blockingUpdate(journal: Journal, accepted: readonly string[]) {
   );
 }
 
+/** Checks whether the next update is part of an operation or completes `recover server`. It must apply no new default. */
+export function isRepairing({ journal, forgottenServers }: Status): boolean {
+  return unfinishedIn(journal).length > 0 || forgottenServers.length > 0;
+}
+
 /** Returns the unfinished restore. After its nodes have started, an update follows the usual rules. */
 export function restoreIn({ journal }: Pick<Status, "journal">) {
   const found = journal.entries.find(({ kind }) => kind === "restore" || kind === "restore-service");

@@ -40,8 +40,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 86fb006c2afcb255
 consortium:gate:Healthy:
   orderers-healthy: 502f7483a3bd0d40
-  peers-Org1-healthy: 7842da759fb22873
-  peers-Org5-healthy: e373d46386822a8b
+  peers-Org1-healthy: 58713971b514fb9e
+  peers-Org5-healthy: 5f70ac25bfbe73ba
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: e8ac34b7aa1dfccd
   foo27.org5.example.com-in-sync: 72148dd30e1b2872
@@ -50,11 +50,11 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: e04213af6814b4c3
   peer0.org1.example.com-in-sync: 514e7002170aa5e3
 consortium:gate:Preflight:
-  preflight: ea4f5b90074f3717
+  preflight: bd9e831e2a62daa1
 consortium:gate:Ready:
   orderers-ready: bf7cc31fc6ab92f9
-  peers-Org1-ready: da88d69881655dcc
-  peers-Org5-ready: d4a2752174b3c42e
+  peers-Org1-ready: a5ea1fc240d20b33
+  peers-Org5-ready: 5b728f3f8c3b6c46
 consortium:gate:Registry:
   images-registry-ready: 6a85ef0cac3bbaec
 consortium:gate:Service:
@@ -77,15 +77,15 @@ consortium:server:HostsFile:
   s3-hosts: fb6f9e72dc7132a1
   s4-hosts: ef3d15a791a58d35
 docker:index/container:Container:
-  dev-bar.org5.example.com: 72fc0fbc7b7a2358 spec 42b67ab6f33107bc
-  dev-foo27.org5.example.com: fff597af358a08f8 spec 103e373c35d25eba
+  dev-bar.org5.example.com: d314679acf547595 spec eae4e0d8e9190c0c
+  dev-foo27.org5.example.com: 3168f0377a45ac1e spec 0d545eaca4b2b55d
   dev-mycc-23664-mychannel-bar.org5.example.com: c422ddaea6d4f9e4 spec 24cb23911b867b5a
   dev-mycc-23664-mychannel-foo27.org5.example.com: 8e1e17dcb115be3b spec d2ffdd514a18d367
   dev-mycc-23664-mychannel-peer0.org1.example.com: a8d1282c345a6d31 spec 1efc4ea07b756ead
   dev-orderer0.example.com: 92368b9a36e00592 spec 629e0efea423e52d
   dev-orderer1.example.com: 2241a60ff700ef63 spec c50f56e3f9828eb0
   dev-orderer2.example.com: a6dc3cd64c2c4404 spec 4fe84b9fdb779231
-  dev-peer0.org1.example.com: 25ba6690fe1d7873 spec 0ed9fcd5b8602985
+  dev-peer0.org1.example.com: 2742bba61f037d2c spec c85feefc91d8c934
   dev-registry: a3bf7acea3e3ff4e spec b9d8a181f90f7624
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff

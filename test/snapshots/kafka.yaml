@@ -51,8 +51,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 9687c091911626ed
   orderers-healthy: 9f7cbd41579442fe
-  peers-Org1-healthy: 7e7d6093ee5b1486
-  peers-Org5-healthy: de751bcc36253527
+  peers-Org1-healthy: 870a8fb35444de61
+  peers-Org5-healthy: c1ec8af3bd6b5932
   zookeeper-healthy: c4ee7d8234f58b45
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
@@ -69,12 +69,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: f877574abd9b400a
   zookeeper3-in-sync: 209fcabe45a21a11
 consortium:gate:Preflight:
-  preflight: ddb7ada97de54a5f
+  preflight: 7b9bf299065e4a10
 consortium:gate:Ready:
   kafka-ready: b44fcd1ead9b908d
   orderers-ready: f3a5cbd4fca0e8b2
-  peers-Org1-ready: 7bc1cee94ecf9430
-  peers-Org5-ready: 84353773eeb8d6b6
+  peers-Org1-ready: e7faa05df23151a3
+  peers-Org5-ready: d5aa67706e5fdf79
   zookeeper-ready: 44d38f84c5941437
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
@@ -93,8 +93,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: e12d4667bb7a2f3d
 docker:index/container:Container:
-  kafka-bar.org5.example.com: dab9122f79f873a0 spec 2dc36c806b256181
-  kafka-foo27.org5.example.com: a9087daa1c55875b spec 2c9e0b8e126aa75f
+  kafka-bar.org5.example.com: 60494a1ee8a0bf99 spec 7014dc2907779740
+  kafka-foo27.org5.example.com: 9d1292170c1ecb5c spec 7db98a151726a9c3
   kafka-kafka1: 99439ade7ba44b35 spec 7e8cd2f7de793469
   kafka-kafka2: e6b2bcf8cf868c06 spec 1e56c54c860d4abc
   kafka-kafka3: d5196dede1c0d5e5 spec 62442266b5d454cd
@@ -105,7 +105,7 @@ docker:index/container:Container:
   kafka-orderer0.example.com: 7d2cbe6419fa95fa spec 090b96c79c35cce7
   kafka-orderer1.example.com: 664ffa522f878639 spec d2a9d77f38ad94db
   kafka-orderer2.example.com: 46297bae22b84820 spec 348ebe82d89f52b3
-  kafka-peer0.org1.example.com: c7dd1f8552ee023d spec 1affdcc3dcbc32ef
+  kafka-peer0.org1.example.com: 4bfe4d7ea946eba4 spec 0f3eaed6cbc033ff
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
   kafka-zookeeper1: 54ebb766e902cc16 spec 322382286c59e351
   kafka-zookeeper2: 0fb295d0050834ae spec 2069a85af3ad970f

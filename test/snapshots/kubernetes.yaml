@@ -35,11 +35,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 5c0a8773b4541d92
+  preflight: 9458c93de19dbbd3
 consortium:gate:Healthy:
   orderers-healthy: 434fbf433766150d
-  peers-Org1-healthy: 1ecc449e71b2010b
-  peers-Org5-healthy: 251bf7d146987ac6
+  peers-Org1-healthy: b763ea78f47d871d
+  peers-Org5-healthy: 63273e7eb8791d95
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -49,8 +49,8 @@ consortium:gate:InSync:
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
   orderers-ready: 5b68b9ec5a040383
-  peers-Org1-ready: 731f0949ffefe898
-  peers-Org5-ready: e21075687a68866b
+  peers-Org1-ready: 3ae276400b5896cd
+  peers-Org5-ready: d9dc0550065f36f0
 consortium:gate:Service:
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
@@ -62,23 +62,23 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 4aea911d66a47280
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 0343a023330accd3
-  foo27.org5.example.com-pod: aae6ecc62a7ca500
+  bar.org5.example.com-pod: 1cf07febe5230b94
+  foo27.org5.example.com-pod: 60a9e264ad61368c
   orderer0.example.com-pod: d29be9325cc3c90d
   orderer1.example.com-pod: 5c0956b6c8773872
   orderer2.example.com-pod: 2c70f964a48ac899
-  peer0.org1.example.com-pod: b55ebae783a145d9
+  peer0.org1.example.com-pod: 1cf7871e09c52de7
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 19df691aaf24c1ea
-  foo27-org5-example-com: 3f0c8e62ff3ee79e
+  bar-org5-example-com: a374ff2678175bc8
+  foo27-org5-example-com: 218aaa4381cab92b
   orderer0-example-com: 00bab557ec7a583c
   orderer1-example-com: 1634fd2df925cdd7
   orderer2-example-com: 379c9dec3a7c3b3c
-  peer0-org1-example-com: 7156853f7c388cf6
+  peer0-org1-example-com: 6790b793fdb9befe
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -138,13 +138,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 88ee74f1a0d9c5a4
+  bar-org5-example-com-revision: 4cd8a70bfb7cbe1e
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 14510a29f559d067
+  foo27-org5-example-com-revision: 53bd0107dc905c3e
   orderer0-example-com-revision: e11beb4e523b6cfe
   orderer1-example-com-revision: 495451ff6bed3766
   orderer2-example-com-revision: a24e196db6be3fe5
-  peer0-org1-example-com-revision: 5f70451c1771559a
+  peer0-org1-example-com-revision: 05aa54fbab769633
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

@@ -5,7 +5,10 @@ const replaced: Readonly<Record<string, RegExp>> = {
   "0.2.0/wefe": /-wefe-flow$/,
 };
 
+/** The peers of every Fabric network get the gateway's limit. */
+const peer = /^\w+\.org\d+\.example\.com$/;
+
 /** @param fixture `VERSION/NAME` */
 export function isReplacementAnnounced(fixture: string, service: string): boolean {
-  return replaced[fixture]?.test(service) ?? false;
+  return peer.test(service) || (replaced[fixture]?.test(service) ?? false);
 }

@@ -11,6 +11,7 @@ import type {
 import { oldestEngine } from "../plan/engine-range.js";
 import { placedOn } from "../plan/placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
+import { deployedValues } from "./changes/history/deployed-values.js";
 import { addedBeforeRemoval, endpointChanges, endpointHistory } from "./changes/history/endpoint-history.js";
 import { fabricGenesisSettings } from "./changes/history/genesis-settings.js";
 import { fabricIdentities } from "./changes/history/identities.js";
@@ -99,6 +100,7 @@ const fabricHistory: HistoryRules = {
     fabric: endpointHistory(status),
     channelPeers: channelPeersIn(status),
     deletedChannels: deletedChannelsIn(status),
+    ...deployedValues(status),
   }),
   checkUpdate: (plan, status, now) =>
     hasFabric(plan) ? checkFabricUpdate(plan, status, now) : { plan, findings: [] },

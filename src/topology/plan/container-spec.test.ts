@@ -25,7 +25,7 @@ function otherStack(): readonly PlannedService[] {
         organizations: Object.fromEntries(withCouchDB),
       },
     }),
-    { stack: "prod" },
+    { stack: "prod", packages: { withFabricGatewayLimit: ["bar.org5.example.com"] } },
   ).services;
 }
 

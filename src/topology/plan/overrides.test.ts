@@ -217,16 +217,19 @@ describe("rules", () => {
     expect(`${findings[0]?.message} ${findings[0]?.remedy}`).toContain(words);
   });
 
-  test("every variable that the plan sets is reserved, except for the Kafka retry intervals", () => {
+  test("every variable that the plan sets is reserved, except for the Kafka retry intervals and the gateway's limit", () => {
     const { services } = planWith({});
     const overrides = Object.fromEntries(services.map(({ role, env }) => [role, { env }]));
     const refused = findingsWith({ overrides }).map(({ path }) => path);
     const accepted = Object.entries(overrides).flatMap(([role, { env }]) =>
       Object.keys(env).filter((name) => !refused.includes(`overrides.${role}.env.${name}`)),
     );
-    expect(accepted).toEqual(
-      ["SHORTINTERVAL", "SHORTTOTAL", "LONGINTERVAL", "LONGTOTAL"].map((end) => `ORDERER_KAFKA_RETRY_${end}`),
-    );
+    expect(accepted).toEqual([
+      ...["SHORTINTERVAL", "SHORTTOTAL", "LONGINTERVAL", "LONGTOTAL"].map(
+        (end) => `ORDERER_KAFKA_RETRY_${end}`,
+      ),
+      "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE",
+    ]);
   });
 
   test("tuning variables and Pulumi secrets are accepted", () => {

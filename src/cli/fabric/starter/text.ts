@@ -6,7 +6,7 @@ import { type StarterNode, starterFabric } from "./stack.js";
 /** Returns the starter stack of a Fabric network. @throws AnswerError if there are more servers than services */
 export function fabricStarter(answers: Answers): Starter {
   const placement = placeStarter(answers);
-  const lines = [...imageLines(answers), "", ...overrideLines(answers), ...fabricLines(answers, placement)];
+  const lines = [...imageLines(answers), "", ...fabricLines(answers, placement)];
   return {
     title: titleOf(answers, placement),
     servers: placement.servers,
@@ -22,17 +22,6 @@ export function fabricStarter(answers: Answers): Starter {
         : []),
     ],
   };
-}
-
-/** The limit is that of Fabric's "Performance considerations". As a default, it would restart the peers of running networks. */
-function overrideLines({ tier }: Answers): string[] {
-  if (tier !== "production") return [];
-  return [
-    "  # By default, a gateway refuses more than 500 requests at once, including the waits for a commit.",
-    "  consortium:overrides:",
-    '    peer: { env: { CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE: "20000" } }',
-    "",
-  ];
 }
 
 function titleOf({ topology, organizations }: Answers, { zookeeper, kafka, orderers }: StarterPlacement) {

@@ -6,6 +6,7 @@ import type { AddressOverride } from "./address-overrides.js";
 import type { FabricContext } from "./context.js";
 import { type CouchDB, couchdbUser } from "./couchdb.js";
 import { endpointText, externalEndpointOf, hostOf, nameResolution } from "./endpoints.js";
+import { gatewayLimit } from "./gateway-limit.js";
 import { material, nodeFiles, publicFile, secretFile, textFile } from "./material.js";
 import { type OrdererMember, ordererQuorum } from "./ordering/orderer.js";
 import { rolePorts } from "./roles.js";
@@ -189,6 +190,7 @@ export function planPeer(
       // Fabric's 60 s, joining another channel meanwhile times out. Reconciliation fetches what becomes available later.
       CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD: "5s",
       ...(isFabric3(context.fabric.version) ? { CORE_PEER_DELIVERYCLIENT_BLOCKGOSSIPENABLED: "false" } : {}),
+      ...gatewayLimit(context, peer),
       CORE_OPERATIONS_LISTENADDRESS: `${placement.probedAddress}:${peer.operations}`,
       CORE_METRICS_PROVIDER: "prometheus",
       CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG: JSON.stringify({ chaincodeHost: peer.chaincodeHost }),

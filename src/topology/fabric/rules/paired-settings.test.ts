@@ -5,7 +5,6 @@ import { pairedOverrides } from "./paired-settings.js";
 
 const execute = (value: string) => ({ CORE_CHAINCODE_EXECUTETIMEOUT: value });
 const endorse = (value: string) => ({ CORE_PEER_GATEWAY_ENDORSEMENTTIMEOUT: value });
-const endorsers = { CORE_PEER_LIMITS_CONCURRENCY_ENDORSERSERVICE: "5000" };
 const cache = (MiB: string, database = "CouchDB") => ({
   CORE_LEDGER_STATE_COUCHDBCONFIG_CACHESIZE: MiB,
   CORE_LEDGER_STATE_STATEDATABASE: database,
@@ -22,8 +21,6 @@ test.each<[object[], string[]]>([
     ["set CORE_PEER_GATEWAY_ENDORSEMENTTIMEOUT: 90s for all peers"],
   ],
   [[endorse("2m")], ["set CORE_CHAINCODE_EXECUTETIMEOUT: 120s for all peers"]],
-  [[endorsers], ["raise CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE too"]],
-  [[{ ...endorsers, CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE: "5000" }], []],
   [[cache("128", "goleveldb")], ["set stateDatabase: couchdb, or remove the variable"]],
   [[cache("128"), cache("2048", "goleveldb")], []],
   [[cache("1024")], ["raise the peers' memory to at least twice the cache"]],

@@ -4,19 +4,17 @@ import type { Rule, Violation } from "../../rules/rule.js";
 
 const executeTimeout = "CORE_CHAINCODE_EXECUTETIMEOUT";
 const endorsementTimeout = "CORE_PEER_GATEWAY_ENDORSEMENTTIMEOUT";
-const gatewayLimit = "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE";
-const endorserLimit = "CORE_PEER_LIMITS_CONCURRENCY_ENDORSERSERVICE";
 const cacheSize = "CORE_LEDGER_STATE_COUCHDBCONFIG_CACHESIZE";
 
 /** From Fabric's sampleconfig/core.yaml. */
-const defaults = { timeoutSeconds: 30, endorserLimit: 2500 } as const;
+const defaultTimeoutSeconds = 30;
 
 const unitSeconds: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, h: 3600 };
 
 /** Reads a timeout in Go's notation, such as `1m30s`. */
 function secondsIn({ env }: PlannedService, variable: string): number {
   const parts = [...String(env[variable] ?? "").matchAll(/([\d.]+)(ms|s|m|h)/g)];
-  if (parts.length === 0) return defaults.timeoutSeconds;
+  if (parts.length === 0) return defaultTimeoutSeconds;
   return parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds[unit] ?? 0), 0);
 }
 
@@ -40,31 +38,18 @@ const timeouts: Pair = (peers) => {
   const longest = (variable: string) => Math.max(...peers.map((peer) => secondsIn(peer, variable)));
   const execution = longest(executeTimeout);
   const impatient = peers.filter((peer) => secondsIn(peer, endorsementTimeout) < execution);
-  if (execution > defaults.timeoutSeconds && impatient.length > 0)
+  if (execution > defaultTimeoutSeconds && impatient.length > 0)
     return {
       message: `${executeTimeout} does not help applications, because the peers' Gateway service gives up earlier`,
       found: `a shorter ${endorsementTimeout} on ${namesOf(impatient)}`,
       remedy: `set ${endorsementTimeout}: ${execution}s for all peers`,
     };
-  if (execution > defaults.timeoutSeconds || longest(endorsementTimeout) <= defaults.timeoutSeconds)
+  if (execution > defaultTimeoutSeconds || longest(endorsementTimeout) <= defaultTimeoutSeconds)
     return undefined;
   return {
     message: `${endorsementTimeout} allows no longer call, because the peers stop a chaincode earlier`,
     found: `${executeTimeout} is ${execution}s`,
     remedy: `set ${executeTimeout}: ${longest(endorsementTimeout)}s for all peers`,
-  };
-};
-
-const concurrency: Pair = (peers) => {
-  const isRaised = (value: unknown) => Number(value) > defaults.endorserLimit || value === "0";
-  const limited = peers.filter(
-    ({ env }) => isRaised(env[endorserLimit]) && String(env[gatewayLimit] ?? 500) === "500",
-  );
-  if (limited.length === 0) return undefined;
-  return {
-    message: `${endorserLimit} does not help Gateway clients, which are limited to 500 requests`,
-    found: `the default ${gatewayLimit} on ${namesOf(limited)}`,
-    remedy: `raise ${gatewayLimit} too`,
   };
 };
 
@@ -94,13 +79,12 @@ const namesOf = (peers: readonly PlannedService[]) => peers.map(({ name }) => na
 export const pairedOverrides: Rule<Plan> = {
   id: "override-pair",
   severity: "warning",
-  holds:
-    "a peer's chaincode timeout needs the gateway's, its endorser limit the gateway's, and its CouchDB cache both CouchDB and memory",
+  holds: "a peer's chaincode timeout needs the gateway's, and its CouchDB cache both CouchDB and memory",
   source: "Fabric docs, performance.md and gateway.md",
   check({ services }, at) {
     const peers = services.filter(({ role }) => role === "peer");
     if (peers.length === 0) return [];
-    return [withoutUnit, timeouts, concurrency, cache]
+    return [withoutUnit, timeouts, cache]
       .flatMap((pair) => pair(peers) ?? [])
       .map((violation) => at(["overrides"], { ...violation, allowed: "two settings that fit each other" }));
   },

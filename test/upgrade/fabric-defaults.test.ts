@@ -1,0 +1,82 @@
+/** How the Fabric networks of earlier releases get today's defaults. */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { loadStack, readStackFile } from "../../src/config/load.js";
+import { forgetAllServers, forgetServer } from "../../src/state/edits.js";
+import type { StateExport } from "../../src/state/export.js";
+import { withJournal } from "../../src/state/journal.js";
+import { resourcesOf } from "../../src/state/resources.js";
+import { settingsOutput, settingsType } from "../../src/state/settings.js";
+import { statusIn } from "../../src/state/status.js";
+import { journalWith } from "../../src/state/testing.js";
+import { networkHistory } from "../../src/topology/changes/deployed.js";
+import { fingerprintsOf } from "../../src/topology/changes/summary/compare.js";
+import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
+import { containerSpecV1 } from "../../src/topology/plan/container-spec.js";
+import { appliedPlan, type Plan } from "../../src/topology/plan/model/plan.js";
+import { checkStack } from "../../src/topology/rules/check.js";
+import { fixtures } from "./stack.js";
+
+const stateOf = (name: string): StateExport =>
+  JSON.parse(brotliDecompressSync(readFileSync(join(fixtures, `${name}.json.br`))).toString());
+const during = (state: StateExport, kind: string, phase: string) =>
+  withJournal(state, journalWith(kind, phase), new Date());
+
+/** Plans a fixture's stack file as an update of this state does. */
+function update(name: string, state: StateExport) {
+  const { raw, directory } = readStackFile(join(fixtures, `${name}.yaml`));
+  const status = statusIn(state);
+  const { valid, findings } = checkStack(loadStack(raw, { stack: "sim", directory }), networkHistory(status));
+  return { ...(valid ?? expect.unreachable(JSON.stringify(findings))), written: raw, status };
+}
+
+/** Returns the peers whose containers differ from the deployed ones. */
+function restartedPeers(plan: Plan, state: StateExport): string[] {
+  const deployed = appliedPlan(statusIn(state))?.services.map(containerSpecV1) ?? [];
+  const specs = deployed.map((spec) => JSON.stringify(spec));
+  return plan.services
+    .filter((one) => one.role === "peer" && !specs.includes(JSON.stringify(containerSpecV1(one))))
+    .map(({ name }) => name);
+}
+
+describe.each(["0.2.0/raft", "0.3.0/raft"])("the gateway's limit in %s", (name) => {
+  const state = stateOf(name);
+
+  test("an ordinary update restarts the peer for it", () => {
+    expect(restartedPeers(update(name, state).plan, state)).toEqual(["peer0.org0.example.com"]);
+  });
+
+  test.each([
+    { repair: "recover node", edited: during(state, "recover node", "rebuild") },
+    { repair: "recover quorum", edited: during(state, "recover quorum", "start") },
+    { repair: "backup restore", edited: during(forgetAllServers(state), "restore", "start") },
+    { repair: "recover server", edited: forgetServer(state, "s0").state },
+  ])("the update of $repair restarts no peer for it", ({ edited }) => {
+    expect(restartedPeers(update(name, edited).plan, state)).toEqual([]);
+  });
+
+  test("neither does a repair after an update that failed before it reached the peer", () => {
+    const { plan, status: previous } = update(name, state);
+    const conditions = plainUpdate(new Date(), () => false);
+    const fingerprints = fingerprintsOf({
+      plan,
+      previous,
+      settings: {},
+      conditions,
+      images: [],
+      sources: {},
+      hasLogin: false,
+      exporter: undefined,
+    });
+    const record = settingsOutput({ settings: {}, written: {}, plan, fingerprints });
+    const resources = resourcesOf(state).map((one) =>
+      one.type === settingsType ? { ...one, outputs: { gzip: record } } : one,
+    );
+    const failed = during({ deployment: { resources } }, "recover node", "rebuild");
+    expect(restartedPeers(appliedPlan(statusIn(failed)) ?? expect.unreachable(), state)).toHaveLength(1);
+    expect(restartedPeers(update(name, failed).plan, state)).toEqual([]);
+  });
+});
