@@ -184,6 +184,13 @@ export interface PreflightSpec {
   /** The sizing table rows that `needs` is calculated from, e.g. `production/kafka`. */
   readonly rows: readonly string[];
   readonly services: readonly PreflightService[];
+  /** The hard process limits that the containers ask for, by Docker's names such as `nofile`. -1 means no limit. */
+  readonly limits: readonly {
+    readonly name: string;
+    readonly requests: readonly { readonly role: string; readonly value: number }[];
+  }[];
+  /** Set if a container has a CPU limit. */
+  readonly limitsCpus?: true;
   /** Digest of the plan of the server's services. A new digest causes the preflight to run again on this server. */
   readonly planned: string;
   /** The servers that this server's services connect to. Preflight tests each of the ports. */

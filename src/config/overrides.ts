@@ -39,6 +39,16 @@ export const overrideFields = {
     .refine((size) => size >= 32 * MiB, "32MiB or more")
     .optional()
     .meta({ description: "Disk space to plan for the service's data. Default: set by the tier." }),
+  openFiles: z
+    .int()
+    .min(1024)
+    .max(1_073_741_816)
+    .optional()
+    .meta({
+      description:
+        "Maximum number of open files and connections (`nofile`), on servers. Default: 16384 in the trial tier, otherwise 100000.",
+      examples: [65_536],
+    }),
   env: environment.optional().meta({
     description:
       "Additional environment variables, as strings. Plans show the values, except for Pulumi secrets. Variables that consortium manages are rejected.",

@@ -52,7 +52,7 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: 853a1ff38eb4ec60
+  preflight: def6847596f4a27e
 consortium:gate:Ready:
   orderers-ready: a44a82c9e991eea9
   peers-Org1-ready: 9955174ebed18651
@@ -124,7 +124,7 @@ pulumi:index:Stash:
   orderers-version-status: e556df73144e76a2
   peers-Org1-version-status: 26b4ac09c4ae5a52
   peers-Org5-version-status: e034faee5c5a15c3
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

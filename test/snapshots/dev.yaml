@@ -50,7 +50,7 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: e04213af6814b4c3
   peer0.org1.example.com-in-sync: 514e7002170aa5e3
 consortium:gate:Preflight:
-  preflight: bd9e831e2a62daa1
+  preflight: b7b1c89b240c0261
 consortium:gate:Ready:
   orderers-ready: bf7cc31fc6ab92f9
   peers-Org1-ready: a5ea1fc240d20b33
@@ -119,7 +119,7 @@ pulumi:index:Stash:
   orderers-version-status: a710c7327d432f46
   peers-Org1-version-status: b6a147f1e87e7272
   peers-Org5-version-status: ebfddb13dacc4563
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

@@ -34,7 +34,7 @@ consortium:gate:InSync:
   insurer0-in-sync: b213de37334e8656
   insurer1-in-sync: 0a77c04db41e3c6e
 consortium:gate:Preflight:
-  preflight: dc92761bd9507ec8
+  preflight: 764eb73cef73eb58
 consortium:gate:Ready:
   fisco-ready: c178afe711294aab
 consortium:images:Build:
@@ -95,7 +95,7 @@ docker:index/volume:Volume:
   fisco3-prod-insurer1-log: 289d7cecc4dab1df
 pulumi:index:Stash:
   fisco-membership-status: aa6897bcbe2d39bc
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   a1-docker: 33b86695b3826419
   a2-docker: 2612e09eeb037ba3

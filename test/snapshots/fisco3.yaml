@@ -26,7 +26,7 @@ consortium:gate:InSync:
   node3-in-sync: 6e07636521251f1e
   node4-in-sync: 37a06bdc001449f7
 consortium:gate:Preflight:
-  preflight: 317bdfe0ffec2212
+  preflight: b467fd581f4447a3
 consortium:gate:Ready:
   fisco-ready: 1b57783721eeb405
 consortium:gate:Registry:
@@ -66,7 +66,7 @@ docker:index/volume:Volume:
   fisco3-registry-data: 242022c069fe7419
 pulumi:index:Stash:
   fisco-membership-status: aa6897bcbe2d39bc
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   a1-docker: dbcffcf32ed42be4
   a2-docker: 3a6edf68e65f29f4

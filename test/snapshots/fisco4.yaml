@@ -24,7 +24,7 @@ consortium:gate:InSync:
   node2-in-sync: 59cd0e6860a5fdb2
   node3-in-sync: 2cb116b079a72fa8
 consortium:gate:Preflight:
-  preflight: 3767f6261d7c58fa
+  preflight: 63065d47dfdab41f
 consortium:gate:Ready:
   fisco-ready: ce817db76fa5d310
 consortium:gate:Registry:
@@ -66,7 +66,7 @@ docker:index/volume:Volume:
   fisco4-registry-data: 41b98ab69b065030
 pulumi:index:Stash:
   fisco-membership-status: aa6897bcbe2d39bc
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   f1-docker: fefeb91250a720cb
   f2-docker: d2ba8ff47c5e09eb

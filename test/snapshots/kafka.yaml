@@ -69,7 +69,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: f877574abd9b400a
   zookeeper3-in-sync: 209fcabe45a21a11
 consortium:gate:Preflight:
-  preflight: 7b9bf299065e4a10
+  preflight: cb03a14bd721db94
 consortium:gate:Ready:
   kafka-ready: b44fcd1ead9b908d
   orderers-ready: f3a5cbd4fca0e8b2
@@ -159,7 +159,7 @@ pulumi:index:Stash:
   orderers-version-status: f8196344294d362c
   peers-Org1-version-status: d8f30890f72c1088
   peers-Org5-version-status: 728ff1ddbae55cc3
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
   system-channel-channel-status: 42a22dd4f8b0d986
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c

@@ -80,7 +80,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: bb9e2aaad4988cf8
+  preflight: ce0a6d8d3c61a5a3
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: da7fdc914961704a
@@ -170,7 +170,7 @@ pulumi:index:Stash:
   orderers-version-status: 10dfc412d83ec66d
   peers-Org1-version-status: 901cdcedb58f2b56
   peers-Org5-version-status: c0ea68c58fc7b6fb
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
   system-channel-channel-status: d2f3894e937847dd
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9

@@ -78,7 +78,7 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 2953e81bbd2d38a0
+  preflight: a755750269656617
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: c2b1499a87c32755
@@ -163,7 +163,7 @@ pulumi:index:Stash:
   orderers-version-status: cf50e857417d6b59
   peers-Org1-version-status: 287322a82283fbfb
   peers-Org5-version-status: 8020db4e2daf20aa
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
   system-channel-channel-status: bc21ce8809ad46d8
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe

@@ -50,7 +50,7 @@ consortium:gate:InSync:
   orderer1.example.com-in-sync: 500af7dad54f7a28
   peer0.org1.example.com-in-sync: 0298d7504dba449a
 consortium:gate:Preflight:
-  preflight: 77bcd176fb8ba09f
+  preflight: 804804addf42819a
 consortium:gate:Ready:
   orderers-ready: 6c0367f159652fff
   peers-Org1-ready: 661892805b40a74b
@@ -114,7 +114,7 @@ pulumi:index:Stash:
   orderers-version-status: d9438f9db7575cbd
   peers-Org1-version-status: 3394eaf333208c05
   peers-Org5-version-status: 858ade2764ea96f6
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

@@ -22,7 +22,7 @@ consortium:gate:InSync:
   node0-in-sync: b30a21a2e4106bd0
   node1-in-sync: 7c732b1c7eff0fe7
 consortium:gate:Preflight:
-  preflight: 44912d87bf3489d3
+  preflight: 4c29ca1a57f1e759
 consortium:gate:Ready:
   fisco-ready: a16fe0b262f97555
 consortium:gate:Registry:
@@ -127,7 +127,7 @@ docker:index/volume:Volume:
   wefe-demo-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: 03ac98e71df7db0f
 pulumi:index:Stash:
   fisco-membership-status: aa6897bcbe2d39bc
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   m1-docker: 9d1b921a773a5624
   u1-docker: d974e61548cd6d5c

@@ -31,7 +31,7 @@ consortium:gate:InSync:
   node2-in-sync: 7c896a405cc5924f
   node3-in-sync: a97a4771fc6377ab
 consortium:gate:Preflight:
-  preflight: a518dc0b2c4cefa3
+  preflight: e2e26cfbcc072d66
 consortium:gate:Ready:
   fisco-ready: f5a87eb54d71c4b6
 consortium:gate:Registry:
@@ -250,7 +250,7 @@ docker:index/volume:Volume:
   wefe-prod-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: e49034ba13785c45
 pulumi:index:Stash:
   fisco-membership-status: aa6897bcbe2d39bc
-  status-format: c10b4eeeb7f05f13
+  status-format: 6971ffd6e9e0a491
 pulumi:providers:docker:
   f1-docker: e293897589beac72
   f2-docker: e0daae44ff6dcc00

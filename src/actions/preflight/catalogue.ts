@@ -73,9 +73,14 @@ export const checks = {
     warns: "Docker Engine is not installed, and the package manager has no package lists to check",
   },
   "docker API": { passes: "if Docker Engine is running, its API responds to the SSH user" },
+  limit: {
+    passes:
+      "the engine can give each container its limit of open files (`overrides.NAME.openFiles`), and the other `ulimits` of a vendor's package",
+    warns: "the limits cannot be read",
+  },
   "engine settings": {
     passes:
-      "the engine admits containers on the host's network, has no user namespace, enforces memory limits, and isolates and routes its bridge networks",
+      "the engine admits containers on the host's network, has no user namespace, enforces memory limits and any `cpuLimit`, and isolates and routes its bridge networks",
     warns: "the server already runs the stack, or only memory limits or IP forwarding are off",
   },
   "docker proxy": {

@@ -28,6 +28,12 @@ test.each([
   expect([verdicts([]), verdicts([own])]).toEqual([[first], [later]]);
 });
 
+test("a CPU limit needs a kernel that can enforce it", () => {
+  const observed = { ...facts, behaviour: { "cpu-limit": "false" } };
+  const specs = [spec, { ...spec, limitsCpus: true as const }];
+  expect(specs.map((one) => checkEngineSettings(one, observed)[0]?.verdict)).toEqual(["pass", "fail"]);
+});
+
 test.each(["docker-proxy", "dockerd"])("a published port that %s holds is the container's", (process) => {
   const at = { address: "10.0.1.21", port: 9092 };
   const observed = {

@@ -19,7 +19,8 @@ export function behaviourFacts({ stack, bridges }: PreflightSpec): string {
   return `  echo "behaviour request ${request("--network host --volume consortium-preflight:/data")}"
   echo "behaviour plain-request ${request("--network none")}"
   docker info --format 'behaviour security {{.SecurityOptions}}
-behaviour memory-limit {{.MemoryLimit}}' 2>/dev/null
+behaviour memory-limit {{.MemoryLimit}}
+behaviour cpu-limit {{.CPUCfsQuota}}' 2>/dev/null
 ${bridges ? ofBridges : ""}`;
 }
 
@@ -36,9 +37,14 @@ const removeSetting = (setting: string) =>
   `remove ${setting} from /etc/docker/daemon.json or dockerd's options, and restart Docker`;
 
 /** On a server that already runs the stack, a problem is a warning, so that it blocks no update. */
-export function checkEngineSettings({ stack }: PreflightSpec, facts: Facts): PreflightRow[] {
-  const problems = [...requestProblems(facts), ...networkProblems(facts), ...limitProblems(facts)];
-  const runsStack = facts.containers.some((one) => one.stack === stack);
+export function checkEngineSettings(spec: PreflightSpec, facts: Facts): PreflightRow[] {
+  const problems = [
+    ...requestProblems(facts),
+    ...networkProblems(facts),
+    ...memoryProblems(facts),
+    ...cpuProblems(spec, facts),
+  ];
+  const runsStack = facts.containers.some((one) => one.stack === spec.stack);
   const rows = problems.map(({ subject, found, desired, remedy, isTolerable }) =>
     withSubject(subject, (runsStack || isTolerable ? warn : fail)("engine settings", found, desired, remedy)),
   );
@@ -93,7 +99,7 @@ function networkProblems({ behaviour: { firewall, forwarding } = {}, unisolated 
   return problems;
 }
 
-function limitProblems({ behaviour }: Facts): Problem[] {
+function memoryProblems({ behaviour }: Facts): Problem[] {
   if (behaviour?.["memory-limit"] !== "false") return [];
   const remedy = "boot the kernel with cgroup_enable=memory";
   return [
@@ -105,4 +111,11 @@ function limitProblems({ behaviour }: Facts): Problem[] {
       isTolerable: true,
     },
   ];
+}
+
+/** Docker refuses to create a container with a CPU limit that the kernel cannot enforce. */
+function cpuProblems({ limitsCpus }: PreflightSpec, { behaviour }: Facts): Problem[] {
+  if (!limitsCpus || behaviour?.["cpu-limit"] !== "false") return [];
+  const remedy = "remove cpuLimit from the server's services, or use a kernel with CONFIG_CFS_BANDWIDTH";
+  return [{ subject: "cpu", found: "the engine cannot limit CPUs", desired: "cpuLimit applies", remedy }];
 }

@@ -5,6 +5,7 @@ import { readOnlyFunction } from "../../topology/health/status/read-only.js";
 import { detectEngine, findEnginePackage } from "../server/engine.js";
 import type { PreflightSpec } from "../specs.js";
 import { behaviourFacts } from "./check-engine-settings.js";
+import { limitFacts } from "./check-limits.js";
 
 /** Timeout for connecting to another server. */
 const connectTimeoutSeconds = scaled(4);
@@ -135,7 +136,7 @@ echo "groups $(id -nG "$user")"
 ( . /etc/os-release && echo "os $ID \${VERSION_ID:-}" ) 2>/dev/null
 echo "kernel $(uname -s)"
 ${spec.armLevel === undefined ? "" : armFeatures}
-${engineFacts}${hardwareFacts(spec)}${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
+${engineFacts}${limitFacts}${hardwareFacts(spec)}${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
 awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
 if command -v ss >/dev/null; then
   echo "listeners known"

@@ -51,6 +51,8 @@ export interface Facts {
   readonly proxy?: { readonly url: string; readonly noProxy: string };
   /** What the engine does, by the names in check-engine-settings.ts. */
   readonly behaviour?: Readonly<Record<string, string>>;
+  /** The highest value that a container can get, by Docker's name of the limit. A limit that is absent has no maximum. */
+  readonly highestLimits?: Readonly<Record<string, string>>;
   /** The stack's Docker networks whose containers must not reach each other, but can. */
   readonly unisolated?: readonly string[];
   /** Version of the running engine. */
@@ -178,6 +180,7 @@ export function parseFacts(printed: string): Facts {
     ...(url ? { proxy: { url, noProxy: noProxy.join(" ") } } : {}),
     ...optional("running", "running"),
     ...(one("behaviour") === "" ? {} : { behaviour: byFirstWord("behaviour") }),
+    ...(one("limit") === "" ? {} : { highestLimits: byFirstWord("limit") }),
     ...(one("unisolated") === "" ? {} : { unisolated: all("unisolated") }),
     ...(one("address") === "" ? {} : { addresses: [...new Set(all("address"))] }),
     ...(one("listeners") === "known" ? { listeners: all("listen").map(readListener) } : {}),

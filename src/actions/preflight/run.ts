@@ -12,6 +12,7 @@ import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
 import { checkEngineSettings } from "./check-engine-settings.js";
 import { checkImages, type ImageAccess, type PullLogin } from "./check-images.js";
+import { checkLimits } from "./check-limits.js";
 import { checkMachine } from "./check-machine.js";
 import { type ConnectionFacts, type Facts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
@@ -66,6 +67,7 @@ async function checkServer(spec: PreflightSpec, access: ImageAccess): Promise<Pr
     const rows = [
       pass("ssh", describeTarget(spec.server.ssh), "login with the pinned host key"),
       ...checkMachine(spec, known, facts),
+      ...checkLimits(spec, known),
       ...checkDocker(spec, known, facts),
       ...checkEngineSettings(spec, known),
       ...(facts.dockerApi === undefined ? await checkImages(spec, connect, access) : []),

@@ -7,6 +7,7 @@ import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedServer } from "../../topology/plan/model/server.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { needsOf, reservedMiB } from "../../topology/plan/needs.js";
+import { groupedBy } from "../../topology/plan/services-on.js";
 import { actionServer } from "../gates/member.js";
 import type { PreflightSpec } from "../specs.js";
 
@@ -29,6 +30,7 @@ export function preflightSpec(
     .filter((bridge) => bridge.server === server.name)
     .map(({ name, subnet }) => ({ name, subnet }));
   const registry = plan.services.find(({ role }) => role === "registry")?.ports[0];
+  const cpuLimits = services.flatMap(({ limits }) => limits.cpuLimit ?? []);
   const undeclared = (["cpus", "memoryMiB", "diskMiB"] as const).filter((size) => server[size] === undefined);
   return {
     stack: plan.stack,
@@ -36,9 +38,7 @@ export function preflightSpec(
     server: actionServer(server),
     arch: server.arch,
     // Docker rejects a container whose CPU limit exceeds the server's CPUs.
-    cpus:
-      server.cpus ??
-      Math.ceil(Math.max(server.needs.cpus, ...services.map(({ limits }) => limits.cpuLimit ?? 0))),
+    cpus: Math.ceil(Math.max(server.cpus ?? server.needs.cpus, ...cpuLimits)),
     memoryMiB: server.memoryMiB ?? server.needs.memoryMiB + reservedMiB(plan, server.name),
     diskMiB: server.diskMiB ?? server.needs.diskMiB,
     ...(undeclared.length === 0 ? {} : { undeclared }),
@@ -50,6 +50,8 @@ export function preflightSpec(
     needs: server.needs,
     rows: needsOf(plan, server.name).rows.map(({ name }) => name),
     services: services.map(preflightService),
+    limits: processLimits(services),
+    ...(cpuLimits.length > 0 && { limitsCpus: true }),
     planned: sha256(JSON.stringify(services.map(plannedV1))).slice(0, 16),
     dials: plan.servers
       .filter(({ name }) => server.dials.includes(name))
@@ -62,6 +64,17 @@ export function preflightSpec(
     ...(server.armLevel === undefined ? {} : { armLevel: server.armLevel }),
     ...(bridges.length === 0 ? {} : { bridges }),
   };
+}
+
+function processLimits(services: readonly PlannedService[]): PreflightSpec["limits"] {
+  const all = services.flatMap(({ role, limits, options }) => [
+    { name: "nofile", role, value: limits.openFiles },
+    ...Object.entries(options?.ulimits ?? {}).map(([name, { hard }]) => ({ name, role, value: hard })),
+  ]);
+  return [...groupedBy(all, ({ name }) => name)].map(([name, requests]) => ({
+    name,
+    requests: requests.map(({ role, value }) => ({ role, value })),
+  }));
 }
 
 /** Returns the ports of server `to` that the firewall must open for server `from`. */

@@ -17,6 +17,7 @@ export const spec: PreflightSpec = {
   diskMiB: 307_200,
   needs: { cpus: 2, memoryMiB: 6144, diskMiB: 204_800 },
   rows: ["production/kafka"],
+  limits: [{ name: "nofile", requests: [{ role: "kafka", value: 100_000 }] }],
   services: [
     {
       name: "kafka1",
@@ -33,6 +34,7 @@ export const spec: PreflightSpec = {
 export const facts: Facts = {
   user: "root",
   root: true,
+  highestLimits: { nofile: "1048576" },
   groups: ["root"],
   os: "debian 12",
   arch: "x86_64",

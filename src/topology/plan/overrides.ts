@@ -109,7 +109,10 @@ export function withOverrides<Service extends PlannedService>(
   return {
     ...service,
     env: Object.fromEntries(env),
-    limits: overriddenLimits(service.limits, overrides),
+    limits: {
+      ...overriddenLimits(service.limits, overrides),
+      openFiles: effective(overrides, "openFiles")?.value ?? service.limits.openFiles,
+    },
     ...(secret.size > 0 ? { secrets: { ...service.secrets, env: Object.fromEntries(secret) } } : {}),
   };
 }

@@ -12,7 +12,7 @@ import type { Rule } from "./rule.js";
 
 /** A stack's services as their planners return them, each with the overrides that apply to it. */
 export interface Overridden {
-  readonly settings: Pick<StackSettings, "overrides" | "servers">;
+  readonly settings: Pick<StackSettings, "overrides" | "servers" | "cluster">;
   readonly services: readonly { readonly service: PlannedService; readonly overrides: readonly Override[] }[];
 }
 
@@ -123,6 +123,24 @@ const overrideCpus: Rule<Overridden> = {
     }),
 };
 
+const overrideOpenFiles: Rule<Overridden> = {
+  id: "override-open-files",
+  severity: "error",
+  holds: "`openFiles` must not be set on a cluster",
+  source: "Kubernetes API: a pod has no process limits; its node's container runtime sets them",
+  check: ({ settings, services }, at) =>
+    services.flatMap(({ overrides }) => {
+      const limit = effective(overrides, "openFiles");
+      if (!limit || !settings.cluster) return [];
+      return at(limit.path, {
+        message: "Kubernetes cannot set the limit of open files",
+        found: String(limit.value),
+        allowed: "no value",
+        remedy: "remove openFiles, and set the limit in the container runtime of the nodes",
+      });
+    }),
+};
+
 const overrideMemory: Rule<Overridden> = {
   id: "override-memory",
   severity: "warning",
@@ -147,6 +165,7 @@ export const overrideRules: readonly Rule<Overridden>[] = [
   overrideTarget,
   overrideEnv,
   overrideCpus,
+  overrideOpenFiles,
   overrideMemory,
 ].map((rule) => ({
   ...rule,
