@@ -8,7 +8,7 @@ config:
   consortium:tier: production
   # Other sizes and additional environment variables, by role or service name (docs/guides/changes.md#set-resources-and-variables).
   # consortium:overrides: { peer: { cpus: 8, memory: 16GiB } }
-  # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
+  # Volumes are protected: pulumi destroy fails, and names the command that removes everything else.
   consortium:data: keep
   # (*) With none, a lost site or a deleted volume cannot be restored. These commands replace it (docs/guides/backup.md):
   #   pulumi config set --path consortium:backup.repository s3:https://s3.example.com/BUCKET

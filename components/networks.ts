@@ -22,7 +22,7 @@ import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import { summarize } from "./summary.js";
-import { dataCheck, keptRecords } from "./teardown.js";
+import { dataCheck, destroyCheck, keptRecords } from "./teardown.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
 /** The network types, in creation order. */
@@ -144,10 +144,9 @@ export function createNetworks(
     );
   if (keptRecords.length > 0)
     dataCheck("records-check", stack, { ...(parent && { parent }), dependsOn: [...keptRecords] });
-  partnerCheck(plan, previous, {
-    ...(parent && { parent }),
-    dependsOn: [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])],
-  });
+  const services = [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])];
+  const check = destroyCheck(plan, previous, { ...(parent && { parent }), dependsOn: services });
+  partnerCheck(plan, previous, { ...(parent && { parent }), dependsOn: [check] });
   const certificates = monitoring?.certificates ?? ofNetworks;
   resolveIssued(certificates);
   return {
@@ -171,7 +170,7 @@ export function createNetworks(
 /**
  * Makes `pulumi destroy` fail while the stack has partners. The resource stays after the last one has left, because its
  * deletion would run the check with the earlier list.
- * @param opts.dependsOn all networks, so that the engine deletes this resource before any other
+ * @param opts.dependsOn the check of every destroy, so that the engine deletes this resource before any other
  */
 function partnerCheck(plan: Plan, previous: Status, opts: pulumi.CustomResourceOptions): void {
   if (!plan.partners && !previous.partnerCheck) return;

@@ -1,9 +1,12 @@
 import { relative } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import type { DataCheckSpec } from "../src/actions/teardown/data-check.js";
 import { readStackFile } from "../src/config/stack-file.js";
+import { destroyCheckName } from "../src/state/deployment.js";
 import type { Status } from "../src/state/status.js";
 import type { Plan } from "../src/topology/plan/model/plan.js";
 import { commandOnDelete } from "./action.js";
+import { refuseReplacement } from "./previous-state.js";
 import { stackFilePath } from "./stack-file.js";
 
 /** The options of a resource that the teardown removes too. */
@@ -29,7 +32,7 @@ export function keptRecord(name: string, input: unknown, opts: pulumi.CustomReso
 }
 
 /**
- * Makes `pulumi destroy` fail while a change to `data: keep` is not applied. The resource stays after that change,
+ * Keeps a refused destroy from deleting data, also without the {@link destroyCheck}. The resource stays after a change to `data: keep`,
  * because its deletion would run the check. After a failed deletion, `--continue-on-error` keeps only that resource's
  * dependencies. The engine visits every path through them (`markAsDependency`), which for a whole network takes hours.
  * @param name `data-check` keeps the keys and the data, and is created before any service. `records-check` keeps the
@@ -41,8 +44,36 @@ export function dataCheck(
   opts: pulumi.CustomResourceOptions,
 ): void {
   if (plan.data === "keep" && !previous.resources.has(name)) return;
+  commandOnDelete(name, { action: "data-check", spec: dataCheckSpec(plan) }, opts);
+}
+
+/**
+ * Makes a destroy that lacks its acceptance fail before it has changed anything.
+ * @param opts.dependsOn all networks, so that the engine deletes this resource before theirs
+ */
+export function destroyCheck(
+  plan: Plan,
+  previous: Status,
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+  return commandOnDelete(
+    destroyCheckName,
+    { action: destroyCheckName, spec: dataCheckSpec(plan) },
+    { ...opts, hooks: refuseReplacement(destroyCheckName, previous) },
+  );
+}
+
+function dataCheckSpec({ stack: label, data, tier }: Plan): DataCheckSpec {
   const stack = pulumi.getStack();
   const file = relative(".", stackFilePath());
-  const spec = { stack, file, data: plan.data, written: readStackFile(file).raw.data };
-  commandOnDelete(name, { action: "data-check", spec }, opts);
+  const { raw } = readStackFile(file);
+  return {
+    stack,
+    ...(label !== stack && { label }),
+    file,
+    data,
+    written: raw.data,
+    tier,
+    writtenTier: raw.tier,
+  };
 }

@@ -7,7 +7,7 @@
 config:
   # Each node gets 8 CPUs, 28 GiB RAM and 500 GiB of disk space. The server's system needs additional capacity.
   consortium:tier: production
-  # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
+  # Volumes are protected: pulumi destroy fails, and names the command that removes everything else.
   consortium:data: keep
   # (*) With none, a lost site or a deleted volume cannot be restored. These commands replace it (docs/guides/backup.md):
   #   pulumi config set --path consortium:backup.repository s3:https://s3.example.com/BUCKET

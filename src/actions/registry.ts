@@ -48,6 +48,7 @@ export const actions = {
   "partner-check": async () => (await import("./partners.js")).partnerCheck,
   "untracked-containers": async () => (await import("./teardown/untracked.js")).untrackedContainers,
   "data-check": async () => (await import("./teardown/data-check.js")).dataCheck,
+  "destroy-check": async () => (await import("./teardown/data-check.js")).destroyCheck,
   teardown: async () => (await import("./teardown/teardown.js")).teardown,
 } satisfies Actions;
 

@@ -658,7 +658,7 @@ describe("purge in a program that passes the stack file's settings to the compon
       { urn: `urn:pulumi:dev::consortium::${own}$x::dev-kafka1`, type: "docker:index/container:Container" },
     ];
     expect((await run("network purge --yes")).stderr).toContain(
-      `pulumi destroy --target '**${own}**:Container::**' --target-dependents --stack dev`,
+      `CONSORTIUM_ACCEPT=dev:data-loss pulumi destroy --target '**${own}**:Container::**' --target-dependents --stack dev`,
     );
   });
 });

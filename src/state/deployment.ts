@@ -154,8 +154,9 @@ export function readNamespace(state: State) {
   return readCommands<Spec>(state, "leave-namespace", z.object({ cluster: z.object({}) }))[0];
 }
 
-/** The name of the check's resource and action. States store it. */
+/** The names of the resources and actions that a destroy runs first. States store them. */
 export const partnerCheckName = "partner-check";
+export const destroyCheckName = "destroy-check";
 
 /** The other owners of a stack's networks, as of its last update. */
 export interface PartnerCheckSpec {

@@ -159,14 +159,17 @@ test("a former server stays in the teardown until it is forgotten itself", () =>
   expect([former("k2"), former("k0")]).toEqual([[server("k0", "10.0.0.9")], []]);
 });
 
-test("forgetting a server keeps the partner check, which depends on all containers", () => {
-  const check = {
-    urn: urn("command:local:Command", "partner-check"),
-    type: "command:local:Command",
-    outputs: { delete: `node -e "import('consortium/action')" partner-check` },
-    dependencies: [urn("docker:index/container:Container", "prod-kafka2")],
-  };
-  const resources = [...state.deployment.resources, check];
-  const { state: after } = forgetServer({ ...state, deployment: { ...state.deployment, resources } }, "k2");
-  expect(after.deployment?.resources).toContainEqual({ ...check, dependencies: [] });
-});
+test.each(["partner-check", "destroy-check"])(
+  "forgetting a server keeps %s, which depends on all containers",
+  (name) => {
+    const check = {
+      urn: urn("command:local:Command", name),
+      type: "command:local:Command",
+      outputs: { delete: `node -e "import('consortium/action')" ${name}` },
+      dependencies: [urn("docker:index/container:Container", "prod-kafka2")],
+    };
+    const resources = [...state.deployment.resources, check];
+    const { state: after } = forgetServer({ ...state, deployment: { ...state.deployment, resources } }, "k2");
+    expect(after.deployment?.resources).toContainEqual({ ...check, dependencies: [] });
+  },
+);

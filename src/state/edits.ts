@@ -2,7 +2,7 @@
 
 import type { Host } from "../runtime/host.js";
 import { machineType } from "./component.js";
-import { partnerCheckName, readTeardown } from "./deployment.js";
+import { destroyCheckName, partnerCheckName, readTeardown } from "./deployment.js";
 import type { StateExport } from "./export.js";
 import { forgottenType, withForgotten } from "./forgotten.js";
 import { machineActionName, withinStack } from "./machines.js";
@@ -125,7 +125,7 @@ export function forgetCluster(state: StateExport): StateExport {
 
 const serverType = "consortium:server:Server";
 
-/** The teardown and the partner check are retained. */
+/** The teardown and the first checks of a destroy are retained. */
 function withoutServer(state: StateExport, server: string): ForgetResult {
   return forgetResources(
     state,
@@ -153,6 +153,7 @@ export function forgetResources(
       (isProviderAction(resource) || resource.type === "command:local:Command") &&
       !isTeardown(resource) &&
       !deletesWith(partnerCheckName, resource) &&
+      !deletesWith(destroyCheckName, resource) &&
       referencesOf(resource).some((urn) => removed.has(urn))
     )
       removed.add(resource.urn);

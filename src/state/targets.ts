@@ -1,7 +1,7 @@
 /** The URNs that Pulumi commands select. */
 
 import { machineType, monitoringType } from "./component.js";
-import { partnerCheckName } from "./deployment.js";
+import { destroyCheckName, partnerCheckName } from "./deployment.js";
 import type { StateExport } from "./export.js";
 import { formatRecord } from "./records.js";
 import type { StateResource } from "./resources.js";
@@ -86,6 +86,7 @@ export function excludedUrns(state: StateExport, { servers, components, names }:
   const patterns = [
     ...names,
     partnerCheckName,
+    destroyCheckName,
     ...servers.flatMap((one) => [`${one}-load-images`, `${one}-build-*`]),
   ];
   const own = new Set(resourcesOf(state).filter(({ type }) => type !== machineType));

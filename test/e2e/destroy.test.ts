@@ -36,6 +36,16 @@ test("the teardown cannot be replaced", async () => {
   expect(await containers(stack.name, hosts)).toEqual(before);
 });
 
+test("after the stack file has left the trial tier, a destroy is refused and changes nothing", async () => {
+  const before = await containers(stack.name, hosts);
+  await stack.configure((config) => Object.assign(config, { "consortium:tier": "production" }));
+  const { stdout } = await stack.pulumi(...destroy);
+  await stack.configure();
+  expect(stdout).toContain("CONSORTIUM_ACCEPT=destroyed:data-loss");
+  expect(await containers(stack.name, hosts)).toEqual(before);
+  await stack.up("--expect-no-changes");
+});
+
 test("after an early kill, up names the command with which the network returns with its data", async () => {
   await balances(stack, "write");
   await killDestroyAt(stack, /Container \S*orderer\S* deleted/);
@@ -106,9 +116,10 @@ test("after pulumi stack rename, the override that the refusal names deletes the
   expect(await findLeftovers(hosts)).toEqual(cleanHosts);
 });
 
-test("without its stack file, even destroy --continue-on-error keeps every key and record, and the data", async () => {
+test("without its stack file and the first check, even destroy --continue-on-error keeps every key and record, and the data", async () => {
   await stack.up();
   await balances(stack, "write");
+  await stack.forgetDestroyCheck();
   await rename(stack.file, `${stack.file}.moved`);
   const { stdout } = await stack.pulumi(...destroy, "--continue-on-error");
   await rename(`${stack.file}.moved`, stack.file);
@@ -124,19 +135,27 @@ test("without its stack file, even destroy --continue-on-error keeps every key a
   expect((await balances(stack)).map(({ A }) => A)).toEqual([9, 9, 9]);
 });
 
-test("a change to data: keep that is not applied yet stops a destroy, and the network returns with its data", async () => {
+test("a change to data: keep that is not applied yet stops a destroy, and the update applies it", async () => {
   await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
   expect((await stack.pulumi(...destroy, "--exclude-protected")).stdout).toContain(
     "pulumi up --stack destroyed",
   );
-  await expect(up()).rejects.toThrow("npx consortium recover update --stack destroyed");
-  await stack.consortium("recover", "update", "--yes");
   await stack.up();
   expect((await balances(stack)).map(({ A }) => A)).toEqual([9, 9, 9]);
 });
 
+test("with data: keep, a plain destroy without a preview stops nothing", async () => {
+  const before = await containers(stack.name, hosts);
+  expect((await stack.pulumi(...destroy)).stdout).toContain(
+    "CONSORTIUM_ACCEPT=destroyed:outage pulumi destroy --exclude-protected --stack destroyed",
+  );
+  expect(await containers(stack.name, hosts)).toEqual(before);
+  await stack.up("--expect-no-changes");
+});
+
 test("with data: keep, the ledgers outlive a destroy, and after a killed purge, up names the purge", async () => {
-  expect(await stack.pulumi(...destroy, "--exclude-protected")).toMatchObject({ code: 0 });
+  const tearDown = () => stack.pulumi(...destroy, "--exclude-protected");
+  expect(await withAccepted(stack.name, ["outage"], tearDown)).toMatchObject({ code: 0 });
   expect(await containers(stack.name, hosts)).toEqual({});
   expect((await findLeftovers(hosts)).s1).toContain("destroyed-orderer0.example.com-ledger");
   await killAt(stack, /-prepare deleted/, stack.spawnConsortium("network", "purge", "--yes"));

@@ -213,6 +213,7 @@ test("before a change to data: keep is applied, even destroy --continue-on-error
 }, async () => {
   const { number, hash } = await stack.consortium<DescribedBlock>("ledger", "block");
   await stack.configure((config) => Object.assign(config, { "consortium:data": "keep" }));
+  await stack.forgetDestroyCheck();
   const destroy = ["destroy", "--yes", "--skip-preview", "--continue-on-error", "--stack", stack.name];
   expect((await stack.pulumi(...destroy)).stdout).toContain("No volume or key was deleted");
   await configureRaised();

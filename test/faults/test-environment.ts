@@ -10,6 +10,7 @@ import { ignoringPartners } from "../../dev/lab/partners/owner.js";
 import type { Operations } from "../../src/actions/fabric/specs.js";
 import { waitUntilQuorumHealthy } from "../../src/actions/gates/bootstrap.js";
 import { actions } from "../../src/actions/registry.js";
+import { withAccepted } from "../../src/actions/risks.js";
 import { withCommandContext } from "../../src/cli/runner.js";
 import { type CommandContext, quorumWithClient } from "../../src/operations/command-context.js";
 import { exportState, loadPlan, resolveStack, type StackRef } from "../../src/operations/stack/stack-ref.js";
@@ -228,9 +229,13 @@ export class TestEnvironment {
 
   /** Runs `pulumi destroy` on all unprotected resources. @throws Error if it fails */
   async destroyUnprotected(...args: string[]): Promise<void> {
-    const kept = (await this.plan()).data === "keep" ? ["--exclude-protected"] : [];
+    const isKept = (await this.plan()).data === "keep";
+    const kept = isKept ? ["--exclude-protected"] : [];
     const options = ["--yes", "--skip-preview", "--non-interactive", "--stack", this.stack.name];
-    const destroy = () => this.stack.pulumi("destroy", ...options, ...kept, ...args);
+    const destroy = () =>
+      withAccepted(this.stack.name, [isKept ? "outage" : "data-loss"], () =>
+        this.stack.pulumi("destroy", ...options, ...kept, ...args),
+      );
     assertSucceeded("pulumi destroy", await ignoringPartners(this.stack.name, destroy));
   }
 

@@ -4,6 +4,7 @@ import { copyFile, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
+import { withAccepted } from "../../src/actions/risks.js";
 import { checkoutPath } from "../../src/runtime/checkout.js";
 import { forgetServer } from "../../src/state/edits.js";
 import { withJournal } from "../../src/state/journal.js";
@@ -263,7 +264,9 @@ describe("with data: keep", full, () => {
   test("the machines are protected", async () => {
     await setMachines({ images: { s3: 2 } });
     await expect(stack.up()).rejects.toThrow("marked for protection");
-    await stack.pulumi("destroy", "--yes", "--skip-preview", "--exclude-protected");
+    await withAccepted("sim", ["outage"], () =>
+      stack.pulumi("destroy", "--yes", "--skip-preview", "--exclude-protected"),
+    );
     expect(await cloudChanges()).toEqual([]);
     await setMachines();
     await stack.up();

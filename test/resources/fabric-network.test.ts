@@ -146,6 +146,7 @@ describe("data", () => {
     );
     expect([...below].sort()).toEqual([
       "data-check",
+      "destroy-check",
       "test-bar.org5.example.com-ledger",
       "test-chaincode-on-p1",
       "test-chaincode-on-p2",

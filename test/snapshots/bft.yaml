@@ -1,6 +1,7 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: c68d215c89c2c17f
-  data-check: 78ee690677a69632
+  data-check: 90e8cdfba696191d
+  destroy-check: 380265f70a080930
   fabric-teardown: b8995b0f4cded0ec
   foo27.org5.example.com-quorum-check: 88533cfd929f022e
   orderer0.example.com-quorum-check: 60f8ae5e29836ab4
@@ -8,7 +9,7 @@ command:local:Command:
   orderer2.example.com-quorum-check: ef964d04cc55fc3e
   orderer3.example.com-quorum-check: 7088199c0a8ba93b
   peer0.org1.example.com-quorum-check: cd5c3faf59572936
-  records-check: 78ee690677a69632
+  records-check: 90e8cdfba696191d
   s1-prepare: 3d6a4591ef1aa384
   s2-prepare: e793c6724ed3c5db
   s3-prepare: 95260d0d3171d778

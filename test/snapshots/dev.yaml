@@ -1,13 +1,14 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: 4c6206997cc796d6
-  data-check: 237e6d6b7ab6fa4f
+  data-check: 3ed509d02c9f0fde
+  destroy-check: 474189c0eed41373
   fabric-teardown: ed45a2eef31b6862
   foo27.org5.example.com-quorum-check: 0c360f680c6e8e57
   orderer0.example.com-quorum-check: e4a79a3f4d9a2ea3
   orderer1.example.com-quorum-check: 9cb1be783748c8c5
   orderer2.example.com-quorum-check: b9dafbfea725b0b2
   peer0.org1.example.com-quorum-check: 59703b3190bec9b4
-  records-check: 237e6d6b7ab6fa4f
+  records-check: 3ed509d02c9f0fde
   s1-prepare: 1265019dcd63ebbd
   s2-prepare: e90283bf4237286c
   s3-prepare: 6ee3d906dbdb0baf

@@ -11,6 +11,7 @@ command:local:Command:
   c2-prepare: cdd434fd978c208e
   d1-prepare: 7e99bc25c96818fc
   d2-prepare: 6b391cb9d2924c88
+  destroy-check: c31e9699e51d3866
   exchange0-quorum-check: 3d333480f32b3a35
   exchange1-quorum-check: 044835bcffdbf408
   insurer0-quorum-check: 17e2c657b17e0b74

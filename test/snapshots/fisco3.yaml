@@ -3,14 +3,15 @@ command:local:Command:
   a2-prepare: 65a1fd07b603f04f
   a3-prepare: 371952791fefd9b0
   a4-prepare: 1ac174092740ac7f
-  data-check: 864ae26efbe327de
+  data-check: badef56b54aff021
+  destroy-check: cbfe162c71c664a6
   network-teardown: 1cae543cb1132ad9
   node0-quorum-check: 632fa8958554d5a0
   node1-quorum-check: 51dfec62494743fc
   node2-quorum-check: fda5572b8d4d07e1
   node3-quorum-check: 9305372923e4fd02
   node4-quorum-check: 7030597b982b2900
-  records-check: 864ae26efbe327de
+  records-check: badef56b54aff021
 consortium:fisco:ChainRecord:
   fisco-record: a5a9a2ccda42f722
 consortium:fisco:ConsensusMembership:

@@ -1,5 +1,6 @@
 command:local:Command:
-  data-check: a828ff29e11456da
+  data-check: 6e0a6126a1508b99
+  destroy-check: 79f43a78b2a9a63a
   f1-prepare: 0bcd82025d2c1760
   f2-prepare: c31019a3bb1fcfda
   f3-prepare: 2ee6f982ae895bb7
@@ -9,7 +10,7 @@ command:local:Command:
   node1-quorum-check: 5bf439ce0fdc5221
   node2-quorum-check: d016f19d380af335
   node3-quorum-check: aed0efa2a1a9e4de
-  records-check: a828ff29e11456da
+  records-check: 6e0a6126a1508b99
 consortium:fisco:ChainRecord:
   fisco-record: d0ca4619d2425eab
 consortium:fisco:ConsensusMembership:

@@ -4,7 +4,8 @@ command:local:Command:
   b3-prepare: 5291c33e794dac4a
   b4-prepare: 1f1b42256e447a21
   bar.org5.example.com-quorum-check: a2717ea009b39f65
-  data-check: 45dfefb4e0be08e7
+  data-check: be93a6fcb8a3c791
+  destroy-check: f7b0834243550318
   fabric-teardown: 16d34f911eb2600b
   foo27.org5.example.com-quorum-check: f32152ab5bf318e2
   kafka1-quorum-check: 748595dbe88f4df1
@@ -15,7 +16,7 @@ command:local:Command:
   orderer1.example.com-quorum-check: 449ddb2806ae33d7
   orderer2.example.com-quorum-check: 1a784ec22c878fbb
   peer0.org1.example.com-quorum-check: 2edde39932faf2ce
-  records-check: 45dfefb4e0be08e7
+  records-check: be93a6fcb8a3c791
   zookeeper1-quorum-check: 3366ded0acf1eae2
   zookeeper2-quorum-check: 7f67de325ea739ff
   zookeeper3-quorum-check: 97531ddff9c09539

@@ -1,13 +1,14 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: 2b5d7605a499f574
-  data-check: 4a8dd3a399493cae
+  data-check: 13e3f5146c226c5a
+  destroy-check: fcd7e37d83fbf245
   foo27.org5.example.com-quorum-check: 24168667476fe166
   namespace-claim: 5cfeb08344554a50
   orderer0.example.com-quorum-check: 170bd780b7cac010
   orderer1.example.com-quorum-check: 6778b49986eedb48
   orderer2.example.com-quorum-check: fd8fcc149ef1fa0d
   peer0.org1.example.com-quorum-check: 3d1b9a00aff26525
-  records-check: 4a8dd3a399493cae
+  records-check: 13e3f5146c226c5a
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: 32e3ab53fcdb29b1
   mychannel-anchors-Org5: e1b046cf8d13bfe3

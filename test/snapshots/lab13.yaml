@@ -1,6 +1,7 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: e16d50cd1a82f32b
-  data-check: f7c8d2ad1d0057b8
+  data-check: 04be0d6330867b2e
+  destroy-check: 01a45665a2c169d6
   fabric-teardown: e53e3eb0ae3c30e6
   foo27.org5.example.com-quorum-check: 047055c95164f3fb
   k1-prepare: 371cd68db0e830cd
@@ -21,7 +22,7 @@ command:local:Command:
   p2-prepare: 83e60c19038a3084
   p3-prepare: b343d992010e6573
   peer0.org1.example.com-quorum-check: 6522d9947b9f05b9
-  records-check: f7c8d2ad1d0057b8
+  records-check: 04be0d6330867b2e
   zk1-prepare: eefe8a0b19cabe9b
   zk2-prepare: a66ac20189b003ac
   zk3-prepare: 56d3bd5537d0fec2

@@ -1,5 +1,6 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: 074ae8d83b9e9c33
+  destroy-check: 55b4a5344adeca65
   fabric-teardown: 8e00d1247804aa37
   foo27.org5.example.com-quorum-check: 8013f1120cc8c3ff
   k1-prepare: 19c95e9b75c37bf3

@@ -1,13 +1,14 @@
 command:local:Command:
   bar.org5.example.com-quorum-check: 1399f0427c9907de
-  data-check: be58114a4ad240be
+  data-check: 59ac45dd0d628763
+  destroy-check: 31ec29a9eeaffb45
   fabric-teardown: 860ecbd509fa2e6c
   foo27.org5.example.com-quorum-check: 78cdca7e49296894
   orderer0.example.com-quorum-check: c3a368e58e5d3b85
   orderer0.org1.example.com-quorum-check: 7808c22ab83701bf
   orderer1.example.com-quorum-check: a12a898f8f640995
   peer0.org1.example.com-quorum-check: 755bf8f1e5ab7ff5
-  records-check: be58114a4ad240be
+  records-check: 59ac45dd0d628763
   s1-prepare: 95d97211d5356790
   s2-prepare: 061ffbd980a77a26
   s3-prepare: eb3475c5aa50c339

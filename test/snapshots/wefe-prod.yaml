@@ -1,4 +1,5 @@
 command:local:Command:
+  destroy-check: a4a3ee2b65b45946
   f1-prepare: 8ec6e026df440c4c
   f2-prepare: a1226e97751a268a
   f3-prepare: 09bb43ef7617ea16

@@ -105,19 +105,21 @@ ${reportExits}`,
 
 const mayTearDown: CliCommand = {
   name: "may-tear-down",
-  summary: "Check that a stack file sets data: delete",
+  summary: "Check that a workflow may delete a stack's data",
   details: `
+The stack file must set data: delete. Outside the trial tier, CONSORTIUM_ACCEPT must also be STACK:data-loss.
+
 Examples:
   npx consortium github may-tear-down --stack demo
 
 Exit status:
   0  a workflow may destroy the stack
-  1  the stack keeps its data
+  1  the stack keeps its data, or its loss is not accepted
   2  the stack file does not exist`,
   needs: "stack file",
   requiresStackName: true,
   async run({ stackRef }) {
-    const refusal = teardownRefusal(stackRef.file);
+    const refusal = teardownRefusal(stackRef.stack, stackRef.file);
     return refusal === undefined
       ? { text: `${stackRef.stack} may be torn down: its stack file sets data: delete\n` }
       : { notice: `${refusal}\n`, status: 1 };

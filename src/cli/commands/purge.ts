@@ -4,10 +4,10 @@ import type { CliCommand } from "../command.js";
 
 const details = `
 If consortium:data is set to keep, Pulumi protects the stack's volumes, keys and genesis block from deletion. To delete
-such a stack completely, run:
+such a stack completely, remove its workloads, and then permanently delete the retained data:
 
-  pulumi destroy --exclude-protected --stack prod    removes all workloads
-  npx consortium network purge --stack prod          permanently deletes the retained data
+  CONSORTIUM_ACCEPT=prod:outage pulumi destroy --exclude-protected --stack prod
+  npx consortium network purge --stack prod
 
 The command lists the volumes and asks you to confirm by typing the stack name. It then deletes the volumes, and
 unprotects and destroys the remaining resources. Deleted ledgers and keys cannot be recovered.

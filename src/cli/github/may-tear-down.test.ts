@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { withAccepted } from "../../actions/risks.js";
 import { teardownRefusal } from "./may-tear-down.js";
 
 let directory = "";
@@ -18,7 +19,7 @@ function stackFile(lines: string): string {
 
 test("a stack with data: delete may be torn down", () => {
   expect(
-    teardownRefusal(stackFile("config:\n  consortium:tier: trial\n  consortium:data: delete\n")),
+    teardownRefusal("x", stackFile("config:\n  consortium:tier: trial\n  consortium:data: delete\n")),
   ).toBeUndefined();
 });
 
@@ -29,9 +30,25 @@ test.each([
   { lines: "config:\n  other:data: delete\n", message: "no `config:` section with keys in the" },
   { lines: "config:\n  consortium:data: delete\n  consortium:data: keep\n", message: "duplicate key" },
 ])("teardown is refused with the message $message", ({ lines, message }) => {
-  expect(teardownRefusal(stackFile(lines))).toContain(message);
+  expect(teardownRefusal("x", stackFile(lines))).toContain(message);
 });
 
 test("teardown is refused for a stack without a stack file", () => {
-  expect(teardownRefusal(join(directory, "Pulumi.none.yaml"))).toContain("file not found");
+  expect(teardownRefusal("x", join(directory, "Pulumi.none.yaml"))).toContain("file not found");
+});
+
+test.each([
+  { config: "consortium:data: delete", stack: "x", refusal: "none" },
+  { config: "consortium:data: delete", stack: "y", refusal: "PULL_REQUEST_ACCEPT" },
+  {
+    config: "{consortium:data: delete, consortium:tier: economy}",
+    stack: "y",
+    refusal: "outside the trial tier",
+  },
+  { config: "consortium:data: keep", stack: "x", refusal: "only stacks with data: delete" },
+])("with $config, and data-loss accepted for stack $stack: $refusal", async ({ config, stack, refusal }) => {
+  const file = stackFile(`config:\n  ${config}\n`);
+  expect(
+    await withAccepted(stack, ["data-loss"], async () => teardownRefusal("x", file) ?? "none"),
+  ).toContain(refusal);
 });

@@ -1,4 +1,5 @@
 import { partnerCheck } from "../../actions/partners.js";
+import { acceptance, withAccepted } from "../../actions/risks.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { componentType } from "../../state/component.js";
 import type { StateExport } from "../../state/export.js";
@@ -6,6 +7,7 @@ import { limitedTo } from "../../state/export.js";
 import { unfinishedIn, unfinishedText, withJournal } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
 import { dependentResources, foreignResources, protectedInComponent } from "../../state/targets.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import { UsageError } from "../errors.js";
 import { type OperationRequest, operation, type Refusal, Refused, reachableQuorums } from "../operation.js";
 import { readCurrentState } from "../stack/current-state.js";
@@ -22,12 +24,12 @@ export const purgeOperation = operation("purge", {
     if (!stackRef.component) refuseForeignResources(state);
     const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(stackRef, state);
     if (decision.kind === "refuse")
-      throw new Refused([...decision.reasons, destroyFirst(stackRef, workloadTypes)], { removed: [] });
+      throw new Refused([...decision.reasons, destroyFirst(stackRef, plan, workloadTypes)], { removed: [] });
     refuseDependents(stackRef, state);
     await refusePartners(state);
     return { state, stackRef, decision, remove };
   },
-  procedure({ state, stackRef, decision, remove }, { journal }) {
+  procedure({ state, stackRef, decision, remove }, { journal, context: { plan } }) {
     const { volumes, bridges, others } = decision;
     const removed = [...volumes, ...bridges].map(({ server, name }) => `${server}/${name}`);
     return {
@@ -53,7 +55,10 @@ export const purgeOperation = operation("purge", {
         {
           name: "destroy",
           // By then, the state has a journal, which is protected too.
-          run: () => destroyProtectedResources(stackRef, withJournal(state, journal, new Date())),
+          run: () =>
+            withAccepted(plan.stack, ["data-loss", "outage"], () =>
+              destroyProtectedResources(stackRef, withJournal(state, journal, new Date())),
+            ),
         },
       ],
       finish: async () => ({ text: `${stackRef.stack} is purged\n` }),
@@ -62,12 +67,13 @@ export const purgeOperation = operation("purge", {
 });
 
 /** @param workloads their resource types, unqualified */
-function destroyFirst({ stack, component }: StackRef, workloads: readonly string[]): Refusal {
+function destroyFirst({ stack, component }: StackRef, plan: Plan, workloads: readonly string[]): Refusal {
   // --exclude-protected accepts no target, so it would also destroy the other resources of a user's program.
   const selection = component
     ? [...workloads.map((type) => `--target '**${componentType}**:${type}::**'`), "--target-dependents"]
     : ["--exclude-protected"];
-  const next = `pulumi destroy ${selection.join(" ")} --stack ${stack}`;
+  const accepted = acceptance(plan.stack, plan.data === "keep" ? "outage" : "data-loss");
+  const next = `${accepted} pulumi destroy ${selection.join(" ")} --stack ${stack}`;
   return { message: `Remove the workloads first: ${next}`, next };
 }
 

@@ -8,12 +8,14 @@ import { labEnvironment } from "../../../dev/lab/environment.js";
 import type { Inventory } from "../../../dev/lab/inventory.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { stateFolder } from "../../../dev/tools/environment.js";
+import { withAccepted } from "../../../src/actions/risks.js";
 import type { ChannelReport } from "../../../src/cli/fabric/verify.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import { eventFile } from "../../../src/operations/event-file.js";
 import type { DescribedBlock } from "../../../src/protocols/ledger.js";
 import { cachePath, checkoutPath } from "../../../src/runtime/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
+import { statusIn } from "../../../src/state/status.js";
 import type { ReferenceStack } from "../../../src/topology/testing/stack.js";
 import { createWorkspace } from "./workspace.js";
 
@@ -155,10 +157,18 @@ export class LabStack {
     });
   }
 
-  /** Runs `pulumi destroy` and removes the stack. @throws Error with the last output lines if it fails */
+  /** Removes the first check of a destroy from the state, which is then like one of 0.3.0 or of a failed first update. */
+  async forgetDestroyCheck(): Promise<void> {
+    const exported = JSON.parse((await this.pulumi("stack", "export", "--stack", this.name)).stdout);
+    const { urn = "" } = statusIn(exported).resources.get("destroy-check") ?? {};
+    const { code, stderr } = await this.pulumi("state", "delete", urn, "--yes", "--stack", this.name);
+    if (code !== 0) throw new Error(`pulumi state delete: ${stderr}`);
+  }
+
+  /** Runs `pulumi destroy`, in any tier, and removes the stack. @throws Error with the last output lines if it fails */
   async destroy(): Promise<void> {
-    const { code, stdout, stderr } = await this.pulumi(
-      ...["destroy", "--yes", "--skip-preview", "--remove", "--stack", this.name],
+    const { code, stdout, stderr } = await withAccepted(this.name, ["data-loss"], () =>
+      this.pulumi("destroy", "--yes", "--skip-preview", "--remove", "--stack", this.name),
     );
     if (code !== 0) throw new Error(`pulumi destroy: exit status ${code}\n${(stdout + stderr).slice(-3000)}`);
   }

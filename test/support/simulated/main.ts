@@ -22,6 +22,8 @@ const offline = [
   "fabric:GenesisBlock",
   "fabric:ManagedSettings",
   "fisco:GenesisRecord",
+  "data-check",
+  "destroy-check",
 ];
 
 const hostKeyOf = (machine: string) =>

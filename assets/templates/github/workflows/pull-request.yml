@@ -27,6 +27,8 @@ jobs:
     env:
       STACK: pr-${{ github.event.pull_request.number || inputs.number }}
       CONFIG: ${{ vars.PULL_REQUEST_CONFIG }}
+      # Outside the trial tier, this must be data-loss. Otherwise no network is created, because none could be destroyed.
+      ACCEPT: ${{ vars.PULL_REQUEST_ACCEPT }}
       IS_OPEN: ${{ github.event.pull_request.state == 'open' }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -52,9 +54,11 @@ jobs:
             echo "::error::the variable PULL_REQUEST_BACKEND_URL is not set; see node_modules/consortium/docs/guides/environments.md"
             exit 1
           fi
+          export CONSORTIUM_ACCEPT="$STACK:$ACCEPT"
           command=(destroy --remove)
           if [ "$IS_OPEN" = true ]; then
             npx consortium github may-tear-down --stack "$STACK" --config-file "$CONFIG"
+            unset CONSORTIUM_ACCEPT
             command=(up --suppress-outputs)
           fi
           pulumi stack select --create --non-interactive "$STACK"

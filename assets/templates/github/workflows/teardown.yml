@@ -1,4 +1,4 @@
-# Destroys a demo stack and its data. Triggered manually. The stack file must set `data: delete`.
+# Destroys a stack and its data. Triggered manually. The stack file must set `data: delete`.
 name: teardown
 on:
   workflow_dispatch:
@@ -11,8 +11,14 @@ on:
         description: Repeat the stack name to confirm. Its data will be deleted.
         required: true
         type: string
+      accept:
+        description: Outside the trial tier, enter data-loss to accept that the ledgers are deleted.
+        required: false
+        type: string
 permissions:
   contents: read
+env:
+  CONSORTIUM_ACCEPT: ${{ inputs.stack }}:${{ inputs.accept }}
 jobs:
   allowed:
     # Only from main: another branch could set `data: delete` for any stack.

@@ -175,6 +175,10 @@ export const kafkaInPods: Scenario = {
     await onKafka.run(stage);
     const before = await testEnv.stack.tryConsortium("ledger", "verify");
     findings.expectOutput(await testEnv.pulumiError("destroy", "--yes"), "protected");
+    findings.expectOutput(
+      await testEnv.pulumiError("destroy", "--yes", "--skip-preview"),
+      "No service was stopped",
+    );
     await testEnv.destroyUnprotected();
     findings.expect(
       (await kubectlInNamespace("get statefulsets,secrets --output=name")) === "",
