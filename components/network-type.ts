@@ -47,6 +47,8 @@ export interface NetworkComponent extends pulumi.Resource {
    * record. Resources that use the output therefore wait for that check.
    */
   afterGenesisCheck?<T>(value: pulumi.Output<T>): pulumi.Output<T>;
+  /** Refuses an update that would change committed data. It follows the revocations and the other refusals. */
+  checkLedgers?(): Promise<void>;
   /** Creates the network's services and returns its outputs. Call it once. */
   deployTo(target: DeploymentTarget, inputs: NetworkInputs): DeployedNetwork;
 }

@@ -42,6 +42,7 @@ import { MessagingPki } from "./pki/messaging-pki.js";
 import type { SignerContext } from "./pki/signer-issuer.js";
 import { FabricRecords } from "./records.js";
 import { CrlPublisher } from "./revocations.js";
+import { StateDatabases } from "./state-databases.js";
 import { trustRequests } from "./trust-requests.js";
 
 /**
@@ -60,6 +61,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   readonly #caDatabase: pulumi.Stash;
   readonly #pki: PkiPlan;
   readonly #crls: CrlPublisher;
+  readonly #databases: StateDatabases;
 
   constructor(
     name: string,
@@ -100,6 +102,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       { parent: this, protect, dependsOn: onlyAfterAll(signing.actions) },
     );
     this.#crls = new CrlPublisher(plan, previous, pki.publication, organizations);
+    this.#databases = new StateDatabases(plan, previous, organizations);
     this.#crls.record({ parent: this });
     this.#messaging =
       pki.messaging &&
@@ -138,6 +141,10 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     });
   }
 
+  checkLedgers(): Promise<void> {
+    return this.#databases.beforeUpdate();
+  }
+
   /** Creates the network's services and returns its outputs. Call it once. */
   deployTo(target: DeploymentTarget): DeployedNetwork {
     const plan = this.#plan;
@@ -148,7 +155,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
 
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
-    const rollout = peerRollout(this.#of(organizations), deployment);
+    const rollout = peerRollout(this.#of(organizations), deployment, this.#databases);
     const after = orderers ? [this.#crls.afterOrderers(orderers.healthGate)] : [];
     const peers = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
@@ -207,7 +214,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         material.genesisBlock,
         this.#genesis.result.apply((one) => (one as GenesisBlock).block),
       );
-    const records = new FabricRecords(plan.networks.fabric, deployedFabric(previous), {
+    const records = new FabricRecords(plan.networks.fabric, deployedFabric(previous), this.#databases, {
       parent: this,
       protect: plan.data === "keep",
     });

@@ -17,6 +17,7 @@ import { dataDirectories } from "./data-directories.js";
 import type { FabricDeployment } from "./deployment.js";
 import type { Organization } from "./organization.js";
 import { adminOf } from "./pki/organization-pki.js";
+import type { StateDatabases } from "./state-databases.js";
 
 /** The peers of one organisation, each with its CouchDB if it has one. */
 export class Peers extends Quorum {
@@ -63,6 +64,7 @@ export class Peers extends Quorum {
 export function peerRollout(
   organizations: readonly Organization[],
   { plan, previous, target: { network } }: FabricDeployment,
+  databases: StateDatabases,
 ): ChannelRollout {
   const admins = organizations.map(({ pki }) => ({ ...adminOf(pki), tlsCa: pki.tlsCaBundle }));
   const secrets = { admins };
@@ -73,6 +75,7 @@ export function peerRollout(
     channels: fabricAvailability.channels(plan, previous),
     // A CRL reaches the channels after the peers, and must not wait for the repair of another organisation's peer.
     isUrgent: unpublishedIn(plan.networks.fabric, issuedIn(previous)).revocations.length > 0,
+    checkLedgers: (peer, stage) => databases.checkPeer(peer, stage),
     readDiscovery: (peer) =>
       runAction({ action: "read-discovery", spec: discoverySpec(plan, peer), secrets }),
     awaitDiscovery: (peer, before) =>

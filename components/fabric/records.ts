@@ -19,18 +19,26 @@ import type { ActionResource } from "../action.js";
 import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
 import { withoutDependency } from "../outputs.js";
 import { StatusRecords, specOf } from "../status.js";
+import type { StateDatabases } from "./state-databases.js";
 
 /** Writes the status of a Fabric network. */
 export class FabricRecords {
   readonly #fabric: FabricPlan;
+  readonly #databases: StateDatabases;
   readonly #channels;
   readonly #chaincodes;
   readonly #sequences;
   readonly #sharing;
   readonly #versions;
 
-  constructor(fabric: FabricPlan, previous: DeployedFabric, opts: pulumi.CustomResourceOptions) {
+  constructor(
+    fabric: FabricPlan,
+    previous: DeployedFabric,
+    databases: StateDatabases,
+    opts: pulumi.CustomResourceOptions,
+  ) {
     this.#fabric = fabric;
+    this.#databases = databases;
     this.#channels = new StatusRecords(channelRecord, previous.channels, opts);
     this.#chaincodes = new StatusRecords(chaincodeRecord, previous.chaincodes, opts);
     this.#sequences = new StatusRecords(sequenceRecord, previous.sequences, opts);
@@ -81,6 +89,7 @@ export class FabricRecords {
           kind,
           peers: [...new Set([...(applied?.peers ?? []), ...peers])],
           paused,
+          ...(kind === "application" && { databases: this.#databases.recorded(peers) }),
           members,
           participants,
           genesisHash: (spec ?? applied)?.genesisHash,

@@ -21,6 +21,8 @@ export interface ChannelRolloutArgs {
   readonly previous: Status;
   /** Set if the update must proceed at the cost of an outage. */
   readonly isUrgent: boolean;
+  /** Fails if this update would change a member's records. It runs before the member stops, and when it is in sync. */
+  readonly checkLedgers: (member: string, stage: "stop" | "sync") => Promise<void>;
   /** Reads how the other nodes see a member. */
   readonly readDiscovery: (member: string) => Promise<unknown>;
   /** Waits until they see it again. @param before the result of `readDiscovery`, if it ran */
@@ -90,6 +92,11 @@ export class ChannelRollout {
     return failed;
   }
 
+  /** Runs when it is a member's turn, before it or its sidecars change. */
+  beforeChange(member: string): Promise<void> {
+    return this.#args.checkLedgers(member, "stop");
+  }
+
   /** Runs before a member stops. @throws Error if that would cause an avoidable outage */
   async beforeStop(member: PlannedService): Promise<void> {
     this.#discovered.set(member.name, await this.#args.readDiscovery(member.name));
@@ -101,6 +108,7 @@ export class ChannelRollout {
     if (!isLive()) return;
     const container = (await withoutDependency(inSync.result))?.container;
     if (container === undefined) return;
+    await this.#args.checkLedgers(name, "sync");
     // Only the health gate follows this wait, so a resumed update waits again.
     const isReplaced = this.#args.previous.quorums.some(
       ({ applied, containers }) =>

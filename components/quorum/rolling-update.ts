@@ -106,7 +106,8 @@ export class RollingUpdate {
   }
 
   async #beforeChange(member: GateMember): Promise<void> {
-    const { host, checks, newKeys } = this.#args;
+    const { host, checks, newKeys, channels } = this.#args;
+    await channels?.beforeChange(member.name);
     const newKey = newKeys?.get(member.name);
     if (newKey?.isDeployed === false) {
       await checks.requireMayRekey(member.name);

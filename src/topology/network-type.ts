@@ -127,6 +127,8 @@ export interface HistoryRules {
   revocationOf?(service: PlannedService, status: Status): Pick<PlannedService, "revocation">;
   /** Validates a plan whose identities are unchanged, and adds the network's history to it. */
   checkUpdate(plan: Plan, status: Status, now: Date): CheckedUpdate;
+  /** Describes the data that the update derives again from a ledger, for the summary. */
+  rebuiltData?(plan: Plan, status: Status): readonly string[];
   /** Returns its part of the summary of `consortium plan`. The status has no secrets. */
   predict(plan: Plan, status: Status, update: ComparedUpdate): Prediction | undefined;
 }

@@ -146,10 +146,9 @@ test("an image that could not be checked is reported, and checked before the fir
   await onHost("s2", "gpasswd -d deploy docker");
   await stack.configure((config) => {
     settings(config);
-    Object.assign(config["consortium:fabric"].organizations.Org5 ?? {}, {
-      stateDatabase: "couchdb",
-      peers: { bar: "s2" },
-    });
+    const { Org1 = {}, Org5 = {} } = config["consortium:fabric"].organizations;
+    Object.assign(Org1, { stateDatabase: "couchdb", peers: { peer0: "s2" } });
+    Object.assign(Org5, { stateDatabase: "couchdb", peers: { bar: "s2" } });
     Object.assign(config["consortium:images"] ?? {}, {
       references: { couchdb: "127.0.0.1:9/couchdb:3.4.3" },
     });

@@ -28,8 +28,10 @@ const word = /canary-[a-z-]+|(KEY|PASSWORD) of [^"\\]*/g;
 
 function withEverySecret(stack: ReferenceStack): Readonly<Record<string, unknown>> {
   const { fabric, images } = stack;
-  const { Org1 } = fabric.organizations;
-  if (!Org1) throw new Error("the stack has no Org1");
+  const organizations = Object.entries(fabric.organizations).map(([name, one]) => [
+    name,
+    { ...one, stateDatabase: "couchdb" },
+  ]);
   return withSecrets(stackSchema, {
     ...stack,
     accept: [],
@@ -42,7 +44,7 @@ function withEverySecret(stack: ReferenceStack): Readonly<Record<string, unknown
     fabric: {
       ...fabric,
       ordering: { ...fabric.ordering, tls: true },
-      organizations: { ...fabric.organizations, Org1: { ...Org1, stateDatabase: "couchdb" } },
+      organizations: Object.fromEntries(organizations),
     },
   }).raw;
 }

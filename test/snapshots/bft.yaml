@@ -119,7 +119,7 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: c969c32fe4bfcc7e
   fabric-orderer-endpoints: 949b5346afb9f980
-  mychannel-channel-status: 718b80397364e85b
+  mychannel-channel-status: ad553b2bfc8792b0
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: e556df73144e76a2

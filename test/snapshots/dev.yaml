@@ -114,7 +114,7 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 1e15e31d886747ed
-  mychannel-channel-status: 98560a6f53ca31ba
+  mychannel-channel-status: fcc1cc1a5a92724f
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: a710c7327d432f46

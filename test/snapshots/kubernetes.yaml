@@ -129,7 +129,7 @@ kubernetes:policy/v1:PodDisruptionBudget:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 33d8bbd209c74a7a
-  mychannel-channel-status: 471f37936a88da93
+  mychannel-channel-status: fc8d3ec402c9b364
   mychannel/mycc-chaincode-status: 81e4e52460e173cc
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: aa906d9540166dff

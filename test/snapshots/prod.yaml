@@ -158,7 +158,7 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
-  mychannel-channel-status: d9d757bf6bbfb5cd
+  mychannel-channel-status: 5fa5f2791f951aab
   mychannel/mycc-chaincode-status: 6b17b4b29b43001a
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: cf50e857417d6b59

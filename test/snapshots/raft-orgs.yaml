@@ -109,7 +109,7 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: f21c54928562aa30
   fabric-orderer-endpoints: 766a87b303aa8fc5
-  mychannel-channel-status: 4b39bf58b5c32c30
+  mychannel-channel-status: 68d9542748875642
   mychannel/mycc-chaincode-status: 04799532ca6e3f25
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
   orderers-version-status: d9438f9db7575cbd

@@ -32,6 +32,7 @@ export const fabricActions = {
     "fabric:ChaincodeApproval": async () => (await import("./chaincode/approve.js")).approveChaincode,
     "fabric:ChaincodeDefinition": async () => (await import("./chaincode/commit.js")).commitChaincode,
     "start-check": async () => (await import("./ledger/start-check.js")).startCheck,
+    "state-database-check": async () => (await import("./ledger/state-database-check.js")).stateDatabaseCheck,
     "exposure-check": async () => (await import("./ledger/revocation-check.js")).exposureCheck,
     "read-discovery": async () => (await import("./probes/discovery.js")).readDiscovery,
     "await-discovery": async () => (await import("./probes/discovery.js")).awaitDiscovery,

@@ -270,27 +270,26 @@ export class OrganizationClient {
     });
   }
 
-  /** Reads blocks 0 to `last` from a peer, each with the private data that it has. Waits for blocks that it lacks. */
+  /** Reads a range of blocks from a peer, each with the private data that it has. Waits for blocks that it lacks. */
   async deliverWithPrivateData(
     { node, tlsCaCertificate }: Target,
     channel: string,
-    last: number,
-    onBlock: (number: number, delivered: peer.BlockAndPrivateData) => void,
+    { first, last }: { readonly first: number; readonly last: number },
+    onBlock: (number: number, delivered: peer.BlockAndPrivateData) => "continue" | "stop",
   ): Promise<void> {
     const at = (number: number) =>
       create(orderer.SeekPosition, { specified: create(orderer.SeekSpecified, { number }) });
-    const seek = create(orderer.SeekInfo, { start: at(0), stop: at(last) });
+    const seek = create(orderer.SeekInfo, { start: at(first), stop: at(last) });
     const reader = readerOf(this.#identity);
     const origin = { timestamp: new Date(), nonce: randomBytes(24) };
     const request = await signAs(reader, ordererEnvelope("DELIVER_SEEK_INFO", channel, origin, reader, seek));
-    let next = 0;
+    let next = first;
     const isLast = (bytes: Uint8Array) => {
       const response = peer.DeliverResponse.deserializeBinary(bytes);
       const delivered = response.getBlockAndPrivateData();
       if (delivered?.getBlock()?.getHeader()?.getNumber() !== next)
         throw new Error(`block ${next} was not delivered (status ${response.getStatus()})`);
-      onBlock(next, delivered);
-      return next++ === last;
+      return onBlock(next, delivered) === "stop" || next++ === last;
     };
     const stream = await (await this.#runtime.to(this.#located(node))).dial(node.address, node.port);
     const server = { name: node.name, ca: tlsCaCertificate };

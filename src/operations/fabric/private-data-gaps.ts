@@ -22,10 +22,11 @@ export async function readGaps(
   if (!organization || !target) throw new Error("the stack's outputs do not have that peer");
   const gaps = new Map<string, number>();
   await asUser({ operations, deadlineSeconds: 60 }, organization, (client) =>
-    client.deliverWithPrivateData(target, channel, height - 1, (number, delivered) => {
+    client.deliverWithPrivateData(target, channel, { first: 0, last: height - 1 }, (number, delivered) => {
       if (number % progressBlocks === 0)
         logProgress(`checking the private data of ${peer} in ${channel}: block ${number} of ${height}`);
       for (const collection of missingPrivateData(delivered)) gaps.set(collection, number);
+      return "continue";
     }),
   );
   return gaps;

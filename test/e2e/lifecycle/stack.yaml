@@ -3,7 +3,6 @@
 config:
   consortium:tier: trial
   consortium:data: delete
-  consortium:accept: [state-database-mixed]
   consortium:overrides:
     peer0.org3.example.com: {cpus: 0.25, cpuLimit: 1.5, env: {GOGC: "200"}}
   consortium:monitoring: {server: s4, caFile: receiver-ca.pem}
@@ -19,7 +18,8 @@ config:
         domain: org1.example.com
         peers: {peer0: s2}
         users: [User1, {name: Writer, attributes: {role: writer}}]
-      Org3: {domain: org3.example.com, peers: {peer0: s1}}
+        stateDatabase: couchdb
+      Org3: {domain: org3.example.com, peers: {peer0: s1}, stateDatabase: couchdb}
       Org5:
         domain: org5.example.com
         peers: {peer0: s3}

@@ -108,12 +108,16 @@ export const couchdbChanged: Scenario = episodeScenario(
     restarted,
     volumeLost,
     unknownDatabase,
-    applyChange({
-      title: "an organisation switches from LevelDB to CouchDB",
-      interrupts: true,
-      edit(config) {
-        organizationOf(config, "Org1").stateDatabase = "couchdb";
-      },
-    }),
+    ...(["goleveldb", "couchdb"] as const).map((stateDatabase) =>
+      applyChange({
+        title: `the organisations switch to ${stateDatabase}`,
+        interrupts: true,
+        edit(config) {
+          for (const name of ["Org1", "Org5"]) organizationOf(config, name).stateDatabase = stateDatabase;
+          // LevelDB has no indexes.
+          if (stateDatabase === "goleveldb") redefineChaincode(config, { indexes: {} });
+        },
+      }),
+    ),
   ],
 );

@@ -75,12 +75,15 @@ export const decode = {
   }),
 };
 
+/** Returns each occurrence of a length-delimited field in these messages. @throws Error if one is malformed */
+export function valuesAt(field: number, messages: readonly Uint8Array[]): Uint8Array[] {
+  return messages
+    .flatMap((message) => [...fieldsOf(message)])
+    .flatMap(([number, value]) => (number === field && typeof value === "object" ? [value] : []));
+}
+
 /** Returns the organisations' groups of a `ConfigEnvelope` that have unknown fields outside the content of their values. */
 export function groupsWithUnknownFields(envelope: Uint8Array): { section: string; name: string }[] {
-  const valuesAt = (field: number, messages: readonly Uint8Array[]) =>
-    messages
-      .flatMap((message) => [...fieldsOf(message)])
-      .flatMap(([number, value]) => (number === field && typeof value === "object" ? [value] : []));
   const subgroups = (parent: readonly Uint8Array[]) =>
     valuesAt(2, parent).map((entry) => ({
       name: Buffer.from(valuesAt(1, [entry]).at(-1) ?? []).toString(),

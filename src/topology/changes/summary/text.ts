@@ -156,7 +156,7 @@ function knownRows(plan: Plan, changes: Changes): SummaryRows | undefined {
     ...lines,
     note: changes.isPartial ? ["this run has --target, and applies only some of these changes"] : [],
     outage: outages.length > 0 ? outages : [unknown.length > 0 ? "depends on what is unknown" : "none"],
-    data: [dataText(changes)],
+    data: [dataText(plan, changes)],
     signers: signers.length > 0 ? [list(signers, Infinity)] : [],
   };
 }
@@ -284,7 +284,10 @@ function outageLines(plan: Plan, changes: Changes): readonly string[] {
   ].filter(Boolean);
 }
 
-function dataText({ removed, deletedKeys, deletedMachines = [], previous = emptyStatus }: Changes): string {
+function dataText(
+  plan: Plan,
+  { removed, deletedKeys, deletedMachines = [], previous = emptyStatus }: Changes,
+): string {
   const isOnDeleted = (name: string) =>
     appliedPlan(previous)?.services.some((one) => one.name === name && deletedMachines.includes(one.server));
   const kept = removed.filter(({ name, hasData }) => hasData && !isOnDeleted(name)).map(({ name }) => name);
@@ -294,6 +297,7 @@ function dataText({ removed, deletedKeys, deletedMachines = [], previous = empty
       : []),
     ...(deletedKeys.length > 0 ? [`DELETES the private keys ${list(deletedKeys)}`] : []),
     ...(kept.length > 0 ? [`the volumes of ${list(kept)} are kept`] : []),
+    ...networkTypes.flatMap(({ history }) => history?.rebuiltData?.(plan, previous) ?? []),
   ];
   return parts.join("; ") || "nothing is deleted";
 }

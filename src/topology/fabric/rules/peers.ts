@@ -84,12 +84,12 @@ export const anchorMissing: Rule<FabricSettings> = {
   },
 };
 
-/** All peers of a channel use the same kind of state database. Otherwise a rich query works on some of them only. */
+/** Only a channel that is deployed with both databases can have this warning without the error `state-database-uniform`. */
 export const stateDatabaseMixed: Rule<FabricSettings> = {
   id: "state-database-mixed",
   severity: "warning",
   holds: "all organisations of a channel must use the same type of state database",
-  source: "Fabric docs, couchdb_as_state_database.rst: rich queries need CouchDB",
+  source: "Fabric docs, couchdb_as_state_database.rst; only CouchDB rejects some keys and values",
   check({ organizations, channels }, at) {
     return Object.entries(channels).flatMap(([name, channel]) => {
       const members = [...new Set(channel.organizations)].flatMap((member) => {
@@ -98,11 +98,12 @@ export const stateDatabaseMixed: Rule<FabricSettings> = {
       });
       if (new Set(members.map(({ kind }) => kind)).size < 2) return [];
       return at(["channels", name, "organizations"], {
-        message: "a chaincode's rich query succeeds on some of the channel's peers and fails on others",
+        message:
+          "a write of a key or JSON field that starts with _ is valid only on the goleveldb peers, so the peers' states can differ permanently. Rich queries work only on the others",
         found: members.map(({ member, kind }) => `${member} ${kind}`).join(", "),
         allowed: "goleveldb for all, or couchdb for all",
         remedy:
-          "give the organisations the same stateDatabase; if no chaincode uses rich queries, add state-database-mixed to consortium:accept",
+          "give the organisations the same stateDatabase; for a deployed channel whose endorsement policies always need a couchdb peer, you can add state-database-mixed to consortium:accept",
       });
     });
   },

@@ -53,6 +53,8 @@ export const channelRecord = {
         peers: names.optional(),
         /** Those of them that were taken off it. */
         paused: names.optional(),
+        /** The state database of each of its current peers, whose ledgers were checked if it changed. */
+        databases: z.record(z.string(), z.enum(["goleveldb", "couchdb"])).optional(),
       })
       .optional(),
     removed,
