@@ -95,6 +95,7 @@ export function createNetworks(
           if (refusal) throw refusal;
           await stack.machines?.beforePreflight();
           await refusePrematureCertificates();
+          for (const { network } of networks) await network.checkLedgers?.();
           return known;
         }),
     revision: (network, checked) => {

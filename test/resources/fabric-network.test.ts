@@ -1,17 +1,17 @@
 import { homedir } from "node:os";
 import { beforeAll, describe, expect, test } from "vitest";
-import { withCouchdb } from "../../src/topology/testing/stack.js";
 import { isComponent, maskSecrets, type Registration, runProgram } from "./program.js";
-import { referencedStack } from "./stack.js";
+import { couchdbStack } from "./stack.js";
 
 const container = "docker:index/container:Container";
+const peers = ["bar.org5.example.com", "foo27.org5.example.com", "peer0.org1.example.com"];
 const volume = "docker:index/volume:Volume";
 const localCommand = "command:local:Command";
 
 let all: Registration[] = [];
 beforeAll(async () => {
   // The stack includes a CouchDB, so that its secrets include a password.
-  all = await runProgram("test", withCouchdb(referencedStack()));
+  all = await runProgram("test", couchdbStack());
 }, 120_000);
 
 function ofType(type: string): Registration[] {
@@ -28,6 +28,8 @@ describe("a container", () => {
   test("is created through the Docker provider of its own server", () => {
     expect(Object.fromEntries(ofType(container).map(({ name, provider }) => [name, provider]))).toEqual({
       "test-bar.org5.example.com": "p3-docker",
+      "test-couchdb-bar.org5.example.com": "p3-docker",
+      "test-couchdb-foo27.org5.example.com": "p2-docker",
       "test-couchdb-peer0.org1.example.com": "p1-docker",
       "test-foo27.org5.example.com": "p2-docker",
       "test-kafka1": "k1-docker",
@@ -59,7 +61,7 @@ describe("a container", () => {
   // Before Pulumi replaces a container, it deletes the container's dependents. Dependencies between quorum members
   // would therefore stop the whole quorum at once. A peer, however, must stop before its state database.
   test("uses no output of another container, except that a peer uses its state database's id", () => {
-    const taken = { "test-peer0.org1.example.com": ["test-couchdb-peer0.org1.example.com"] };
+    const taken = Object.fromEntries(peers.map((peer) => [`test-${peer}`, [`test-couchdb-${peer}`]]));
     const names = ofType(container).map(({ name }) => name);
     const from = (part: (one: Registration) => (other: string) => boolean) =>
       Object.fromEntries(
@@ -110,8 +112,14 @@ describe("a container", () => {
     { member: "test-kafka4", gates: ["kafka-ready", "kafka3-in-sync"] },
     { member: "test-orderer0.example.com", gates: ["orderers-ready"] },
     { member: "test-orderer2.example.com", gates: ["orderer1.example.com-in-sync", "orderers-ready"] },
-    { member: "test-bar.org5.example.com", gates: ["peers-Org5-ready"] },
-    { member: "test-foo27.org5.example.com", gates: ["bar.org5.example.com-in-sync", "peers-Org5-ready"] },
+    {
+      member: "test-bar.org5.example.com",
+      gates: ["couchdb-bar.org5.example.com-ready", "peers-Org5-ready"],
+    },
+    {
+      member: "test-foo27.org5.example.com",
+      gates: ["bar.org5.example.com-in-sync", "couchdb-foo27.org5.example.com-ready", "peers-Org5-ready"],
+    },
   ])("$member waits for $gates", ({ member, gates }) => {
     expect(named(member).dependsOn.filter((name) => /-(ready|in-sync)$/.test(name))).toEqual(gates);
   });
@@ -120,7 +128,7 @@ describe("a container", () => {
 describe("data", () => {
   test("is retained when its resource is deleted, and is not protected with `data: delete`", () => {
     const volumes = ofType(volume);
-    expect(volumes).toHaveLength(17);
+    expect(volumes).toHaveLength(19);
     for (const { name, retainOnDelete, protect } of volumes)
       expect([name, retainOnDelete, protect]).toEqual([name, true, false]);
   });
@@ -151,8 +159,7 @@ describe("data", () => {
       "test-chaincode-on-p1",
       "test-chaincode-on-p2",
       "test-chaincode-on-p3",
-      "test-couchdb-peer0.org1.example.com",
-      "test-couchdb-peer0.org1.example.com-data",
+      ...peers.flatMap((peer) => [`test-couchdb-${peer}`, `test-couchdb-${peer}-data`]),
       "test-foo27.org5.example.com-ledger",
       "test-kafka1-data",
       "test-kafka2-data",
@@ -190,17 +197,14 @@ describe("a key or password", () => {
     const keysOf = (name: string) =>
       [...new Set(JSON.stringify(named(name).inputs).match(/(KEY|PASSWORD) of [^"\\]+/g))].sort();
     const expected: Record<string, string[]> = {
-      "test-couchdb-peer0.org1.example.com": ["PASSWORD of couchdb-peer0.org1.example.com-password"],
-      "test-peer0.org1.example.com": [
-        "KEY of peer0.org1.example.com-identity-key",
-        "KEY of peer0.org1.example.com-tls-key",
-        "PASSWORD of couchdb-peer0.org1.example.com-password",
-      ],
       ...Object.fromEntries(
-        ["bar.org5", "foo27.org5"].map((peer) => [
-          `test-${peer}.example.com`,
-          [`KEY of ${peer}.example.com-identity-key`, `KEY of ${peer}.example.com-tls-key`],
-        ]),
+        peers.flatMap((peer) => {
+          const password = `PASSWORD of couchdb-${peer}-password`;
+          return [
+            [`test-couchdb-${peer}`, [password]],
+            [`test-${peer}`, [`KEY of ${peer}-identity-key`, `KEY of ${peer}-tls-key`, password]],
+          ];
+        }),
       ),
       ...Object.fromEntries(
         ["orderer0", "orderer1", "orderer2"].map((orderer) => [

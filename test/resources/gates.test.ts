@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from "vitest";
 import { planNetwork } from "../../src/topology/plan/plan.js";
-import { settingsOf, withCouchdb } from "../../src/topology/testing/stack.js";
+import { settingsOf } from "../../src/topology/testing/stack.js";
 import { isComponent, type Registration, runProgram } from "./program.js";
-import { referencedStack } from "./stack.js";
+import { couchdbStack } from "./stack.js";
 
-const stack = withCouchdb(referencedStack());
+const stack = couchdbStack();
 const plan = planNetwork(settingsOf(stack), { stack: "test" });
 let all: Registration[] = [];
 beforeAll(async () => {

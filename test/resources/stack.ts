@@ -24,3 +24,11 @@ export function referencedStack(): ReferenceStack {
     },
   };
 }
+
+/** Returns that network with CouchDB for every peer. */
+export function couchdbStack(): ReferenceStack {
+  const stack = referencedStack();
+  for (const organization of Object.values(stack.fabric.organizations))
+    organization.stateDatabase = "couchdb";
+  return stack;
+}
