@@ -1,9 +1,11 @@
-import { randomBytes } from "node:crypto";
+import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import { stringify } from "yaml";
+import { dirname, join } from "node:path";
+import { parse, stringify } from "yaml";
 import { UsageError } from "../../operations/errors.js";
 import { alertmanagerIn, deliverySeconds, sendTestAlert } from "../../operations/inspect/notifications.js";
+import { addToGitignore, requireReplaceable } from "../../operations/output-file.js";
 import { loadPlan, readOutput } from "../../operations/stack/stack-ref.js";
 import { listText } from "../../operations/text/lines.js";
 import { failFast } from "../../runtime/connection-pool.js";
@@ -15,18 +17,41 @@ import { scrapeConfig } from "../../topology/plan/monitoring/plan.js";
 import type { TlsFiles } from "../../topology/plan/monitoring/types.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 
+/** Checks whether a file is an earlier export of the same stack. @param content the next export of that file */
+function isEarlierExport(path: string, content: string): boolean {
+  const text = readFileSync(path, "utf8");
+  if (text === content) return true;
+  if (path.endsWith(".crt")) return new X509Certificate(text).issuer === new X509Certificate(content).issuer;
+  if (path.endsWith(".key"))
+    return new X509Certificate(readFileSync(join(dirname(path), "client.crt"))).checkPrivateKey(
+      createPrivateKey(text),
+    );
+  // A job or a group that the user has added would be lost.
+  const namesIn = ({ uid, groups = [], scrape_configs: jobs = [] }: ExportedNames) =>
+    String([uid, ...groups.map(({ name }) => name), ...jobs.map(({ job_name }) => job_name)]);
+  return namesIn(parse(text)) === namesIn(parse(content));
+}
+
+interface ExportedNames {
+  readonly uid?: string;
+  readonly groups?: readonly { readonly name: string }[];
+  readonly scrape_configs?: readonly { readonly job_name: string }[];
+}
+
 const exportFiles: CliCommand<{ readonly withKey?: true }> = {
   name: "export",
   summary: "Write the scrape configuration, the alerting rules and a Grafana dashboard",
   details: `
-Writes these files, and replaces earlier ones. Export them again after you add, move or remove a node.
+Writes these files. It replaces an earlier export of the stack, and refuses to replace any other file. Export them again
+after you add, move or remove a node.
 
   scrape.yml       an entry for scrape_configs
   rules.yml        a file for rule_files
   dashboard.json   a dashboard to import into Grafana
 
 With --with-key, it also writes ca.crt, client.crt and client.key, which scrape.yml expects in
-/etc/prometheus/consortium-STACK. Export them again after pulumi up has renewed the certificate.
+/etc/prometheus/consortium-STACK, and adds client.key to the directory's .gitignore. Export them again after pulumi up has
+renewed the certificate.
 
 Examples:
   npx consortium monitoring export monitoring --stack prod
@@ -34,7 +59,7 @@ Examples:
 
 Exit status:
   0  success
-  2  the stack has no monitoring, its outputs could not be read, or the export of the key could not be recorded`,
+  2  the stack has no monitoring, its outputs could not be read, another file is in the way, or the export of the key could not be recorded`,
   needs: "stack",
   configure: (command) =>
     command
@@ -55,17 +80,18 @@ Exit status:
       "rules.yml": stringify(ruleGroupsOf(subject), { lineWidth: 0 }),
       "dashboard.json": `${JSON.stringify(grafanaDashboard(subject), null, 2)}\n`,
       ...(client && {
-        ".gitignore": "/client.key\n",
         "ca.crt": client.ca,
         "client.crt": client.certificate,
         "client.key": client.key,
       }),
     }).map(([name, content]) => ({ path: join(directory, name), content }));
+    for (const { path, content } of files) requireReplaceable(path, () => isEarlierExport(path, content));
     const paths = files.map(({ path }) => path);
     const report = { stack: stackRef.stack, files: paths };
     show(`${listText(`stack ${stackRef.stack}: write these files`, paths)}\n`);
     const apply = async () => {
       await mkdir(directory, { recursive: true });
+      if (client) addToGitignore(directory, "client.key");
       for (const { path, content } of files) {
         // An existing file would keep its mode.
         await rm(path, { force: true });

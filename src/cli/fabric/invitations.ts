@@ -1,5 +1,6 @@
 /** Writes and accepts invitations to channels. */
 
+import { readFileSync } from "node:fs";
 import type { common } from "@hyperledger/fabric-protos";
 import { queryAllCommitted } from "../../actions/fabric/chaincode/lifecycle.js";
 import { queryPeerHeight } from "../../actions/fabric/peers.js";
@@ -10,11 +11,12 @@ import { UsageError } from "../../operations/errors.js";
 import { asCaller, selectCaller, selectNamed } from "../../operations/fabric/caller.js";
 import { readOperations } from "../../operations/fabric/operations.js";
 import type { Outcome } from "../../operations/outcome.js";
+import { requireReplaceable } from "../../operations/output-file.js";
 import {
   exportOutcome,
   fingerprintPrompt,
   fromFile,
-  partnersDirectory,
+  newCopyPath,
   projectPath,
   replacementLines,
   sealedText,
@@ -144,6 +146,7 @@ function readChannel(
 /** Writes only block 0, for an owner who uses Fabric's own tools. */
 function genesisBlockOutcome(name: string, mspId: string, out: string, content: InvitationFile): Outcome {
   const block = Buffer.from(content.genesisBlock, "base64");
+  requireReplaceable(out, () => readFileSync(out).equals(block));
   const report = { file: out, fingerprint: sha256(block), hosts: content.hosts };
   const lines = [
     ...Object.entries(content.hosts).map(([host, address]) => `its nodes must resolve ${host} to ${address}`),
@@ -316,7 +319,7 @@ export async function accept(
     declared.filter(({ mspId }) => !joined.includes(mspId)),
   );
   const confirm = fingerprintPrompt(path, fingerprint, options.fingerprint);
-  const file = fabric.channels[channel]?.invitation ?? `${partnersDirectory}/${channel}.invitation.json`;
+  const file = fabric.channels[channel]?.invitation ?? newCopyPath(stackRef, `${channel}.invitation.json`);
   const definitions = Object.entries(chaincodes).map(
     ([name, definition]) => `chaincode ${name}: ${definition}`,
   );

@@ -84,6 +84,12 @@ test("org import adds the partner once, keeps the stack file's comments, and ref
   await expect(run("older.json")).rejects.toThrow("older than the bundle of Partner");
 });
 
+test("org import does not replace another file in the partners' directory", async () => {
+  const { run, stack } = await importing({ "sent.json": bundleText(org5), "partners/Partner.json": "{}" });
+  await expect(run()).rejects.toThrow("partners/Partner.json exists");
+  expect(stack()).toBe(stackFile);
+});
+
 const msp = {
   "msp/cacerts/ca.pem": org5.caCertificate,
   "msp/tlscacerts/ca.pem": org5.tlsCaCertificate,

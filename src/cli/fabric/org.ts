@@ -12,7 +12,7 @@ import {
   exportOutcome,
   fingerprintPrompt,
   fromFile,
-  partnersDirectory,
+  newCopyPath,
   projectPath,
   sealedText,
 } from "../../operations/stack/exchange.js";
@@ -258,7 +258,7 @@ admission; afterwards, only the partner changes them. Import a bundle again when
       partner,
       ...(mspId === undefined && { text }),
     });
-    const file = fabric.partners[name]?.bundle ?? `${partnersDirectory}/${name}.json`;
+    const file = fabric.partners[name]?.bundle ?? newCopyPath(stackRef, `${name}.json`);
     const nodes = [...bundle.peers, ...bundle.orderers].map((endpoint) => {
       const address = bundle.hosts[parseEndpoint(endpoint).host];
       return `${bundle.peers.includes(endpoint) ? "peer" : "orderer"} ${endpoint}${address ? ` at ${address}` : ""}`;

@@ -9,7 +9,7 @@ import {
   exportOutcome,
   fingerprintPrompt,
   fromFile,
-  partnersDirectory,
+  newCopyPath,
   projectPath,
   replacementLines,
 } from "../../operations/stack/exchange.js";
@@ -153,7 +153,7 @@ async function importFile(
   const copy =
     present && present !== pending
       ? present
-      : `${partnersDirectory}/${stackRef.label}-${joins ? "invitation" : agency}.json`;
+      : newCopyPath(stackRef, `${stackRef.label}-${joins ? "invitation" : agency}.json`);
   const chain = await planWith(stackRef, { path, fingerprint }, joins ? undefined : agency);
   const before =
     copy === present && (await loadPlanAndSettings(stackRef).catch(() => undefined))?.plan.networks.fisco;

@@ -1,13 +1,15 @@
-import { createReadStream, createWriteStream } from "node:fs";
-import { mkdir, rename, rm, writeFile } from "node:fs/promises";
+import { createReadStream, createWriteStream, readFileSync } from "node:fs";
+import { mkdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { Option } from "commander";
+import { writePublicFile } from "../../artifacts/exchanged-file.js";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { parseCpuType } from "../../config/cpu-type.js";
 import { formatPath } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { UsageError } from "../../operations/errors.js";
+import { fileStartsWith, requireReplaceable } from "../../operations/output-file.js";
 import { joinLines } from "../../operations/text/lines.js";
 import { sizeText } from "../../operations/text/size.js";
 import { table } from "../../operations/text/table.js";
@@ -24,7 +26,8 @@ registry. Use the directory there as images.archives. The archives also work wit
 For an image that is built from a release archive, the command writes that archive and the base image.
 
 Images are downloaded by the digests in the lock file; images without an entry are pinned first. Archives that are up
-to date are skipped, so you can rerun the command after a failure. It accesses registries like images pin.
+to date are skipped, so you can rerun the command after a failure. It replaces no archive that it has not written, and
+accesses registries like images pin.
 
 Examples:
   npx consortium images export --stack prod archives
@@ -92,14 +95,21 @@ export const exportImages: CliCommand<{ readonly arch?: string }> = {
     const fileOf = (key: string) => join(directory, `${key.replaceAll(" ", "-")}.tar.gz`);
     for (const { name, key, location, content } of releases)
       report.push({ name, image: location, file: fileOf(key), bytes: content.length });
+    for (const { key, content } of releases)
+      requireReplaceable(fileOf(key), (path) => readFileSync(path).equals(content));
+    const upToDate = new Set<string>();
+    for (const { manifest, file } of archives) {
+      const present = await readArchive(file).catch(() => undefined);
+      if (present?.id === manifest.config.digest) upToDate.add(file);
+      else requireReplaceable(file, isExportedArchive);
+    }
     const rows = report.map(({ file, image, bytes }) => [file, image.replace(/@.*/, ""), sizeText(bytes)]);
     const apply = async () => {
       writeLock(stack, pinned, releases);
       await mkdir(directory, { recursive: true });
-      for (const { key, content } of releases) await writeFile(fileOf(key), content);
+      for (const { key, content } of releases) writePublicFile(fileOf(key), content);
       for (const { source, remote, manifest, file } of archives) {
-        const present = await readArchive(file).catch(() => undefined);
-        const current = present?.id === manifest.config.digest;
+        const current = upToDate.has(file);
         if (!current) await writeArchive(file, source.image, remote, manifest);
         show(`${file}: ${current ? "up to date" : `downloaded ${source.image}`}\n`);
       }
@@ -134,6 +144,11 @@ function architectureOf({ servers }: LoadedSettings): string {
   return arch;
 }
 
+const ociLayout = Buffer.from(JSON.stringify({ imageLayoutVersion: "1.0.0" }));
+
+/** `docker save` starts with another entry, so an image that the user has built is not mistaken for an export. */
+const isExportedArchive = (path: string) => fileStartsWith(path, fileHeader("oci-layout", ociLayout.length));
+
 /** Writes an archive in the layout of `docker save` since Docker Engine 25. It gets its name only when it is complete. */
 async function writeArchive(
   file: string,
@@ -151,7 +166,7 @@ async function writeArchive(
   const annotations = Object.fromEntries(tags.map((tag) => ["io.containerd.image.name", tag]));
   const json = (value: unknown) => Buffer.from(JSON.stringify(value));
   const documents = {
-    "oci-layout": json({ imageLayoutVersion: "1.0.0" }),
+    "oci-layout": ociLayout,
     "index.json": json({ schemaVersion: 2, manifests: [{ mediaType, ...own, annotations }] }),
     "manifest.json": json([{ Config: pathOf(config), RepoTags: tags, Layers: layers.map(pathOf) }]),
     [pathOf(own)]: bytes,

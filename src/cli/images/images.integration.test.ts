@@ -236,6 +236,19 @@ test.each([
   },
 );
 
+test("export replaces its own earlier archive, and no other file", async () => {
+  await run("export $OUT", fromPlain());
+  expect(await run("export $OUT --arch arm64", fromPlain())).toContain("downloaded");
+  for (const name of ["base-ubuntu.tar", release]) {
+    const file = join(folder, "out", name);
+    writeFileSync(file, "my own build");
+    await expect(run("export $OUT", fromPlain())).rejects.toThrow(`${name} exists`);
+    expect(readFileSync(file, "utf8")).toBe("my own build");
+    rmSync(file);
+  }
+  expect(await run("export $OUT", fromPlain())).toContain("downloaded");
+});
+
 test("export follows token authentication and redirects, and keeps nothing of a damaged layer", async () => {
   let damaged = true;
   const tokensAtStorage: unknown[] = [];

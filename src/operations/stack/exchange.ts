@@ -1,11 +1,13 @@
 /** Reads and writes the files that owners exchange, for the commands of all network types. */
 
+import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { Option } from "commander";
 import { writePublicFile } from "../../artifacts/exchanged-file.js";
-import { InvalidFileError, maxExchangedBytes, type Sealed } from "../../protocols/exchange.js";
+import { InvalidFileError, kindOf, maxExchangedBytes, type Sealed } from "../../protocols/exchange.js";
 import { UsageError } from "../errors.js";
 import type { Change, Outcome } from "../outcome.js";
+import { requireReplaceable } from "../output-file.js";
 import { programFolderOf } from "./project.js";
 import type { StackRef } from "./stack-ref.js";
 
@@ -15,6 +17,13 @@ export const partnersDirectory = "partners";
 /** Returns the absolute path of a file that a stack file refers to. */
 export function projectPath({ folder }: StackRef, path: string): string {
   return resolve(programFolderOf(folder), path);
+}
+
+/** Returns the path for the copy of a newly imported file. @throws UsageError if a file of the user's is there */
+export function newCopyPath(stackRef: StackRef, name: string): string {
+  const file = `${partnersDirectory}/${name}`;
+  requireReplaceable(projectPath(stackRef, file), (path) => kindOf(readFileSync(path, "utf8")) !== undefined);
+  return file;
 }
 
 /** Returns the text of an exchanged JSON file. */
@@ -36,6 +45,7 @@ export function exportOutcome(subject: string, path: string, file: Sealed<object
     throw new UsageError(
       `${subject} exceeds the ${maxExchangedBytes / 1024 ** 2} MiB that its recipient accepts; nothing was written`,
     );
+  requireReplaceable(path, () => kindOf(readFileSync(path, "utf8")) === file.kind);
   const { fingerprint, expires } = file;
   const report = { file: path, fingerprint, expires };
   const apply = async () => {
