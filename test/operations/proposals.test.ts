@@ -14,12 +14,24 @@ import {
   type SigningIdentity,
   updateEnvelope,
 } from "../../src/protocols/fabric/blocks/index.js";
-import { consensusTypeIn, setConsensusType } from "../../src/protocols/fabric/blocks/membership.js";
+import {
+  consensusTypeIn,
+  setConsensusType,
+  withConsenterCertificate,
+} from "../../src/protocols/fabric/blocks/membership.js";
 import { policyOf } from "../../src/protocols/fabric/blocks/policy/policies.js";
 import { type Edit, editMsp, groupAt } from "../../src/protocols/fabric/blocks/testing/edits.js";
 import { field, setPolicy, setValue } from "../../src/protocols/fabric/blocks/testing/hostile.js";
 import { signUpdate } from "../../src/protocols/fabric/blocks/testing/signed.js";
-import { administrators, FakeChannels, firstBlock, ordererOrg, org1, partner } from "./support/channels.js";
+import {
+  administrators,
+  certificate,
+  FakeChannels,
+  firstBlock,
+  ordererOrg,
+  org1,
+  partner,
+} from "./support/channels.js";
 import { FakeStack } from "./support/stack.js";
 
 let stack: FakeStack;
@@ -107,6 +119,21 @@ test.each([
     expect(stack.effects.all).toEqual([]);
   },
 );
+
+test("a consenter's new key is signed, but left to its owner's update", async () => {
+  const newKey: Edit = (root) => {
+    const { to } =
+      withConsenterCertificate(root, () => true, Buffer.from(certificate("next", ordererOrg.ca).pem)) ??
+      expect.unreachable();
+    setConsensusType(root, consensusTypeIn(to));
+  };
+  propose(newKey, [partner.admin]);
+  expect(await stack.expectSuccess(`proposal sign ${file} ${reviewed()}`)).toMatch(
+    /return it to its sender\n/,
+  );
+  await stack.expectRefusal(`proposal submit ${file}`, "a key that it does not use yet");
+  expect(stack.effects.all).toEqual([]);
+});
 
 test("a proposal is submitted only after it has all its signatures", async () => {
   propose(harmless, [partner.admin]);

@@ -39,6 +39,7 @@ import {
   type SigningIdentity,
   updateEnvelope,
 } from "../../protocols/fabric/blocks/index.js";
+import { rekeyed } from "../../protocols/fabric/blocks/membership.js";
 import {
   decidesConsentersOf,
   irremovableOwners,
@@ -226,9 +227,13 @@ function signed(
       );
     writeProposal(report.file, proposal);
     const { to: _, ...now } = { ...report, ...reviewProposal(proposal, root) };
-    const next = !now.maySuffice
-      ? `send it to ${now.missing.join(" or ")}`
-      : `return it to its sender, or run npx consortium proposal submit ${report.file} --stack ${stack.stackRef.stack}`;
+    const submission =
+      rekeyed(root, found.to).length > 0
+        ? ""
+        : `, or run npx consortium proposal submit ${report.file} --stack ${stack.stackRef.stack}`;
+    const next = now.maySuffice
+      ? `return it to its sender${submission}`
+      : `send it to ${now.missing.join(" or ")}`;
     return {
       report: now,
       text: `${report.file} is signed by ${now.signed.join(", ") || "nobody"}\nNext: ${next}\n`,
@@ -288,6 +293,11 @@ export async function submit(given: Stack, file: string, print: Print): Promise<
   const found = await review(stack, file);
   const { client, config, root, proposal, report } = found;
   print(reviewText(found));
+  const [consenter] = rekeyed(root, found.to);
+  if (consenter !== undefined)
+    return refuse(found, [
+      `it gives the consenter ${consenter} a key that it does not use yet, which would take its vote. Sign it, and return it to that consenter's owner, whose pulumi up submits it after the restart`,
+    ]);
   const isOwnMissing = adminsOf(stack).some(({ mspId }) => report.missing.includes(mspId));
   const remedy = isOwnMissing
     ? "run npx consortium proposal sign"
