@@ -313,8 +313,15 @@ async function planOrRevoke(loaded: LoadedStack, written: SettingsSource["shown"
   try {
     const planned = await planUpdate(loaded, process.cwd(), previous);
     if (!currentMode()) throwOnErrors(loaded.stack, revocationObstacles(planned, previous));
-    if (!currentMode() && !createsOnlyMachines(loaded.stack))
-      throwOnErrors(loaded.stack, updateRefusals({ ...planned, written, status: previous }));
+    const isExempt = currentMode() || createsOnlyMachines(loaded.stack);
+    const refusals = isExempt ? [] : updateRefusals({ ...planned, written, status: previous });
+    // An unsupported change comes first. A renamed node, for example, would also count as a removed one.
+    if (refusals.length > 0)
+      throwOnErrors(
+        loaded.stack,
+        checkChanges(planned.settings, planned.plan, previous, new Date()).findings,
+      );
+    throwOnErrors(loaded.stack, refusals);
     return { planned };
   } catch (error) {
     if (!(error instanceof ConfigurationError) || currentMode()) throw error;

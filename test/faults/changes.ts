@@ -1,5 +1,5 @@
 import type { ChannelConfig } from "../../src/protocols/fabric/blocks/index.js";
-import { type Edit, mychannelOf, organizationOf, redefineChaincode } from "./edits.js";
+import { type Edit, leaveUnrevoked, mychannelOf, organizationOf, redefineChaincode } from "./edits.js";
 import type { Episode } from "./episodes.js";
 import { fetchChannelConfigs } from "./orderers.js";
 import type { Scenario, ScenarioContext } from "./scenario.js";
@@ -74,6 +74,7 @@ export const consenterRemoved = (consenters: number): Change => ({
   interrupts: true,
   edit(config) {
     delete config["consortium:fabric"].ordering.orderers.orderer0;
+    leaveUnrevoked(config, "orderer0.example.com");
   },
   shows: ({ ordering }) => ordering.consenters.length === consenters,
 });

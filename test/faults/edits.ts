@@ -28,6 +28,14 @@ export const withMycc =
     Object.assign(myccOf(config), { sequence: undefined }, changes);
   };
 
+/** Lets an update remove these nodes before they are revoked. */
+export function leaveUnrevoked(
+  { "consortium:fabric": fabric }: Configuration,
+  ...nodes: readonly string[]
+): void {
+  fabric.unrevoked = [...new Set([...(fabric.unrevoked ?? []), ...nodes])];
+}
+
 /** Makes the stack load its image archives from another directory. */
 export function useArchives(config: Configuration, archives: string): void {
   config["consortium:images"] = { ...config["consortium:images"], archives };

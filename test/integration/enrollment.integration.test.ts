@@ -16,7 +16,7 @@ import { reconcileRevocations } from "../../src/topology/fabric/changes/pki/revo
 import { hasFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { referenceStack } from "../../src/topology/testing/stack.js";
-import { testCa } from "../support/test-ca.js";
+import { stored, testCa } from "../support/test-ca.js";
 
 const directory = mkdtempSync(join(tmpdir(), "csr-"));
 const openssl = (line: string, input = "") =>
@@ -140,6 +140,7 @@ test.each([
   if (!plan || !hasFabric(plan)) throw new Error("the stack is invalid");
   const state = [
     ...original.state,
+    stored("Org1-ca-cert", { certPem: ca.certificate }),
     storedRecord("fabric-ca-database", { certificates: [enrolled], revoked }),
   ];
   expect(reconcileRevocations(plan, issuedIn(storedStatus(state))).findings.map(({ rule }) => rule)).toEqual(

@@ -65,6 +65,11 @@ async function configure(edit: (settings: Settings) => unknown = () => {}) {
 const debugOrg1 = ({ fabric }: Settings) =>
   Object.assign(fabric.organizations.Org1?.peers ?? {}, { peer0: { server: "s4", logLevel: "debug" } });
 
+function withoutPeer1({ fabric }: Settings): void {
+  delete fabric.organizations.Org0?.peers.peer1;
+  Object.assign(fabric, { unrevoked: ["peer1.org0.example.com"] });
+}
+
 beforeAll(async () => {
   stack = await SimulatedStack.create("test", { PULUMI_SKIP_CHECKPOINTS: "true" });
   await mkdir(join(stack.folder, "cc1"));
@@ -123,9 +128,10 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; summary: stri
   },
   {
     change: "a removed peer",
-    edit: ({ fabric }) => delete fabric.organizations.Org0?.peers.peer1,
+    edit: withoutPeer1,
     summary: [
       "setting  fabric.organizations.Org0.peers.peer1: removed (it was {server: s5, logLevel: info})",
+      "setting  fabric.unrevoked: unset → [peer1.org0.example.com]",
       expect.stringMatching(/^remove {3}cc0-.*, cc1-.*, peer1.org0.example.com$/),
       "outage   none",
       "data     DELETES the private keys peer1.org0.example.com-identity-key, peer1.org0.example.com-tls-key; the volumes of peer1.org0.example.com are kept",
@@ -222,9 +228,9 @@ describe("plan", () => {
   });
 
   test("refuses to delete protected resources until they are unprotected", async () => {
-    await configure(({ fabric }) => {
-      delete fabric.organizations.Org0?.peers.peer1;
-      delete fabric.channels.ch1;
+    await configure((settings) => {
+      withoutPeer1(settings);
+      delete settings.fabric.channels.ch1;
     });
     expect(await errorsOn(changed(/:Volume::|-tls-key$|-genesis$/, { protect: true }))).toMatchObject([
       { found: "ch1-genesis, peer1.org0.example.com-tls-key, sim-peer1.org0.example.com-ledger" },

@@ -53,7 +53,8 @@ export function contextRoot(project: string, { directory = "", root = "" }: Buil
   return resolve(project, directory, root);
 }
 
-function contextPaths(project: string, context: BuildContext): string[] {
+/** Returns the absolute paths of a context's files. @throws Error if a directory cannot be read */
+export function contextPaths(project: string, context: BuildContext): string[] {
   const absolute = (name: string) => resolve(contextRoot(project, context), name);
   const list = (directory: string, ignore: readonly string[]) => {
     const include = context.include.map((name) =>

@@ -86,7 +86,8 @@ async function check(
   const all = { ...loaded, findings: [...findings, ...loaded.findings] };
   const checkOn = async (status: Status, adjust = (finding: Finding) => finding): Promise<CheckedStack> => {
     const checked = await checkWithPackages(all, directory, "package", networkHistory(status));
-    const refusals = checked.valid ? updateRefusals({ ...checked.valid, written: raw, status }) : [];
+    const { valid, packages } = checked;
+    const refusals = valid ? updateRefusals({ ...valid, packages, written: raw, status }) : [];
     return { ...checked, findings: sortFindings([...checked.findings, ...refusals.map(adjust)]) };
   };
   const asNew = await checkOn(emptyStatus);

@@ -127,6 +127,10 @@ export function planRevocation(
     const next = hasOwnKey ? "it needs a CSR for a new key" : "it gets a new key";
     warnings.push(`${identity} is still in the stack file, so ${next}${isUser ? removal : ""}`);
   }
+  if (!identity.includes("@") && !identitiesOf(organization).includes(identity) && chosen.includes(inUse))
+    warnings.push(
+      `${identity} is still deployed, and the next update revokes it before it checks that the network can spare it. To remove a working node, first list it in fabric.unrevoked and run pulumi up`,
+    );
   if (!identity.includes("@"))
     warnings.push(
       `the TLS certificate of ${identity} stays valid until it expires, because Fabric does not check CRLs for TLS. To end it earlier, run npx consortium certs rotate-ca ${organization.name}`,

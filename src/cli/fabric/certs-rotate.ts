@@ -33,7 +33,7 @@ export function planRotation(inventory: CertificateInventory, identity: string, 
     return refuse(`it is not in the stack file; run npx consortium certs revoke ${identity}`);
   if (organization.enrollments?.[identity.split("@")[0] ?? ""]?.publicKey !== undefined)
     return refuse(
-      "its owner holds the key. Replace the user's csr and run pulumi up; the preview prints the command that revokes the old key",
+      "its owner holds the key. Replace the user's csr and run pulumi preview, which prints the command that revokes the old key",
     );
   const refusal = organization.orderers.includes(identity) && cannotRekeyOrderer(fabric, issued);
   if (refusal) return refuse(`${refusal.message}; ${refusal.remedy}`);

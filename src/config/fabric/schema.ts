@@ -225,6 +225,14 @@ const build = z.strictObject({
         "Build arguments. They cannot be secrets. The built-in Dockerfiles read GOPROXY, GONOSUMDB, GOFLAGS, NPM_CONFIG_REGISTRY and YARN_NPM_REGISTRY_SERVER.",
       examples: [{ GOPROXY: "https://nexus.bank.internal/repository/go" }],
     }),
+  publicFiles: z
+    .array(text)
+    .optional()
+    .meta({
+      description:
+        "Files that look like private keys or credentials, but that every organisation may read, relative to `path`. Default: a source with such a file is refused.",
+      examples: [["test/fixtures/key.pem"]],
+    }),
   network: z
     .enum(["default", "host", "none"])
     .optional()
@@ -435,6 +443,21 @@ export const fabric = z.strictObject({
     description:
       "Revoked keys, written by `npx consortium certs revoke`. Deleting an entry after `pulumi up` has applied it does not undo the revocation.",
   }),
+  unrevoked: z
+    .array(
+      z
+        .string()
+        .regex(
+          /^(sha256:[0-9a-f]{12,64}|[A-Za-z0-9-]+\.[A-Za-z0-9.-]+)$/,
+          "NODE.DOMAIN, or sha256: and at least 12 hexadecimal digits of a user's key",
+        ),
+    )
+    .optional()
+    .meta({
+      description:
+        "Removed nodes, and fingerprints of users' replaced keys, that stay valid until you revoke them. Default: an update that would leave such a key valid is refused.",
+      examples: [["peer1.org1.example.com", "sha256:0123456789ab"]],
+    }),
   intermediateCas: z.record(name, intermediateCa).optional().meta({
     description:
       "Identity CAs under your own root, by any name. Add an entry before its organisation is deployed, or before the CA rotation that introduces it. Default: each organisation has a self-signed CA.",

@@ -31,6 +31,7 @@ import {
   revocationOf,
 } from "./changes/pki/revocation.js";
 import { unenforcedIdentities, writtenRevocations } from "./changes/pki/trust.js";
+import { deliveredIn } from "./changes/pki/unnamed-keys.js";
 import { fabricSources } from "./changes/summary/material.js";
 import { predictFabric } from "./changes/summary/predict.js";
 import { fabricAvailability } from "./health/availability.js";
@@ -124,7 +125,7 @@ function checkFabricUpdate(plan: PlanWithFabric, status: Status, now: Date): Che
   if (!hasErrors(findings)) findings.push(...fabricRefusals(fabric, deployedFabric(status)));
   if (hasErrors(findings)) return { plan, findings };
   const issued = issuedIn(status);
-  const reconciled = reconcileRevocations(plan, issued);
+  const reconciled = reconcileRevocations(plan, deliveredIn(fabric, status));
   findings.push(
     ...reconciled.findings,
     ...checkIntermediateCas(plan, issued, now),

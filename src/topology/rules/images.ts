@@ -1,11 +1,12 @@
 import { parseCpuType } from "../../config/cpu-type.js";
+import defaultImages from "../../config/default-images.json" with { type: "json" };
 import { type Finding, suggestion } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { networkTypes } from "../networks.js";
 import { imageName } from "../plan/images/reference.js";
 import { pulledSources, pullReference, releaseArchives, requiredImages } from "../plan/images/sources.js";
 import type { Plan } from "../plan/model/plan.js";
-import { type Rule, runRules } from "./rule.js";
+import { type Rule, runRules, type UpdateRule } from "./rule.js";
 import { serverReferences } from "./servers.js";
 
 export const imageSource: Rule<LoadedSettings> = {
@@ -54,6 +55,25 @@ export const referenceUnused: Rule<LoadedSettings> = {
           remedy: suggestion(name, defaults) ?? "rename or remove the entry",
         }),
       );
+  },
+};
+
+/** A deployed entry, or one with the name of a default image, may be for a former service or for another stack. */
+export const referenceUnknown: UpdateRule = {
+  id: "reference-unknown",
+  severity: "error",
+  sparesDeployed: true,
+  holds:
+    "if a stack pulls published images, a new name in `images.references` must be one of its images, or of the default images",
+  source: "project rule: a misspelt name would deploy the published image instead of yours",
+  check({ settings, written, status }, at) {
+    if (settings.accept.includes(referenceUnused.id)) return [];
+    const deployed = Object(status.settings?.settings).images?.references ?? {};
+    // The checked settings have a reference for each published image too.
+    const images = { ...settings.images, references: Object(written.images).references ?? {} };
+    return [referenceUnused.check({ ...settings, images }, at)]
+      .flat()
+      .filter(({ found = "" }) => !Object.hasOwn({ ...defaultImages, ...deployed }, found));
   },
 };
 

@@ -2,6 +2,7 @@ import { unlessAssumed } from "../../config/errors/assumed.js";
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import type { Status } from "../../state/status.js";
+import type { Packages } from "../plan/context.js";
 import type { ImageBuild } from "../plan/images/build.js";
 import type { Plan } from "../plan/model/plan.js";
 import { groupedBy } from "../plan/services-on.js";
@@ -75,6 +76,8 @@ export interface ProposedUpdate {
   readonly written: Readonly<Record<string, unknown>>;
   readonly plan: Plan;
   readonly status: Status;
+  /** What the readers have found in the files that the settings name. */
+  readonly packages?: Packages;
 }
 
 /** A rule that blocks only `validate` and updates (`updates.ts`). Its paths start at the top of the settings. */

@@ -260,6 +260,7 @@ async function removeAuditor({ bank, insurer, findings }: Owners): Promise<void>
 
 async function removeOrderer({ bank, insurer, findings }: Owners): Promise<void> {
   await insurer.set("organizations.Insurer.orderers", undefined);
+  await insurer.set("unrevoked", ["orderer0.insurer.example.com"]);
   await insurer.set("channels.trade.addOrderers", undefined);
   const stopped = await insurer.up().then(() => "", String);
   findings.expectOutput(stopped, "which this update would delete");

@@ -11,7 +11,7 @@ import { nameIn, revealSecrets } from "../../../src/state/resources.js";
 import type { Configuration } from "../../e2e/support/stack.js";
 import type { UserCredentials } from "../../support/load/gateway-peer.js";
 import { type Load, retryUntil } from "../../support/load/load.js";
-import { type Edit, organizationOf } from "../edits.js";
+import { type Edit, leaveUnrevoked, organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { findOrdererLeader, quorumOf, updateChannelManually } from "../orderers.js";
 import type { Scenario } from "../scenario.js";
@@ -200,6 +200,9 @@ function randomised(on: EnvironmentName): Scenario {
       await testEnv.configurePermanently((config) => {
         for (const organization of ["Org1", "Org5"])
           organizationOf(config, organization).users = ["User1", "Eve"];
+        // Any step may add a node, which a later one removes.
+        for (let id = 100; id < 100 + (stage.steps ?? 20); id++)
+          leaveUnrevoked(config, `peer${id}.org1.example.com`, `orderer${id}.example.com`);
       });
       await testEnv.up();
       const quorums = requiredMembers(await testEnv.plan());

@@ -87,6 +87,7 @@ class PartnerRun {
     "add or remove the insurer's orderer": async () => {
       const [bank, insurer] = this.#owners;
       this.#hasOrderer = !this.#hasOrderer;
+      await insurer.set("unrevoked", ["orderer0.insurer.example.com"]);
       await insurer.set("organizations.Insurer.orderers", this.#hasOrderer ? { orderer0: "n2" } : undefined);
       await insurer.set("channels.trade.addOrderers", this.#hasOrderer || undefined);
       if (this.#hasOrderer) {

@@ -3,6 +3,7 @@ import { common } from "@hyperledger/fabric-protos";
 import { configOf, configUpdate, updateEnvelope } from "../../../src/protocols/fabric/blocks/index.js";
 import { signUpdate } from "../../../src/protocols/fabric/blocks/testing/signed.js";
 import { applyChange, consenterAdded, peerAdded } from "../changes.js";
+import { leaveUnrevoked } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import { findOrdererLeader, queryEachOrderer, requireBlock } from "../orderers.js";
 import type { Scenario } from "../scenario.js";
@@ -30,7 +31,9 @@ const startedAgain: Episode = {
 const swapped = applyChange({
   title: "one of four orderers loses its disk, and is swapped for a new one in a single update",
   interrupts: true,
-  edit({ "consortium:fabric": { ordering } }) {
+  edit(config) {
+    const { ordering } = config["consortium:fabric"];
+    leaveUnrevoked(config, "orderer1.example.com");
     delete ordering.orderers.orderer1;
     ordering.orderers.orderer8 = { server: "s2", port: 7150 };
   },

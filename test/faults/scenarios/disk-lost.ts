@@ -1,7 +1,7 @@
 import { downHosts } from "../../../dev/lab/down.js";
 import { up as labUp } from "../../../dev/lab/hosts.js";
 import { applyChange } from "../changes.js";
-import { organizationOf } from "../edits.js";
+import { leaveUnrevoked, organizationOf } from "../edits.js";
 import { episodeScenario } from "../episodes.js";
 import type { Scenario } from "../scenario.js";
 
@@ -34,6 +34,7 @@ const peerRemoved = applyChange({
   title: "the peer on that machine is removed from the stack",
   edit(config) {
     organizationOf(config, "Org5").peers = { bar: "s4" };
+    leaveUnrevoked(config, "foo27.org5.example.com");
   },
 });
 
@@ -54,6 +55,7 @@ export const raftOrdererMoved: Scenario = episodeScenario(
         const adding = (orderers: object) =>
           testEnv.configurePermanently((config) => {
             config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s2", ...orderers };
+            leaveUnrevoked(config, "orderer2.example.com");
           });
         await downHosts(testEnv.lab, ["s3"], findings.logProgress);
         await adding({ orderer3: "s4" });

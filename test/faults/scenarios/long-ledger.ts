@@ -4,8 +4,7 @@ import { onHost } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf } from "../../support/load/gateway-peer.js";
 import { retryUntil } from "../../support/load/load.js";
 import { longestGap } from "../../support/load/record.js";
-import type { Edit } from "../edits.js";
-import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
+import { type Edit, leaveUnrevoked, mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
 import type { InterruptedRun, InterruptOptions } from "../interrupt.js";
 import { interruptCommand, interruptUp } from "../interrupt.js";
 import { userOf } from "../random/invariants.js";
@@ -134,6 +133,7 @@ function ordererSteps({ testEnv, findings }: Stage): Steps {
     },
     async "exchange of an orderer"() {
       await injectFault(testEnv.lab, "slow-link", ["s1", "s2", "s3"], { rate: `${megabits}mbit` });
+      await testEnv.configurePermanently((config) => leaveUnrevoked(config, "orderer2.example.com"));
       await testEnv.configurePermanently(withOrderers({ orderer0: "s1", orderer1: "s2", orderer3: "s4" }));
       findings.note(
         await killAt(/orderer3\S+ height \d+ of \d+ \(/, (options) => interruptUp(stack, options)),

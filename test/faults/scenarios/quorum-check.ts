@@ -1,5 +1,5 @@
 import { changedContainers, onHost } from "../../e2e/support/hosts.js";
-import { changeOrdererLogLevel, type Edit, organizationOf } from "../edits.js";
+import { changeOrdererLogLevel, type Edit, leaveUnrevoked, organizationOf } from "../edits.js";
 import { episodeScenario } from "../episodes.js";
 import { interruptUp } from "../interrupt.js";
 import { findOrdererLeader, quorumOf } from "../orderers.js";
@@ -132,6 +132,9 @@ export const peerRemoved: Scenario = episodeScenario(
         const before = await testEnv.containers();
         const kept = await onHost("s3", volumes);
         await onHost("s4", "docker stop -t 1 $(docker ps -q -f label=consortium.role=chaincode)");
+        await testEnv.configure(withoutPeer);
+        findings.expectOutput(await testEnv.pulumiError("preview"), `unrevoked: ["${removed}"]`);
+        await testEnv.configurePermanently((config) => leaveUnrevoked(config, removed));
         await testEnv.configure(withoutPeer);
         findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "must serve chaincode");
         const deleted = changedContainers(before, await testEnv.containers());

@@ -4,7 +4,7 @@ import { withVolumes } from "../../../src/runtime/volume.js";
 import { hasFabric } from "../../../src/topology/fabric/plan/types.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { applyChange } from "../changes.js";
-import { redefineChaincode } from "../edits.js";
+import { leaveUnrevoked, redefineChaincode } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import { fetchBlockHashes, findOrdererLeader } from "../orderers.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
@@ -259,7 +259,7 @@ const lostDuringCrashLoop: Episode = {
     const command = [...recommended(output, "recover node"), "--yes"];
     const refusal = await expectFailure(stage, command.join(" "), "First correct or remove it");
     findings.expect(!refusal.includes("cannot operate"), `the new orderer counts as down: ${refusal}`);
-    await testEnv.configure();
+    await testEnv.configurePermanently((config) => leaveUnrevoked(config, "orderer9.example.com"));
     await testEnv.stack.consortium(...command, "--accept=pending-changes");
     await expectOneChain(stage);
   },

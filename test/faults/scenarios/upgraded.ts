@@ -7,7 +7,7 @@ import { documented } from "../../support/guides.js";
 import { retryUntil } from "../../support/load/load.js";
 import { applyChange } from "../changes.js";
 import { importOnAllNodes } from "../cluster.js";
-import { organizationOf } from "../edits.js";
+import { leaveUnrevoked, organizationOf } from "../edits.js";
 import { type Episode, episodeScenario, runEpisodes } from "../episodes.js";
 import { interruptUp } from "../interrupt.js";
 import { fetchChannelConfigs } from "../orderers.js";
@@ -127,6 +127,7 @@ async function revocations(stage: ScenarioContext) {
     organizationOf(config, "Org5").users = ["User1", "Eve"];
     const { orderers } = config["consortium:fabric"].ordering;
     delete orderers.orderer1;
+    leaveUnrevoked(config, orderer);
     orderers.orderer8 = { server: "s2", port: 7150 };
   });
   await underLoad("fabric-upgraded-replaced", stage, () => upUnprotecting(stage));

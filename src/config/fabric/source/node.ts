@@ -102,9 +102,11 @@ export function inspectNode(tree: SourceTree, main: string): Inspected {
   };
 }
 
+/** Matches a credential in the settings of a package manager. */
+export const registryToken = /^[^#;\n]*(_auth(Token)?|_password|npmAuth(Token|Ident))["'=: \t]+[^\s"'=:$]/m;
+
 function refuseTokens(tree: SourceTree, directory: string): void {
-  const token = /^[^#;\n]*(_auth(Token)?|_password|npmAuth(Token|Ident))["'=: \t]+[^\s"'=:$]/m;
-  const file = tree.present(directory, ...settingsFiles).find((one) => token.test(readText(one)));
+  const file = tree.present(directory, ...settingsFiles).find((one) => registryToken.test(readText(one)));
   if (file)
     throw new SourceError({
       message: "the file has a registry credential, which would stay on the builder and in backups",

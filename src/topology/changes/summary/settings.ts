@@ -59,7 +59,8 @@ export function withoutCredentials(
 }
 
 /** The settings that say how the network is reached, and those that must never be undone. */
-export const appliedInRecovery = /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|rotatedKeys))$/;
+export const appliedInRecovery =
+  /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|unrevoked|rotatedKeys))$/;
 /** The same, while a CA is rotated. */
 export const appliedInRotation = new RegExp(`${appliedInRecovery.source}|^\\w+\\.caRotations?$`);
 

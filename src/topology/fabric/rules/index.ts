@@ -9,6 +9,9 @@ import { genesisSettingsRule, migrationRequiredRule } from "../changes/history/g
 import { clientCaInChannel, organizationInChannel } from "../changes/history/known-channels.js";
 import { fabricChange } from "../changes/history/refusals.js";
 import { revocationRules } from "../changes/pki/revocation.js";
+import { signerWithoutRotation } from "../changes/pki/signer-keys.js";
+import { keyNotRevoked } from "../changes/pki/unnamed-keys.js";
+import { chaincodeCheck } from "../plan/chaincode/chaincode-port.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPair, batchPreferred, batchSizes } from "./batch.js";
 import { bftFindings, bftRuleGroup } from "./bft.js";
@@ -36,6 +39,7 @@ import { invitationUsable, partnerRules } from "./partners.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 import { dataDirectoryOnCluster, explicitPortRequired, sharedServer } from "./placement.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
+import { sourcePrivateFile } from "./private-files.js";
 import { raftFindings, raftRuleGroup } from "./raft.js";
 import type { FabricStack } from "./stack.js";
 
@@ -110,6 +114,7 @@ export const fabricRules: NetworkRules = {
     { title: "Versions, organisations, channels and chaincodes", rules: networkRules },
     { title: "Planned and running Fabric networks", rules: [...planRules, ...stateRules] },
   ],
+  updates: [keyNotRevoked, signerWithoutRotation, sourcePrivateFile, chaincodeCheck],
   settings(settings: LoadedSettings): Finding[] {
     const { fabric } = settings;
     if (!fabric) return [];

@@ -1,10 +1,13 @@
 import { expect, test } from "vitest";
 import type { LockedImage } from "../../../config/image-lock.js";
 import { loadStack } from "../../../config/load.js";
+import { settingsOutput, settingsType } from "../../../state/settings.js";
+import { storedResource, storedStatus } from "../../../state/testing.js";
 import { wefeChain } from "../../fisco/testing/chain.js";
 import { checkStack } from "../../rules/check.js";
 import { lockFindings } from "../../rules/images.js";
 import { settingsWith, stackWith } from "../../rules/testing/stack.js";
+import { updateRefusals } from "../../rules/updates.js";
 import { settingsOf, wefeStack } from "../../wefe/testing/stack.js";
 import { digestOf } from "./manifest.js";
 import { withoutLockedTags, withResolvedImages } from "./sources.js";
@@ -184,6 +187,28 @@ test.each([
   const found = check({ images }).findings.filter(({ rule }) => rule === "reference-unused");
   expect(found.map(({ remedy }) => remedy)).toEqual(remedies);
 });
+
+test.each([
+  { name: "fabric-pear", deployed: {}, accept: [], isRefused: true },
+  { name: "fabric-peer", deployed: {}, accept: [], isRefused: false },
+  { name: "prometheus", deployed: {}, accept: [], isRefused: false },
+  { name: "fabric-pear", deployed: { "fabric-pear": own }, accept: [], isRefused: false },
+  { name: "fabric-pear", deployed: {}, accept: ["reference-unused"], isRefused: false },
+])(
+  "an update with the reference $name, deployed $deployed and accepted $accept is refused: $isRefused",
+  ({ name, deployed, accept, isRefused }) => {
+    const changes = { images: { references: { [name]: own } }, accept };
+    const valid = check(changes).valid ?? expect.unreachable();
+    const gzip = settingsOutput({
+      settings: { images: { references: deployed } },
+      written: {},
+      plan: valid.plan,
+    });
+    const status = storedStatus([storedResource(settingsType, "settings", { gzip })]);
+    const refusals = updateRefusals({ ...valid, written: stackWith(changes), status });
+    expect(refusals.some(({ rule }) => rule === "reference-unknown")).toBe(isRefused);
+  },
+);
 
 test("a locked image is deployed by its digest alone, and a reference in the stack file as written", () => {
   const reference = `m.internal:8443/image:1@${digest}`;

@@ -9,13 +9,18 @@ export const caDatabaseName = "fabric-ca-database";
 export const crlRecordName = "fabric-crls";
 
 /**
- * An append-only record of issued and revoked identity certificates. Expired ones are retained, because Fabric accepts
+ * An append-only record of delivered and revoked identity certificates. Expired ones are retained, because Fabric accepts
  * their signatures on endorsements and configuration updates (msp/mspimplvalidate.go validates at `notBefore`).
  */
 export interface CaDatabase {
   /** PEM, sorted. */
   readonly certificates: readonly string[];
   readonly revoked: readonly Revocation[];
+  /**
+   * Fingerprints of the generated keys that applications could have before their users got a `csr`. The state has a key for
+   * every user, but exports it only while the user has no `csr`. Absent if there is none.
+   */
+  readonly exportedKeys?: readonly string[] | undefined;
   /** The client CAs of the last update, PEM by MSP ID. Absent if there were none. */
   readonly clientCas?: Readonly<Record<string, readonly string[]>> | undefined;
   /** CRLs that list every certificate that a client CA has ever revoked, PEM. Absent if there is none. */

@@ -15,6 +15,7 @@ import { planOrganizationPki } from "./organization-plan.js";
 import type { Publication } from "./publication.js";
 import { planPublication } from "./publication.js";
 import { isCancelled, organizationsOf, retiredCertificates, trustedChains } from "./rotation.js";
+import { deliveredIn } from "./unnamed-keys.js";
 
 export interface PkiPlan {
   readonly organizations: readonly OrganizationPkiPlan[];
@@ -46,7 +47,7 @@ export function planPki(plan: PlanWithFabric, status: Status, conditions: Update
     messaging: planMessagingPki(plan),
     consenters,
     publication,
-    database: nextDatabase(fabric, issued, retired),
+    database: nextDatabase(fabric, deliveredIn(fabric, status), retired),
   };
 }
 
@@ -76,6 +77,7 @@ function nextDatabase(
     certificates: issued.certificates,
     ...(Object.keys(intermediateCas).length > 0 && { intermediateCas }),
     revoked: fabric.revoked,
+    ...(issued.exportedKeys && { exportedKeys: issued.exportedKeys }),
     ...recordClientCas(fabric, issued),
     ...(fabric.caRotations && { caRotations: fabric.caRotations }),
     ...(retired.length > 0 && { retired }),

@@ -15,8 +15,9 @@ import { material, withMspFiles } from "../../plan/material.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
 import { clientCaRules, withRecordedCrls } from "./client-cas.js";
 import { domainOf, type Issued, latestKey } from "./issued.js";
-import { casOf, intermediateCaKept, retiredCertificates, rotationRules, trustedChains } from "./rotation.js";
+import { casOf, intermediateCaKept, rotationRules, trustedChains } from "./rotation.js";
 import { signerRules } from "./signer-keys.js";
+import { earlierKeyValid } from "./unnamed-keys.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
@@ -227,39 +228,6 @@ const requestReused: Rule<Subject> = {
         remedy: "replace the file with a CSR for a new key",
       });
     }),
-};
-
-const earlierKeyValid: Rule<Subject> = {
-  id: "earlier-key-valid",
-  severity: "warning",
-  holds: "after a user's `csr` is added, replaced or removed, its earlier key should be revoked",
-  source: "Fabric docs, msp.rst: every certificate of the CA is valid until a CRL lists it",
-  check: ({ stack, written, issued, certificates, revoked }, at) =>
-    written.organizations.flatMap(({ name, domain, users }) =>
-      users.flatMap((user, index) => {
-        const identity = `${user}@${domain}`;
-        const requested = requestsOf(written).find((one) => one.identity === identity)?.key;
-        const retired = retiredCertificates(written, issued).map(({ serial }) => serial);
-        const own = certificates.filter((one) => one.name === identity && !retired.includes(one.serial));
-        const keys = new Set(own.map(({ key }) => key));
-        // A user with a CSR also has a key in the state. It was exported only if the CSR is new.
-        const isNew = requested !== undefined && !keys.has(requested);
-        return [...keys]
-          .filter((key) => key !== requested && !revoked.some((one) => one.key === key))
-          .filter(
-            (key) =>
-              !issued.keys.some(({ fingerprint }) => fingerprint === key) || (isNew && keys.size === 1),
-          )
-          .map((key) =>
-            at(["organizations", name, "users", index], {
-              message: `the earlier key of ${identity} stays valid`,
-              found: key.slice(0, 19),
-              allowed: "an earlier key that is revoked once no application uses it",
-              remedy: `run npx consortium certs revoke ${identity} --key ${key.slice(0, 19)} --stack ${stack}`,
-            }),
-          );
-      }),
-    ),
 };
 
 /** Returns the users that have a CSR, with the fingerprints of their keys. */

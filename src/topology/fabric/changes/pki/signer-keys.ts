@@ -3,8 +3,10 @@
 import { hasSystemChannel } from "../../../../protocols/fabric/consensus-traits.js";
 import { summarize } from "../../../../protocols/formats/certificate-summary.js";
 import { caLabel } from "../../../changes/ca-rotation.js";
-import type { Rule } from "../../../rules/rule.js";
+import { appliedPlan } from "../../../plan/model/plan.js";
+import type { Rule, UpdateRule } from "../../../rules/rule.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../plan/types.js";
+import { issuedIn } from "../../state/pki.js";
 import { domainOf, type Issued, nextGeneration } from "./issued.js";
 import { casOf, organizationsOf, retiredCertificates, rotationOf } from "./rotation.js";
 
@@ -131,23 +133,49 @@ const signerRequired: Rule<Subject> = {
     }),
 };
 
+/** Returns the organisations whose signers have no key, and get none from a rotation. */
+function withUnusedSigners(fabric: FabricPlan, issued: Issued): PlannedOrganization[] {
+  return organizationsOf(fabric)
+    .filter(({ name, signer }) => signer && casOf(fabric, name).other === undefined)
+    .filter((one) => signerKeys(fabric, one, issued).every(({ kind }) => kind !== "admin"));
+}
+
+export const signerWithoutRotation: UpdateRule = {
+  id: "signer-without-rotation",
+  severity: "error",
+  holds: "the update that gives a deployed organisation a `signer` must start a rotation of its CAs",
+  source: "project rule: the keys would stay in the state, although the stack file names a signer",
+  check({ plan: { stack, networks }, status }, at) {
+    const { fabric } = networks;
+    const applied = appliedPlan(status)?.networks.fabric;
+    if (!fabric || !applied) return [];
+    return withUnusedSigners(fabric, issuedIn(status))
+      .filter(({ name }) => organizationsOf(applied).some((one) => one.name === name && !one.signer))
+      .map(({ name }) =>
+        at(["fabric", ...signerPath(fabric, name)], {
+          message: `the CA and admin keys of ${name} would stay in the state`,
+          found: "a new signer without a CA rotation",
+          allowed: "a new signer together with the first phase of a CA rotation",
+          remedy: `run npx consortium certs rotate-ca ${name} --stack ${stack} (docs/guides/signer.md), or remove the signer`,
+        }),
+      );
+  },
+};
+
 const keysInState: Rule<Subject> = {
   id: "signer-unused",
   severity: "warning",
   holds: "a deployed organisation should rotate its CAs after it gets a `signer`",
   source: "project rule: earlier states and backups hold the present keys, so importing them gains nothing",
   check: ({ stack, fabric, issued }, at) =>
-    organizationsOf(fabric)
-      .filter(({ name, signer }) => signer && casOf(fabric, name).other === undefined)
-      .filter((one) => signerKeys(fabric, one, issued).every(({ kind }) => kind !== "admin"))
-      .map(({ name }) =>
-        at(signerPath(fabric, name), {
-          message: `the CA and admin keys of ${name} are still in the state`,
-          found: `the CAs of generation ${casOf(fabric, name).issuing}`,
-          allowed: "CAs that were created with the signer",
-          remedy: `run npx consortium certs rotate-ca ${name} --stack ${stack} (docs/guides/signer.md)`,
-        }),
-      ),
+    withUnusedSigners(fabric, issued).map(({ name }) =>
+      at(signerPath(fabric, name), {
+        message: `the CA and admin keys of ${name} are still in the state`,
+        found: `the CAs of generation ${casOf(fabric, name).issuing}`,
+        allowed: "CAs that were created with the signer",
+        remedy: `run npx consortium certs rotate-ca ${name} --stack ${stack} (docs/guides/signer.md)`,
+      }),
+    ),
 };
 
 /** Rules that compare the signers with the state. */

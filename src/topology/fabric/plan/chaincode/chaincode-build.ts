@@ -86,9 +86,19 @@ export interface IndexFile {
   readonly content: Uint8Array;
 }
 
+/** A file of a chaincode's source that holds a secret. */
+export interface PrivateFile {
+  /** Relative to the chaincode's `path`. */
+  readonly name: string;
+  /** Such as `a private key`. */
+  readonly kind: string;
+}
+
 declare module "../../../plan/context.js" {
   interface Packages {
     /** The index files in the sources of chaincodes, by image name. */
     readonly chaincodeIndexes?: Readonly<Record<string, readonly IndexFile[]>>;
+    /** The private files that the builds would receive, by image name. */
+    readonly privateFiles?: Readonly<Record<string, readonly PrivateFile[]>>;
   }
 }

@@ -3,6 +3,7 @@ import type { Finding } from "../../../../config/findings.js";
 import { sha256 } from "../../../../protocols/formats/sha256.js";
 import { restoreIn } from "../../../../state/in-progress.js";
 import type { Status } from "../../../../state/status.js";
+import type { UpdateRule } from "../../../rules/rule.js";
 import { chaincodeSubject } from "../../changes/history/records.js";
 import { deployedFabric } from "../../state/status.js";
 import type { PlannedChaincode } from "../types.js";
@@ -73,3 +74,20 @@ export function uncheckedBuilds(chaincodes: readonly PlannedChaincode[], status:
       remedy: "set `check` to a query, e.g. { function: query, args: [A] }",
     }));
 }
+
+export const chaincodeCheck: UpdateRule = {
+  id: "chaincode-check",
+  severity: "error",
+  holds: "outside the trial tier, a new build of a deployed chaincode must have a `check`",
+  source: "project rule: without it, a build whose calls fail replaces the working one on every peer",
+  check({ settings, plan, status }) {
+    if (settings.tier === "trial") return [];
+    const chaincodes = plan.networks.fabric?.channels.flatMap((channel) => channel.chaincodes) ?? [];
+    return uncheckedBuilds(chaincodes, status).map((one) => ({
+      ...one,
+      rule: chaincodeCheck.id,
+      severity: "error",
+      message: "the new build has no check, so it would replace the working one even if its calls fail",
+    }));
+  },
+};

@@ -3,6 +3,7 @@ import { storedAction, storedStatus } from "../../../../state/testing.js";
 import { needsOf } from "../../../plan/needs.js";
 import { planNetwork } from "../../../plan/plan.js";
 import { settingsWith } from "../../../rules/testing/stack.js";
+import { updateRefusals } from "../../../rules/updates.js";
 import { hasFabric } from "../types.js";
 import { replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
 
@@ -134,5 +135,22 @@ test.each([
     const approved = storedAction("fabric:ChaincodeApproval", { ...chaincode, chaincode, ...approval });
     const state = [approved];
     expect(uncheckedBuilds([planned(changes).chaincode], storedStatus(state))).toHaveLength(warnings);
+  },
+);
+
+test.each([
+  { tier: "production", check: undefined, isRefused: true },
+  { tier: "production", check: { function: "query" }, isRefused: false },
+  { tier: "trial", check: undefined, isRefused: false },
+] as const)(
+  "a new build in tier $tier with the check $check is refused: $isRefused",
+  ({ tier, check, isRefused }) => {
+    const { chaincode } = planned();
+    const status = storedStatus([storedAction("fabric:ChaincodeApproval", { ...chaincode, chaincode })]);
+    const entry = "fabric.channels.mychannel.chaincodes.mycc";
+    const settings = settingsWith({ [`${entry}.version`]: "9", [`${entry}.check`]: check });
+    const plan = planNetwork(settings, { stack: "prod" });
+    const refusals = updateRefusals({ settings: { ...settings, tier }, written: {}, plan, status });
+    expect(refusals.some(({ rule }) => rule === "chaincode-check")).toBe(isRefused);
   },
 );
