@@ -163,7 +163,8 @@ const organization = z.strictObject({
       "Anchor peers, through which the peers of a channel discover each other. Changing the list restarts the organisation's peers. Default: all peers.",
   }),
   stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
-    description: "State database of the peers. After a change, each peer rebuilds its state from its blocks.",
+    description:
+      "State database of the peers. All organisations of a channel need the same. After a change, each peer rebuilds its state from its blocks; the update is refused if a committed record would differ.",
   }),
   signer,
   users: z.array(user).prefault(["User1"]).meta({

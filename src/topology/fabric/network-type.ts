@@ -32,6 +32,7 @@ import {
 } from "./changes/pki/revocation.js";
 import { unenforcedIdentities, writtenRevocations } from "./changes/pki/trust.js";
 import { deliveredIn } from "./changes/pki/unnamed-keys.js";
+import { rebuiltStates } from "./changes/state-database.js";
 import { fabricSources } from "./changes/summary/material.js";
 import { predictFabric } from "./changes/summary/predict.js";
 import { fabricAvailability } from "./health/availability.js";
@@ -105,6 +106,7 @@ const fabricHistory: HistoryRules = {
   }),
   checkUpdate: (plan, status, now) =>
     hasFabric(plan) ? checkFabricUpdate(plan, status, now) : { plan, findings: [] },
+  rebuiltData: rebuiltStates,
   predict: (plan, status, update) => (hasFabric(plan) ? predictFabric(plan, status, update) : undefined),
 };
 

@@ -25,7 +25,7 @@ export const chaincodeIndex: Rule<FabricSettings> = {
           message: "no peer of this channel has a CouchDB in which to create the indexes",
           found: Object.keys(indexes).join(", "),
           allowed: "indexes only if an organisation of the channel has stateDatabase: couchdb",
-          remedy: "remove the indexes, or set stateDatabase: couchdb for an organisation of the channel",
+          remedy: "remove the indexes, or set stateDatabase: couchdb for all organisations of the channel",
         });
       return Object.entries(indexes).flatMap(([index, { collection }]) => {
         if (collection === undefined || names.includes(collection)) return [];

@@ -11,6 +11,7 @@ import { fabricChange } from "../changes/history/refusals.js";
 import { revocationRules } from "../changes/pki/revocation.js";
 import { signerWithoutRotation } from "../changes/pki/signer-keys.js";
 import { keyNotRevoked } from "../changes/pki/unnamed-keys.js";
+import { stateDatabaseUniform } from "../changes/state-database.js";
 import { chaincodeCheck } from "../plan/chaincode/chaincode-port.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPair, batchPreferred, batchSizes } from "./batch.js";
@@ -114,7 +115,7 @@ export const fabricRules: NetworkRules = {
     { title: "Versions, organisations, channels and chaincodes", rules: networkRules },
     { title: "Planned and running Fabric networks", rules: [...planRules, ...stateRules] },
   ],
-  updates: [keyNotRevoked, signerWithoutRotation, sourcePrivateFile, chaincodeCheck],
+  updates: [stateDatabaseUniform, keyNotRevoked, signerWithoutRotation, sourcePrivateFile, chaincodeCheck],
   settings(settings: LoadedSettings): Finding[] {
     const { fabric } = settings;
     if (!fabric) return [];
