@@ -10,7 +10,8 @@ config:
     context: consortium-lab
     namespace: fabric
     createNamespace: true
-    outside: {type: LoadBalancer}
+    # The load balancers accept only clients with these addresses, which include the lab's.
+    outside: {type: LoadBalancer, sourceRanges: [10.0.0.0/8]}
   consortium:images:
     # The lab imports these image archives on every node.
     archives: ../.cache/images

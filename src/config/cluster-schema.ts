@@ -145,7 +145,8 @@ const outside = z.discriminatedUnion("type", [
       .min(1)
       .optional()
       .meta({
-        description: "The client addresses that the load balancers accept. Default: any address.",
+        description:
+          "The client addresses that the load balancers accept. An update requires it. `[0.0.0.0/0]` accepts any address.",
         examples: [["10.0.0.0/8"]],
       }),
     class: key.optional().meta({

@@ -44,7 +44,7 @@ const settings: Cluster = {
   podAnnotations: { "example.com/owner": "Ledger team" },
   tolerations: [{ key: "dedicated", operator: "Exists" }],
   restrictEgress: true,
-  outside: { type: "LoadBalancer", roles: ["peer"] },
+  outside: { type: "LoadBalancer", roles: ["peer"], sourceRanges: ["10.0.0.0/8"] },
 };
 let stack: LabStack;
 const configure = (changes: Cluster = {}) =>

@@ -248,7 +248,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
         context: "consortium-lab",
         namespace: "fabric",
         createNamespace: true,
-        outside: { type: "LoadBalancer" },
+        outside: { type: "LoadBalancer", sourceRanges: ["10.0.0.0/8"] },
       };
     },
   },

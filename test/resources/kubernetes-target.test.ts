@@ -23,7 +23,12 @@ beforeAll(async () => {
       labels: { team: "ledger" },
       annotations: { note: "a" },
       roles: { peer: { labels: { tier: "front" } } },
-      outside: { type: "LoadBalancer", roles: ["peer"], annotations: { internal: "true" } },
+      outside: {
+        type: "LoadBalancer",
+        roles: ["peer"],
+        annotations: { internal: "true" },
+        sourceRanges: ["10.0.0.0/8"],
+      },
     },
     images: {
       ...images,

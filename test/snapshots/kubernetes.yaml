@@ -36,7 +36,7 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 9458c93de19dbbd3
+  preflight: 184efea26ad65c07
 consortium:gate:Healthy:
   orderers-healthy: 434fbf433766150d
   peers-Org1-healthy: b763ea78f47d871d
@@ -99,19 +99,19 @@ kubernetes:core/v1:Secret:
 kubernetes:core/v1:Service:
   bar-org5-example-com: 453bb0b9d3b80822
   bar-org5-example-com-23664: 47fcaeaba3ccef47
-  bar-org5-example-com-balancer: cca5fc0febb7bb6c
+  bar-org5-example-com-balancer: 5867d639e286d547
   foo27-org5-example-com: 1db677e760e1ea00
   foo27-org5-example-com-23664: 814bea4c05da03ff
-  foo27-org5-example-com-balancer: e3dde3bf6a82817f
+  foo27-org5-example-com-balancer: c6301b2b45551817
   orderer0-example-com: 77358c035467a3d6
-  orderer0-example-com-balancer: c6638b36eec208fb
+  orderer0-example-com-balancer: fbbeccfbefb1424c
   orderer1-example-com: f62c7d5ee00fb288
-  orderer1-example-com-balancer: dabe0bea723fb5ca
+  orderer1-example-com-balancer: fa77c9f788b6f671
   orderer2-example-com: 2596993f9edf81ae
-  orderer2-example-com-balancer: d6da7f665d9ddcd6
+  orderer2-example-com-balancer: 28d8596061623e15
   peer0-org1-example-com: a9d7a8c4112a0628
   peer0-org1-example-com-23664: de44b7cb627a0166
-  peer0-org1-example-com-balancer: 2ec4a663e7c282f6
+  peer0-org1-example-com-balancer: 4337a8d7f42d2005
 kubernetes:networking.k8s.io/v1:NetworkPolicy:
   bar-org5-example-com: 56097aba50490fa8
   bar-org5-example-com-23664: 7b3233575a4e77ce

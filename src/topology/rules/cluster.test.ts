@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { emptyStatus } from "../../state/status.js";
 import { checkedOnCluster } from "../plan/kubernetes/testing.js";
 import { bigServer } from "./testing/stack.js";
+import { updateRefusals } from "./updates.js";
 
 const org5 = "fabric.organizations.Org5";
 const routed = (more: object) => ({
@@ -17,8 +20,7 @@ test.each<[Record<string, unknown>, ...string[]]>([
   [{ [`${org5}.domain`]: `${"x".repeat(50)}.com` }],
   [{ [`${org5}.peers.2nd`]: "cluster" }],
   [{ "cluster.roles.peers": {} }, "cluster.roles.peers cluster-role"],
-  [{ "cluster.outside": { type: "LoadBalancer" } }, "cluster.outside.type load-balancer-open"],
-  [{ "cluster.outside": { type: "LoadBalancer", sourceRanges: ["10.0.0.0/8"] } }],
+  [{ "cluster.outside": { type: "LoadBalancer" } }],
   [routed({ roles: ["kafka"] }), "cluster.outside.roles[0] cluster-role"],
   [routed({ services: { "orderer0.example.com": {} } })],
   [
@@ -46,6 +48,32 @@ test.each<[Record<string, unknown>, ...string[]]>([
 ])("on a cluster, the change %j reports %s", (changes, ...expected) => {
   expect(checkedOnCluster(changes).findings.map(({ path, rule }) => `${path} ${rule}`)).toEqual(expected);
 });
+
+/** Returns the refusals of an update that concern these load balancers. */
+function balancerRefusals(outside: object, tier = "production") {
+  const { valid } = checkedOnCluster({ tier, "cluster.outside": { type: "LoadBalancer", ...outside } });
+  if (!valid) throw new Error("the other commands would be refused too");
+  return updateRefusals({ ...valid, written: {}, status: emptyStatus }).filter(({ path }) =>
+    path.startsWith("cluster"),
+  );
+}
+
+test.each<[object, string]>([
+  [{}, "production"],
+  [{}, "trial"],
+  [{ class: "service.k8s.aws/nlb" }, "production"],
+  [{ annotations: { "example.com/owner": "ledger" } }, "production"],
+  [{ annotations: { "service.beta.kubernetes.io/azure-load-balancer-internal": "true" } }, "production"],
+  [{ services: { "bar.org5.example.com": { annotations: { a: "b" } } } }, "economy"],
+])(
+  "load balancers with %j are refused in the tier %s, and each line of the remedy is accepted",
+  (outside, tier) => {
+    const refusals = balancerRefusals(outside, tier);
+    expect(refusals).toMatchObject([{ path: "cluster.outside.sourceRanges", rule: "load-balancer-ranges" }]);
+    const lines = refusals[0]?.remedy?.match(/sourceRanges: \[.*?\]/g) ?? [];
+    expect(lines.map((line) => balancerRefusals({ ...outside, ...parse(line) }, tier))).toEqual([[], []]);
+  },
+);
 
 test.each<[string, unknown, string?]>([
   ["cluster.context", undefined],

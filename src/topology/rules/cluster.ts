@@ -6,7 +6,7 @@ import { podsOf } from "../plan/kubernetes/pods.js";
 import { clientPort } from "../plan/kubernetes/traffic.js";
 import { hasCluster, type Plan } from "../plan/model/plan.js";
 import { inPods } from "../plan/placement/in-pods.js";
-import { type Rule, repeated } from "./rule.js";
+import { type Rule, repeated, type UpdateRule } from "./rule.js";
 
 /** The network types that can run on a cluster. */
 const clusterNetworkTypes = networkTypes.filter(({ kubernetes }) => kubernetes);
@@ -118,35 +118,27 @@ const clusterRole: Rule<LoadedSettings> = {
   },
 };
 
-const balancerOpen: Rule<LoadedSettings> = {
-  id: "load-balancer-open",
-  severity: "warning",
-  holds: "outside the trial tier, load balancers must have source ranges, a class or annotations",
+/** Which annotation or class makes a load balancer internal depends on the cluster's controller, so neither counts. */
+export const balancerRanges: UpdateRule = {
+  id: "load-balancer-ranges",
+  severity: "error",
+  holds: "load balancers must have `sourceRanges`, so that they are public only if the stack file says so",
   source:
     "Kubernetes docs, Service: a cloud provider's load balancer is external unless it is marked as internal",
-  check({ cluster, tier }, at) {
-    const outside = cluster?.outside;
-    if (tier === "trial" || outside?.type !== "LoadBalancer" || outside.sourceRanges || outside.class)
-      return [];
-    if ([outside, ...Object.values(outside.services)].some((one) => Object.keys(one.annotations).length > 0))
-      return [];
-    return at(["cluster", "outside", "type"], {
-      message: "in a cloud, the load balancers accept connections from the internet",
-      found: "no sourceRanges, class or annotations",
-      allowed: "restricted or internal load balancers",
-      remedy: "set cluster.outside.sourceRanges to the clients' address ranges",
+  check({ settings: { cluster } }, at) {
+    if (cluster?.outside?.type !== "LoadBalancer" || cluster.outside.sourceRanges) return [];
+    return at(["cluster", "outside", "sourceRanges"], {
+      message: "missing, so in a cloud the load balancers may accept connections from the internet",
+      found: "nothing",
+      allowed: "the address ranges of the clients",
+      remedy:
+        "add to cluster.outside, for clients in private networks: sourceRanges: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16]. To accept any address: sourceRanges: [0.0.0.0/0]",
     });
   },
 };
 
 /** Rules for stacks on a cluster. Preflight checks the cluster itself. */
-export const clusterRules: readonly Rule<LoadedSettings>[] = [
-  serversOnly,
-  podName,
-  diskRole,
-  clusterRole,
-  balancerOpen,
-];
+export const clusterRules: readonly Rule<LoadedSettings>[] = [serversOnly, podName, diskRole, clusterRole];
 
 /** Settings for a single service name one that is exposed. */
 export const exposedService: Rule<Plan> = {

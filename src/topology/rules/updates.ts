@@ -7,10 +7,11 @@ import type { Finding } from "../../config/findings.js";
 import { locate } from "../../config/servers.js";
 import { networkTypes } from "../networks.js";
 import { backupMissing } from "./backup.js";
+import { balancerRanges } from "./cluster.js";
 import { referenceUnknown } from "./images.js";
 import { type ProposedUpdate, runRules, type UpdateRule } from "./rule.js";
 
-const stackRules: readonly UpdateRule[] = [referenceUnknown, backupMissing];
+const stackRules: readonly UpdateRule[] = [balancerRanges, referenceUnknown, backupMissing];
 
 /** The update rules of the stack and of all network types. */
 export const updateRules: readonly UpdateRule[] = [

@@ -58,7 +58,10 @@ export const threeOwners: Scenario = {
     await insurer.edit((file) => {
       file.deleteIn(["config", "consortium:inventory"]);
       const cluster = { context: "consortium-lab", namespace: "fabric", createNamespace: true };
-      file.setIn(["config", "consortium:cluster"], { ...cluster, outside: { type: "LoadBalancer" } });
+      file.setIn(["config", "consortium:cluster"], {
+        ...cluster,
+        outside: { type: "LoadBalancer", sourceRanges: ["10.0.0.0/8"] },
+      });
     });
     await insurer.set("organizations.Insurer.users", ["User1", "Eve"]);
     await Promise.all([bank.up(), insurer.up(), cli.prepare()]);
