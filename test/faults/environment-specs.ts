@@ -55,7 +55,7 @@ async function withCouchdb(logProgress: (line: string) => void): Promise<Edit> {
   await importOnAllNodes(archives, "couchdb");
   return (config) => {
     useArchives(config, archives);
-    organizationOf(config, "Org5").stateDatabase = "couchdb";
+    for (const name of ["Org1", "Org5"]) organizationOf(config, name).stateDatabase = "couchdb";
   };
 }
 

@@ -85,7 +85,7 @@ const alarmCases: readonly AlarmCase[] = [
         testEnv,
         peer,
         (volume) =>
-          `for file in ${volume}/data/ledgersData/stateLeveldb/MANIFEST-*; do echo damaged > $file; done`,
+          `for file in ${volume}/data/ledgersData/historyLeveldb/MANIFEST-*; do echo damaged > $file; done`,
       );
       return () => testEnv.stack.consortium("service", "restart", peer, "--rebuild-state", "--yes");
     },
