@@ -80,7 +80,8 @@ config:
   # consortium:images: { mirror: HOST/PATH }
 
   consortium:fisco:
-    version: "3.16.3"
+    # The newest release without a known security defect. It is untested: see docs/networks/fisco-3.md.
+    version: "3.17.1"
     # (*) A node is a sealer with weight 1 by default. An agency's applications send transactions to its sealer.
     # To keep a ledger on its own disk: { server: a1, dataDirectory: /mnt/disk2 }
     agencies:

@@ -5,7 +5,7 @@ import { curveOf, keyPem, nodeId } from "../../src/protocols/fisco/keys.js";
 import { isAir } from "../../src/protocols/fisco/release.js";
 import { accountAddress } from "../../src/protocols/fisco/transactions.js";
 import type { Status } from "../../src/state/status.js";
-import { type KeySources, keyFrom } from "../../src/topology/fisco/plan/certificates/issue.js";
+import { adminSource, type KeySources, keyFrom } from "../../src/topology/fisco/plan/certificates/issue.js";
 import {
   certificateId,
   isTlsKey,
@@ -25,7 +25,7 @@ interface ChainKeysArgs {
   readonly previous: Status;
 }
 
-/** The admin account of a 3.x chain. */
+/** The admin account of a chain. */
 interface Admin {
   readonly address: pulumi.Output<string>;
   /** The key's source, 64 hex digits. Secret. */
@@ -90,15 +90,7 @@ export class ChainKeys extends pulumi.ComponentResource {
       }));
     this.storedIds = Object.fromEntries(ids.filter(({ isPlanned }) => isPlanned).map(({ entry }) => entry));
     this.formerIds = ids.flatMap(({ isPlanned, entry }) => (isPlanned ? [] : [entry])).sort();
-    const { admin } = certificateId;
-    this.admin =
-      isAir(plan) && !plan.invitation
-        ? {
-            address: pulumi.unsecret(chainKeyOf(admin).apply(accountAddress)),
-            source: pulumi.secret(this.#only([admin]).apply(({ random: known }) => known[admin] ?? "")),
-            key: pulumi.secret(chainKeyOf(admin).apply(keyPem)),
-          }
-        : undefined;
+    this.admin = plan.invitation ? undefined : this.#admin();
     this.registerOutputs({});
   }
 
@@ -115,6 +107,18 @@ export class ChainKeys extends pulumi.ComponentResource {
         return [name, secret ? pulumi.secret(content) : pulumi.unsecret(content)];
       }),
     );
+  }
+
+  #admin(): Admin {
+    const plan = this.#plan;
+    const { admin, chain } = certificateId;
+    const source = this.#only([isAir(plan) ? admin : chain]).apply((known) => adminSource(plan, known));
+    const key = source.apply((hex) => keyFrom({ random: { [admin]: hex } }, admin, curveOf(plan)));
+    return {
+      address: pulumi.unsecret(key.apply(accountAddress)),
+      source: pulumi.secret(source),
+      key: pulumi.secret(key.apply(keyPem)),
+    };
   }
 
   /** Returns these keys only, so that the result is known during a preview that adds other keys. */

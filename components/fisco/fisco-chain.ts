@@ -44,7 +44,7 @@ declare module "../network-type.js" {
     readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
     /** SDK connection details for each agency. Secret. */
     readonly sdks: pulumi.Output<unknown>;
-    /** The admin account of a 3.x chain, as `{ address, key }` with the key in PEM. Secret. */
+    /** The chain's admin account, as `{ address, key }` with the key in PEM. Secret. */
     readonly chainAdmin: pulumi.Output<unknown>;
   }
 }

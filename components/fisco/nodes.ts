@@ -2,8 +2,10 @@ import * as pulumi from "@pulumi/pulumi";
 import type { SimulationSpec } from "../../src/actions/fisco/membership.js";
 import { deadlineSeconds, gateMember } from "../../src/actions/gates/member.js";
 import type { GateMember } from "../../src/actions/specs.js";
+import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { recordName } from "../../src/state/records.js";
 import type { Status } from "../../src/state/status.js";
+import { hasCommittee } from "../../src/topology/fisco/changes/committee.js";
 import { appliedNodes } from "../../src/topology/fisco/changes/history.js";
 import { free } from "../../src/topology/fisco/changes/membership.js";
 import { type NodeUpdate, planNodeUpdate } from "../../src/topology/fisco/changes/node-update.js";
@@ -39,7 +41,7 @@ export interface ChainNodesArgs {
  * Creates a chain's nodes and reconciles its membership:
  *
  *   simulation → record → move or key rotation → new and broken nodes → membership → other nodes, one at a time → membership
- *   → system settings
+ *   → committee (2.9) → system settings
  *
  * The move and the first membership action run in hooks, so they are not recorded in the state.
  * @returns the gate that verifies that all nodes are healthy, and the action that completes the membership
@@ -69,7 +71,8 @@ export function chainNodes(
   const kept = { parent, protect: plan.data === "keep", dependsOn: [membership] };
   keptRecord(recordName(membershipRecord, "fisco"), { completed: true }, kept);
   keptRecords.push(recorded);
-  systemConfig(chain, { parent, dependsOn: [membership] });
+  const governed = committee(chain, healthGate, { parent, dependsOn: [membership] });
+  systemConfig(chain, { parent, dependsOn: [membership, ...governed] });
   return { healthGate, membership };
 }
 
@@ -248,6 +251,30 @@ function consensusMembership(
     { action: "fisco:ConsensusMembership", spec, ...(keys.admin ? { secrets } : {}) },
     { ...opts, protect: plan.data === "keep", hooks: { beforeCreate, beforeUpdate: simulation } },
   );
+}
+
+/** Makes the admin account the committee of a 2.9 chain, and lists that in the summary. */
+function committee(
+  { fisco, keys: { admin }, previous, update, desired, simulated, secrets }: Chain,
+  healthGate: Quorum["healthGate"],
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource[] {
+  if (!admin || !hasCommittee(fisco, previous)) return [];
+  const list = async () => {
+    const spec = { ...(pulumi.runtime.isDryRun() ? simulated : desired), admin: admin.address };
+    reportTransactions("fisco", await runAction({ action: "fisco-committee-preview", spec }), signers);
+  };
+  const listing = update.isBootstrapped
+    ? [new pulumi.ResourceHook("fisco-committee-preview", list, { onDryRun: true })]
+    : [];
+  const containers = healthGate.applied.apply((gate) => sha256(gate ?? ""));
+  return [
+    new ActionResource(
+      "fisco-committee",
+      { action: "fisco:Committee", spec: { ...desired, admin: admin.address, containers }, secrets },
+      { ...opts, hooks: { beforeCreate: listing } },
+    ),
+  ];
 }
 
 /** Applies the chain's system settings, and lists their changes in the summary. */

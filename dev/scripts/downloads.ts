@@ -1,6 +1,6 @@
 import { RemoteImage } from "../../src/cli/images/remote-image.js";
 import defaultImages from "../../src/config/default-images.json" with { type: "json" };
-import { recommendedVersion } from "../../src/protocols/fisco/release.js";
+import { recommendedVersion, trialVersion } from "../../src/protocols/fisco/release.js";
 import { publishedImage } from "../../src/topology/fabric/plan/versions.js";
 import { releaseUrl } from "../../src/topology/fisco/plan/image.js";
 import type { PublishedImage } from "../../src/topology/rules/rule.js";
@@ -27,7 +27,7 @@ export async function defaultDownloads(): Promise<Download[]> {
   });
   const urls = [pulumiChecksumsUrl, pulumiArchiveUrl("x64"), pulumiArchiveUrl("arm64")];
   for (const arch of architectures) {
-    urls.push(releaseUrl(recommendedVersion, arch), releaseUrl("2.9.1", arch));
+    urls.push(...[recommendedVersion, trialVersion, "2.9.1"].map((version) => releaseUrl(version, arch)));
     for (const name of packageNames) {
       const version = `v${await packageVersion(name)}`;
       urls.push(

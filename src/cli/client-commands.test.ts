@@ -187,7 +187,6 @@ test.each([
   { stack: "fabric", line: "ledger verify --write", message: "select one with --org: Org1, Org5" },
   { stack: "air", line: "ledger block --org Org1", message: "--org applies only to Fabric" },
   { stack: "both", line: "ledger block", message: "select a network with --network: fabric, fisco" },
-  { stack: "old", line: "sdk bank --admin", message: "2.9.1 chain has no admin account" },
   { stack: "air", line: "sdk shop", message: "shop is not a deployed agency; the stack has bank, Org1" },
   { stack: "air", line: "sdk idle", message: "idle has no sealer or observer" },
 ] as const)("$line on the stack $stack fails with: $message", async ({ stack, line, message }) => {
@@ -199,6 +198,7 @@ test.each([
   { stack: "fabric", line: "sdk Org1 --user Admin", warns: true },
   { stack: "air", line: "sdk bank", warns: false },
   { stack: "air", line: "sdk bank --admin", warns: true },
+  { stack: "old", line: "sdk bank --admin", warns: true },
 ] as const)("$line warns about an administrator's key: $warns", async ({ stack, line, warns }) => {
   expect((await run(stack, line)).includes("warning: this is an administrator's key")).toBe(warns);
 });

@@ -18,13 +18,13 @@ command:local:Command:
   insurer1-quorum-check: c7dadd0c585f7a35
   network-teardown: 8c57ad5fbbef3a24
 consortium:fisco:ChainRecord:
-  fisco-record: 539bf36958715c63
+  fisco-record: 4981e509f4177223
 consortium:fisco:ConsensusMembership:
-  fisco-membership: f83adbed1e9b78d9
+  fisco-membership: 8182618d402fb5a9
 consortium:fisco:GenesisRecord:
-  fisco-genesis: c8b808019f73bb22
+  fisco-genesis: d0ae6a5031cad16b
 consortium:gate:Healthy:
-  fisco-healthy: 783a678991c61828
+  fisco-healthy: 306ec49a23ef109e
 consortium:gate:InSync:
   auditor0-in-sync: 28a8fa4e3fda2288
   auditor1-in-sync: 154b4bf88f89e040
@@ -37,38 +37,38 @@ consortium:gate:InSync:
 consortium:gate:Preflight:
   preflight: 764eb73cef73eb58
 consortium:gate:Ready:
-  fisco-ready: c178afe711294aab
+  fisco-ready: 33fb8a6c29c8254f
 consortium:images:Build:
-  a1-build-fisco-bcos-air: 62e7423d1089924a
-  a2-build-fisco-bcos-air: 2cb90b668df00930
-  b1-build-fisco-bcos-air: 0fba961cb9d05333
-  b2-build-fisco-bcos-air: c9a2d7332b7e3f04
-  c1-build-fisco-bcos-air: 542991c12e122a88
-  c2-build-fisco-bcos-air: f26e05d7edd654c3
-  d1-build-fisco-bcos-air: 4a5a7b0c012315a2
-  d2-build-fisco-bcos-air: 720e3049a454aff8
+  a1-build-fisco-bcos-air: 7d4e2a8a70b5fe61
+  a2-build-fisco-bcos-air: 6740e0ffc026bb4c
+  b1-build-fisco-bcos-air: fcbb1392360cf6fe
+  b2-build-fisco-bcos-air: 698e8af5b8224fcd
+  c1-build-fisco-bcos-air: 930d0e0436ec234e
+  c2-build-fisco-bcos-air: 098dcae8bf2b8487
+  d1-build-fisco-bcos-air: 70f4c376e3d6f699
+  d2-build-fisco-bcos-air: f64a05c8840c9d5c
 consortium:index:PublishedRevision:
   revision-publish: 6cce9760e2fb4bc5
 consortium:index:Revision:
   revision: e755ccbd3587cc54
 docker:index/container:Container:
-  fisco3-prod-auditor0: 443f2d818d33961d spec 292597520308db31
-  fisco3-prod-auditor1: de93cf22b65b490e spec 2b13cfc98e31780b
-  fisco3-prod-bank0: b7f341b4764940ff spec c9e5ccee8c4fb320
-  fisco3-prod-bank1: 337daf63cda2b816 spec 5a9d632ff893a666
-  fisco3-prod-exchange0: 32db3d0c587ff3a0 spec 6785de5594e80843
-  fisco3-prod-exchange1: 55b59968af590e2a spec 4bd5eb8520edead0
-  fisco3-prod-insurer0: bb26ab1b6025b514 spec 61bb208e4ddc8326
-  fisco3-prod-insurer1: 8a7f25de85c53d7a spec ffc13283bd59bbc8
+  fisco3-prod-auditor0: 1470bc074b0fd424 spec 8c773887799ba3e6
+  fisco3-prod-auditor1: 96fdd89d29e5335a spec 1657e22f0a1d6936
+  fisco3-prod-bank0: f961be9b6fbdd532 spec 7c8f0d00158c3bd4
+  fisco3-prod-bank1: 18765f53c855482c spec 7795b75374be66e9
+  fisco3-prod-exchange0: 87c1e4fa7ce4f2fd spec d3400682a6c98c85
+  fisco3-prod-exchange1: e76db399fa2a47a3 spec 7f5a420fbdcda0db
+  fisco3-prod-insurer0: 4761704eaf37eec9 spec b8848f67bdd2c189
+  fisco3-prod-insurer1: 4f6e30b15225bf73 spec 31a03a8370605dac
 docker:index/remoteImage:RemoteImage:
-  fisco-bcos-air-fffa719b-on-a1: c97b3c45b04fbff7
-  fisco-bcos-air-fffa719b-on-a2: c97b3c45b04fbff7
-  fisco-bcos-air-fffa719b-on-b1: c97b3c45b04fbff7
-  fisco-bcos-air-fffa719b-on-b2: c97b3c45b04fbff7
-  fisco-bcos-air-fffa719b-on-c1: c97b3c45b04fbff7
-  fisco-bcos-air-fffa719b-on-c2: c97b3c45b04fbff7
-  fisco-bcos-air-fffa719b-on-d1: c97b3c45b04fbff7
-  fisco-bcos-air-fffa719b-on-d2: c97b3c45b04fbff7
+  fisco-bcos-air-6eb6df44-on-a1: 7c57dafbf6fcd3a6
+  fisco-bcos-air-6eb6df44-on-a2: 7c57dafbf6fcd3a6
+  fisco-bcos-air-6eb6df44-on-b1: 7c57dafbf6fcd3a6
+  fisco-bcos-air-6eb6df44-on-b2: 7c57dafbf6fcd3a6
+  fisco-bcos-air-6eb6df44-on-c1: 7c57dafbf6fcd3a6
+  fisco-bcos-air-6eb6df44-on-c2: 7c57dafbf6fcd3a6
+  fisco-bcos-air-6eb6df44-on-d1: 7c57dafbf6fcd3a6
+  fisco-bcos-air-6eb6df44-on-d2: 7c57dafbf6fcd3a6
   ubuntu-23233ab5-on-a1: 44dfdb2821b6fccd
   ubuntu-23233ab5-on-a2: 44dfdb2821b6fccd
   ubuntu-23233ab5-on-b1: 44dfdb2821b6fccd

@@ -13,10 +13,12 @@ command:local:Command:
   records-check: 6e0a6126a1508b99
 consortium:fisco:ChainRecord:
   fisco-record: d0ca4619d2425eab
+consortium:fisco:Committee:
+  fisco-committee: 6bef5d25c1f75592
 consortium:fisco:ConsensusMembership:
-  fisco-membership: 208e61d71315e481
+  fisco-membership: 5e3a9360b9d586eb
 consortium:fisco:GenesisRecord:
-  fisco-genesis: 660261cd150f4d73
+  fisco-genesis: b4fb791c99354fa4
 consortium:gate:Healthy:
   fisco-healthy: c10e14809f4acaa2
 consortium:gate:InSync:

@@ -11,12 +11,14 @@ command:local:Command:
   u1-wefe-files: 645807b90a76f74a
 consortium:fisco:ChainRecord:
   fisco-record: 459f5fbad5e340f9
+consortium:fisco:Committee:
+  fisco-committee: ec39f774cc9ffb17
 consortium:fisco:ConsensusMembership:
-  fisco-membership: 92af894ec1a013c6
+  fisco-membership: 1d068fcb33f73754
 consortium:fisco:Contracts:
   wefe-contracts: 398d13561fc80822
 consortium:fisco:GenesisRecord:
-  fisco-genesis: 7921b84404a20f90
+  fisco-genesis: 71d8ba77ae4d6cde
 consortium:gate:Healthy:
   fisco-healthy: 32e49e1c2ef33dba
 consortium:gate:InSync:

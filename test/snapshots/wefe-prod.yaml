@@ -18,12 +18,14 @@ command:local:Command:
   u1-wefe-files: d4ce5bf69a3616ac
 consortium:fisco:ChainRecord:
   fisco-record: 90b07e41d87b36ab
+consortium:fisco:Committee:
+  fisco-committee: a7ae3e742dbccbfa
 consortium:fisco:ConsensusMembership:
-  fisco-membership: c467c823ac19deab
+  fisco-membership: 511f767a21aadda4
 consortium:fisco:Contracts:
   wefe-contracts: 1921248a4b074edb
 consortium:fisco:GenesisRecord:
-  fisco-genesis: a742fcfe92dd59fe
+  fisco-genesis: 8ec2d69ec6cbc187
 consortium:gate:Healthy:
   fisco-healthy: a81fd89dbdd44406
 consortium:gate:InSync:

@@ -11,6 +11,8 @@ export const fiscoActions = {
     "fisco-prepare": async () => (await import("./prepare.js")).fiscoPrepare,
     "fisco-simulate": async () => (await import("./membership.js")).fiscoSimulation,
     "fisco:ConsensusMembership": async () => (await import("./membership.js")).fiscoMembership,
+    "fisco:Committee": async () => (await import("./committee.js")).fiscoCommittee,
+    "fisco-committee-preview": async () => (await import("./committee.js")).fiscoCommitteePreview,
     "fisco:SystemConfig": async () => (await import("./system-config.js")).fiscoSystemConfig,
     "fisco-system-preview": async () => (await import("./system-config.js")).fiscoSystemPreview,
   },

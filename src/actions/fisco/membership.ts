@@ -34,7 +34,7 @@ export interface MembershipSpec {
   readonly leaving?: readonly GateMember[];
 }
 
-/** The key of the admin account, 64 hex digits. A 2.9 chain has none, because it accepts any account. */
+/** The key of the admin account, 64 hex digits. A stack that joins another owner's chain has none. */
 export interface MembershipSecrets {
   readonly admin?: string;
 }
@@ -217,6 +217,7 @@ export async function applyChange(
 /** Explanations of result codes (FISCO-BCOS bcos-executor, precompiled/common/Common.h). */
 const codes: Readonly<Record<string, string>> = {
   "-50000": "the stack's account is not permitted to make this change",
+  "-52002": "another account has become the chain's committee",
   "-51101": "the last sealer cannot be removed",
 };
 

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import type { FiscoNodeState } from "../../protocols/fisco/readings.js";
 import { catTlsFiles, nodeDirectory } from "../../protocols/fisco/release.js";
-import { type NodeRpc, rpc29, rpcAir } from "../../protocols/fisco/rpc.js";
+import { type NodeRpc, rpc29, rpcAir, type Transport } from "../../protocols/fisco/rpc.js";
 import { sm2ScalarIn } from "../../protocols/fisco/sm.js";
 import { type HttpResponse, httpPost, persistentPost, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
@@ -67,17 +67,22 @@ function keyOf({ server, container }: GateMember): string {
 
 /** Returns a node's RPC. Only a 2.9 node has a member ID, which is the ID of its group. */
 export function rpcOf(service: ServiceHandle, member: GateMember): NodeRpc {
+  const transport = transportOf(service, member);
+  return member.id === undefined ? rpcAir(transport) : rpc29(transport, member.id);
+}
+
+/** Returns the connection to a node's RPC port. */
+export function transportOf(service: ServiceHandle, member: GateMember): Transport {
   const { name, id, operations } = member;
   if (!operations) throw new Error(`${name}: the health check requires an RPC port`);
   const { host, port } = operations;
   const dial = () => service.dial(host, port);
-  if (id !== undefined)
-    return rpc29(async (request) => bodyOf(await httpPost(await dial(), host, "/", request)), id);
+  if (id !== undefined) return async (request) => bodyOf(await httpPost(await dial(), host, "/", request));
   const post = persistentPost(host, async () => {
     const client = member.client ?? (await credentialsOf(service, member));
     return (sm2ScalarIn(client.key ?? "") ? smTlsOver : tlsOver)(await dial(), name, client);
   });
-  return rpcAir(async (request) => bodyOf(await post(request)));
+  return async (request) => bodyOf(await post(request));
 }
 
 function bodyOf({ status, body }: HttpResponse): string {

@@ -90,8 +90,21 @@ export const fiscoSystemPreview: Action<SystemConfigSpec, Record<string, never>,
 };
 
 /** Time limits for the active sealers to report the same values. They differ while a block is being committed. */
-const agreementSeconds = 60;
-const previewSeconds = 3;
+export const agreementSeconds = 60;
+export const previewSeconds = 3;
+
+/** Returns the stack's active sealers, and one that can take a transaction. @throws Error if there is none */
+export async function activeSealers(spec: MembershipSpec, runtime: Runtime) {
+  const consensus = consensusOf(spec.quorum, await observeChain(spec, runtime));
+  const sealers = spec.quorum.members.filter((member) =>
+    consensus.responding.some(
+      ({ name, state }) => name === member.name && consensus.active.has(state.nodeId),
+    ),
+  );
+  const [sender] = sealers;
+  if (!sender) throw new Error("no sealer of this stack is active");
+  return { consensus, sealers, sender };
+}
 
 /** Returns the differing settings, the irreversible one last. No single node's response decides a change. */
 function readChanges(spec: SystemConfigSpec, runtime: Runtime, seconds = agreementSeconds) {
@@ -99,14 +112,7 @@ function readChanges(spec: SystemConfigSpec, runtime: Runtime, seconds = agreeme
     (a, b) => Number(a === compatibilityKey) - Number(b === compatibilityKey),
   );
   const attempt = async () => {
-    const consensus = consensusOf(spec.quorum, await observeChain(spec, runtime));
-    const sealers = spec.quorum.members.filter((member) =>
-      consensus.responding.some(
-        ({ name, state }) => name === member.name && consensus.active.has(state.nodeId),
-      ),
-    );
-    const [sender] = sealers;
-    if (!sender) throw new Error("no sealer of this stack is active");
+    const { consensus, sealers, sender } = await activeSealers(spec, runtime);
     const changes: SettingChange[] = [];
     for (const key of keys) {
       const found = await Promise.all(

@@ -179,7 +179,7 @@ test(
 
 test("4 agencies on 8 servers meet every placement rule, each with its 2 nodes in different zones", async () => {
   const { plan, warnings } = await check({ network: "fisco", tier: "production", servers: "8" });
-  expect(warnings).toEqual(["fisco-missing-fixes", "image-unpinned"]);
+  expect(warnings).toEqual(["fisco-untested-version", "image-unpinned"]);
   const zoneOf = (server: string) => plan?.servers.find(({ name }) => name === server)?.zone;
   expect(
     plan?.networks.fisco?.nodes.map(({ agency, role, server }) => `${agency} ${role} ${zoneOf(server)}`),

@@ -246,10 +246,10 @@ test.each([
 
 test.each([
   { servers: "2", last: "With fewer than 4 servers", accepts: true },
-  { servers: "4", last: "Servers", accepts: false },
+  { servers: "4", last: "Version", accepts: false },
 ])("for a trial chain on $servers servers, the last prompt is $last", async ({ servers, last, accepts }) => {
   const requested: string[] = [];
-  const replies = ["fisco", "", "", "", "bank", servers, "yes"];
+  const replies = ["fisco", "", "", "bank", servers, "", "yes"];
   const { answers } = await collectAnswers({ cwd: directory, stack: "start" }, async (question) => {
     requested.push(question);
     return replies.shift() ?? "";

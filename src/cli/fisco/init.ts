@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import { recommendedVersion } from "../../protocols/fisco/release.js";
+import { defectsOf, recommendedVersion, trialVersion } from "../../protocols/fisco/release.js";
 import { acceptedVersions } from "../../topology/fisco/rules/release.js";
 import type { Initializer } from "../command-extension.js";
 import { AnswerError, oneOf, parseNames } from "../starter/answers.js";
@@ -17,7 +17,7 @@ interface FiscoInitOptions {
   readonly acceptNoFaultTolerance?: true;
 }
 
-const defaults = { version: recommendedVersion, agencies: "agency1,agency2,agency3,agency4" };
+const defaults = { agencies: "agency1,agency2,agency3,agency4" };
 
 /** `init` for a FISCO BCOS chain. */
 export const fiscoInitializer: Initializer<FiscoInitOptions> = {
@@ -29,20 +29,15 @@ export const fiscoInitializer: Initializer<FiscoInitOptions> = {
   ],
   options: [
     // `--version` belongs to the program.
-    new Option("--fisco-version <version>", `${acceptedVersions.text} [${defaults.version}]`),
+    new Option(
+      "--fisco-version <version>",
+      `${acceptedVersions.text} [${recommendedVersion}; in the trial tier, ${trialVersion}]`,
+    ),
     new Option("--crypto <suite>", "sm selects SM2, SM3 and SM TLS [ecdsa]").choices(["ecdsa", "sm"]),
     new Option("--agencies <list>", `comma-separated names [${defaults.agencies}]`),
     new Option("--accept-no-fault-tolerance", "in the trial tier, allow fewer than 4 servers or zones"),
   ],
   async prepare(options, ask) {
-    const version = await ask("--fisco-version", options.fiscoVersion, {
-      text: `Version (${acceptedVersions.text})`,
-      assumed: defaults.version,
-      read(response) {
-        if (acceptedVersions.includes(response)) return response;
-        throw new AnswerError(`${response}: choose from ${acceptedVersions.text}`);
-      },
-    });
     const agencies = await ask("--agencies", options.agencies, {
       text: "Agencies (comma-separated names)",
       assumed: defaults.agencies,
@@ -55,6 +50,19 @@ export const fiscoInitializer: Initializer<FiscoInitOptions> = {
         read: oneOf(["yes", "no"]),
       });
     return async (common) => {
+      const version = await ask("--fisco-version", options.fiscoVersion, {
+        text: `Version (${acceptedVersions.text})`,
+        assumed: common.tier === "trial" ? trialVersion : recommendedVersion,
+        read(response) {
+          if (!acceptedVersions.includes(response))
+            throw new AnswerError(`${response}: choose from ${acceptedVersions.text}`);
+          const defect = defectsOf(response).find(({ isFatal }) => isFatal);
+          if (!defect || common.tier === "trial") return response;
+          throw new AnswerError(
+            `in ${response}, ${defect.effect}; use ${recommendedVersion}, or --tier trial`,
+          );
+        },
+      });
       const accepted = common.tier === "trial" && !canTolerateFault(common) && (await accept()) === "yes";
       return fiscoStarter({
         ...common,

@@ -2,7 +2,6 @@ import { Option } from "commander";
 import { UsageError } from "../../operations/errors.js";
 import { loadChain } from "../../operations/fisco/load-chain.js";
 import { readOutput } from "../../operations/stack/stack-ref.js";
-import { isAir } from "../../protocols/fisco/release.js";
 import {
   type AdminAccount,
   keyFiles,
@@ -21,14 +20,10 @@ export const fiscoBundleExporter: BundleExporter<{ readonly admin?: true }> = {
   title: "FISCO BCOS",
   help,
   examples: ["sdk bank --stack fisco3 --out ~/shop", "sdk bank --stack fisco3 --admin --out ~/governor"],
-  options: [
-    new Option("--admin", "3.x only: also export the admin account, which governs the chain, and select it"),
-  ],
+  options: [new Option("--admin", "also export the admin account, which governs the chain, and select it")],
   organizationsKey: "agencies",
   async bundle(stackRef, agency, options) {
     const { chain } = await loadChain(stackRef);
-    if (options.admin && !isAir(chain))
-      throw new UsageError(`a FISCO BCOS ${chain.version} chain has no admin account; omit --admin`);
     if (options.admin && chain.invitation)
       throw new UsageError("only the founder has the admin account of this chain; omit --admin");
     const sdks = await readOutput<Readonly<Record<string, SdkCredentials>>>(stackRef, "sdks");

@@ -166,7 +166,7 @@ const genesis = z
     }),
     permissionControl: z.boolean().optional().meta({
       description:
-        "3.x only: whether only governors may change the membership and system settings. The stack's admin account is the only governor. If `false`, any account can remove sealers. Default: `true`.",
+        "Whether only the stack's admin account may change the membership and system settings. If `false`, any account can remove sealers; outside the trial tier, a new chain is then refused. A running 2.9 chain can change it to `true`. Default: `true`; a 2.9 chain that was created without permission control must state a value.",
     }),
     timeout: milliseconds
       // A node stores the timeout as an unsigned 32-bit number of milliseconds (SYSTEM_CONSENSUS_TIMEOUT_MAX).
@@ -175,7 +175,10 @@ const genesis = z
       .meta({ description: "Time limit for executing a block before another node proposes one." }),
   })
   .prefault({})
-  .meta({ description: "Genesis block settings. Immutable once the chain exists." });
+  .meta({
+    description:
+      "Genesis block settings. Immutable once the chain exists, except for `permissionControl` in 2.9.",
+  });
 
 const identifier = (max: number) => {
   const error = `in 3.x, up to 64 letters and digits; in 2.9, an integer from 1 to ${max}`;
@@ -200,7 +203,7 @@ export const fisco = z.strictObject({
     .optional()
     .meta({
       description:
-        "3.x only: the chain's `compatibility_version`. Raising it enables the fixes of a newer release, and is irreversible. Default: unchanged; a new chain starts with its nodes' version, at most 3.16.3. Nodes of 3.7.3 use at most 3.7.2.",
+        "3.x only: the chain's `compatibility_version`. Raising it enables the fixes of a newer release, and is irreversible. Default: unchanged; a new chain starts with its nodes' version, at most 3.17.1. Nodes of 3.7.3 use at most 3.7.2.",
       examples: ["3.16.3"],
     }),
   releaseArchive: z

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { fiscoCommittee } from "../../actions/fisco/committee.js";
 import { rpcOf } from "../../actions/fisco/sealer.js";
 import { fiscoSystemConfig } from "../../actions/fisco/system-config.js";
 import { watchedQuorum } from "../../actions/gates/member.js";
@@ -34,7 +35,7 @@ import { replaceCommand, returnedCas, returnedMembers } from "./examine-trust.js
 
 declare module "../../topology/health/drift/types.js" {
   interface DriftKinds {
-    readonly fisco: "membership" | "setting";
+    readonly fisco: "membership" | "setting" | "permission";
   }
 }
 
@@ -111,7 +112,7 @@ const partners: SharedWithPartners = {
 /** FISCO BCOS's hooks for the generic commands. */
 export const fiscoCommandHooks: CommandHooks = { key: "fisco", inspection, backup, partners };
 
-/** Compares the roles of the nodes, and the system settings, with those that the last update applied. */
+/** Compares the roles of the nodes, the system settings and the permissions with those that the last update applied. */
 async function chainDrift(fisco: FiscoPlan | undefined, status: Status): Promise<NetworkDrift> {
   const { completed, waitingNodes } = deployedChain(status);
   const none = { drift: [], failedQueries: [], skippedChecks: [] };
@@ -135,8 +136,34 @@ async function chainDrift(fisco: FiscoPlan | undefined, status: Status): Promise
       remedy: `set this role in the stack file${undoRemedy(status, membershipName)}`,
     }))
     .filter(({ expected, found }) => expected !== found);
-  const settings = await settingsDrift(status);
-  return { ...none, ...settings, drift: [...roles, ...(settings.drift ?? [])] };
+  const others = [await settingsDrift(status), await committeeDrift(status)];
+  return {
+    ...none,
+    drift: [...roles, ...others.flatMap(({ drift = [] }) => drift)],
+    failedQueries: others.flatMap(({ failedQueries = [] }) => failedQueries),
+  };
+}
+
+async function committeeDrift(status: Status): Promise<Partial<NetworkDrift>> {
+  const { committee } = deployedChain(status);
+  if (!committee) return {};
+  try {
+    const differing = (await fiscoCommittee.observe?.(committee.spec, {})) ?? {};
+    const remedy = differing.committee?.includes("0x")
+      ? "in the console, run revokeCommitteeMember ADDRESS as each committee member; npx consortium sdk AGENCY --admin exports the stack's account"
+      : replaceCommand(status, committee.name);
+    const drift = Object.entries(differing).map(([name, found]) => ({
+      server: "-",
+      kind: "permission" as const,
+      name,
+      expected: committee.spec.admin,
+      found,
+      remedy,
+    }));
+    return { drift };
+  } catch (error) {
+    return { failedQueries: [{ what: "the chain's permissions", reason: shortReason(error) }] };
+  }
 }
 
 async function settingsDrift(status: Status): Promise<Partial<NetworkDrift>> {

@@ -1,18 +1,21 @@
 /** The newest release that this project has run. */
 const newestTested = "3.16.4";
 
-/** The default of `init`: the newest tested release without a fatal defect. */
-export const recommendedVersion = "3.16.3";
+/** The default of `init` in the trial tier: the newest tested release without a fatal defect. */
+export const trialVersion = "3.16.3";
+
+/** The default of `init` in the other tiers: the newest release without a known security defect. It was not run. */
+export const recommendedVersion = "3.17.1";
 
 /** The releases of the current series that this project has run. */
-export const testedVersions: readonly string[] = [recommendedVersion, newestTested];
+export const testedVersions: readonly string[] = [trialVersion, newestTested];
 
 /** The accepted versions. 3.2 and 3.7 are upstream's earlier production series. */
 export const supportedVersions = {
   includes: (version: string) =>
     /^(2\.9\.[01]|3\.2\.[0-7]|3\.7\.3)$/.test(version) ||
-    (/^3\.[1-9]\d*\.(0|[1-9]\d*)$/.test(version) && !isOlder(version, recommendedVersion)),
-  text: `2.9.0, 2.9.1, 3.2.0 to 3.2.7, 3.7.3, or ${recommendedVersion} or a later 3.x`,
+    (/^3\.[1-9]\d*\.(0|[1-9]\d*)$/.test(version) && !isOlder(version, trialVersion)),
+  text: `2.9.0, 2.9.1, 3.2.0 to 3.2.7, 3.7.3, or ${trialVersion} or a later 3.x`,
 } as const;
 
 /** A security defect of 3.x. */
@@ -32,6 +35,7 @@ const defects: readonly Defect[] = [
   {
     effect: "any client can send transactions as any account, including the governor (#4519)",
     fixed: "3.12.3",
+    isFatal: true,
   },
   // The pool resumes the client's request twice (MemoryStorage.cpp, since #5039).
   {
@@ -62,12 +66,15 @@ const lowerCompatibility: Readonly<Record<string, string>> = {
   "3.7.3": "3.7.2",
 };
 
-/** Returns the highest `compatibility_version` that is known to be safe for a release. */
+/**
+ * Returns the highest `compatibility_version` that is known to be safe for a release. That of 3.17 comes from upstream's
+ * release notes; several of its security fixes are off below it.
+ */
 export function knownCompatibility(version: string): string {
-  return isOlder(newestTested, version) ? newestTested : (lowerCompatibility[version] ?? version);
+  return isOlder(recommendedVersion, version) ? recommendedVersion : highestCompatibility(version);
 }
 
-/** Returns the highest `compatibility_version` that a stack may request. That of an untested release is checked on a node. */
+/** Returns the highest `compatibility_version` that a stack may request. That of a later release is checked on a node. */
 export function highestCompatibility(version: string): string {
   return lowerCompatibility[version] ?? version;
 }

@@ -184,6 +184,27 @@ export function rpc29(transport: Transport, groupId: number): NodeRpc {
   };
 }
 
+/** A permission's account is stored as it was given. The ABI encodes a string as an offset, a length and padded bytes. */
+const permissions = z.object({
+  status: z.literal("0x0"),
+  output: z.preprocess(
+    (hex) => Buffer.from(String(hex).replace(/^0x/, ""), "hex").subarray(64).toString().replaceAll("\0", ""),
+    embedded(z.array(z.object({ address: z.string() }))),
+  ),
+});
+
+/** Runs a query of a table's permissions on a 2.9 node. @returns the accounts, sorted */
+export async function permittedAccounts(
+  transport: Transport,
+  groupId: number,
+  from: string,
+  { to, input }: { readonly to: string; readonly input: Uint8Array },
+): Promise<string[]> {
+  const request = { from, to: `0x${to}`, value: "0x0", data: `0x${Buffer.from(input).toString("hex")}` };
+  const { output } = await call(transport, "call", [groupId, request], permissions);
+  return output.map(({ address }) => address).sort();
+}
+
 const groups = z.tuple([
   z.object({
     groupID: z.string().regex(/^\w{1,64}$/, "not a group id"),

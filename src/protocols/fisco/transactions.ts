@@ -79,6 +79,8 @@ const address = (number: number) => number.toString(16).padStart(40, "0");
 const contracts = {
   system: address(0x1000),
   consensus: address(0x1003),
+  permission2: address(0x1005),
+  governance2: address(0x1008),
   committee: address(0x10001),
   crypto: address(0x100a),
   crypto2: address(0x5006),
@@ -130,6 +132,32 @@ export function systemConfigCall(chain: ChainIdentity, key: string, value: strin
     : { to: contracts.system, input: encodeCall(chain, "setValueByKey(string,string)", key, value) };
 }
 
+/** The system tables that a 2.9 committee member may write. The accounts of the first one are the committee. */
+export const governedTables = {
+  committee: "_sys_table_access_",
+  membership: "_sys_consensus_",
+  settings: "_sys_config_",
+} as const;
+
+export type GovernedTable = keyof typeof governedTables;
+
+/** The calls that read and change a 2.9 chain's permissions (PermissionPrecompiled.cpp, ChainGovernancePrecompiled.cpp). */
+export const permissionCalls = {
+  query: (chain: ChainIdentity, table: GovernedTable): Call => ({
+    to: contracts.permission2,
+    input: encodeCall(chain, "queryByName(string)", governedTables[table]),
+  }),
+  revoke: (chain: ChainIdentity, table: GovernedTable, account: string): Call => ({
+    to: contracts.permission2,
+    input: encodeCall(chain, "remove(string,string)", governedTables[table], account),
+  }),
+  /** Any account may name the first member. Contracts stay open to all accounts until the committee names an operator. */
+  grantCommittee: (chain: ChainIdentity, account: string): Call => ({
+    to: contracts.governance2,
+    input: encodeCall(chain, "grantCommitteeMember(address)", BigInt(account)),
+  }),
+};
+
 /** Returns a call that any account may send and that changes no contract's state. */
 export function hashCall(chain: ChainIdentity, text: string): Call {
   return {
@@ -138,15 +166,15 @@ export function hashCall(chain: ChainIdentity, text: string): Call {
   };
 }
 
-/** Encodes a call in the Solidity ABI. Text is a string or bytes; a number is an integer or a boolean. */
+/** Encodes a call in the Solidity ABI. Text is a string or bytes; a number is an integer, a boolean or an address. */
 function encodeCall(
   chain: ChainIdentity,
   signature: string,
-  ...values: readonly (string | number)[]
+  ...values: readonly (string | number | bigint)[]
 ): Uint8Array {
   let tail = join();
   const head = values.map((value) => {
-    if (typeof value === "number") return bigEndian(value, 32);
+    if (typeof value !== "string") return bigEndian(value, 32);
     const offset = 32 * values.length + tail.length;
     const length = Buffer.byteLength(value);
     tail = join(tail, bigEndian(length, 32), value, Buffer.alloc((32 - (length % 32)) % 32));
@@ -226,7 +254,7 @@ function join(...parts: readonly (Uint8Array | string | readonly number[])[]): B
   return Buffer.concat(parts.map((part) => Buffer.from(part)));
 }
 
-function bigEndian(value: number, bytes: number): Buffer {
+function bigEndian(value: number | bigint, bytes: number): Buffer {
   return Buffer.from(value.toString(16).padStart(2 * bytes, "0"), "hex");
 }
 

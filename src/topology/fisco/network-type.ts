@@ -23,6 +23,7 @@ import { fiscoPlanner } from "./plan/plan.js";
 import { fiscoRoles } from "./plan/roles.js";
 import { fiscoStackRules } from "./rules/index.js";
 import type { FiscoStack } from "./rules/subject.js";
+import { fiscoUpdateRules } from "./rules/updates.js";
 import { deployedChain } from "./state.js";
 
 /** The FISCO BCOS network type. */
@@ -36,6 +37,7 @@ export const fiscoNetworkType: NetworkType = {
     settings(settings) {
       return settings.fisco ? runRules(fiscoStackRules, settings as FiscoStack) : [];
     },
+    updates: fiscoUpdateRules,
   },
   servers: ({ fisco }) =>
     fisco

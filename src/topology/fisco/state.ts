@@ -138,6 +138,11 @@ function readDeployedChain(state: State) {
     "fisco:SystemConfig",
     z.object({ values: z.object({}) }),
   );
+  const [committee] = readActions<ChainActionSpec & { readonly admin: string }>(
+    state,
+    "fisco:Committee",
+    z.object({ admin: z.string() }),
+  );
   if (!completed && (systemConfig || readRecords(state, membershipRecord).size > 0))
     throw damaged(membershipName, "missing");
   const genesis = bootstrap?.spec.genesisSettings;
@@ -155,6 +160,8 @@ function readDeployedChain(state: State) {
     /** The generation of each rotated key, by holder. Unless an update has completed, any stored key may be in use. */
     appliedKeys: completed ? (completed.spec.rotatedKeys ?? {}) : storedGenerations(keys),
     systemConfig,
+    /** 2.9: set once the admin account has become the committee. */
+    committee,
     keys,
     certificates: (outputs.certificates ?? []) as readonly RecordedCertificate[],
     exchanged: (outputs.exchanged ?? {}) as ExchangedOutputs,

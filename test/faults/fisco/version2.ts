@@ -217,4 +217,31 @@ const changed: Scenario = {
   },
 };
 
-export const fisco2Scenarios: readonly Scenario[] = [sealersLost, restored, changed];
+const governed: Scenario = {
+  name: "fisco2-governed",
+  title: "a client tries to remove a sealer; the stack then demotes a sealer and promotes it again",
+  holds: "only the stack changes the members, and clients still deploy contracts",
+  ...environment,
+  async run({ testEnv, findings }) {
+    const sealers = async () => (await inConsole("./console.sh getSealerList")).match(/[0-9a-f]{128}/g) ?? [];
+    const before = await sealers();
+    assert.equal(before.length, 4);
+    findings.expectOutput(await inConsole(`./console.sh removeNode ${before[0]}`), '"code":-50000');
+    assert.deepEqual(await sealers(), before);
+    const source = 'mkdir -p contracts/solidity; echo "contract B {}" >contracts/solidity/B.sol';
+    findings.expectOutput(await inConsole(`${source}; ./console.sh deployByCNS B v1`), "Success");
+
+    await testEnv.configure(({ "consortium:fisco": fisco }) => {
+      Object.assign(fisco, { acceptNoFaultTolerance: true });
+      Object.assign(fisco.agencies.bank?.nodes ?? {}, { node3: { server: "f4", role: "observer" } });
+    });
+    await testEnv.up();
+    assert.equal((await sealers()).length, 3);
+    await testEnv.configure();
+    await testEnv.up();
+    assert.deepEqual((await sealers()).toSorted(), before.toSorted());
+    await testEnv.stack.consortium("drift");
+  },
+};
+
+export const fisco2Scenarios: readonly Scenario[] = [sealersLost, restored, changed, governed];

@@ -47,7 +47,7 @@ test.each([
     file: "examples/Pulumi.fisco3-prod.yaml",
     hosts: undefined,
     services: 8,
-    warnings: ["fisco-missing-fixes", "image-unpinned"],
+    warnings: ["fisco-untested-version", "image-unpinned"],
   },
   { file: "Pulumi.dev.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "examples/Pulumi.kafka.yaml", hosts: kafkaDemo, services: 17, warnings: [] },

@@ -45,6 +45,7 @@ const results: Record<string, (spec: Spec) => unknown> = {
     return Object.fromEntries(Object.keys(genesisHashes).map((channel) => [channel, result]));
   },
   "untracked-containers": () => [],
+  "fisco-committee-preview": () => [],
   "gate:Migration": ({ transition }) => transition,
   "fabric:GenesisHash": () => ({ hash: sha256("block 0") }),
   "fabric:ChannelConfig": ({ managed }) => ({ revisions: managed.revisions }),

@@ -22,6 +22,11 @@ echo "start fisco-bcos failed, error: broken test image"
 exit 255
 `,
   }),
+  /** The stub reports another version, such as the default of `init`. */
+  renumbered: (version: string) => ({
+    path: program,
+    content: `#!/bin/sh\nSTUB_VERSION=${version} exec node ${program}.mjs "$@"\n`,
+  }),
   /** `-v` prints version 3.1.0. */
   "other-version": () => ({ path: program, content: '#!/bin/sh\necho "FISCO BCOS Version : 3.1.0"\n' }),
 };
@@ -29,7 +34,7 @@ exit 255
 /**
  * Derives a variant from the lab's `fisco-bcos-air` image, which is the stub or a real node. The variant has the same
  * name and tag, and its directory also holds the registry's archive.
- * @param nodeVersion the version of the node in that image
+ * @param nodeVersion the version of the node in that image, or the one that `renumbered` reports
  * @returns the directory relative to the checkout, for use as `images.archives`
  */
 export async function buildAirVariant(variant: keyof typeof variants, nodeVersion: string): Promise<string> {

@@ -21,8 +21,8 @@ import {
   text,
 } from "../fisco/settings.js";
 
-/** The FISCO BCOS version that the stub simulates. */
-export const simulatedVersion = "3.16.4";
+/** The FISCO BCOS version that the stub reports. It always behaves like 3.16.4. */
+export const simulatedVersion = process.env.STUB_VERSION ?? "3.16.4";
 
 const ip: Check = (value) => (isIP(value) ? undefined : "is not an IP address");
 const matches =

@@ -1,9 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { Values } from "../fisco/abi.js";
+import { encodeCall, precompiled, Values } from "../fisco/abi.js";
 import { type ChannelClient, ReceiptTimeout } from "../fisco/channel-client.js";
 import { type CnsEntry, cnsAddress, encodeInsert } from "../fisco/cns.js";
+import { notAuthorized } from "../fisco/permissions.js";
 
 /** The context of a console command. */
 export interface ConsoleContext {
@@ -39,6 +40,8 @@ export async function command(location: ConsoleContext, line: string): Promise<s
         return await deploy(location, args);
       case "queryCNS":
         return await query(location, args);
+      case "removeNode":
+        return await removeNode(location, args);
       default:
         return `Undefined command: "${line.trim()}". Try "help".\n`;
     }
@@ -77,14 +80,26 @@ async function deploy(
   });
   const registered = await client.send({ to: cnsAddress, data }, receiptSeconds);
   const code = new Values(registered.output).number(0);
-  if (code !== 1) return failure(code, "The contract name and version already exist");
+  if (code !== 1) return result(code, "The contract name and version already exist");
   return (
     `transaction hash: ${deployed.transactionHash}\ncontract address: ${deployed.contractAddress}\n` +
     `{\n    "code":1,\n    "msg":"Success"\n}\n`
   );
 }
 
-function failure(code: number, message: string): string {
+async function removeNode(
+  { client, receiptSeconds }: ConsoleContext,
+  [id]: readonly string[],
+): Promise<string> {
+  if (id === undefined) return "Expected 1 argument: nodeId\n";
+  const data = encodeCall("remove(string)", id);
+  const code = new Values(
+    (await client.send({ to: precompiled(0x1003), data }, receiptSeconds)).output,
+  ).number(0);
+  return result(code, code >= 0 ? "Success" : code === notAuthorized ? "Permission denied" : "Failed");
+}
+
+function result(code: number, message: string): string {
   return `{\n    "code":${code},\n    "msg":"${message}"\n}\n`;
 }
 

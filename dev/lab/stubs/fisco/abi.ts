@@ -46,6 +46,10 @@ export class Values {
     return this.#word(position * 32);
   }
 
+  address(position: number): string {
+    return hexOf(this.#slice(position * 32 + 12, 20));
+  }
+
   bytes(position: number): Buffer {
     const start = this.number(position);
     return this.#slice(start + 32, this.#word(start));

@@ -30,7 +30,7 @@ const request = z.object({
   params: z.array(z.unknown()).default([]),
   id: z.union([z.number(), z.string(), z.null()]).default(1),
 });
-const callArgument = z.object({ to: z.string(), data: z.string().default("0x") });
+const callArgument = z.object({ from: z.string().min(1), to: z.string(), data: z.string().default("0x") });
 
 const hex = (value: number) => `0x${value.toString(16)}`;
 

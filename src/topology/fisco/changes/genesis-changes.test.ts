@@ -12,6 +12,8 @@ const bank = { node2: "b1", node3: "b2" };
 test("the record contains the genesis settings and each node's agency and server", () => {
   const { nodes, ...rest } = atGenesis;
   expect(rest).toEqual({
+    // Running chains have this account as their committee, so its derivation must never change.
+    admin: "0x42354adb4a066000af2b2365384dab8084f3f2c9",
     version: "2.9.1",
     chainId: 1,
     groupId: 1,

@@ -7,7 +7,7 @@ export interface FiscoGenesisSettings extends Pick<FiscoPlan, "crypto" | "chainI
   readonly version: string;
   /** The nodes at the time of block 0. Later changes of membership are not recorded here. */
   readonly nodes: Readonly<Record<string, GenesisNode>>;
-  /** 3.x: the address of the admin account. */
+  /** The address of the admin account. Absent for a 2.9 chain that was created without one. */
   readonly admin?: string;
   /** Set if the stack joins another owner's chain. Block 0 then comes from the invitation. */
   readonly joins?: true;

@@ -305,29 +305,3 @@ test.each([
     one.found,
   );
 });
-
-test.each([
-  { from: undefined, to: "3.16.4", refused: true },
-  { from: undefined, to: "3.16.3", refused: false },
-  { from: "3.16.3", to: "3.16.4", refused: true },
-  { from: "3.7.3", to: "3.16.4", refused: true },
-  { from: "3.16.4", to: "3.16.4", refused: false },
-  { from: "3.16.4", to: "3.17.0", refused: false },
-  { from: "3.2.0", to: "3.2.6", refused: false },
-])("outside the trial tier, a change from $from to $to is refused: $refused", ({ from, to, refused }) => {
-  const state = from ? update([], initial, { version: from }).done : [];
-  const { plan, fisco } = update(state, initial, { version: to });
-  const errors = unsupportedChanges({ ...plan, tier: "economy" }, fisco, storedStatus(state)).filter(
-    ({ severity }) => severity === "error",
-  );
-  expect(errors.map(({ remedy }) => remedy)).toEqual(refused ? ['use "3.16.3"'] : []);
-});
-
-test("outside the trial tier, 3.2.0 is refused only for a new chain", () => {
-  const check = (state: readonly StoredResource[]) =>
-    unsupportedChanges({ ...created.plan, tier: "economy" }, created.fisco, storedStatus(state));
-  expect([check([]), check(created.done)]).toMatchObject([
-    [{ path: "fisco.version", severity: "error" }],
-    [],
-  ]);
-});

@@ -1,13 +1,7 @@
 /** The changes that a running chain cannot apply safely. */
 
 import type { Finding, RuleDescription } from "../../../config/findings.js";
-import {
-  defectsOf,
-  highestCompatibility,
-  isAir,
-  isOlder,
-  recommendedVersion,
-} from "../../../protocols/fisco/release.js";
+import { highestCompatibility, isAir, isOlder } from "../../../protocols/fisco/release.js";
 import type { Status } from "../../../state/status.js";
 import { phaseOutOfOrder, phaseValues } from "../../changes/ca-rotation.js";
 import type { Plan } from "../../plan/model/plan.js";
@@ -22,7 +16,7 @@ export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
   holds:
-    "an update must not start to use 3.2.0 to 3.2.6 or 3.16.4 outside the trial tier, downgrade the nodes, raise `compatibilityVersion` beyond 3.2.7 on a chain that was created with 3.2 and has permission control, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, move more than one node or a node that is not deployed, or move or delete a member of another owner's chain",
+    "an update must not downgrade the nodes, raise `compatibilityVersion` beyond 3.2.7 on a chain that was created with 3.2 and has permission control, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, move more than one node or a node that is not deployed, or move or delete a member of another owner's chain",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
@@ -43,7 +37,6 @@ interface ChainUpdate {
 
 const errors = [
   downgrade,
-  defectiveUpgrade,
   excessiveCompatibility,
   phaseSkipped,
   agencyChanges,
@@ -64,35 +57,13 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, status: Statu
     severity,
   });
   const last = deployedChain(status).record;
-  if (!last) return defectiveRelease(plan, planned).map(as("error"));
+  if (!last) return [];
   const moving = movingNodes(plan, status).map(({ name }) => name);
   const update = { plan, planned, fisco: withPossibleKeys(planned, status), status, last, moving };
   return [
     ...errors.flatMap((check) => check(update)).map(as("error")),
     ...warnings.flatMap((check) => check(update)).map(as("warning")),
   ];
-}
-
-/** An invited agency is exempt, because it must run at least the founder's version. */
-function defectiveRelease({ tier }: Plan, { version, invitation }: FiscoPlan): Problem[] {
-  const defect = defectsOf(version).find(({ isFatal }) => isFatal);
-  if (tier === "trial" || invitation || !defect) return [];
-  return [
-    {
-      path: "fisco.version",
-      message: `a chain cannot start to use this release, in which ${defect.effect}`,
-      found: version,
-      allowed: `${recommendedVersion}, or a release with the fix: ${defect.fixed} or later`,
-      remedy: `use "${recommendedVersion}"`,
-    },
-  ];
-}
-
-/** An upgrade that has started may be completed, and one between two releases with the same defect loses nothing. */
-function defectiveUpgrade({ plan, fisco, last }: ChainUpdate): Problem[] {
-  const known = defectsOf(last.version);
-  const addsDefect = defectsOf(fisco.version).some((one) => one.isFatal && !known.includes(one));
-  return addsDefect && isOlder(last.version, fisco.version) ? defectiveRelease(plan, fisco) : [];
 }
 
 /** The membership action runs after all nodes were updated, so an upgrade that failed can still be reverted. */

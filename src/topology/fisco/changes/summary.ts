@@ -7,6 +7,7 @@ import { certificateIdIn, planMaterial } from "../plan/material.js";
 import { invitationOf } from "../plan/partners/plan.js";
 import type { FiscoPlan } from "../plan/types.js";
 import { deployedChain } from "../state.js";
+import { hasCommittee } from "./committee.js";
 import { nextRecord } from "./history.js";
 
 /** Describes the keys and the material of a chain after an update. Its certificates are derived from its keys. */
@@ -33,7 +34,7 @@ export function fiscoSources(fisco: FiscoPlan, status: Status): MaterialSources 
 
 /** Names the pending changes of a running chain. Their transactions depend on what its nodes report. */
 export function predictFisco(fisco: FiscoPlan, status: Status): Prediction {
-  const { completed, hasRecord, systemConfig } = deployedChain(status);
+  const { committee, completed, hasRecord, systemConfig } = deployedChain(status);
   if (fisco.invitation || !hasRecord) return {};
   const { nodes, partnerNodes = {} } = nextRecord(fisco, status);
   const pending = [
@@ -49,6 +50,7 @@ export function predictFisco(fisco: FiscoPlan, status: Status): Prediction {
     ...(fisco.systemConfig && !isDeepStrictEqual(systemConfig?.spec.values, fisco.systemConfig)
       ? ["the system settings"]
       : []),
+    ...(!committee && hasCommittee(fisco, status) ? ["the permissions"] : []),
   ];
   return {
     unknown: subjects.map((one) => `the transactions with which the chain's admin account changes ${one}`),

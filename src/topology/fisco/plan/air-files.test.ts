@@ -132,8 +132,8 @@ test.each([
   ["3.2.2", undefined, "3.2.0"],
   ["3.7.3", undefined, "3.7.2"],
   ["3.16.4", undefined, "3.16.4"],
-  ["3.17.1", undefined, "3.16.4"],
-  ["3.17.1", "3.17.1", "3.16.4"],
+  ["3.17.1", undefined, "3.17.1"],
+  ["3.18.0", "3.18.0", "3.17.1"],
 ])(
   "with version %s and compatibilityVersion %s, block 0 has %s",
   (version, compatibilityVersion, expected) => {

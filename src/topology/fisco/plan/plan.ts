@@ -56,6 +56,7 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
   const consoleSdk = sdks.find(({ agency }) => agency === fisco.console?.agency);
   const console = !air && fisco.console && consoleSdk && planConsole(context, fisco.console, consoleSdk);
   // The defaults are those of each release's build_chain.sh, except for permission control.
+  const { permissionControl } = fisco.genesis;
   const { maxTransactions, gasLimit = air ? 3_000_000_000 : 300_000_000, timeout } = fisco.genesis;
   const system = Object.entries({
     ...fisco.systemConfig,
@@ -75,8 +76,9 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
       maxTransactions,
       gasLimit,
       timeoutMs: timeout,
-      ...(air ? { permissionControl: fisco.genesis.permissionControl ?? true } : {}),
+      ...(air ? { permissionControl: permissionControl ?? true } : {}),
     },
+    ...(air || permissionControl === undefined ? {} : { committee: permissionControl }),
     sdkCertificate,
     certificates: planCertificates({ version, ...suite, agencies, sdkCertificate, ...rotation, ...owners }),
     ...rotation,

@@ -132,6 +132,8 @@ export interface FiscoPlan {
   /** Includes the partners' sealers. A stack that joins a chain knows only its own. */
   readonly tolerance: FaultTolerance;
   readonly genesis: GenesisSettings;
+  /** 2.9: `genesis.permissionControl`, if the stack file states it. `hasCommittee` gives the effective value. */
+  readonly committee?: boolean;
   /** The system settings that the stack manages, including `compatibility_version`, by their keys on the chain. */
   readonly systemConfig?: Readonly<Record<string, string>>;
   readonly sdkCertificate: "rsa" | "ec";

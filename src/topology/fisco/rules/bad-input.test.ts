@@ -59,7 +59,7 @@ test.each<[string, Changes, string, string, Changes[]]>([
     "SM on 3.7",
     { "fisco.crypto": "sm" },
     "sm",
-    'use version "3.16.3"',
+    'use version "3.17.1"',
     [{ "fisco.crypto": undefined }, release316],
   ],
   [

@@ -1,6 +1,5 @@
 import type { Path } from "../../../config/findings.js";
 import { faultsTolerated } from "../../../protocols/fisco/fault-tolerance.js";
-import { isAir } from "../../../protocols/fisco/release.js";
 import { type Rule, repeated } from "../../rules/rule.js";
 import { placementsOf, sealersOf } from "../plan/placements.js";
 import { nodeKind } from "../plan/roles.js";
@@ -12,10 +11,10 @@ import {
   consoleAgency,
   uniqueNodeNames,
 } from "./agencies.js";
+import { nodeConfigKeys } from "./node-config.js";
 import { severalOwners, unlessJoining, unlessShared } from "./owners.js";
 import {
   missingFixes,
-  nodeConfigKeys,
   releaseSettings,
   smSupported,
   supportedFiscoVersion,
@@ -168,16 +167,17 @@ export const logLevel: Rule<FiscoStack> = {
 const permissionControl: Rule<FiscoStack> = {
   id: "fisco-permission-control",
   severity: "warning",
-  holds: "outside the trial tier, a 3.x chain should have permission control",
-  source: "FISCO-BCOS ConsensusPrecompiled.cpp: the sender is checked only if is_auth_check is set",
+  holds: "outside the trial tier, a chain should have permission control",
+  source:
+    "FISCO-BCOS ConsensusPrecompiled.cpp: the sender is checked only with is_auth_check (3.x) or a committee (2.9)",
   check({ tier, fisco }, at) {
-    if (tier === "trial" || !isAir(fisco) || fisco.genesis.permissionControl !== false) return [];
+    if (tier === "trial" || fisco.genesis.permissionControl !== false) return [];
     return at(["fisco", "genesis", "permissionControl"], {
       message: "any account can remove sealers",
       found: "false",
       allowed: "true",
       remedy:
-        "remove the setting before the chain is created, or add fisco-permission-control to consortium:accept",
+        "set it to true, which a running 3.x chain does not allow, or add fisco-permission-control to consortium:accept",
     });
   },
 };

@@ -7,13 +7,14 @@ import {
   recommendedVersion,
   supportedVersions,
   testedVersions,
+  trialVersion,
 } from "../../../protocols/fisco/release.js";
 import type { Rule, Violation } from "../../rules/rule.js";
 import { placementsOf } from "../plan/placements.js";
 import { nodeKind } from "../plan/roles.js";
 import type { FiscoStack } from "./subject.js";
 
-/** The first release of the series of `recommendedVersion`. */
+/** The first release of the series of `trialVersion`. */
 const currentSeries = "3.16.0";
 
 /** The supported versions, and the earlier ones of the current series, so that a missing archive has a near alternative. */
@@ -54,9 +55,9 @@ export const untestedVersion: Rule<FiscoStack> = {
     )
       return [];
     return at(["fisco", "version"], {
-      message: `this tool was not tested with FISCO BCOS ${version}, and writes the files of ${recommendedVersion}`,
+      message: `this tool was not tested with FISCO BCOS ${version}, and writes the files of ${trialVersion}`,
       found: version,
-      allowed: recommendedVersion,
+      allowed: "any later version that you have tried",
       remedy: "try the version on a test chain, then add fisco-untested-version to consortium:accept",
     });
   },
@@ -100,62 +101,6 @@ export const smSupported: Rule<FiscoStack> = {
     return refuse(
       "SM is not supported on a chain with several owners",
       "list all agencies in one stack, or remove the setting",
-    );
-  },
-};
-
-/** The sections of `config.ini` that can be overridden. */
-const openSections = [
-  "p2p",
-  "rpc",
-  "consensus",
-  "executor",
-  "storage",
-  "txpool",
-  "sync",
-  "flow_control",
-  "log",
-];
-
-/** The reserved keys of `config.ini`, with the reason. */
-const reservedKeys: readonly (readonly [RegExp, string])[] = [
-  [/^(p2p|rpc)\.(listen_|nodes_|uuid|readonly)/, "the stack connects the nodes; use p2pPort and rpcPort"],
-  [/ssl|^(cert|security|certificate_\w+)\./, "the stack manages TLS and the keys"],
-  [/^web3_rpc\.|^rpc\.tars_/, "it opens a port without authentication"],
-  [/^experimental\.|free_node|check_block_limit/, "it disables a check of transactions or nodes"],
-  [/^storage_security\./, "storage encryption needs a key manager, which is not supported"],
-  [
-    /^storage\.(data_path|type|key_page_size|pd_|.*archive|enable_separate)/,
-    "it changes where or how the ledger is stored",
-  ],
-  [
-    /^executor\.(?!enable_dag|vm_cache_size)|^consensus\.(consensus_|block_tx|leader_|epoch_)/,
-    "all nodes must agree on it; see genesis and systemConfig",
-  ],
-  [
-    /^log\.(?!flush|format|enable_rate_collector)/,
-    "the stack reads and deletes the log files; use fisco.logs",
-  ],
-];
-
-export const nodeConfigKeys: Rule<FiscoStack> = {
-  id: "fisco-node-config",
-  severity: "error",
-  holds: "`nodeConfig` must not set a reserved key or an unknown section of `config.ini`",
-  source: "project rule: these keys would disconnect a node, expose it or hide its ledger",
-  check({ fisco }, at) {
-    if (!isAir(fisco)) return [];
-    return [{ path: ["fisco"], settings: fisco }, ...placementsOf(fisco)].flatMap(({ path, settings }) =>
-      Object.keys(settings.nodeConfig ?? {}).flatMap((key) => {
-        const [, reason] = reservedKeys.find(([pattern]) => pattern.test(key)) ?? [];
-        if (!reason && openSections.includes(key.split(".")[0] ?? "")) return [];
-        return at([...path, "nodeConfig", key], {
-          message: reason ? `the key is reserved: ${reason}` : "the section is unknown or reserved",
-          found: key,
-          allowed: `other keys of ${openSections.join(", ")}`,
-          remedy: reason ? "remove it" : "correct the section, or remove the key",
-        });
-      }),
     );
   },
 };
@@ -246,7 +191,6 @@ export const releaseSettings: Rule<FiscoStack> = {
       const tooSmall = maxFileSize < minLogFileBytes ? `${maxFileSize / 1024 ** 2}MiB` : undefined;
       reject(["fisco", "logs", "maxFileSize"], tooSmall, "too small for 3.x", "100MiB or more", "raise it");
     } else {
-      absent(["fisco", "genesis", "permissionControl"], fisco.genesis.permissionControl);
       absent(["fisco", "compatibilityVersion"], fisco.compatibilityVersion);
       absent(["fisco", "nodeConfig"], fisco.nodeConfig && Object.keys(fisco.nodeConfig));
       absent(["fisco", "caRotation"], fisco.caRotation?.phase);

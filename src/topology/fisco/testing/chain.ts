@@ -1,13 +1,12 @@
 import { generateKeyPairSync } from "node:crypto";
 import { type StackInput, type StackSettings, stackSchema } from "../../../config/schema.js";
 import { curveOf, nodeId } from "../../../protocols/fisco/keys.js";
-import { isAir } from "../../../protocols/fisco/release.js";
 import { accountAddress } from "../../../protocols/fisco/transactions.js";
 import { sha256 } from "../../../protocols/formats/sha256.js";
 import { onServers } from "../../plan/placement/servers.js";
 import { PortPlan } from "../../plan/ports.js";
 import { desiredFiscoGenesis, type FiscoGenesisSettings, withNodeIds } from "../changes/genesis-record.js";
-import { type KeySources, keyFrom } from "../plan/certificates/issue.js";
+import { adminSource, type KeySources, keyFrom } from "../plan/certificates/issue.js";
 import { certificateId, planKeys } from "../plan/certificates/planned.js";
 import { fiscoMaterial, genesisFile, planMaterial } from "../plan/material.js";
 import { claimPorts, planFisco } from "../plan/plan.js";
@@ -134,10 +133,10 @@ export function genesisRecordOf(plan: FiscoPlan, keys = keySources(plan)): Fisco
     name,
     nodeId(keyFrom(keys, certificateId.node(name), curveOf(plan))),
   ]);
-  const admin = isAir(plan)
-    ? { admin: accountAddress(keyFrom(keys, certificateId.admin, curveOf(plan))) }
-    : {};
-  return withNodeIds({ ...desiredFiscoGenesis(plan), ...admin }, Object.fromEntries(ids));
+  const admin = accountAddress(
+    keyFrom({ random: { admin: adminSource(plan, keys) } }, "admin", curveOf(plan)),
+  );
+  return withNodeIds({ ...desiredFiscoGenesis(plan), admin }, Object.fromEntries(ids));
 }
 
 /** Generates the material of a new chain by name, as the component does. */

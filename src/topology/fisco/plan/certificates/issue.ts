@@ -1,9 +1,11 @@
-import { createPrivateKey } from "node:crypto";
+import { createHmac, createPrivateKey } from "node:crypto";
 import { issueCertificate, type ValidityPeriod } from "../../../../protocols/fisco/certificate.js";
 import type { Curve } from "../../../../protocols/fisco/keys.js";
 import { type ChainKey, chainKey, keyPem } from "../../../../protocols/fisco/keys.js";
+import { isAir } from "../../../../protocols/fisco/release.js";
 import { ecSigner, rsaSigner, type Signer } from "../../../../protocols/fisco/signer.js";
-import type { PlannedFiscoCertificate } from "../types.js";
+import type { FiscoPlan, PlannedFiscoCertificate } from "../types.js";
+import { certificateId } from "./planned.js";
 
 /** Key material of a chain, by certificate ID. Secret. */
 export interface KeySources {
@@ -78,6 +80,18 @@ export function keyFrom({ random }: Pick<KeySources, "random">, id: string, curv
   const hex = sourceOf(random, id);
   if (!/^[0-9a-f]{64}$/i.test(hex)) throw new Error(`key ${id}: expected 64 hex digits`);
   return chainKey(Buffer.from(hex, "hex"), curve);
+}
+
+/**
+ * Returns the source of the admin account's key. In 2.9, it is derived from that of the chain's CA, which is never rotated
+ * there. Every backup of the state therefore has it, including one that is older than the account.
+ */
+export function adminSource(
+  chain: Pick<FiscoPlan, "version">,
+  { random }: Pick<KeySources, "random">,
+): string {
+  if (isAir(chain)) return sourceOf(random, certificateId.admin);
+  return createHmac("sha256", sourceOf(random, certificateId.chain)).update("admin account").digest("hex");
 }
 
 function sourceOf(sources: Readonly<Record<string, string>>, id: string): string {
