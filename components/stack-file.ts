@@ -1,47 +1,83 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { isDeepStrictEqual } from "node:util";
+import { dirname, join, relative, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { valueAt } from "../src/config/errors/issues.js";
 import { secretPlaceholder } from "../src/config/errors/redact.js";
-import { readStackFile } from "../src/config/stack-file.js";
+import type { Finding } from "../src/config/findings.js";
+import { foreignFindings, namespace, namespaceFindings } from "../src/config/pulumi/keys.js";
+import { readProject, stackFileIn } from "../src/config/pulumi/project.js";
+import { stackSchema } from "../src/config/schema.js";
+import { ignoredByCode, readStackFile, type SettingsOrigin } from "../src/config/stack-file.js";
 import { stackOfFile } from "../src/config/stack-name.js";
-import { readYaml } from "../src/config/yaml/yaml-file.js";
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** Returns the project's directory. Without symbolic links, a path from it is the same for every operator. */
+export function projectDirectory(): string {
+  const root = pulumi.runtime.getRootDirectory();
+  return existsSync(root) ? realpathSync(root) : ".";
+}
 
 /** Returns the default path of the stack's file. Pulumi does not tell a program which file it has read. */
 export function stackFilePath(): string {
-  const root = pulumi.runtime.getRootDirectory();
-  // Without symbolic links, a relative path to the file is the same for every operator.
-  const projectDirectory = existsSync(root) ? realpathSync(root) : ".";
-  const project = readYaml(resolve(projectDirectory, "Pulumi.yaml"), "Pulumi.yaml");
-  const folder = project.ok ? valueAt(project.value, ["stackConfigDir"]) : undefined;
-  return resolve(
-    projectDirectory,
-    typeof folder === "string" ? folder : ".",
-    `Pulumi.${pulumi.getStack()}.yaml`,
-  );
+  const project = readProject(projectDirectory());
+  return project ? stackFileIn(project, pulumi.getStack()) : resolve(`Pulumi.${pulumi.getStack()}.yaml`);
+}
+
+/** Returns the current stack's decrypted values under `consortium:`. */
+export function configuredValues(): Record<string, unknown> {
+  const own = Object.entries(pulumi.runtime.allConfig()).filter(([key]) => key.startsWith(`${namespace}:`));
+  return Object.fromEntries(own.map(([key, value]) => [key.slice(namespace.length + 1), parsed(value)]));
+}
+
+// The engine passes objects as JSON and strings unchanged.
+function parsed(value: string): unknown {
+  try {
+    return JSON.parse(value);
+  } catch {
+    return value;
+  }
 }
 
 /**
- * Returns a top-level setting as the stack file shows it, with its secrets masked. After `--config-file`, that is the file
- * beside it which has the same public values. Undefined if it is configured elsewhere, such as in ESC.
- * @param value the decrypted setting
+ * Finds the stack file that Pulumi has read. After `--config-file`, that is the file beside the default one which has the
+ * same public values. If there is none, only the project file and the engine's keys can be checked.
  */
-export function writtenValue(key: string, value: unknown): unknown {
-  const own = stackFilePath();
-  const written = readStackFile(own).raw[key];
-  if (written !== undefined || !existsSync(dirname(own))) return written;
-  return readdirSync(dirname(own))
-    .filter((name) => stackOfFile(name) !== undefined)
-    .map((name) => readStackFile(join(dirname(own), name)).raw[key])
-    .find((candidate) => matches(candidate, value));
+export function originOf(values: Values): SettingsOrigin {
+  const folder = projectDirectory();
+  const usual = stackFilePath();
+  const siblings = existsSync(dirname(usual)) ? readdirSync(dirname(usual)).filter(stackOfFile) : [];
+  for (const path of new Set([usual, ...siblings.map((name) => join(dirname(usual), name))])) {
+    const file = readStackFile(path, folder);
+    const isRead = Object.entries(values).every(([key, value]) => matches(file.raw[key], value));
+    if (!isRead && !(file.hasEnvironment && path === usual)) continue;
+    const misplaced = file.findings.filter(({ rule }) => rule === "namespace");
+    const configFile = path === usual ? undefined : relative(folder, path);
+    return { file, configFile, refusals: [...misplaced, ...file.refusals] };
+  }
+  const project = readProject(folder);
+  const file = readStackFile(usual, folder);
+  const ofKeys = Object.keys(pulumi.runtime.allConfig()).flatMap((key) => [
+    ...namespaceFindings(key, project),
+    ...foreignFindings(key, project),
+  ]);
+  return { file, refusals: [...ofKeys, ...file.refusals] };
 }
 
-function matches(written: unknown, value: unknown): boolean {
-  if (written === secretPlaceholder) return true;
-  if (typeof value !== "object" || value === null) return String(written) === String(value);
-  return (
-    isDeepStrictEqual(Object.keys(Object(written)).sort(), Object.keys(value).sort()) &&
-    Object.entries(value).every(([key, inner]) => matches(Object(written)[key], inner))
-  );
+/** Reports the configured settings that a program has not passed to `Consortium.create`. */
+export function ignoredConfiguration(passed: Values): Finding[] {
+  // In a project of that name, the namespace also holds the program's own keys.
+  const isOurs = (key: string) => pulumi.getProject() !== namespace || key in stackSchema.shape;
+  return Object.entries(configuredValues())
+    .filter(([key, value]) => isOurs(key) && !isPartOf(value, passed[key]))
+    .map(([key]) => ignoredByCode(key));
+}
+
+const matches = (written: unknown, value: unknown) => isPartOf(value, written) && isPartOf(written, value);
+
+/** Checks whether `whole` has every value of `part`. A placeholder stands for any value. */
+function isPartOf(part: unknown, whole: unknown): boolean {
+  if (whole === undefined) return false;
+  if (part === secretPlaceholder || whole === secretPlaceholder) return true;
+  if (typeof part !== "object" || part === null) return String(part) === String(whole);
+  return Object.entries(part).every(([key, inner]) => isPartOf(inner, Object(whole)[key]));
 }

@@ -14,6 +14,7 @@ import {
   revocationObstacles,
 } from "../src/artifacts/plan-update.js";
 import { valueAt } from "../src/config/errors/issues.js";
+import { secretPlaceholder } from "../src/config/errors/redact.js";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import {
   ConfigurationError,
@@ -23,7 +24,9 @@ import {
   loadStack,
   throwOnErrors,
 } from "../src/config/load.js";
-import { readYaml } from "../src/config/yaml/yaml-file.js";
+import { readProject } from "../src/config/pulumi/project.js";
+import { withoutSecrets } from "../src/config/secrets.js";
+import type { SettingsOrigin } from "../src/config/stack-file.js";
 import type { DeploymentRecord } from "../src/state/deployment.js";
 import { StatusError } from "../src/state/records.js";
 import type { AppliedSettings, Digests } from "../src/state/settings.js";
@@ -38,7 +41,6 @@ import {
   appliedInRotation,
   changedSettingLines,
   comparableSettings,
-  withoutCredentials,
   withoutIgnoredChanges,
 } from "../src/topology/changes/summary/settings.js";
 import type { UpdateConditions } from "../src/topology/changes/update-conditions.js";
@@ -64,7 +66,7 @@ import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
 import type { SecretEnv } from "./service/material.js";
 import { hideSecretEnv, maskUnwritten } from "./settings.js";
-import { writtenValue } from "./stack-file.js";
+import { configuredValues, ignoredConfiguration, originOf } from "./stack-file.js";
 
 /** A network's settings, from a stack file or from a program. */
 export interface SettingsSource {
@@ -81,6 +83,7 @@ export interface SettingsSource {
   readonly findings?: readonly Finding[];
   /** Set if the settings are in no stack file. */
   readonly isInCode?: true | undefined;
+  readonly origin?: SettingsOrigin;
 }
 
 /** The machines that the user's program creates. */
@@ -137,37 +140,23 @@ export class SettingsError extends pulumi.RunError {
   }
 }
 
-const namespace = "consortium:";
-
-/** Returns the current stack's values under `consortium:`, as in the stack file. */
-function rawConfiguration(): Record<string, unknown> {
-  const all = pulumi.runtime.allConfig();
-  const own = Object.entries(all).filter(([key]) => key.startsWith(namespace));
-  return Object.fromEntries(own.map(([key, value]) => [key.slice(namespace.length), parsed(value)]));
-}
-
-// The engine passes objects as JSON and strings unchanged.
-function parsed(value: string): unknown {
-  try {
-    return JSON.parse(value);
-  } catch {
-    return value;
-  }
-}
-
 /** Returns the settings of the running program's stack. */
 export function stackFileSource(): SettingsSource {
   // The SDK exports this function, but omits it from its type declarations.
   const { isConfigSecret } = pulumi.runtime as unknown as { isConfigSecret(key: string): boolean };
   const secretEnv = new Map<string, pulumi.Input<string>>();
-  const shown = rawConfiguration();
+  const shown = configuredValues();
+  const origin = originOf(shown);
   const raw = Object.entries(shown).map(([key, value]) => {
-    if (!isConfigSecret(`${namespace}${key}`)) return [key, value];
-    const written = writtenValue(key, value);
+    const written = origin.file?.raw[key];
+    // The engine decrypts a value of Pulumi.yaml without marking it as a secret.
+    const isSecret =
+      isConfigSecret(`consortium:${key}`) || JSON.stringify(written ?? "").includes(secretPlaceholder);
+    if (!isSecret) return [key, value];
     shown[key] = maskUnwritten(value, written);
     return [key, hideSecretEnv(value, written, [key], secretEnv)];
   });
-  return { stack: pulumi.getStack(), raw: Object.fromEntries(raw), shown, secretEnv };
+  return { stack: pulumi.getStack(), raw: Object.fromEntries(raw), shown, secretEnv, origin };
 }
 
 /** Parses the settings with these machines. The source's own findings replace those for the same paths. */
@@ -214,9 +203,9 @@ function requirePackage(): void {
       `the package "consortium" cannot be resolved from ${process.cwd()}. Install it under that name. In a checkout of consortium, set "name" in package.json back to "consortium"`,
     );
   }
-  const project = readYaml(resolve(folder, "Pulumi.yaml"), "Pulumi.yaml");
-  if (!project.ok) return;
-  const providers = [valueAt(project.value, ["plugins", "providers"])].flat();
+  const project = readProject(folder)?.content;
+  if (!project) return;
+  const providers = [valueAt(project, ["plugins", "providers"])].flat();
   // pnpm's real path changes with every version, and its link does not.
   const linked = resolve("node_modules/consortium");
   const bin = join(existsSync(linked) ? linked : dirname(manifest), "bin");
@@ -244,7 +233,7 @@ export async function checkedStack(
     if (pulumi.runtime.hasEngine()) requirePackage();
     const unfinished = obeyJournal(stack, previous);
     const machines = machinesIn?.(previous);
-    const { planned, refusal = unfinished } = await planOrRevoke(load(source, machines), shown, previous);
+    const { planned, refusal = unfinished } = await planOrRevoke(load(source, machines), source, previous);
     const { plan, settings, written, secrets, images, imageIds, sources, sourceFiles, packages, warnings } =
       planned;
     warn(warnings);
@@ -278,8 +267,8 @@ export async function checkedStack(
         fileExists: existsSync,
       },
       loaded: settings,
-      settings: comparable,
-      written: withoutCredentials(shown),
+      settings: withoutSecrets(comparable),
+      written: withoutSecrets(shown),
       isInCode,
       machineNames,
       secretEnv,
@@ -309,12 +298,14 @@ export async function checkedStack(
  * @returns also a refusal, if an error in a source, in an image or of an update rule must wait for the revocations
  * @throws ConfigurationError
  */
-async function planOrRevoke(loaded: LoadedStack, written: SettingsSource["shown"], previous: Status) {
+async function planOrRevoke(loaded: LoadedStack, source: SettingsSource, previous: Status) {
+  const { shown: written, isInCode } = source;
+  const origin = isInCode ? { isInCode, refusals: ignoredConfiguration(written) } : source.origin;
   try {
     const planned = await planUpdate(loaded, process.cwd(), previous);
     if (!currentMode()) throwOnErrors(loaded.stack, revocationObstacles(planned, previous));
     const isExempt = currentMode() || createsOnlyMachines(loaded.stack);
-    const refusals = isExempt ? [] : updateRefusals({ ...planned, written, status: previous });
+    const refusals = isExempt ? [] : updateRefusals({ ...planned, written, origin, status: previous });
     // An unsupported change comes first. A renamed node, for example, would also count as a removed one.
     if (refusals.length > 0)
       throwOnErrors(
@@ -323,8 +314,12 @@ async function planOrRevoke(loaded: LoadedStack, written: SettingsSource["shown"
       );
     throwOnErrors(loaded.stack, refusals);
     return { planned };
-  } catch (error) {
-    if (!(error instanceof ConfigurationError) || currentMode()) throw error;
+  } catch (thrown) {
+    if (!(thrown instanceof ConfigurationError) || currentMode()) throw thrown;
+    // An ignored setting may be the cause of the other errors.
+    const error = new ConfigurationError(loaded.stack, [
+      ...new Set([...(origin?.refusals ?? []), ...thrown.findings]),
+    ]);
     const planned = await planWithoutArtifacts(loaded, process.cwd(), previous);
     if (!planned) throw error;
     // The caller reports the errors that also refuse the revocations.

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
+import { withoutSecrets } from "../src/config/secrets.js";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { formatRecord } from "../src/state/records.js";
 import { type AppliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
@@ -68,7 +69,8 @@ export function summarize(
 ): void {
   const { plan, settings, previous } = update;
   const stored = previous.settings;
-  const completed = completedSettings(previous);
+  // An earlier release may have stored secrets in plain text.
+  const completed = withoutSecrets(completedSettings(previous));
   const preceding = isDeepStrictEqual(completed, settings) ? undefined : completed;
   let isPartial = false;
   const gzip = isRecorded.apply((recorded) => {

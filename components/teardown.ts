@@ -7,7 +7,7 @@ import type { Status } from "../src/state/status.js";
 import type { Plan } from "../src/topology/plan/model/plan.js";
 import { commandOnDelete } from "./action.js";
 import { refuseReplacement } from "./previous-state.js";
-import { stackFilePath } from "./stack-file.js";
+import { projectDirectory, stackFilePath } from "./stack-file.js";
 
 /** The options of a resource that the teardown removes too. */
 export type WithTeardown = Pick<pulumi.CustomResourceOptions, "deletedWith">;
@@ -66,7 +66,7 @@ export function destroyCheck(
 function dataCheckSpec({ stack: label, data, tier }: Plan): DataCheckSpec {
   const stack = pulumi.getStack();
   const file = relative(".", stackFilePath());
-  const { raw } = readStackFile(file);
+  const { raw } = readStackFile(file, projectDirectory());
   return {
     stack,
     ...(label !== stack && { label }),

@@ -1,4 +1,4 @@
-import { accessSync, constants, statSync } from "node:fs";
+import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { asCommand, shareEvent, warnUnrecorded } from "../actions/records/audit.js";
 import { recordLocationOf } from "../actions/records/record-store.js";
@@ -135,7 +135,7 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
   const stackRef = await (declared.needs === "stack file"
     ? resolveStackFile(options)
     : resolveStack(options));
-  if (!stackRef.applied) requireReadable(stackRef.file);
+  if (!stackRef.applied && existsSync(stackRef.file)) requireReadable(stackRef.file);
   // Its updates would run without settings.
   if (declared.dryRun && stackRef.applied?.origin === "another file")
     throw new UsageError(

@@ -83,6 +83,14 @@ export const stackSchema = z.strictObject({
   accept: z.array(z.string().min(1)).default([]).meta({
     description: "Rule IDs of warnings to suppress. Errors cannot be suppressed.",
   }),
+  plainVariables: z
+    .array(z.string().min(1))
+    .optional()
+    .meta({
+      description:
+        "Names of environment variables and build arguments that look like credentials but hold none. They may be plain text, and plans show their values.",
+      examples: [["TOKEN_COLOR"]],
+    }),
   ...networkSchemas,
 });
 

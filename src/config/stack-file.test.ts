@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readStackFile } from "./stack-file.js";
+import { projectText, writeProject } from "./pulumi/testing.js";
+import { hasNoSettings, readStackFile } from "./stack-file.js";
 
 let directory = "";
 beforeAll(() => {
@@ -21,12 +22,14 @@ test("only keys in the consortium namespace are read", () => {
     "Pulumi.prod.yaml",
     "encryptionsalt: v1:abc\nconfig:\n  aws:region: eu\n  consortium:tier: trial\n  consortium:servers: { s1: { cpus: 2 } }\n",
   );
-  expect(readStackFile(path)).toEqual({
+  expect(readStackFile(path)).toMatchObject({
     stack: "prod",
     directory,
     raw: { tier: "trial", servers: { s1: { cpus: 2 } } },
     findings: [],
+    refusals: [],
   });
+  expect(Object.keys(readStackFile(path).raw)).toEqual(["tier", "servers"]);
 });
 
 test("a secret is replaced by a placeholder", () => {
@@ -73,4 +76,79 @@ test.each([
 test("a missing file is reported", () => {
   const path = join(directory, "nowhere.yaml");
   expect(readStackFile(path).findings).toEqual([expect.objectContaining({ path, rule: "file" })]);
+});
+
+const tier = "config:\n  consortium:tier: trial\n";
+const ownProgram = { "index.js": "Consortium.fromStackFile('a')" };
+
+test.each<[string, Record<string, string>, string[]]>([
+  [
+    "a setting at the top level",
+    { "Pulumi.dev.yaml": `${tier}consortium:data: delete\n` },
+    ['["consortium:data"]'],
+  ],
+  ["the same without a namespace", { "Pulumi.dev.yaml": `${tier}data: delete\n` }, ["data"]],
+  ["a map named consortium", { "Pulumi.dev.yaml": `${tier}consortium: {data: delete}\n` }, ["consortium"]],
+  ["a misspelt config", { "Pulumi.dev.yaml": `${tier}Config: {data: delete}\n` }, ["Config"]],
+  [
+    "a setting under another key",
+    { "Pulumi.dev.yaml": `${tier}  aws:tags:\n    consortium:data: delete\n` },
+    ['config["aws:tags"]["consortium:data"]'],
+  ],
+  ["the project's namespace", { "Pulumi.dev.yaml": `${tier}  bank:data: delete\n` }, ['config["bank:data"]']],
+  [
+    "a network as a namespace",
+    { "Pulumi.dev.yaml": `${tier}  fabric:version: a\n` },
+    ['config["fabric:version"]'],
+  ],
+  ["a file with another extension", { "Pulumi.dev.yml": tier }, ["Pulumi.dev.yml"]],
+  [
+    "the top level of the project",
+    { "Pulumi.yaml": `${projectText()}consortium:data: delete\n` },
+    ['Pulumi.yaml: ["consortium:data"]'],
+  ],
+  [
+    "a project's key without a namespace",
+    { "Pulumi.yaml": projectText("data: delete") },
+    ["Pulumi.yaml: config.data"],
+  ],
+  [
+    "a shared ciphertext",
+    { "Pulumi.yaml": projectText("consortium:backup.password: {value: {secure: a}}") },
+    ['Pulumi.yaml: config["consortium:backup.password"]'],
+  ],
+  [
+    "a path that would replace the stack's JSON text",
+    {
+      "Pulumi.yaml": projectText("consortium:ssh.user: a"),
+      "Pulumi.dev.yaml": `config: {consortium:ssh: '{"port":2}'}`,
+    },
+    ['Pulumi.yaml: config["consortium:ssh.user"]'],
+  ],
+  ["a program with its own settings", { "index.js": "Consortium.create('a', {})" }, ["tier"]],
+  [
+    "a program that passes them on",
+    { "index.js": "Consortium.create('a', read(new Config('consortium')))" },
+    [],
+  ],
+  ["the keys of a program", { ...ownProgram, "Pulumi.dev.yaml": `${tier}  bank:data: a\n  region: b\n` }, []],
+  ["values for aliases", { "Pulumi.dev.yaml": `ssh: &a {user: a}\n${tier}  consortium:ssh: *a\n` }, []],
+  [
+    "an inline environment",
+    { "Pulumi.dev.yaml": `${tier}environment: {values: {pulumiConfig: {consortium:data: a}}}` },
+    [],
+  ],
+  ["YAML in a project without our settings", { "Pulumi.yaml": `${projectText()}mode: 0755\n` }, []],
+])("updates, and no other command, are refused as needed for %s", (_, files, paths) => {
+  const folder = writeProject({ "Pulumi.yaml": projectText(), "Pulumi.dev.yaml": tier, ...files });
+  const { findings, refusals } = readStackFile(join(folder, "Pulumi.dev.yaml"));
+  expect({ findings, paths: refusals.map(({ path }) => path) }).toEqual({ findings: [], paths });
+});
+
+test.each([
+  ["consortium:ssh.user: a", true],
+  ["consortium:fisco: {value: {}}", false],
+])("a stack without a file, in a project with %s, has no settings: %s", (shared, isEmpty) => {
+  const folder = writeProject({ "Pulumi.yaml": projectText(shared) });
+  expect(hasNoSettings(join(folder, "Pulumi.dev.yaml"))).toBe(isEmpty);
 });

@@ -9,7 +9,7 @@ const stackName = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$/;
 
 /** Returns the stack name for a file: `prod` for `Pulumi.prod.yaml`, undefined for other file names. */
 export function stackOfFile(path: string): string | undefined {
-  return /^Pulumi\.(.+)\.ya?ml$/s.exec(basename(path))?.[1];
+  return /^Pulumi\.(.+)\.(?:ya?ml|json)$/s.exec(basename(path))?.[1];
 }
 
 /** Validates a stack name before it is used in a path, container name or script. */

@@ -50,7 +50,7 @@ describe("the layers", () => {
         path,
       );
     // Exception: the config layer reads the stack file and the files that it refers to.
-    const stackFile = ["stack-file", "yaml/yaml-file", "project-files"].map(
+    const stackFile = ["stack-file", "yaml/yaml-file", "project-files", "pulumi/project"].map(
       (file) => `src/config/${file}.ts → node:fs`,
     );
     expect(crossing(planned, effects).filter((arrow) => !stackFile.includes(arrow))).toEqual([]);

@@ -46,7 +46,8 @@ test("render, validate and firewall show no password", async () => {
   }
   for (const form of ["text", "json"] as const) {
     const { status, output } = await validateFile(file, form);
-    expect([form, status, output === "", shows(output)]).toEqual([form, 0, false, false]);
+    expect([form, status, output === "", shows(output)]).toEqual([form, 1, false, false]);
+    expect(output).toContain("plain-secret");
   }
 }, 120_000);
 

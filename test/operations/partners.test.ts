@@ -263,12 +263,10 @@ test("a consenter whose certificate cannot be parsed is not admitted", () => {
 
 test("an import warns that the admission is final until the channel's Admins policy is deployed", async () => {
   const agreement = { policies: { Admins: "OR('Org1MSP.admin')" } };
-  writeSetting(
-    { file: stack.file, folder: stack.folder, stack: "dev", label: "dev" },
-    "fabric",
-    ["channels", "sole"],
-    { organizations: ["Org1"], ...agreement },
-  );
+  writeSetting({ file: stack.file, folder: stack.folder }, "fabric", ["channels", "sole"], {
+    organizations: ["Org1"],
+    ...agreement,
+  });
   const command = `org import ${sent("first.json", signedBundle(partner, partner))} --channel sole --dry-run`;
   expect(await stack.expectSuccess(command)).toContain("cannot be withdrawn");
   stack.storeStep("fabric:ChannelConfig", {

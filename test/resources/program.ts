@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks.js";
+import { plainSecrets } from "../../src/config/secrets.js";
 import { sha256 } from "../../src/protocols/formats/sha256.js";
 import { testRsaKey } from "./rsa-key.js";
 
@@ -144,6 +145,8 @@ export function runProgram(
             typeof value === "string" ? value : JSON.stringify(value),
           ]),
         ),
+        // As after `pulumi config set --secret`.
+        plainSecrets(config, []).map(({ path }) => `consortium:${path[0]}`),
       );
       Object.assign(outputs, (await import("../../index.js")).default);
     },

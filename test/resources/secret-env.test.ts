@@ -25,7 +25,7 @@ beforeAll(async () => {
     JSON.stringify(value),
   ]);
   all = await underMocks("secrets", async () => {
-    pulumi.runtime.setAllConfig(Object.fromEntries(config), ["consortium:overrides"]);
+    pulumi.runtime.setAllConfig(Object.fromEntries(config), ["consortium:overrides", "consortium:images"]);
     const stack = await checkedStack(stackFileSource());
     plan = stack.plan;
     createNetworks(stack, await loadTarget(stack.plan));

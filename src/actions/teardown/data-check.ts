@@ -1,5 +1,7 @@
 /** The checks of `pulumi destroy`. It does not run the program, so they have the settings of the last update. */
 
+import { dirname } from "node:path";
+import { readProject } from "../../config/pulumi/project.js";
 import { readStackFile, type StackFile } from "../../config/stack-file.js";
 import type { TeardownSpec } from "../../state/deployment.js";
 import type { Action } from "../action.js";
@@ -27,7 +29,8 @@ function isTrial({ tier, writtenTier }: DataCheckSpec, raw: StackFile["raw"]): b
 /** Returns why a destroy must not apply `data: delete`. */
 function deletionRefusal(spec: DataCheckSpec): string[] {
   const { stack, label = stack, file, written } = spec;
-  const { raw } = readStackFile(file);
+  // `stackConfigDir` may be outside the project.
+  const { raw } = readStackFile(file, readProject(dirname(file))?.folder ?? ".");
   const isChanged = raw.data !== "delete" && raw.data !== written;
   if (isChanged && Object.keys(raw).length > 0)
     return [

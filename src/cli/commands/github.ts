@@ -119,7 +119,7 @@ Exit status:
   needs: "stack file",
   requiresStackName: true,
   async run({ stackRef }) {
-    const refusal = teardownRefusal(stackRef.stack, stackRef.file);
+    const refusal = teardownRefusal(stackRef.stack, stackRef.file, stackRef.folder);
     return refusal === undefined
       ? { text: `${stackRef.stack} may be torn down: its stack file sets data: delete\n` }
       : { notice: `${refusal}\n`, status: 1 };

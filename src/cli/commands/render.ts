@@ -1,3 +1,4 @@
+import { withoutSecrets } from "../../config/secrets.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { loadPlanAndSettings } from "../../operations/stack/stack-ref.js";
 import { renderServices } from "../../topology/plan/render.js";
@@ -24,7 +25,7 @@ export const render: CliCommand = {
   needs: "stack",
   configure: (command) => command.argument(...servicesArgument),
   async run({ stackRef }, patterns: readonly string[]) {
-    const { plan, settings } = await loadPlanAndSettings(stackRef);
+    const { plan, settings } = await loadPlanAndSettings(stackRef, withoutSecrets);
     return { text: renderServices(plan, settings.images, selectServices(plan, patterns)) };
   },
 };

@@ -10,7 +10,12 @@ import {
 } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
 import type { ExitStatus } from "../../operations/errors.js";
-import { programFolderOf, readSettings, type SettingsSources } from "../../operations/stack/project.js";
+import {
+  originOf,
+  programFolderOf,
+  readSettings,
+  type SettingsSources,
+} from "../../operations/stack/project.js";
 import { exportState, type StackRef } from "../../operations/stack/stack-ref.js";
 import { operationsOf } from "../../operations/target.js";
 import { joinLines } from "../../operations/text/lines.js";
@@ -25,7 +30,8 @@ import { updateRefusals, withUnknownState } from "../../topology/rules/updates.j
 import type { CliCommand } from "../command.js";
 
 const details = `
-The command does not contact any server or read secrets. If the stack file references a vendor package,
+The command includes the settings in Pulumi.yaml, and does not contact any server or read secrets.
+If the stack file references a vendor package,
 the package must be on this machine. Its image archives are not read until you run pulumi preview or pulumi up.
 
 Some settings are refused only for a new stack. If the file has one, the command reads the state to see whether the
@@ -63,7 +69,8 @@ type ReadStatus = () => Promise<Status | undefined>;
 export async function validateFile(
   file: string,
   format: "text" | "json",
-  stackRef?: Pick<StackRef, "label" | "machines">,
+  stackRef?: Pick<StackRef, "label" | "machines"> &
+    Partial<Pick<StackRef, "folder" | "stack" | "configFile">>,
   readStatus: ReadStatus = async () => emptyStatus,
 ): Promise<Verdict> {
   const { checked, readable } = await check({ ...stackRef, file }, readStatus);
@@ -74,20 +81,27 @@ export async function validateFile(
 }
 
 async function check(
-  source: SettingsSources & { readonly label?: string },
+  source: SettingsSources & Partial<Pick<StackRef, "label" | "stack" | "configFile">>,
   readStatus: ReadStatus,
 ): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
-  const { stack, directory: folder, raw, findings } = readSettings(source);
+  const file = readSettings(source);
+  const { stack, directory: folder, raw, findings } = file;
+  const origin = originOf(file, source);
   const unreadable = findings.some(({ rule }) => rule === "file");
   if (Object.keys(raw).length === 0)
-    return { checked: { findings, valid: undefined }, readable: !unreadable };
+    return {
+      checked: { findings: [...findings, ...file.refusals], valid: undefined },
+      readable: !unreadable,
+    };
   const directory = programFolderOf(folder);
   const loaded = loadStack(raw, { stack: source.label ?? stack, directory });
   const all = { ...loaded, findings: [...findings, ...loaded.findings] };
   const checkOn = async (status: Status, adjust = (finding: Finding) => finding): Promise<CheckedStack> => {
     const checked = await checkWithPackages(all, directory, "package", networkHistory(status));
     const { valid, packages } = checked;
-    const refusals = valid ? updateRefusals({ ...valid, packages, written: raw, status }) : [];
+    const refusals = valid
+      ? updateRefusals({ ...valid, packages, written: raw, status, origin })
+      : file.refusals;
     return { ...checked, findings: sortFindings([...checked.findings, ...refusals.map(adjust)]) };
   };
   const asNew = await checkOn(emptyStatus);

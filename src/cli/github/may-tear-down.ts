@@ -6,8 +6,8 @@ import { readStackFile } from "../../config/stack-file.js";
  * Returns the reason why a workflow must not tear down a stack, or undefined if it may. Only stacks with `data: delete`
  * qualify, and outside the trial tier only with the acceptance that their destroy needs.
  */
-export function teardownRefusal(stack: string, file: string): string | undefined {
-  const { raw, findings } = readStackFile(file);
+export function teardownRefusal(stack: string, file: string, folder?: string): string | undefined {
+  const { raw, findings } = readStackFile(file, folder);
   const [mistake] = findings;
   if (mistake) return `${mistake.path}: ${mistake.message}; ${mistake.remedy}`;
   const data = stackSchema.shape.data.safeParse(raw.data);

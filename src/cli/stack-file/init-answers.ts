@@ -68,7 +68,7 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
   const outQuestion: Question<string> = {
     text: "Stack name",
     assumed: "dev",
-    read: (response) => requireNewFile(join(cwd, stackFile(response)), options.force ? "replace" : "keep"),
+    read: (response) => requireNewFile(stackFile(cwd, response), options.force ? "replace" : "keep"),
   };
   // A dry run writes nothing, so it needs a file name only for the comments in its output.
   const out =
@@ -194,10 +194,11 @@ function rethrow(error: unknown, prefix: string): never {
   throw error instanceof AnswerError ? new UsageError(prefix + error.message) : error;
 }
 
-function stackFile(name: string): string {
+function stackFile(folder: string, name: string): string {
   const [invalid] = stackNameFindings(name);
   if (invalid) throw new AnswerError(`${invalid.found} is not a stack name; use ${invalid.allowed}`);
-  return `Pulumi.${name}.yaml`;
+  // Pulumi reads only the stack files that have the project file's extension.
+  return join(folder, `Pulumi.${name}.${existsSync(join(folder, "Pulumi.yml")) ? "yml" : "yaml"}`);
 }
 
 /** Rejects an existing file before any other prompt. The file is checked again when it is written. */

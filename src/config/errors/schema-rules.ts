@@ -10,6 +10,8 @@ const holds = {
   "stack-name": "the stack name must be valid for both Pulumi and Docker",
   "stack-file": "the stack file must have a `config:` section with keys in the `consortium` namespace",
   namespace: "every key must have a correctly spelt namespace",
+  "project-file":
+    "Pulumi must accept the settings under `config:` in Pulumi.yaml, and they must not be encrypted. Blocks only `validate` and updates",
   "unknown-key": "every key must be listed in configuration.md",
   unsupported: "the stack must not ask for a feature that configuration.md lists as unsupported",
   missing: "all required keys must be set",

@@ -17,8 +17,11 @@ export const maxFileBytes = 1024 ** 2;
 /** The last content of each file, by its name in findings. One command reads the stack file several times. */
 const parsed = new Map<string, { readonly text: string; readonly content: YamlContent }>();
 
-/** Reads a YAML file. @param shown the file name to use in findings */
-export function readYaml(path: string, shown: string): YamlContent {
+/** Reads a UTF-8 file of limited size. @param shown the file name to use in findings */
+export function readText(
+  path: string,
+  shown: string,
+): { readonly ok: true; readonly text: string } | Extract<YamlContent, { ok: false }> {
   let bytes: Buffer;
   try {
     bytes = readUpToLimit(path);
@@ -27,7 +30,17 @@ export function readYaml(path: string, shown: string): YamlContent {
   }
   if (bytes.length > maxFileBytes) return { ok: false, findings: [tooLarge(shown)] };
   if (!isUtf8(bytes)) return { ok: false, findings: [notText(shown)] };
-  const text = bytes.toString("utf8");
+  return { ok: true, text: bytes.toString("utf8") };
+}
+
+/** Reads a YAML file. @param shown the file name to use in findings */
+export function readYaml(path: string, shown: string): YamlContent {
+  const read = readText(path, shown);
+  return read.ok ? parseOnce(read.text, shown) : read;
+}
+
+/** Like {@link parseYaml}, but remembers the result. */
+export function parseOnce(text: string, shown: string): YamlContent {
   const last = parsed.get(shown);
   const content = last?.text === text ? last.content : parseYaml(text, shown);
   parsed.set(shown, { text, content });

@@ -1,4 +1,4 @@
-import { type Document, isAlias, isPair, isScalar, type Node, type Scalar, visit } from "yaml";
+import { type Document, isAlias, isPair, isScalar, type Node, parseDocument, type Scalar, visit } from "yaml";
 import type { YamlProblem } from "./yaml-nodes.js";
 
 /*
@@ -50,6 +50,27 @@ export function unportableInput(text: string, document: Document): YamlProblem[]
     },
   });
   return problems;
+}
+
+/**
+ * Returns the first line with a tab in its indentation, unless the tab is part of a value. YAML 1.2 allows one on an
+ * empty line, before a comment and after a list's dash, but go-yaml does not.
+ */
+export function rejectedTab(text: string): number | undefined {
+  const tabs = [...text.matchAll(/^( *(?:- *)*)\t(.*)/gm)];
+  if (tabs.length === 0) return undefined;
+  const nodes: Node[] = [];
+  visit(parseDocument(text, { uniqueKeys: false }), { Node: (_, node) => void nodes.push(node) });
+  const rejected = tabs.find(({ index, 1: indentation = "", 2: rest = "" }) => {
+    const offset = index + indentation.length;
+    const node = nodes.findLast(({ range }) => range && range[0] < offset && offset < range[1]);
+    if (!isScalar(node)) return !(node && "flow" in node && node.flow === true && rest.trim() !== "");
+    if (node.type?.startsWith("QUOTE")) return false;
+    // In a block scalar, a tab after the indentation of the first line is text.
+    const first = /\n( *)[^ \r\n]/.exec(sourceOf(text, node))?.[1] ?? "";
+    return node.type === "PLAIN" || first === "" || indentation.length < first.length;
+  });
+  return rejected && text.slice(0, rejected.index).split("\n").length;
 }
 
 const sourceOf = (text: string, { range }: Node) => text.slice(range?.[0], range?.[1]);

@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { contextRoot, dockerfileName, readBuildContext } from "../../artifacts/images/build-context.js";
 import type { Path } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
+import { extensions } from "../../config/pulumi/project.js";
 import { stackSchema } from "../../config/schema.js";
 import { metaOf, schemaAt } from "../../config/schema-walk.js";
 import { commonAncestor } from "../../config/source-files.js";
@@ -13,10 +14,11 @@ import { programFolderOf } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import type { Manifest } from "./catalog.js";
 
+const projectFiles = extensions.map((extension) => `Pulumi${extension}`);
+
 /** The files that `init` creates, and those of a TypeScript program. The whole directory is not saved, because it may hold SSH keys or the passphrase. */
 const scaffolded = [
-  "Pulumi.yaml",
-  "Pulumi.yml",
+  ...projectFiles,
   "package.json",
   "package-lock.json",
   "pnpm-lock.yaml",
@@ -97,9 +99,7 @@ const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFi
 
 /** Returns the files that `main` names in Pulumi.yaml and in package.json. */
 function entryPoints(folder: string): string[] {
-  const projects = ["Pulumi.yaml", "Pulumi.yml", "package.json"].map((name) =>
-    readYaml(join(folder, name), name),
-  );
+  const projects = [...projectFiles, "package.json"].map((name) => readYaml(join(folder, name), name));
   const mains = projects.flatMap((one) => (one.ok ? (Object(one.value).main ?? []) : []));
   return mains.flatMap((main) => resolveModule(folder, String(main)) ?? []);
 }
@@ -107,8 +107,8 @@ function entryPoints(folder: string): string[] {
 /** Resolves a relative specifier as Node and TypeScript do. */
 function resolveModule(directory: string, specifier: string): string | undefined {
   const path = resolve(directory, specifier);
-  const extensions = [".js", ".ts", ".json", "/index.js", "/index.ts"];
-  return [path, path.replace(/js$/, "ts"), ...extensions.map((one) => path + one)].find(isFile);
+  const suffixes = [".js", ".ts", ".json", "/index.js", "/index.ts"];
+  return [path, path.replace(/js$/, "ts"), ...suffixes.map((one) => path + one)].find(isFile);
 }
 
 /** Matches `from "./a"`, `import "./a"`, `import("./a")` and `require("./a")`. */

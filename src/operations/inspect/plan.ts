@@ -18,7 +18,7 @@ import type { SummaryRows } from "../../topology/changes/summary/text.js";
 import { plainUpdate } from "../../topology/changes/update-conditions.js";
 import { droppedMachines, knownMachines, serversWithoutMachine } from "../../topology/plan/machines.js";
 import { updateRefusals } from "../../topology/rules/updates.js";
-import { readSettings } from "../stack/project.js";
+import { originOf, readSettings } from "../stack/project.js";
 import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
 
 /** What the next `pulumi up` will do. */
@@ -38,18 +38,20 @@ export async function planReport(
   now: Date,
   readExporter: () => string,
 ): Promise<PlanReport> {
-  const machines = stackRef.machines && serversWithoutMachine(readStackFile(stackRef.file).raw);
+  const machines =
+    stackRef.machines && serversWithoutMachine(readStackFile(stackRef.file, stackRef.folder).raw);
   // An invalid stack file is reported without the backend, unless the state has a part of its servers.
   const early = machines?.length ? await exportState(stackRef) : undefined;
   const source = early ? { ...stackRef, machines: knownMachines(statusIn(early)) } : stackRef;
-  const { raw, findings: ofFile, hasEnvironment } = readSettings(source);
+  const file = readSettings(source);
+  const { raw, findings: ofFile, hasEnvironment } = file;
   const { loaded: parsed, directory } = loadWithLogins(stackRef, raw);
   const loaded = { ...parsed, findings: [...ofFile, ...parsed.findings] };
   if (!loaded.settings || hasErrors(loaded.findings))
-    throw new ConfigurationError(
-      stackRef.label,
-      (await checkWithPackages(loaded, directory, "package")).findings,
-    );
+    throw new ConfigurationError(stackRef.label, [
+      ...file.refusals,
+      ...(await checkWithPackages(loaded, directory, "package")).findings,
+    ]);
   const state = early ?? (await exportState(stackRef));
   const previous = statusIn(state);
   refuseUnfinishedDestroy(previous, stackRef.stack, stackRef.label);
@@ -76,11 +78,14 @@ export async function planReport(
   const absent = readers
     .flatMap((one) => (loaded.settings && one.path(loaded.settings)) ?? [])
     .find((path) => !existsSync(resolve(directory, path)));
-  if (absent !== undefined) return onlySettings(`the package ${absent} is not on this machine`);
+  if (absent !== undefined) {
+    findings.push(...file.refusals);
+    return onlySettings(`the package ${absent} is not on this machine`);
+  }
   const planned = await planUpdate(loaded, directory, previous, "where present");
   const { plan, findings: refusals } = checkChanges(planned.settings, planned.plan, previous, now);
   const conflicts = [
-    ...updateRefusals({ ...planned, written: raw, status: previous }),
+    ...updateRefusals({ ...planned, written: raw, status: previous, origin: originOf(file, stackRef) }),
     ...refusals,
     ...(hasErrors(refusals)
       ? []

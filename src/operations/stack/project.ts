@@ -1,47 +1,24 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { parse } from "yaml";
-import { z } from "zod";
-import { readStackFile, type StackFile } from "../../config/stack-file.js";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { renderFindings } from "../../config/findings.js";
+import { type PulumiProject, readProject } from "../../config/pulumi/project.js";
+import { readStackFile, type SettingsOrigin, type StackFile } from "../../config/stack-file.js";
 import { type KnownMachines, withMachines } from "../../topology/plan/machines.js";
 import { UsageError } from "../errors.js";
 
-/** The package export that deploys a stack file. */
-export const programExport = "consortium/program";
-
-/** A Pulumi project. All paths are absolute. */
-export interface Project {
-  /** The directory of Pulumi.yaml. */
-  readonly folder: string;
-  /** The program's working directory. Paths in the settings are relative to it. */
-  readonly programFolder: string;
-  /** The directory of the stack files. */
-  readonly stackFolder: string;
-  /** Whether the program is {@link programExport}, rather than the user's own. */
-  readonly runsStackFiles: boolean;
-}
-
-const projectFile = z.looseObject({ main: z.string().optional(), stackConfigDir: z.string().optional() });
+export { programExport } from "../../config/pulumi/project.js";
 
 /**
  * Finds the nearest Pulumi project, from a directory upwards, as Pulumi does.
  * @throws UsageError if its project file is malformed
  */
-export function findProject(directory: string): Project | undefined {
-  const file = nearest(resolve(directory), ["Pulumi.yaml", "Pulumi.yml"]);
-  if (file === undefined) return undefined;
-  const parsed = projectFile.safeParse(parse(readFileSync(file, "utf8"), { logLevel: "silent" }));
-  if (!parsed.success) throw new UsageError(`${file}: not a Pulumi project file; check it with pulumi about`);
-  const folder = dirname(file);
-  const main = resolve(folder, parsed.data.main ?? ".");
-  const isFolder = statSync(main, { throwIfNoEntry: false })?.isDirectory() === true;
-  const entry = isFolder ? join(main, "index.js") : main;
-  return {
-    folder,
-    programFolder: dirname(entry),
-    stackFolder: resolve(folder, parsed.data.stackConfigDir ?? "."),
-    runsStackFiles: existsSync(entry) && readFileSync(entry, "utf8").includes(programExport),
-  };
+export function findProject(directory: string): PulumiProject | undefined {
+  const project = readProject(directory);
+  if (!project || project.content) return project;
+  const reasons = renderFindings(project.read.findings);
+  throw new UsageError(
+    `${project.file}: not a Pulumi project file; check it with pulumi about\n${reasons}`.trimEnd(),
+  );
 }
 
 /** Returns the directory to which paths in the settings are relative. Outside a project, that is `folder` itself. */
@@ -50,7 +27,7 @@ export function programFolderOf(folder: string): string {
 }
 
 /** Returns the project of the working directory. @throws UsageError if there is none */
-export function currentProject(): Project {
+export function currentProject(): PulumiProject {
   const project = findProject(".");
   if (project) return project;
   throw new UsageError(
@@ -65,7 +42,7 @@ export function nearest(directory: string, names: readonly string[]): string | u
 }
 
 /** Checks whether a project's own program may use the `Consortium` component. */
-export function hasOwnProgram({ programFolder, runsStackFiles }: Project): boolean {
+export function hasOwnProgram({ programFolder, runsStackFiles }: PulumiProject): boolean {
   const manifest = runsStackFiles ? undefined : nearest(programFolder, ["package.json"]);
   return manifest !== undefined && /"consortium"\s*:/.test(readFileSync(manifest, "utf8"));
 }
@@ -74,6 +51,8 @@ export function hasOwnProgram({ programFolder, runsStackFiles }: Project): boole
 export interface SettingsSources {
   /** The stack file. It may be missing if `applied` is set. */
   readonly file: string;
+  /** The project's directory. Default: the nearest project above `file`. */
+  readonly folder?: string;
   /** Set if the stack file does not have the settings: those of the last update, and where they came from. */
   readonly applied?: {
     readonly raw: StackFile["raw"];
@@ -84,10 +63,23 @@ export interface SettingsSources {
 }
 
 /** Returns a stack's settings, with the addresses and host keys of its machines. */
-export function readSettings({ file, applied, machines }: SettingsSources): StackFile {
-  const own = readStackFile(file);
+export function readSettings({ file, folder, applied, machines }: SettingsSources): StackFile {
+  const own = readStackFile(file, folder);
   const { raw, findings } = applied ? { raw: applied.raw, findings: [] } : own;
   return { ...own, findings, raw: machines ? withMachines(raw, machines) : raw };
+}
+
+/** Describes a stack's settings for the rules of an update. */
+export function originOf(
+  file: StackFile,
+  { stack, configFile }: { readonly stack?: string; readonly configFile?: string },
+): SettingsOrigin {
+  return {
+    file,
+    stack,
+    configFile: configFile && relative(file.directory, configFile),
+    refusals: file.refusals,
+  };
 }
 
 /** Names the place where the operator changes a setting. */

@@ -1,10 +1,12 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { withDeployedPartners } from "../../actions/partners.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
 import { planUpdate } from "../../artifacts/plan-update.js";
-import { type Finding, hasErrors } from "../../config/findings.js";
+import { valueAt } from "../../config/errors/issues.js";
+import { type Finding, hasErrors, renderFindings } from "../../config/findings.js";
 import {
   ConfigurationError,
   fileFallbacks,
@@ -15,6 +17,8 @@ import {
   unreadFiles,
   withDeployedFiles,
 } from "../../config/load.js";
+import { stackFileIn } from "../../config/pulumi/project.js";
+import { withoutSecrets } from "../../config/secrets.js";
 import { hasNoSettings, readStackFile, type StackFile } from "../../config/stack-file.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
@@ -108,7 +112,7 @@ async function locateStack(options: StackOptions): Promise<StackRef> {
     stack,
     label,
     folder,
-    file: configFile ?? join(stackFolder, `Pulumi.${label}.yaml`),
+    file: configFile ?? (project ? stackFileIn(project, label) : join(cwd, `Pulumi.${label}.yaml`)),
     ...(configFile !== undefined && { configFile }),
     ...(project && hasOwnProgram(project) && { component: true, machines: {} }),
   };
@@ -120,7 +124,7 @@ async function locateStack(options: StackOptions): Promise<StackRef> {
  */
 export async function resolveStackFile(options: StackOptions): Promise<StackRef> {
   const stackRef = await locateStack(options);
-  const local = readStackFile(stackRef.file);
+  const local = readStackFile(stackRef.file, stackRef.folder);
   const isElsewhere = local.hasEnvironment
     ? lacksSettings(stackRef, local.raw)
     : stackRef.component && hasNoSettings(stackRef.file, local);
@@ -139,10 +143,11 @@ export async function resolveStackFile(options: StackOptions): Promise<StackRef>
 export async function resolveStack(options: StackOptions): Promise<StackRef> {
   const stackRef = await locateStack(options);
   const { file, component } = stackRef;
-  const local = readStackFile(file);
+  const local = readStackFile(file, stackRef.folder);
   const isEmpty = hasNoSettings(file, local);
   const hasMachines = component && serversWithoutMachine(local.raw).length > 0;
-  if (!isEmpty && !local.hasEnvironment && !hasMachines) return stackRef;
+  const isOnlyShared = !isEmpty && local.shared.length > 0 && Object.keys(local.own).length === 0;
+  if (!isEmpty && !local.hasEnvironment && !hasMachines && !isOnlyShared) return stackRef;
   const status = await exportState(stackRef, scaled(20)).then(statusIn, (error: unknown) => {
     const needsState = isEmpty && (component || local.hasEnvironment);
     if (needsState || error instanceof StatusError) throw error;
@@ -169,11 +174,16 @@ function warnWithoutState(file: string, reason: string): void {
 function appliedSource(status: Status, local: StackFile, isIncomplete: boolean): StackRef["applied"] {
   if (!status.settings) return undefined;
   const { written: raw, isInCode } = status.settings;
-  if (local.hasEnvironment) {
-    const lacksKeys = Object.keys(raw).some((key) => !(key in local.raw));
-    return isIncomplete || lacksKeys ? { raw, origin: "ESC environment" } : undefined;
-  }
-  if (Object.keys(local.raw).length > 0 || !isIncomplete) return undefined;
+  const isPartial = isIncomplete || Object.keys(raw).some((key) => !(key in local.raw));
+  // An environment takes precedence over Pulumi.yaml.
+  const mayOverride = local.shared.some(
+    ({ applies, path }) =>
+      applies && !isDeepStrictEqual(valueAt(raw, path), valueAt(withoutSecrets(local.raw), path)),
+  );
+  if (local.hasEnvironment) return isPartial || mayOverride ? { raw, origin: "ESC environment" } : undefined;
+  // The settings of Pulumi.yaml alone may be only a part of those that were deployed.
+  const hasOwn = Object.keys(local.shared.length > 0 ? local.own : local.raw).length > 0;
+  if (hasOwn || !isPartial) return undefined;
   return { raw, origin: isInCode ? "program" : "another file" };
 }
 
@@ -188,6 +198,10 @@ function lacksSettings({ label, folder, machines }: StackRef, raw: RawStackConfi
 
 function requireFile(stackRef: StackRef): StackRef {
   if (existsSync(stackRef.file)) return stackRef;
+  const local = readSettings(stackRef);
+  if (!hasNoSettings(stackRef.file, local)) return stackRef;
+  if (local.refusals.length > 0)
+    throw new UsageError(`${stackRef.file} does not exist\n${renderFindings(local.refusals)}`);
   throw new UsageError(`${stackRef.file} does not exist. ${stackChoices(dirname(stackRef.file))}`);
 }
 

@@ -165,8 +165,6 @@ describe("rules", () => {
     { changes: { "overrides.kafka1.cpus": 65 }, found: "servers.k1.cpus server-fits" },
     { changes: { "overrides.kafka1.memory": "256GiB" }, found: "servers.k1.memory server-fits" },
     { changes: { "overrides.kafka1.disk": "9TiB" }, found: "servers.k1.disk server-fits" },
-    { changes: { [`${mycc}.env.API_TOKEN`]: "x" }, found: `${mycc}.env.API_TOKEN override-env` },
-    { changes: { [`${mycc}.env.DB`]: "postgres://a:hunter2@db/x" }, found: `${mycc}.env.DB override-env` },
     { changes: { [`${mycc}.env.CHAINCODE_ID`]: "x" }, found: `${mycc}.env.CHAINCODE_ID override-env` },
     {
       changes: { "overrides.kafka1.cpus": 1, "fabric.ordering.kafka.kafka1.server": "k9" },

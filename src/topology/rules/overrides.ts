@@ -1,5 +1,5 @@
 import { secretPlaceholder } from "../../config/errors/redact.js";
-import { formatPath, redactCredentials, suggestion } from "../../config/findings.js";
+import { formatPath, suggestion } from "../../config/findings.js";
 import type { StackSettings } from "../../config/schema.js";
 import { hasRow, limitsFor } from "../../config/tiers.js";
 import { formatMiB, formatSize } from "../../config/units.js";
@@ -60,35 +60,22 @@ function reservation(service: PlannedService, name: string, value: string) {
   return undefined;
 }
 
-/** Variable names that indicate a secret. */
-const secretName = /password|passwd|secret|token|credential|private_?key/i;
-
 const overrideEnv: Rule<Overridden> = {
   id: "override-env",
   severity: "error",
-  holds:
-    "`env` must not set a variable that the stack manages or that endangers data or gates, and must hold credentials only as Pulumi secrets",
+  holds: "`env` must not set a variable that the stack manages or that endangers data or gates",
   source: "project rule: gates, certificates and volumes depend on the managed values",
   check: ({ services }, at) =>
     services.flatMap(({ service, overrides }) =>
       overrides.flatMap(({ path: base, settings: { env = {} } }) =>
         Object.entries(env).flatMap(([name, value]) => {
-          const path = [...base, "env", name];
           const reserved = reservation(service, name, value);
-          if (reserved)
-            return at(path, {
-              message: `this variable is reserved, because ${reserved.reason}`,
-              found: name,
-              allowed: "variables that the stack does not manage",
-              remedy: `remove the variable${reserved.alternative === undefined ? "" : `, and set ${reserved.alternative} instead`}`,
-            });
-          if (value === secretPlaceholder || (!secretName.test(name) && redactCredentials(value) === value))
-            return [];
-          return at(path, {
-            message: "this variable holds a secret in plain text",
-            found: "(not shown)",
-            allowed: "a Pulumi secret, because plain values appear in the plan",
-            remedy: `change the secret if this file was committed, and run: pulumi config set --secret --path 'consortium:${formatPath(path)}'`,
+          if (!reserved) return [];
+          return at([...base, "env", name], {
+            message: `this variable is reserved, because ${reserved.reason}`,
+            found: name,
+            allowed: "variables that the stack does not manage",
+            remedy: `remove the variable${reserved.alternative === undefined ? "" : `, and set ${reserved.alternative} instead`}`,
           });
         }),
       ),

@@ -1,6 +1,7 @@
 import { unlessAssumed } from "../../config/errors/assumed.js";
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
+import type { SettingsOrigin } from "../../config/stack-file.js";
 import type { Status } from "../../state/status.js";
 import type { Packages } from "../plan/context.js";
 import type { ImageBuild } from "../plan/images/build.js";
@@ -76,6 +77,7 @@ export interface ProposedUpdate {
   readonly written: Readonly<Record<string, unknown>>;
   readonly plan: Plan;
   readonly status: Status;
+  readonly origin?: SettingsOrigin | undefined;
   /** What the readers have found in the files that the settings name. */
   readonly packages?: Packages;
 }

@@ -8,10 +8,18 @@ import { locate } from "../../config/servers.js";
 import { networkTypes } from "../networks.js";
 import { backupMissing } from "./backup.js";
 import { balancerRanges } from "./cluster.js";
+import { settingIgnored } from "./ignored.js";
 import { referenceUnknown } from "./images.js";
 import { type ProposedUpdate, runRules, type UpdateRule } from "./rule.js";
+import { plainSecret } from "./secrets.js";
 
-const stackRules: readonly UpdateRule[] = [balancerRanges, referenceUnknown, backupMissing];
+const stackRules: readonly UpdateRule[] = [
+  plainSecret,
+  settingIgnored,
+  balancerRanges,
+  referenceUnknown,
+  backupMissing,
+];
 
 /** The update rules of the stack and of all network types. */
 export const updateRules: readonly UpdateRule[] = [
@@ -22,10 +30,11 @@ export const updateRules: readonly UpdateRule[] = [
 /** Returns the errors that refuse an update. The update that completes `recover server` has none. @throws StatusError */
 export function updateRefusals(update: ProposedUpdate): Finding[] {
   if (update.status.forgottenServers.length > 0) return [];
-  return runRules(updateRules, update).map((finding) => ({
+  const findings = runRules(updateRules, update).map((finding) => ({
     ...finding,
     path: locate(finding.path, update.settings.inventory),
   }));
+  return [...(update.origin?.refusals ?? []), ...findings];
 }
 
 /** Turns a refusal into a warning if it may not apply, because the state cannot be read. */

@@ -1,4 +1,4 @@
-import { maskText, namesCredential } from "../../../topology/wefe/plan/credential.js";
+import { maskText, namesCredential } from "../../../config/credential.js";
 import type { PackageProblem } from "../../../topology/wefe/plan/package/findings.js";
 import type { InterpolationProblem } from "./interpolate.js";
 

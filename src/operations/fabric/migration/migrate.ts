@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { unreadLedgers } from "../../../actions/risks.js";
+import { startsWith } from "../../../config/pulumi/shared.js";
 import { systemChannelOf } from "../../../protocols/fabric/consensus-traits.js";
 import { statusIn } from "../../../state/status.js";
 import { unappliedNames } from "../../../topology/fabric/changes/history/endpoint-history.js";
@@ -26,6 +27,7 @@ import {
 } from "../../operation.js";
 import { selectService } from "../../selection.js";
 import { readDeployedState } from "../../stack/current-state.js";
+import { readSettings } from "../../stack/project.js";
 import type { RawStackConfig, StackRef } from "../../stack/stack-ref.js";
 import { editState, loadPlanAndSettings, requireServerTarget } from "../../stack/stack-ref.js";
 import { joinLines, listText } from "../../text/lines.js";
@@ -165,9 +167,22 @@ async function loadMigration(
   const { administrators, channels, orderers } = await readOperations(stackRef);
   const systemChannel = systemChannelOf(consensus);
   const { tlsCaCertificate } = orderers;
-  const next = linesToChange(direction, stackRef.applied ? "" : readFileSync(stackRef.file, "utf8"));
+  const next = editsAfter(direction, stackRef);
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
   return { direction, context, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, next };
+}
+
+/** Returns the edits that must follow a migration. The other stacks of the project keep their consensus type. */
+function editsAfter(direction: ForwardDirection, stackRef: StackRef): string[] {
+  const path = ["fabric", "ordering"];
+  const shared = readSettings(stackRef).shared.filter(
+    (one) => one.applies && (startsWith(path, one.path) || startsWith(one.path, path)),
+  );
+  const isInFile = !stackRef.applied && shared.length === 0;
+  return [
+    ...shared.map(({ key }) => `move ${key} from Pulumi.yaml to the file of each stack that uses it`),
+    ...linesToChange(direction, isInFile ? readFileSync(stackRef.file, "utf8") : ""),
+  ];
 }
 
 /** Returns the stack configuration after the migration. */

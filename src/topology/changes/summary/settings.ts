@@ -5,6 +5,7 @@ import { formatPath, type Path } from "../../../config/findings.js";
 import type { LoadedSettings } from "../../../config/load.js";
 import { stackSchema } from "../../../config/schema.js";
 import { defaultOf, schemaAt } from "../../../config/schema-walk.js";
+import { withoutSecrets } from "../../../config/secrets.js";
 import { sha256 } from "../../../protocols/formats/sha256.js";
 
 const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
@@ -44,20 +45,6 @@ export function comparableSettings({ imageLock: _, ...settings }: LoadedSettings
   return visit(settings, written, []);
 }
 
-/** Returns the values of a stack file without the credentials and private keys that it has in plain text. */
-export function withoutCredentials(
-  written: Readonly<Record<string, unknown>>,
-): Readonly<Record<string, unknown>> {
-  function visit(value: unknown, path: Path): unknown {
-    if (Array.isArray(value)) return value.map((one, at) => visit(one, [...path, at]));
-    if (isMap(value))
-      return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, visit(one, [...path, key])]));
-    const isSecret = credential.test(formatPath(path)) || String(value).includes("PRIVATE KEY");
-    return isSecret ? secretPlaceholder : value;
-  }
-  return Object(visit(written, []));
-}
-
 /** The settings that say how the network is reached, and those that must never be undone. */
 export const appliedInRecovery =
   /^(servers|inventory|cluster\.context|backup|\w+\.(revoked|unrevoked|rotatedKeys))$/;
@@ -81,14 +68,20 @@ function commandLines(value: unknown, path: Path): string[] {
   return isMap(value) ? Object.entries(value).flatMap(([key, one]) => commandLines(one, [...path, key])) : [];
 }
 
-/** Returns one line for each setting that differs, e.g. `fabric.ordering.batch.timeout: 2s → 500ms`. */
-export function changedSettingLines(before: unknown, after: unknown, path: Path = []): string[] {
-  if (isDeepStrictEqual(before, after)) return [];
-  if (isMap(before) && isMap(after))
-    return Object.keys({ ...before, ...after }).flatMap((key) =>
-      changedSettingLines(before[key], after[key], [...path, key]),
+/**
+ * Returns one line for each setting that differs, e.g. `fabric.ordering.batch.timeout: 2s → 500ms`. No line has a secret
+ * that either side holds in plain text, as the record of an earlier release may.
+ */
+export function changedSettingLines(stored: unknown, desired: unknown, path: Path = []): string[] {
+  if (isDeepStrictEqual(stored, desired)) return [];
+  if (isMap(stored) && isMap(desired))
+    return Object.keys({ ...stored, ...desired }).flatMap((key) =>
+      changedSettingLines(stored[key], desired[key], [...path, key]),
     );
   const name = formatPath(path);
+  const before = withoutSecrets(stored, path);
+  const after = withoutSecrets(desired, path);
+  if (isDeepStrictEqual(before, after)) return [`${name}: changed`];
   const was = show(before);
   const is = show(after);
   if (Array.isArray(before) && Array.isArray(after) && Math.max(was.length, is.length) > shownCharacters) {

@@ -1,7 +1,7 @@
+import { isCredential, maskText, maskWords } from "../../../config/credential.js";
 import type { PlannedService } from "../../plan/model/service.js";
 import { sortedEntries } from "../../plan/names.js";
 import type { PackageSecrets } from "../../plan/package-secrets.js";
-import { isCredential, maskText, maskWords } from "./credential.js";
 import { readProperties } from "./package/overlay/properties.js";
 import type { VendorPackage, WefeChange, WefePlacement } from "./types.js";
 

@@ -1,5 +1,5 @@
+import { isCredential, maskText } from "../../../../config/credential.js";
 import type { Finding, RuleDescription } from "../../../../config/findings.js";
-import { isCredential, maskText } from "../credential.js";
 import type { SourceLocation } from "./types.js";
 
 /** Rules for a vendor's package, checked whenever a stack is planned. Only `preview` and `up` check image archives. */

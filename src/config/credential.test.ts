@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isCredential, maskText, maskWords, namesCredential } from "./credential.js";
+import { holdsCredential, isCredential, maskText, maskWords, namesCredential } from "./credential.js";
 
 test.each([
   ["MYSQL_ROOT_PASSWORD", true],
@@ -90,4 +90,43 @@ test("a known value is masked everywhere, and word boundaries are preserved", ()
 test.each(["a", "a.", "a ", "a:", "a://", "mysql ", "redis-cli ", "mongo ", " -u", "basic ", "a='", " "])(
   "a million characters of repeated %j are processed quickly",
   (part) => expect(maskText(part.repeat(1e6 / part.length))).toBe(part.repeat(1e6 / part.length)),
+);
+
+test.each([
+  ...[
+    "API_KEY",
+    "DB_PASS",
+    "DB_PW",
+    "PASSWORD2",
+    "DB_PASSWORD_PROD",
+    "SECRETKEY",
+    "PRIVATE_KEY",
+    "GITHUB_TOKEN",
+  ],
+  ...["AWS_SECRET_ACCESS_KEY", "AZURE_ACCOUNT_KEY", "B2_ACCOUNT_KEY", "CORE_PEER_BCCSP_PKCS11_PIN", "apiKey"],
+])("the variable %s holds a credential", (name) => expect(holdsCredential(name, "x7Kq2")).toBe(true));
+
+test.each([
+  ["DATABASE", "postgres://app:x7Kq2@db/app", true],
+  ["DSN", "app:x7Kq2@tcp(db)/app", true],
+  ["TOKEN_URL", "https://idp/token?client_secret=x7Kq2", true],
+  ["SIGNER", "-----BEGIN EC PRIVATE KEY-----", true],
+  ["JAVA_TOOL_OPTIONS", "-Xss1m -Djavax.net.ssl.keyStorePassword=x7Kq2", true],
+  ["JAVA_TOOL_OPTIONS", "-Dzookeeper.ssl.clientAuth=need -Dzookeeper.sasl.client=false", false],
+  ["CORE_PEER_TLS_CLIENTAUTHREQUIRED", "true", false],
+  ["CORE_PEER_AUTHENTICATION_TIMEWINDOW", "15m", false],
+  ["CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD", "60s", false],
+  ["CORE_PEER_TLS_KEY_FILE", "/tls/server.key", false],
+  ["ORDERER_GENERAL_TLS_PRIVATEKEY", "/tls/server.key", false],
+  ["FABRIC_LOGGING_SPEC", "info:gossip.privdata=debug", false],
+  ["KAFKA_SSL_CLIENT_AUTH", "required", false],
+  ["KAFKA_DELEGATION_TOKEN_MAX_LIFETIME_MS", "1000", false],
+  ["NACOS_AUTH_TOKEN_EXPIRE_SECONDS", "18000", false],
+  ["MYSQL_ALLOW_EMPTY_PASSWORD", "no", false],
+  ["AWS_ACCESS_KEY_ID", "AKIA", false],
+  ["TOKEN_SYMBOL", "GLD", false],
+  ["MAX_TOKENS", "100", false],
+  ["PRIVATE_COLLECTION", "prices", false],
+])("for %s=%s, holdsCredential returns %s", (name, value, holds) =>
+  expect(holdsCredential(name, value)).toBe(holds),
 );
