@@ -153,7 +153,7 @@ test("a job with an SSH key runs in the environment that requires approval, or i
 
 const jobs = workflows.flatMap((name) =>
   Object.entries(read(name).jobs).map(([id, one]) => {
-    const secrets = new Set(JSON.stringify(one).match(/(?<=secrets\.)\w+/g));
+    const secrets = new Set(JSON.stringify(one).match(/(?<=secrets\.)\w+\b(?! != '')/g));
     return { id: `${name} ${id}`, one, secrets: [...secrets].sort() };
   }),
 );
@@ -230,6 +230,18 @@ test.each([
     env: { STEP: run, APPROVAL_TOKEN: token },
   });
   expect([code, stdout.trim()]).toEqual([0, branches]);
+});
+
+test.each([
+  { file: "preview", env: { HAS_PASSPHRASE: "true" }, code: 1 },
+  { file: "preview", env: { HAS_PASSPHRASE: "false" }, code: 0 },
+  { file: "up", env: { PASSPHRASE: "a".repeat(31) }, code: 1 },
+  { file: "up", env: { PASSPHRASE: "a".repeat(32) }, code: 0 },
+  { file: "up", env: { PASSPHRASE: "" }, code: 0 },
+])("$file.yml refuses an exposed or short passphrase: $env", async ({ file, env, code }) => {
+  const steps = read(`${file}.yml`).jobs[file]?.steps as { name?: string; run: string }[];
+  const { run = "exit 9" } = steps.find(({ name }) => name?.startsWith("refuse a passphrase")) ?? {};
+  expect(await tryRun(["bash", "-ec", run], { env })).toMatchObject({ code });
 });
 
 test("workflow commands are disabled while Pulumi prints server output", () => {

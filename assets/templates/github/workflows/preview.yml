@@ -25,6 +25,13 @@ jobs:
     env:
       STACK: ${{ matrix.stack }}
     steps:
+      - name: refuse a passphrase that every branch can read
+        env:
+          HAS_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE != '' }}
+        run: |
+          test "$HAS_PASSPHRASE" = true || exit 0
+          echo "::error::every branch can read PULUMI_CONFIG_PASSPHRASE. Delete it from the environment $STACK-plan and from the repository's and the organisation's secrets, and change the passphrase"
+          exit 1
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false

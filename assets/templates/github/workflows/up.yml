@@ -74,6 +74,13 @@ jobs:
       - uses: ./.github/actions/prepare
       - name: validate
         run: npx consortium validate --stack "$STACK"
+      - name: refuse a passphrase that can be guessed
+        env:
+          PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
+        run: |
+          if [ -z "$PASSPHRASE" ] || [ "${#PASSPHRASE}" -ge 32 ]; then exit 0; fi
+          echo "::error::the passphrase of $STACK has fewer than 32 characters, and every branch can copy the encrypted state. Use one from openssl rand -base64 32; see node_modules/consortium/docs/guides/certificates.md#change-the-passphrase"
+          exit 1
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
