@@ -60,7 +60,7 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
       `      ${word(organization)}:`,
       `        domain: ${word(one.domain)}`,
       `        peers: ${nodes(one.peers)}`,
-      "        # stateDatabase: couchdb   # rich queries",
+      "        # stateDatabase: couchdb   # rich queries; set it for all organisations of a channel",
     ]),
     "    channels:",
     "      mychannel:",

@@ -69,6 +69,12 @@ test.each<{ what: string; state: StateResource[]; to: Pair; checks: string[] }>(
   },
   { what: "an earlier release, unchanged", state: released, to: [couch, level], checks: [] },
   {
+    what: "an earlier release's teardown",
+    state: released.slice(0, 1),
+    to: [couch, level],
+    checks: ["peer0 couchdb resumed"],
+  },
+  {
     what: "a failed change",
     state: [...deployed([level, couch]), lastUpdate([couch, couch])],
     to: [couch, couch],

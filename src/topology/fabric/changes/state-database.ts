@@ -53,7 +53,7 @@ export interface LedgerCheck {
   readonly replay: Replay;
   /** The peer that gets this database. For a rebuild, it is `peer`. */
   readonly subject: string;
-  /** Set if an earlier update may have stopped `peer` for its change. */
+  /** Set if an earlier update or a teardown may have stopped `peer`. */
   readonly isResumed: boolean;
 }
 
@@ -65,10 +65,14 @@ export function databaseChanges(plan: Plan, status: Status): LedgerCheck[] {
       const database = plannedDatabase(plan, peer);
       const completed = completedDatabases(status, peer);
       const known = [...completed, plannedDatabase(appliedPlan(status), peer) ?? []].flat();
-      if (!database || completed.length === 0 || known.every((one) => one === database)) return [];
+      // The teardown of an earlier release leaves no record of the database, so it may have been LevelDB.
+      const mayChange =
+        completed.length === 0 ? database === "couchdb" : known.some((one) => one !== database);
+      if (!database || !mayChange) return [];
       // A peer also replays the channels that were removed from the stack file.
       const channels = names.filter((channel) => servingPeers(plan, status, channel).includes(peer));
-      const isResumed = known.includes(database);
+      if (channels.length === 0) return [];
+      const isResumed = completed.length === 0 || known.includes(database);
       return [{ peer, channels, database, replay: "rebuild", subject: peer, isResumed }];
     }),
   );
