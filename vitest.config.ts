@@ -35,6 +35,7 @@ const e2e = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
 /** Those of them that deploy a network to a lab, the slowest first. */
 const networks = [
   "lifecycle",
+  "shipped",
   "fabric",
   "kubernetes",
   "tutorial",

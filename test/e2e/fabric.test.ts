@@ -1,13 +1,18 @@
 /**
- * Fabric on Kafka on 13 lab hosts, one role each: deploy with one `pulumi up`, use, change, inject faults, recover and
- * destroy. The tests depend on each other and run in order.
+ * Pulumi.prod.yaml, in the production tier and with TLS, on 13 lab hosts: deploy with one `pulumi up`, use, change, inject
+ * faults, recover and tear down. The tests depend on each other and run in order.
  */
+import { readFile } from "node:fs/promises";
 import { beforeAll, describe, expect, test } from "vitest";
+import { parse } from "yaml";
 import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { referenceHostNames } from "../../dev/lab/names.js";
+import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
+import { withAccepted } from "../../src/actions/risks.js";
 import { readEvents } from "../../src/operations/event-file.js";
+import { checkoutPath } from "../../src/runtime/checkout.js";
 import { newCanaryValue } from "../canary/canary.js";
 import {
   changedContainers,
@@ -20,7 +25,8 @@ import {
 } from "./support/hosts.js";
 import { ProcessWatch } from "./support/processes.js";
 import { searchForSecrets } from "./support/secrets.js";
-import { balances, LabStack } from "./support/stack.js";
+import { createShipped } from "./support/shipped.js";
+import { balances, type LabStack } from "./support/stack.js";
 
 const lab = currentLab();
 const cleanHosts = Object.fromEntries(referenceHostNames.map((host) => [host, ""]));
@@ -50,13 +56,18 @@ const peers = ["peer0.org1.example.com", "foo27.org5.example.com", "bar.org5.exa
 let hasState = false;
 
 beforeAll(async () => {
-  await labUp(lab, {
+  const inventory = await labUp(lab, {
     names: [...referenceHostNames],
     disk: undefined,
-    promise: undefined,
+    promise: parseCapacityOption("cpus=4,memory=8GiB,disk=500GiB"),
     logProgress: (line) => console.log(line),
   });
-  stack = await LabStack.create("e2e", "test/snapshots/stacks/lab13.yaml");
+  const { config } = parse(await readFile(checkoutPath("Pulumi.prod.yaml"), "utf8"));
+  // The values that the file marks for the user.
+  for (const [name, { address, hostKey }] of Object.entries(inventory))
+    Object.assign(config["consortium:servers"][name], { address, hostKey });
+  config["consortium:backup"] = "none";
+  stack = await createShipped("e2e", config, "o1");
   await stack.plantRegistryLogin(registryLogin);
 });
 
@@ -146,7 +157,8 @@ describe("changing the stack file:", { tags: "full" }, () => {
     await stack.configure((config) => {
       config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
       const org = config["consortium:fabric"].organizations.Org1;
-      if (org) org.peers = { peer0: "p1", peer1: "zk1" };
+      if (org)
+        org.peers = { peer0: "p1", peer1: { server: "zk1", cpus: 0.25, memory: "512MiB", disk: "1GiB" } };
     });
     const { text } = await stack.up();
     const after = await containers(stack.name);
@@ -209,9 +221,43 @@ describe("secrets", () => {
   });
 });
 
-describe("destroy", () => {
-  test("leaves no stack resources on any server", async () => {
-    await stack.destroy();
+describe("the teardown", () => {
+  const destroy = (...args: string[]) =>
+    stack.pulumi("destroy", "--yes", "--skip-preview", "--stack", stack.name, ...args);
+  const volumes = () => onHosts(`docker volume ls -q --filter label=consortium.stack=${stack.name}`);
+  async function tearDown() {
+    const { code, stdout, stderr } = await withAccepted(stack.name, ["outage"], () =>
+      destroy("--exclude-protected"),
+    );
+    expect(code, stdout + stderr).toBe(0);
+  }
+
+  test("a plain destroy fails, and stops nothing", async () => {
+    const before = await containers(stack.name);
+    expect((await destroy()).code).not.toBe(0);
+    expect(await containers(stack.name)).toEqual(before);
+  });
+
+  test("removes the containers and keeps the data", async () => {
+    const ledgers = (listed: Record<string, string>) =>
+      Object.values(listed).flatMap((text) =>
+        text.split("\n").filter((name) => /^e2e-(?!registry)/.test(name)),
+      );
+    const before = ledgers(await volumes());
+    expect(before.length).toBeGreaterThanOrEqual(13);
+    await tearDown();
+    expect(await containers(stack.name)).toEqual({});
+    expect(ledgers(await volumes())).toEqual(before);
+  });
+
+  test("an update resumes the network with that data", { tags: "full" }, async () => {
+    await stack.up();
+    expect(await values("write")).toEqual([5, 5, 5, 5]);
+    await tearDown();
+  });
+
+  test("a purge leaves no stack resources on any server", async () => {
+    await stack.consortium("network", "purge", "--yes");
     expect(await findLeftovers()).toEqual(cleanHosts);
   });
 });

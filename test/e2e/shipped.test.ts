@@ -1,0 +1,142 @@
+// @module-tag full
+/**
+ * Deploys every starter of `init`, every tier and the demos on servers, and scans them from an unrelated host, without a
+ * firewall. The hosts' capacity is simulated. wefe.test.ts and kubernetes.test.ts scan their own demos.
+ */
+import { readFile, rm } from "node:fs/promises";
+import { relative } from "node:path";
+import { afterEach, expect, test } from "vitest";
+import { parse } from "yaml";
+import { down } from "../../dev/lab/down.js";
+import { up as labUp } from "../../dev/lab/hosts.js";
+import { ensureImages } from "../../dev/lab/images/build.js";
+import { currentLab, inventoryFile } from "../../dev/lab/lab.js";
+import { hostNames } from "../../dev/lab/names.js";
+import { Owner } from "../../dev/lab/partners/owner.js";
+import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
+import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
+import { demos, projectOf } from "../../dev/scripts/demos.js";
+import { stateFolder } from "../../dev/tools/environment.js";
+import { checkoutPath, root } from "../../src/runtime/checkout.js";
+import { run } from "../../src/runtime/process.js";
+import { statusIn } from "../../src/state/status.js";
+import { appliedPlan } from "../../src/topology/plan/model/plan.js";
+import { admissionAt, reachablePorts } from "./support/exposure.js";
+import { createShipped } from "./support/shipped.js";
+import { LabStack } from "./support/stack.js";
+
+const lab = currentLab();
+const logProgress = () => {};
+const outsider = "outsider";
+
+const startHosts = (names: readonly string[], capacity?: string) =>
+  labUp(lab, {
+    names: [...names],
+    disk: undefined,
+    promise: capacity === undefined ? undefined : parseCapacityOption(capacity),
+    logProgress,
+  });
+
+afterEach(async () => {
+  await down(lab, logProgress);
+  await rm(stateFolder, { recursive: true, force: true });
+});
+
+/** Returns how each reachable port of a deployed stack answers a client without credentials, by role and port name. */
+async function exposureOf(exportedState: string): Promise<string[]> {
+  const { servers, services } = appliedPlan(statusIn(JSON.parse(exportedState))) ?? expect.unreachable();
+  await startHosts([outsider]);
+  const rows = await Promise.all(
+    servers.map(async ({ name, address }) => {
+      const planned = services
+        .filter(({ server }) => server === name)
+        .flatMap(({ role, ports }) => ports.map((one) => [one.port, `${role} ${one.name}`] as const));
+      const names = new Map<number, string>([[22, "sshd"], ...planned]);
+      const ports = await reachablePorts(outsider, name, address);
+      return Promise.all(
+        ports.map(
+          async (port) => `${names.get(port) ?? port}: ${await admissionAt(outsider, address, port)}`,
+        ),
+      );
+    }),
+  );
+  return [...new Set(rows.flat())].sort();
+}
+
+async function deployAndScan(stack: LabStack): Promise<string[]> {
+  await stack.up();
+  await stack.consortium("ledger", "verify", "--write");
+  return exposureOf((await stack.pulumiUnlogged("stack", "export", "--stack", stack.name)).stdout);
+}
+
+const sshd = "sshd: SSH key";
+const registry = "registry registry: TLS and password";
+/** Fabric authenticates each request by its signature, and the Raft and gossip members also by their TLS certificates. */
+const raft = ["orderer client: TLS", "peer client: TLS"];
+const kafka = [...raft];
+const fisco3: string[] = [];
+const fisco2: string[] = [];
+const wefe = [...fisco2];
+
+const fabricOptions = "--chaincode-image example.com/mycc:1";
+const wefeOptions = "--network wefe --members alpha";
+
+test.each([
+  { tier: "trial", options: fabricOptions, hosts: 3, open: raft },
+  { tier: "economy", options: `${fabricOptions} --topology kafka`, hosts: 4, open: kafka },
+  { tier: "production", options: fabricOptions, hosts: 3, open: raft },
+  { tier: "professional", options: fabricOptions, hosts: 3, open: raft },
+  { tier: "enterprise", options: fabricOptions, hosts: 3, open: raft },
+  { tier: "trial", options: "--network fisco --crypto sm", hosts: 4, open: fisco3 },
+  { tier: "economy", options: "--network fisco", hosts: 4, open: fisco3 },
+  { tier: "production", options: "--network fisco", hosts: 4, open: fisco3 },
+  { tier: "trial", options: "--network fisco --fisco-version 2.9.1", hosts: 4, open: fisco2 },
+  { tier: "trial", options: wefeOptions, hosts: 2, open: wefe },
+  { tier: "economy", options: wefeOptions, hosts: 5, open: wefe },
+  { tier: "production", options: wefeOptions, hosts: 5, open: wefe },
+])("the starter of init --tier $tier $options deploys, and exposes only these ports", async (starter) => {
+  const { tier, options, hosts, open } = starter;
+  await startHosts(hostNames(hosts), "cpus=72,memory=160GiB,disk=2000GiB");
+  const init = `init --yes --dry-run --stack starter --tier ${tier} ${options} --servers ${inventoryFile}`;
+  const { config } = parse(await run([checkoutPath("consortium"), ...init.split(" ")], { cwd: root }));
+  if (tier !== "trial") config["consortium:backup"] = "none";
+  const { "consortium:fabric": fabric, "consortium:wefe": federation } = config;
+  if (fabric) fabric.channels.mychannel.chaincodes.mycc.image = "mycc";
+  else for (const group of ["fisco", "fisco3"] as const) await ensureImages(group, logProgress);
+  if (federation) {
+    await ensureWefePackage(logProgress);
+    const demo = await readFile(checkoutPath("examples/Pulumi.wefe-demo.yaml"), "utf8");
+    federation.package = parse(demo).config["consortium:wefe"].package;
+  }
+  const stack = await createShipped("starter", config, "s1");
+  expect(await deployAndScan(stack)).toEqual([...open, registry, sshd].sort());
+});
+
+test.each([
+  { name: "fabric", open: raft },
+  { name: "kafka", open: kafka },
+  { name: "fisco", open: fisco2 },
+  { name: "fisco3", open: fisco3 },
+])("the demo $name exposes only these ports", async ({ name, open }) => {
+  const { stack: stackName, hosts, promise } = demos[name] ?? expect.unreachable();
+  if (name === "fisco" || name === "fisco3") await ensureImages(name, logProgress);
+  await startHosts(hosts, promise);
+  const file = relative(root, `${projectOf(stackName)}/Pulumi.${stackName}.yaml`);
+  const stack = await LabStack.create(stackName, file);
+  expect(await deployAndScan(stack)).toEqual([...open, registry, sshd].sort());
+});
+
+test("the demo partners exposes only these ports", async () => {
+  await startHosts(demos.partners?.hosts ?? []);
+  const open: string[] = [];
+  for (const owner of [new Owner("bank"), new Owner("insurer")]) {
+    try {
+      await owner.create();
+      await owner.up();
+      open.push(...(await exposureOf((await owner.attempt("pulumi", "stack", "export")).stdout)));
+    } finally {
+      await rm(owner.folder, { recursive: true, force: true });
+    }
+  }
+  expect([...new Set(open)].sort()).toEqual([...raft, sshd].sort());
+});
