@@ -72,10 +72,16 @@ async function deployAndScan(stack: LabStack): Promise<string[]> {
 const sshd = "sshd: SSH key";
 const registry = "registry registry: TLS and password";
 /** Fabric authenticates each request by its signature, and the Raft and gossip members also by their TLS certificates. */
-const raft = ["orderer client: TLS", "peer client: TLS"];
-const kafka = [...raft];
-const fisco3: string[] = [];
-const fisco2: string[] = [];
+const raft = ["orderer grpc: TLS", "peer grpc: TLS"];
+const kafka = [
+  ...raft,
+  "kafka client: client certificate",
+  "zookeeper client: client certificate",
+  "zookeeper election: client certificate",
+  "zookeeper quorum: client certificate",
+];
+const fisco3 = ["fisco-air-node p2p: client certificate", "fisco-air-node rpc: client certificate"];
+const fisco2 = ["fisco-node channel: client certificate", "fisco-node p2p: client certificate"];
 const wefe = [...fisco2];
 
 const fabricOptions = "--chaincode-image example.com/mycc:1";
@@ -87,7 +93,7 @@ test.each([
   { tier: "production", options: fabricOptions, hosts: 3, open: raft },
   { tier: "professional", options: fabricOptions, hosts: 3, open: raft },
   { tier: "enterprise", options: fabricOptions, hosts: 3, open: raft },
-  { tier: "trial", options: "--network fisco --crypto sm", hosts: 4, open: fisco3 },
+  { tier: "trial", options: "--network fisco", hosts: 4, open: fisco3 },
   { tier: "economy", options: "--network fisco", hosts: 4, open: fisco3 },
   { tier: "production", options: "--network fisco", hosts: 4, open: fisco3 },
   { tier: "trial", options: "--network fisco --fisco-version 2.9.1", hosts: 4, open: fisco2 },

@@ -29,9 +29,10 @@ export async function admissionAt(outsider: string, address: string, port: numbe
     if (refusal.includes("Permission denied (publickey)")) return "SSH key";
   }
   const request = String.raw`printf 'GET /v2/ HTTP/1.0\r\n\r\n'`;
+  // The certificates of FISCO BCOS 2.9 use secp256k1, which OpenSSL does not offer by default.
   const answer = await onHost(
     outsider,
-    `${request} | timeout 8 openssl s_client -ign_eof -connect ${address}:${port} 2>&1 | tr -cd '[:print:]\\n' || true`,
+    `${request} | timeout 8 openssl s_client -ign_eof -groups X25519:prime256v1:secp256k1 -connect ${address}:${port} 2>&1 | tr -cd '[:print:]\\n' || true`,
   );
   if (!answer.includes("BEGIN CERTIFICATE")) return "plain text";
   if (/alert (certificate required|bad certificate|handshake failure)/.test(answer))
