@@ -67,7 +67,7 @@ beforeAll(async () => {
   for (const [name, { address, hostKey }] of Object.entries(inventory))
     Object.assign(config["consortium:servers"][name], { address, hostKey });
   config["consortium:backup"] = "none";
-  stack = await createShipped("e2e", config, "o1");
+  stack = await createShipped("e2e", config, { archives: ".cache/images", registry: { server: "o1" } });
   await stack.plantRegistryLogin(registryLogin);
 });
 

@@ -1,7 +1,8 @@
 // @module-tag full
 /**
  * Deploys every starter of `init`, every tier and the demos on servers, and scans them from an unrelated host, without a
- * firewall. The hosts' capacity is simulated. wefe.test.ts and kubernetes.test.ts scan their own demos.
+ * firewall. The hosts' capacity is simulated. wefe.test.ts and kubernetes.test.ts scan their own demos. FISCO BCOS
+ * and WeFe's closed-source services are stubs, and the stub has no SM cryptography.
  */
 import { readFile, rm } from "node:fs/promises";
 import { relative } from "node:path";
@@ -10,6 +11,7 @@ import { parse } from "yaml";
 import { down } from "../../dev/lab/down.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
+import { buildAirVariant } from "../../dev/lab/images/fisco-bcos-air/variants.js";
 import { currentLab, inventoryFile } from "../../dev/lab/lab.js";
 import { hostNames } from "../../dev/lab/names.js";
 import { Owner } from "../../dev/lab/partners/owner.js";
@@ -106,15 +108,18 @@ test.each([
   const init = `init --yes --dry-run --stack starter --tier ${tier} ${options} --servers ${inventoryFile}`;
   const { config } = parse(await run([checkoutPath("consortium"), ...init.split(" ")], { cwd: root }));
   if (tier !== "trial") config["consortium:backup"] = "none";
-  const { "consortium:fabric": fabric, "consortium:wefe": federation } = config;
+  const { "consortium:fabric": fabric, "consortium:fisco": chain, "consortium:wefe": federation } = config;
   if (fabric) fabric.channels.mychannel.chaincodes.mycc.image = "mycc";
-  else for (const group of ["fisco", "fisco3"] as const) await ensureImages(group, logProgress);
+  let archives = ".cache/images";
+  if (chain?.version.startsWith("2.")) await ensureImages("fisco", logProgress);
+  // The stub reports the starter's version.
+  else if (chain) archives = await buildAirVariant("renumbered", chain.version);
   if (federation) {
     await ensureWefePackage(logProgress);
     const demo = await readFile(checkoutPath("examples/Pulumi.wefe-demo.yaml"), "utf8");
     federation.package = parse(demo).config["consortium:wefe"].package;
   }
-  const stack = await createShipped("starter", config, "s1");
+  const stack = await createShipped("starter", config, { archives, registry: { server: "s1" } });
   expect(await deployAndScan(stack)).toEqual([...open, registry, sshd].sort());
 });
 

@@ -13,15 +13,14 @@ export type ShippedSettings = Readonly<Record<string, unknown>>;
 /**
  * Creates a stack with the lab's images. If this machine's kernel cannot give a tier's limit of open files, applies the
  * remedy of the preflight.
- * @param registry the server that gets the stack's registry
+ * @param images the source of the images, as `consortium:images`
  */
 export async function createShipped(
   name: string,
   shipped: ShippedSettings,
-  registry: string,
+  images: object,
 ): Promise<LabStack> {
   const file = cachePath("stacks", `${name}.yaml`);
-  const images = { archives: ".cache/images", registry: { server: registry } };
   const write = (changes: ShippedSettings) =>
     writeFile(file, stringify({ config: { ...shipped, "consortium:images": images, ...changes } }));
   await mkdir(dirname(file), { recursive: true });
