@@ -138,8 +138,8 @@ config:
     ordering:
       type: kafka
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      # Mutual TLS between orderers, brokers and ZooKeeper (docs/networks/fabric.md#kafka). On by default except in the
-      # trial tier, and immutable after the first deployment. Requires Kafka 2.7 to 3.9 and ZooKeeper 3.8.
+      # Mutual TLS between orderers, brokers and ZooKeeper (docs/networks/fabric.md#kafka). It is the default, and
+      # immutable after the first deployment. Requires Kafka 2.7 to 3.9 and ZooKeeper 3.8.
       tls: true
       # A member's name and id are stored with its data and cannot change.
       zookeeper:

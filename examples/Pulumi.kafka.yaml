@@ -10,8 +10,6 @@ config:
   consortium:images:
     archives: ../.cache/images
     registry: {server: b1}
-  # Unencrypted Kafka traffic is acceptable, because the lab hosts use a private network on this machine.
-  consortium:accept: [kafka-plaintext]
   consortium:fabric:
     version: "2.5"
     ordering:

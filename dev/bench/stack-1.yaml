@@ -13,6 +13,8 @@ config:
     version: "2.5"
     ordering:
       type: kafka
+      # The deployments that it is compared with use no TLS for Kafka either.
+      tls: false
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
       zookeeper: { zookeeper1: { server: s1, id: 1 } }
       kafka:

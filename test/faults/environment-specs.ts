@@ -59,10 +59,13 @@ async function withCouchdb(logProgress: (line: string) => void): Promise<Edit> {
   };
 }
 
-const retainDataWithTls: Edit = (config) => {
+const retainData: Edit = (config) => {
   config["consortium:data"] = "keep";
-  config["consortium:accept"] = [];
-  config["consortium:fabric"].ordering.tls = true;
+};
+
+const withoutTls: Edit = (config) => {
+  config["consortium:accept"] = ["kafka-plaintext"];
+  config["consortium:fabric"].ordering.tls = false;
 };
 
 /** Reduces the network to one peer per organisation. Org5's peer runs on s2, and everything else on s1. */
@@ -107,7 +110,7 @@ const wefe: EnvironmentSpec = {
 
 /** The specifications of all test environments. */
 export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>> = {
-  kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
+  kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"], prepare: async () => withoutTls },
   raft: { ...onRaft, stack: "faults-raft" },
   drills: {
     ...onRaft,
@@ -155,7 +158,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     stack: "faults-tls",
     // The fifth host is for an additional broker.
     hosts: [...onKafka.hosts, "b5"],
-    prepare: async () => retainDataWithTls,
+    prepare: async () => retainData,
   },
   raftKept,
   previousRelease: {
@@ -241,7 +244,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     file: onKafka.file,
     nodes: 4,
     prepare: async () => (config) => {
-      retainDataWithTls(config);
+      retainData(config);
       delete config["consortium:inventory"];
       delete config["consortium:images"]?.registry;
       config["consortium:cluster"] = {

@@ -8,18 +8,18 @@ command:local:Command:
   destroy-check: f7b0834243550318
   fabric-teardown: 16d34f911eb2600b
   foo27.org5.example.com-quorum-check: f32152ab5bf318e2
-  kafka1-quorum-check: 748595dbe88f4df1
-  kafka2-quorum-check: 6868696eb3f1e920
-  kafka3-quorum-check: ad7fc6b0992109c6
-  kafka4-quorum-check: 7cae1510e4b16b01
+  kafka1-quorum-check: 1113133bfa07ac2b
+  kafka2-quorum-check: 69cf2baf70b8bfff
+  kafka3-quorum-check: 9c5cbe956a41c814
+  kafka4-quorum-check: 8d9c03a20d4fe5fe
   orderer0.example.com-quorum-check: d42cca08fbb5d4a8
   orderer1.example.com-quorum-check: 449ddb2806ae33d7
   orderer2.example.com-quorum-check: 1a784ec22c878fbb
   peer0.org1.example.com-quorum-check: 2edde39932faf2ce
   records-check: be93a6fcb8a3c791
-  zookeeper1-quorum-check: 3366ded0acf1eae2
-  zookeeper2-quorum-check: 7f67de325ea739ff
-  zookeeper3-quorum-check: 97531ddff9c09539
+  zookeeper1-quorum-check: 758930c8bac40c02
+  zookeeper2-quorum-check: dc4f97be14bb415f
+  zookeeper3-quorum-check: fc9e2a63584caede
 consortium:fabric:AnchorPeers:
   mychannel-anchors-Org1: a6dfba90107d699d
   mychannel-anchors-Org5: 646886b137bd19d5
@@ -45,38 +45,40 @@ consortium:fabric:GenesisHash:
   mychannel-genesis-hash: 307fb01900f11950
   system-channel-genesis-hash: 0db4e9114b458e31
 consortium:fabric:GenesisRecord:
-  fabric-genesis: 75d541f8df073a87
+  fabric-genesis: 4c86f26891121df5
+consortium:fabric:KafkaAcls:
+  kafka-acls: f5c70bcd1dbe3e79
 consortium:fabric:ManagedSettings:
   mychannel-managed: c35dbc72993c1df4
   system-channel-managed: cb20064c26f9a847
 consortium:gate:Healthy:
-  kafka-healthy: 9687c091911626ed
-  orderers-healthy: 9f7cbd41579442fe
+  kafka-healthy: 7495ca8cf5b7b042
+  orderers-healthy: 620ee877083c242e
   peers-Org1-healthy: 870a8fb35444de61
   peers-Org5-healthy: c1ec8af3bd6b5932
-  zookeeper-healthy: c4ee7d8234f58b45
+  zookeeper-healthy: a20d309236536eff
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
   foo27.org5.example.com-in-sync: 6b060facde79d8a0
-  kafka1-in-sync: 88cdf5e8a0ff9a69
-  kafka2-in-sync: 3c469839935dd333
-  kafka3-in-sync: f22a6aa3d6e88ee6
-  kafka4-in-sync: 99621ff262c737cd
+  kafka1-in-sync: 8caa87f6324e9c52
+  kafka2-in-sync: b2791d7fd165a1b2
+  kafka3-in-sync: 54590279cf749fc5
+  kafka4-in-sync: 191a70ab518514c1
   orderer0.example.com-in-sync: 339ad83bab2cf77b
   orderer1.example.com-in-sync: daf520a4e3b95bec
   orderer2.example.com-in-sync: 46a2948fade2c00a
   peer0.org1.example.com-in-sync: c5fa85b321301cd5
-  zookeeper1-in-sync: 67afbdfe11180112
-  zookeeper2-in-sync: f877574abd9b400a
-  zookeeper3-in-sync: 209fcabe45a21a11
+  zookeeper1-in-sync: cda583b36c5a82f1
+  zookeeper2-in-sync: 622d611c44884bee
+  zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: cb03a14bd721db94
+  preflight: e1e2b3a826497c63
 consortium:gate:Ready:
-  kafka-ready: b44fcd1ead9b908d
-  orderers-ready: f3a5cbd4fca0e8b2
+  kafka-ready: 1402bbddeaf0712a
+  orderers-ready: 074d1c9c8edefb3c
   peers-Org1-ready: e7faa05df23151a3
   peers-Org5-ready: d5aa67706e5fdf79
-  zookeeper-ready: 44d38f84c5941437
+  zookeeper-ready: 2b80eb7c1b63a7c4
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
 consortium:gate:Service:
@@ -92,25 +94,25 @@ consortium:images:Push:
 consortium:index:PublishedRevision:
   revision-publish: df637ba9d5d1202b
 consortium:index:Revision:
-  revision: e12d4667bb7a2f3d
+  revision: 14f1294acff7a3ce
 docker:index/container:Container:
   kafka-bar.org5.example.com: 60494a1ee8a0bf99 spec 7014dc2907779740
   kafka-foo27.org5.example.com: 9d1292170c1ecb5c spec 7db98a151726a9c3
-  kafka-kafka1: 99439ade7ba44b35 spec 7e8cd2f7de793469
-  kafka-kafka2: e6b2bcf8cf868c06 spec 1e56c54c860d4abc
-  kafka-kafka3: d5196dede1c0d5e5 spec 62442266b5d454cd
-  kafka-kafka4: 2e7a2dc0b6f025ac spec 1bacd7530b05fb11
+  kafka-kafka1: 1686f347712dc208 spec 8181e5a6b25a9685
+  kafka-kafka2: 8cb7c9fc19d6db07 spec 57c73665c9619ee7
+  kafka-kafka3: 3e258f8c038ecafd spec dd7c5047e4233caa
+  kafka-kafka4: 3f616d48caee4064 spec 3abf6696da413182
   kafka-mycc-23664-mychannel-bar.org5.example.com: b51bdb5edc4d08a8 spec 38321d1904c6f6be
   kafka-mycc-23664-mychannel-foo27.org5.example.com: f7459b6c2734fd54 spec cf574c8a65e039c4
   kafka-mycc-23664-mychannel-peer0.org1.example.com: abc0b58912a12a5d spec a1cc29e1cb725e44
-  kafka-orderer0.example.com: 7d2cbe6419fa95fa spec 090b96c79c35cce7
-  kafka-orderer1.example.com: 664ffa522f878639 spec d2a9d77f38ad94db
-  kafka-orderer2.example.com: 46297bae22b84820 spec 348ebe82d89f52b3
+  kafka-orderer0.example.com: e183d688f5445fc9 spec b23e10c0404dc485
+  kafka-orderer1.example.com: 04f2233986fb8e55 spec 9e1a4f6bc4e6577a
+  kafka-orderer2.example.com: 2a27241e0c419d93 spec c9c152d527b11af6
   kafka-peer0.org1.example.com: 4bfe4d7ea946eba4 spec 0f3eaed6cbc033ff
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
-  kafka-zookeeper1: 54ebb766e902cc16 spec 322382286c59e351
-  kafka-zookeeper2: 0fb295d0050834ae spec 2069a85af3ad970f
-  kafka-zookeeper3: 2bb61690f5f04b6e spec 193868744a7cc2c3
+  kafka-zookeeper1: dc7e2ce1e7daffc3 spec a29cfea3305f7321
+  kafka-zookeeper2: 74e6c83a05a39916 spec 457798d61bc74e3c
+  kafka-zookeeper3: 2b9880c959065100 spec 45b3998f4fdcb5b7
 docker:index/network:Network:
   kafka-chaincode-on-b2: 95f9435b99f3d71c
   kafka-chaincode-on-b3: 95f9435b99f3d71c
@@ -179,6 +181,22 @@ tls:index/certRequest:CertRequest:
   bar.org5.example.com-tls-request: 15f14e7a6ed5803e
   foo27.org5.example.com-identity-request: de9dfa0091b4bbde
   foo27.org5.example.com-tls-request: 79e90532fa266d6d
+  messaging-kafka-kafka1-request: 6128a4294873ced7
+  messaging-kafka-kafka2-request: 8acbd8e9214292e0
+  messaging-kafka-kafka3-request: 0ae39998572216cc
+  messaging-kafka-kafka4-request: 36d62a19a7129ea2
+  messaging-kafka-operator-request: b5a7d594e6ad6e7c
+  messaging-kafka-orderer0.example.com-request: a0389770a9cee096
+  messaging-kafka-orderer1.example.com-request: 7934d442b5099e82
+  messaging-kafka-orderer2.example.com-request: d381d9f222980f83
+  messaging-zookeeper-kafka1-request: 5eb85f2a67a5927e
+  messaging-zookeeper-kafka2-request: ae4148445e9fd438
+  messaging-zookeeper-kafka3-request: 288d21d67f1944c6
+  messaging-zookeeper-kafka4-request: 7b7f5fb859edb0cc
+  messaging-zookeeper-operator-request: 56be1a131684270d
+  messaging-zookeeper-zookeeper1-request: 5e86000ba3ab7a0c
+  messaging-zookeeper-zookeeper2-request: 142000b3f45507e3
+  messaging-zookeeper-zookeeper3-request: b61a4cdbd92824b0
   orderer0.example.com-identity-request: 5c0d46dc980c9501
   orderer0.example.com-tls-request: 0d884646dce47bc6
   orderer1.example.com-identity-request: f2c90c0c16b5bce0
@@ -198,6 +216,22 @@ tls:index/locallySignedCert:LocallySignedCert:
   bar.org5.example.com-tls-cert: b644ad0024b10900
   foo27.org5.example.com-identity-cert: 4c6d7f49a8b93c22
   foo27.org5.example.com-tls-cert: 98e266191a2bbaa0
+  messaging-kafka-kafka1-cert: 64deb7a9e7abaa08
+  messaging-kafka-kafka2-cert: e346d55b88b3a643
+  messaging-kafka-kafka3-cert: 659b591fa775af12
+  messaging-kafka-kafka4-cert: f360995b3169d7d7
+  messaging-kafka-operator-cert: de6ca052cd7a6114
+  messaging-kafka-orderer0.example.com-cert: 6f17baee423f9aeb
+  messaging-kafka-orderer1.example.com-cert: b0c0e9b4832d0aaa
+  messaging-kafka-orderer2.example.com-cert: 72fca23750579e25
+  messaging-zookeeper-kafka1-cert: 37f4d20e58a40d5d
+  messaging-zookeeper-kafka2-cert: 65b33d08f23ca1e4
+  messaging-zookeeper-kafka3-cert: 6fd32cd08286f0cb
+  messaging-zookeeper-kafka4-cert: 14c3e2f10312256a
+  messaging-zookeeper-operator-cert: 303ea8a0c82f5331
+  messaging-zookeeper-zookeeper1-cert: 871fa3741c8341fe
+  messaging-zookeeper-zookeeper2-cert: 2bed7b7a0382c101
+  messaging-zookeeper-zookeeper3-cert: 6c9658e99773259b
   orderer0.example.com-identity-cert: 35521a5e6330db6c
   orderer0.example.com-tls-cert: 3d35f0f92fd75a85
   orderer1.example.com-identity-cert: 75e9a3e7b2ee19b6
@@ -217,6 +251,24 @@ tls:index/privateKey:PrivateKey:
   bar.org5.example.com-tls-key: 68b2568b5947d64a
   foo27.org5.example.com-identity-key: 68b2568b5947d64a
   foo27.org5.example.com-tls-key: 68b2568b5947d64a
+  messaging-kafka-ca-key: 68b2568b5947d64a
+  messaging-kafka-kafka1-key: 68b2568b5947d64a
+  messaging-kafka-kafka2-key: 68b2568b5947d64a
+  messaging-kafka-kafka3-key: 68b2568b5947d64a
+  messaging-kafka-kafka4-key: 68b2568b5947d64a
+  messaging-kafka-operator-key: 68b2568b5947d64a
+  messaging-kafka-orderer0.example.com-key: 68b2568b5947d64a
+  messaging-kafka-orderer1.example.com-key: 68b2568b5947d64a
+  messaging-kafka-orderer2.example.com-key: 68b2568b5947d64a
+  messaging-zookeeper-ca-key: 68b2568b5947d64a
+  messaging-zookeeper-kafka1-key: 68b2568b5947d64a
+  messaging-zookeeper-kafka2-key: 68b2568b5947d64a
+  messaging-zookeeper-kafka3-key: 68b2568b5947d64a
+  messaging-zookeeper-kafka4-key: 68b2568b5947d64a
+  messaging-zookeeper-operator-key: 68b2568b5947d64a
+  messaging-zookeeper-zookeeper1-key: 68b2568b5947d64a
+  messaging-zookeeper-zookeeper2-key: 68b2568b5947d64a
+  messaging-zookeeper-zookeeper3-key: 68b2568b5947d64a
   orderer0.example.com-identity-key: 68b2568b5947d64a
   orderer0.example.com-tls-key: 68b2568b5947d64a
   orderer1.example.com-identity-key: 68b2568b5947d64a
@@ -236,6 +288,8 @@ tls:index/privateKey:PrivateKey:
   User1@org1.example.com-key: 68b2568b5947d64a
   User1@org5.example.com-key: 68b2568b5947d64a
 tls:index/selfSignedCert:SelfSignedCert:
+  messaging-kafka-ca-cert: 8791cd4b7b954d85
+  messaging-zookeeper-ca-cert: 42587427aef3587b
   OrdererOrg-ca-cert: b11b233a1a2d1d36
   OrdererOrg-tlsca-cert: 434ffe50b3111e34
   Org1-ca-cert: f1ac58b753b6bb13

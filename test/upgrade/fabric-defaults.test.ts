@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { loadStack, readStackFile } from "../../src/config/load.js";
+import type { StackInput } from "../../src/config/schema.js";
 import { forgetAllServers, forgetServer } from "../../src/state/edits.js";
 import type { StateExport } from "../../src/state/export.js";
 import { withJournal } from "../../src/state/journal.js";
@@ -12,12 +13,13 @@ import { resourcesOf } from "../../src/state/resources.js";
 import { settingsOutput, settingsType } from "../../src/state/settings.js";
 import { statusIn } from "../../src/state/status.js";
 import { journalWith } from "../../src/state/testing.js";
-import { networkHistory } from "../../src/topology/changes/deployed.js";
+import { genesisRefusals, networkHistory } from "../../src/topology/changes/deployed.js";
 import { fingerprintsOf } from "../../src/topology/changes/summary/compare.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
 import { containerSpecV1 } from "../../src/topology/plan/container-spec.js";
 import { appliedPlan, type Plan } from "../../src/topology/plan/model/plan.js";
 import { checkStack } from "../../src/topology/rules/check.js";
+import { updateRefusals } from "../../src/topology/rules/updates.js";
 import { fixtures } from "./stack.js";
 
 const stateOf = (name: string): StateExport =>
@@ -25,9 +27,14 @@ const stateOf = (name: string): StateExport =>
 const during = (state: StateExport, kind: string, phase: string) =>
   withJournal(state, journalWith(kind, phase), new Date());
 
+const without = (state: StateExport, pattern: RegExp): StateExport => ({
+  deployment: { resources: resourcesOf(state).filter(({ urn }) => !pattern.test(urn)) },
+});
+
 /** Plans a fixture's stack file as an update of this state does. */
-function update(name: string, state: StateExport) {
+function update(name: string, state: StateExport, changes: (raw: StackInput) => void = () => {}) {
   const { raw, directory } = readStackFile(join(fixtures, `${name}.yaml`));
+  changes(raw as StackInput);
   const status = statusIn(state);
   const { valid, findings } = checkStack(loadStack(raw, { stack: "sim", directory }), networkHistory(status));
   return { ...(valid ?? expect.unreachable(JSON.stringify(findings))), written: raw, status };
@@ -78,5 +85,36 @@ describe.each(["0.2.0/raft", "0.3.0/raft"])("the gateway's limit in %s", (name) 
     const failed = during({ deployment: { resources } }, "recover node", "rebuild");
     expect(restartedPeers(appliedPlan(statusIn(failed)) ?? expect.unreachable(), state)).toHaveLength(1);
     expect(restartedPeers(update(name, failed).plan, state)).toEqual([]);
+  });
+});
+
+describe.each(["0.2.0/kafka", "0.3.0/kafka"])("Kafka without TLS in %s", (name) => {
+  const state = stateOf(name);
+  const ordering = (plan: Plan | undefined) =>
+    plan?.services.filter(({ role }) => role !== "peer").map(containerSpecV1);
+
+  test.each([
+    { tls: undefined, refused: ["kafka-tls-unstated"] },
+    { tls: false, refused: [] },
+    { tls: true, refused: ["genesis-setting"] },
+  ])("an update with tls=$tls is refused by $refused", ({ tls, refused }) => {
+    const proposed = update(name, state, ({ fabric }) =>
+      Object.assign(fabric?.ordering ?? {}, tls === undefined ? {} : { tls }),
+    );
+    const findings = [...updateRefusals(proposed), ...genesisRefusals(proposed.plan, proposed.status)];
+    expect(findings.map(({ rule }) => rule)).toEqual(refused);
+  });
+
+  test.each([
+    { when: "as deployed", edited: state },
+    { when: "in a restore", edited: during(forgetAllServers(state), "restore", "start") },
+    { when: "after recover server", edited: forgetServer(state, "s0").state },
+    {
+      when: "without its settings, as after a destroy that keeps the data",
+      edited: without(state, /:Settings::/),
+    },
+    { when: "without a genesis block, as after a failed first update", edited: without(state, /:Genesis/) },
+  ])("the unchanged stack file plans the deployed containers $when", ({ edited }) => {
+    expect(ordering(update(name, edited).plan)).toEqual(ordering(appliedPlan(statusIn(state))));
   });
 });

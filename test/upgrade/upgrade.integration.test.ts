@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
+import type { SimulatedStack } from "../support/simulated/stack.js";
 import { isReplacementAnnounced } from "./announced.js";
 import { fixtureStack, fixtures } from "./stack.js";
 
@@ -47,6 +48,12 @@ async function imported(name: string) {
   return { stack, lost };
 }
 
+/** Sees an update of a Kafka network without TLS refused, and adds the line that the error gives. */
+async function stateMissingTls(stack: SimulatedStack): Promise<void> {
+  await expect(stack.up()).rejects.toThrow("add `tls: false` to fabric.ordering");
+  await stack.pulumi("config", "set", "--path", "consortium:fabric.ordering.tls", "false");
+}
+
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
 
@@ -55,6 +62,7 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
   { timeout },
   async (name) => {
     const { stack, lost } = await imported(name);
+    if (name.endsWith("/kafka")) await stateMissingTls(stack);
     if (name.endsWith("/component")) {
       // Its settings are in the program, so commands read the applied ones.
       expect(await stack.consortium("firewall")).toContain("198.51.100.4");

@@ -94,7 +94,7 @@ const kafka = z.strictObject({
     }),
   tls: z.boolean().optional().meta({
     description:
-      "Mutual TLS for all connections among orderers, brokers and ZooKeeper. Default: `false` in the trial tier, otherwise `true`. Immutable.",
+      "Mutual TLS for all connections among orderers, brokers and ZooKeeper. Default: `true`. Immutable, so a network that was deployed without TLS must state `false`.",
   }),
   systemChannel: z
     .string()

@@ -39,16 +39,17 @@ export const collection = z.strictObject({
       examples: [{ signaturePolicy: "OR('Org1MSP.peer')" }],
     }),
   maxPeerCount: z.int().min(0).max(int32).optional().meta({
-    description: "Maximum number of other peers that receive the data from an endorser. Default: 1.",
+    description:
+      "Maximum number of other peers that receive the data from an endorser. Default: 1000, which reaches every eligible peer; 1 in a `collectionsFile` or a channel with other owners.",
   }),
-  memberOnlyRead: z
-    .boolean()
-    .optional()
-    .meta({ description: "Allow only clients of member organisations to read." }),
-  memberOnlyWrite: z
-    .boolean()
-    .optional()
-    .meta({ description: "Allow only clients of member organisations to write." }),
+  memberOnlyRead: z.boolean().optional().meta({
+    description:
+      "Allow only clients of member organisations to read. Default: `true`. Required in a `collectionsFile` or a channel with other owners.",
+  }),
+  memberOnlyWrite: z.boolean().optional().meta({
+    description:
+      "Allow only clients of member organisations to write. Default: `true`. Required in a `collectionsFile` or a channel with other owners.",
+  }),
   name: z
     .string()
     .regex(/^[A-Za-z0-9-][A-Za-z0-9_-]*$/, "letters, digits, - and _, not starting with _")

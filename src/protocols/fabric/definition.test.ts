@@ -90,7 +90,7 @@ test("a preview lists the changes of a new definition", () => {
   expect(definitionChanges(committed, now)).toEqual([
     "sequence: 3 → 4",
     "policy: OR('Org1MSP.peer','Org5MSP.peer') → OR('Org1MSP.peer')",
-    "collection prices, maxPeerCount: default → 2",
+    "collection prices, maxPeerCount: 1 → 2",
     "collection more is new",
   ]);
 });

@@ -80,7 +80,16 @@ export function readPolicy(text: string): NormalPolicy {
   return text.startsWith("/") ? { channel: text } : parseSignaturePolicy(text);
 }
 
-/** Normalises a collection with the defaults that `peer` applies (internal/peer/chaincode/common.go). */
+/** The defaults that `peer` applies to a collection (internal/peer/chaincode/common.go). */
+export const fabricCollectionDefaults = {
+  requiredPeerCount: 0,
+  maxPeerCount: 1,
+  blockToLive: 0,
+  memberOnlyRead: false,
+  memberOnlyWrite: false,
+};
+
+/** Normalises a collection with Fabric's defaults. The planner has applied the stack's. */
 export function normalCollection(given: CollectionSettings) {
   const { signaturePolicy, channelConfigPolicy }: Partial<Record<string, string>> =
     given.endorsementPolicy ?? {};
@@ -88,11 +97,11 @@ export function normalCollection(given: CollectionSettings) {
   return {
     name: given.name,
     policy: parseSignaturePolicy(given.policy),
-    requiredPeerCount: given.requiredPeerCount ?? 0,
-    maxPeerCount: given.maxPeerCount ?? 1,
-    blockToLive: given.blockToLive ?? 0,
-    memberOnlyRead: given.memberOnlyRead ?? false,
-    memberOnlyWrite: given.memberOnlyWrite ?? false,
+    requiredPeerCount: given.requiredPeerCount ?? fabricCollectionDefaults.requiredPeerCount,
+    maxPeerCount: given.maxPeerCount ?? fabricCollectionDefaults.maxPeerCount,
+    blockToLive: given.blockToLive ?? fabricCollectionDefaults.blockToLive,
+    memberOnlyRead: given.memberOnlyRead ?? fabricCollectionDefaults.memberOnlyRead,
+    memberOnlyWrite: given.memberOnlyWrite ?? fabricCollectionDefaults.memberOnlyWrite,
     endorsementPolicy: signaturePolicy ? readPolicy(signaturePolicy) : channelPolicy,
   };
 }
@@ -145,8 +154,10 @@ export function definitionChanges(before: DefinedChaincode, now: DefinedChaincod
       const old = collections.get(collection.name);
       const name = `collection ${collection.name}`;
       if (!old) return [`${name} is new`];
-      const keys = Object.keys({ ...old, ...collection }) as (keyof CollectionSettings)[];
-      return differing(old, collection, keys).map((line) => `${name}, ${line}`);
+      const from = { ...fabricCollectionDefaults, ...old };
+      const to = { ...fabricCollectionDefaults, ...collection };
+      const keys = Object.keys({ ...from, ...to }) as (keyof CollectionSettings)[];
+      return differing(from, to, keys).map((line) => `${name}, ${line}`);
     }),
   ];
 }
@@ -182,10 +193,19 @@ export function contentOf(definition: Definition) {
   };
 }
 
+/** Describes a collection with the values that another owner must state to get the same one. */
+function collectionText(collection: ReturnType<typeof normalCollection>): string {
+  const values = Object.entries(fabricCollectionDefaults).flatMap(([key, byDefault]) => {
+    const value: unknown = Object(collection)[key];
+    return typeof value === "boolean" || value !== byDefault ? `${key}: ${value}` : [];
+  });
+  return `collection ${collection.name} (${values.join(", ")})`;
+}
+
 /** Describes a definition in one line, with the policy in the syntax of a stack file. */
 export function definitionText(definition: Definition): string {
-  const { version, policy, collections, init } = contentOf(definition);
+  const { version, policy, init } = contentOf(definition);
   const written = policy.replace(/(\d+) of \(/g, "OutOf($1, ").replace(/[\w.-]+\.[a-z]+(?=[,)])/g, "'$&'");
-  const rest = [...(init ? ["init"] : []), ...collections.map((name) => `collection ${name}`)];
+  const rest = [...(init ? ["init"] : []), ...collectionsIn(definition).map(collectionText)];
   return [`version ${version}`, `sequence ${definition.sequence}`, `policy ${written}`, ...rest].join(", ");
 }

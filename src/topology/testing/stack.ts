@@ -28,7 +28,7 @@ export type ReferenceStack = StackInput & {
   fabric: NonNullable<StackInput["fabric"]> & { ordering: KafkaOrderingInput };
 };
 
-/** Returns the stack input of the reference network: Kafka ordering and two peer organisations. */
+/** Returns the stack input of the reference network: Kafka ordering without TLS, and two peer organisations. */
 export function referenceStack(): ReferenceStack {
   return {
     tier: "trial",
@@ -39,6 +39,7 @@ export function referenceStack(): ReferenceStack {
       version: "2.5",
       ordering: {
         type: "kafka",
+        tls: false,
         organization: { domain: "example.com" },
         zookeeper: {
           zookeeper1: { server: "zk1", id: 1 },

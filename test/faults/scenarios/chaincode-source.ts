@@ -151,7 +151,12 @@ export const sourceBroken: Scenario = {
     const checkOut = () => {
       const binary = fromBinary("deployed", { server: "s2" });
       const collectionsFile = join(binary.path, "collections.json");
-      writeFileSync(collectionsFile, JSON.stringify([{ name: "prices", policy: "OR('Org5MSP.member')" }]));
+      writeFileSync(
+        collectionsFile,
+        JSON.stringify([
+          { name: "prices", policy: "OR('Org5MSP.member')", memberOnlyRead: true, memberOnlyWrite: true },
+        ]),
+      );
       return { ...binary, collectionsFile };
     };
     const source = checkOut();

@@ -97,7 +97,14 @@ export const revokedDespiteCollections: Scenario = {
     const collectionsFile = join(testEnv.stack.folder, "collections.json");
     const write = (text: string) => writeFile(collectionsFile, text);
     const sharedWith = (mspId: string) =>
-      JSON.stringify([{ name: "prices", policy: `OR('Org1MSP.member','${mspId}.member')` }]);
+      JSON.stringify([
+        {
+          name: "prices",
+          policy: `OR('Org1MSP.member','${mspId}.member')`,
+          memberOnlyRead: true,
+          memberOnlyWrite: true,
+        },
+      ]);
     const mistakes = { Ann: "[", Bob: sharedWith("NoMSP"), Eve: "[]" };
     await write(sharedWith("Org5MSP"));
     await testEnv.configurePermanently((config) => {

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
+import { settingsOutput, settingsType } from "../../../state/settings.js";
+import { storedResource, storedStatus } from "../../../state/testing.js";
+import { planNetwork } from "../../plan/plan.js";
 import { settingsWith } from "../../rules/testing/stack.js";
+import { updateRefusals } from "../../rules/updates.js";
 import { bftFindings } from "./bft.js";
 import type { FabricStack } from "./stack.js";
 
@@ -45,3 +49,29 @@ test("BFT orderers must belong to an organisation, like Raft orderers", () => {
     "fabric.ordering.organization ordering-organization",
   ]);
 });
+
+test.each([
+  { version: "3.1", tag: "3.1.2", paths: [] },
+  { version: "3.1", tag: "3.1.10", paths: [] },
+  { version: "3.1.0", tag: "approved", paths: ["fabric.version"] },
+  { version: "3.1", tag: "3.1.1", paths: ["images.references.fabric-orderer"] },
+  { version: "3.1", tag: "3.1.1", deployed: "3.1.1", paths: [] },
+  { version: "3.1", tag: "3.1.1", deployed: "3.1.2", paths: ["images.references.fabric-orderer"] },
+])(
+  "BFT on $version with the tag $tag, after $deployed, is refused at $paths",
+  ({ version, tag, deployed, paths }) => {
+    const withTag = (one: string) =>
+      settingsWith({
+        "fabric.version": version,
+        "fabric.ordering.type": "BFT",
+        "fabric.ordering.orderers": four,
+        "images.references": { "fabric-orderer": `registry.example.com/fabric-orderer:${one}` },
+      });
+    const settings = withTag(tag);
+    const plan = planNetwork(settings, { stack: "test" });
+    const gzip = deployed && settingsOutput({ settings: withTag(deployed), written: {}, plan });
+    const status = storedStatus([storedResource(settingsType, "settings", { gzip })]);
+    const findings = updateRefusals({ settings, written: {}, plan, status });
+    expect(findings.filter(({ rule }) => rule === "bft-version").map(({ path }) => path)).toEqual(paths);
+  },
+);

@@ -1,6 +1,7 @@
 import type { BftOrderingSettings } from "../../../config/fabric/ordering.js";
 import type { Finding } from "../../../config/findings.js";
-import { type Rule, type RuleGroup, runRules } from "../../rules/rule.js";
+import type { LoadedSettings } from "../../../config/load.js";
+import { type Rule, type RuleGroup, runRules, type UpdateRule } from "../../rules/rule.js";
 import { ordererZones, orderingOrganization } from "./raft.js";
 import type { FabricStack } from "./stack.js";
 
@@ -49,6 +50,33 @@ const bftPool: Rule<BftOrderingSettings> = {
     });
   },
 };
+
+export const bftVersion: UpdateRule = {
+  id: "bft-version",
+  severity: "error",
+  sparesDeployed: true,
+  holds: "BFT must not be deployed on Fabric 3.1.0 or 3.1.1, unless it runs on that version already",
+  source: "hyperledger/fabric#5212, fixed in 3.1.2",
+  check({ settings, status }, at) {
+    const version = stallingVersion(settings);
+    if (version === undefined || version === stallingVersion(Object(status.settings?.settings))) return [];
+    const isSetting = version === settings.fabric?.version;
+    return at(isSetting ? ["fabric", "version"] : ["images", "references", "fabric-orderer"], {
+      message: "these BFT orderers can stall permanently",
+      found: version,
+      allowed: "3.1.2 or later",
+      remedy: isSetting
+        ? 'set version: "3.1", or a later patch version'
+        : "use a later image; change both tag and digest",
+    });
+  },
+};
+
+function stallingVersion({ fabric, images }: Partial<LoadedSettings>): string | undefined {
+  if (fabric?.ordering.type !== "BFT") return undefined;
+  const tag = /fabric-orderer:v?([\d.]+)/.exec(images?.references["fabric-orderer"] ?? "")?.[1] ?? "";
+  return [fabric.version, tag].find((one) => /^3\.1\.[01]$/.test(one));
+}
 
 const own: readonly Rule<BftOrderingSettings>[] = [bftTimes, bftPool];
 

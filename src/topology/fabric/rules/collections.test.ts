@@ -14,7 +14,7 @@ test.each([
   { collections: [one({ requiredPeerCount: 1, maxPeerCount: 2 })], paths: [] },
   { collections: [one({ requiredPeerCount: 0, maxPeerCount: 0 })], paths: [] },
   { collections: [one({ requiredPeerCount: 2, maxPeerCount: 1 })], paths: [`${base}[0].requiredPeerCount`] },
-  { collections: [one({ requiredPeerCount: 2 })], paths: [`${base}[0].requiredPeerCount`] },
+  { collections: [one({ requiredPeerCount: 2 })], paths: [] },
   { collections: [one({}), one({ name: "b" })], paths: [] },
   { collections: [one({ policy: "AND('Org1MSP.member','Org5MSP.member')" })], paths: [`${base}[0].policy`] },
   { collections: [one({ policy: "OutOf(1,'Org1MSP.member',OR('Org5MSP.member'))" })], paths: [] },

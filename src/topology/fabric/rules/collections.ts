@@ -3,8 +3,10 @@ import {
   PolicySyntaxError,
   parseSignaturePolicy,
 } from "../../../protocols/fabric/blocks/policy/policy-text.js";
+import { fabricCollectionDefaults } from "../../../protocols/fabric/definition.js";
 import type { SignatureTree } from "../../../protocols/policy.js";
-import type { Rule } from "../../rules/rule.js";
+import type { Rule, Violation } from "../../rules/rule.js";
+import { everyEligiblePeer, isReadByOthers } from "../plan/chaincode/collection-defaults.js";
 import { holdersOf, isOrConcatenation } from "../plan/chaincode/collections.js";
 import { everyChaincode } from "./stack.js";
 
@@ -16,10 +18,13 @@ export const collectionShape: Rule<FabricSettings> = {
     "a chaincode's collections must have unique names and a member policy that is an OR of principals, and satisfy requiredPeerCount <= maxPeerCount",
   source: "Fabric docs, private-data-arch.rst; Fabric source, core/chaincode/lifecycle/scc.go",
   check(fabric, at) {
-    return everyChaincode(fabric).flatMap(({ collections, path: base }) =>
+    return everyChaincode(fabric).flatMap(({ collections, path: base, channel, ...chaincode }) =>
       collections.flatMap((collection, index) => {
         const path = [...base, "collections", index];
-        const { name, requiredPeerCount = 0, maxPeerCount = 1 } = collection;
+        const byDefault = isReadByOthers(fabric, channel, chaincode)
+          ? fabricCollectionDefaults.maxPeerCount
+          : everyEligiblePeer;
+        const { name, requiredPeerCount = 0, maxPeerCount = byDefault } = collection;
         const first = collections.findIndex((other) => other.name === name);
         const findings = [];
         if (first !== index)
@@ -36,7 +41,7 @@ export const collectionShape: Rule<FabricSettings> = {
             at([...path, "requiredPeerCount"], {
               message: "requiredPeerCount is greater than maxPeerCount",
               found: `requiredPeerCount ${requiredPeerCount}, maxPeerCount ${maxPeerCount}`,
-              allowed: "requiredPeerCount <= maxPeerCount, which defaults to 1",
+              allowed: `requiredPeerCount <= maxPeerCount, which defaults to ${byDefault}`,
               remedy: "lower requiredPeerCount, or raise maxPeerCount",
             }),
           );
@@ -65,20 +70,25 @@ export const collectionReplicated: Rule<FabricSettings> = {
   check: (fabric, at) =>
     everyChaincode(fabric).flatMap(({ collections, path }) =>
       collections.flatMap((collection, index) => {
-        const policy = memberPolicy(collection);
-        if (!policy || !isOrConcatenation(policy)) return [];
-        const peers = holdersOf(policy, []).members.map((mspId) => ({ mspId }));
-        if (holdersOf(policy, peers).replicating.length > 0) return [];
-        return at([...path, "collections", index, "policy"], {
-          message:
-            "no peer satisfies this policy, so each value is stored only by the peers that endorsed it",
-          found: collection.policy,
-          allowed: "a policy with the role peer or member",
-          remedy: `use ${anyMember(policy)}`,
-        });
+        const violation = withoutPeer(collection);
+        return violation ? at([...path, "collections", index, "policy"], violation) : [];
       }),
     ),
 };
+
+/** Returns a violation if no peer can satisfy a collection's member policy. */
+export function withoutPeer(collection: CollectionSettings): Violation | undefined {
+  const policy = memberPolicy(collection);
+  if (!policy || !isOrConcatenation(policy)) return undefined;
+  const peers = holdersOf(policy, []).members.map((mspId) => ({ mspId }));
+  if (holdersOf(policy, peers).replicating.length > 0) return undefined;
+  return {
+    message: "no peer satisfies this policy, so each value is stored only by the peers that endorsed it",
+    found: collection.policy,
+    allowed: "a policy with the role peer or member",
+    remedy: `use ${anyMember(policy)}`,
+  };
+}
 
 /** Returns undefined for a syntax error, which the rule `chaincode-policy` reports. */
 function memberPolicy({ policy }: CollectionSettings): SignatureTree | undefined {

@@ -5,6 +5,7 @@ import { referenceStack } from "../../testing/stack.js";
 
 function refusalsOf(image: string, reference: string, deployed: Record<string, string> = {}) {
   const raw = referenceStack();
+  delete raw.fabric.ordering.tls;
   const images = { ...raw.images, references: { ...raw.images?.references, [image]: reference } };
   const { settings } = loadStack({ ...raw, images }, { stack: "prod", directory: "." });
   return newImageRefusals(settings ?? expect.unreachable(), deployed).map(({ severity }) => severity);
@@ -18,6 +19,7 @@ test.each([
   ["couchdb", "docker.io/hyperledger/fabric-couchdb:0.4.22"],
   ["fabric-zookeeper", "docker.io/library/zookeeper:3.4.14"],
   ["fabric-kafka", "docker.io/apache/kafka:4"],
+  ["fabric-kafka", "docker.io/hyperledger/fabric-kafka:0.4.22"],
 ])("as %s, %s is refused unless it is deployed", (image, reference) => {
   expect(refusalsOf(image, reference)).toEqual(["error"]);
   expect(refusalsOf(image, reference, { [image]: reference })).toEqual([]);

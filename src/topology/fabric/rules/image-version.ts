@@ -2,7 +2,6 @@ import defaultImages from "../../../config/default-images.json" with { type: "js
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
 import type { Rule } from "../../rules/rule.js";
-import { usesMessagingTls } from "../plan/ordering/kafka/messaging.js";
 import type { FabricStack } from "./stack.js";
 
 /** The versions allowed in a reference's tag. Applies only to repositories whose tags are product versions. */
@@ -101,19 +100,29 @@ interface Reading {
   readonly version: RegExp;
   readonly always: readonly Expectation[];
   readonly withTls: readonly Expectation[];
+  /** Checks whether a stack file without `tls` counts as one with TLS. */
+  assumesTls(stack: FabricStack): boolean;
 }
 
-const plain: Reading = { version: /^v?(\d+(?:\.\d+){1,2})/, always: expectations, withTls: [kafkaWithTls] };
+const plain: Reading = {
+  version: /^v?(\d+(?:\.\d+){1,2})/,
+  always: expectations,
+  withTls: [kafkaWithTls],
+  // A trial network may be deployed without TLS, and an error would block its commands.
+  assumesTls: ({ tier }) => tier !== "trial",
+};
 
 /** Also reads a major version alone, and skips an architecture, or the Scala version of a Kafka image. */
 const thorough: Reading = {
   version: /^(?:(?:amd64|arm64|s390x|ppc64le|x86_64|2\.1[1-3])-)?v?(\d{1,2}(?:\.\d+){0,2})(?![\da-z]|-\d\d-)/,
   always: [...expectations, ...laterExpectations],
   withTls: [kafkaWithTls, laterWithTls],
+  assumesTls: () => true,
 };
 
-function mismatches({ images, fabric, tier }: FabricStack, { version, always, withTls }: Reading) {
-  const tls = usesBrokers(fabric.ordering) && usesMessagingTls(tier, fabric.ordering);
+function mismatches(stack: FabricStack, { version, always, withTls, assumesTls }: Reading) {
+  const { images, fabric } = stack;
+  const tls = usesBrokers(fabric.ordering) && (fabric.ordering.tls ?? assumesTls(stack));
   return [...always, ...(tls ? withTls : [])].flatMap(({ image, repository, fits, allowed }) => {
     const [, name, tag] = /(?:^|\/)([^/:@]+):([^@/]+)(?:@|$)/.exec(images.references[image] ?? "") ?? [];
     const digits = version.exec(tag ?? "")?.[1]?.split(".") ?? [];

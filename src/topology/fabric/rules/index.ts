@@ -13,18 +13,21 @@ import { signerWithoutRotation } from "../changes/pki/signer-keys.js";
 import { keyNotRevoked } from "../changes/pki/unnamed-keys.js";
 import { stateDatabaseUniform } from "../changes/state-database.js";
 import { chaincodeCheck } from "../plan/chaincode/chaincode-port.js";
+import { admissionOutage } from "./admission.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPair, batchPreferred, batchSizes } from "./batch.js";
-import { bftFindings, bftRuleGroup } from "./bft.js";
+import { bftFindings, bftRuleGroup, bftVersion } from "./bft.js";
 import { certificateLifetime, clientCaServer, revokedOrganization } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
 import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
+import { collectionUpdateRules } from "./collection-updates.js";
 import { collectionReplicated, collectionShape } from "./collections.js";
 import { editionLimit } from "./edition.js";
 import { imageTag, imageVersion } from "./image-version.js";
 import { kafkaFindings, kafkaRuleGroup } from "./kafka/index.js";
+import { kafkaUpdateRules } from "./kafka/updates.js";
 import {
   certificateName,
   duplicateDomain,
@@ -115,7 +118,17 @@ export const fabricRules: NetworkRules = {
     { title: "Versions, organisations, channels and chaincodes", rules: networkRules },
     { title: "Planned and running Fabric networks", rules: [...planRules, ...stateRules] },
   ],
-  updates: [stateDatabaseUniform, keyNotRevoked, signerWithoutRotation, sourcePrivateFile, chaincodeCheck],
+  updates: [
+    ...kafkaUpdateRules,
+    bftVersion,
+    ...collectionUpdateRules,
+    admissionOutage,
+    stateDatabaseUniform,
+    keyNotRevoked,
+    signerWithoutRotation,
+    sourcePrivateFile,
+    chaincodeCheck,
+  ],
   settings(settings: LoadedSettings): Finding[] {
     const { fabric } = settings;
     if (!fabric) return [];

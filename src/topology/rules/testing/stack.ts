@@ -18,6 +18,7 @@ export const bigServer = (address: string, more: Readonly<Record<string, unknown
 /** Returns a valid stack: the reference network on 13 large servers, with production defaults. */
 function validStack(): Record<string, unknown> {
   const { data: _demo, servers = {}, ...manual } = referenceStack();
+  delete manual.fabric.ordering.tls;
   return {
     ...manual,
     tier: "production",

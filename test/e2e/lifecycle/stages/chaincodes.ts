@@ -88,6 +88,10 @@ export const chaincodeFromSource: Stage = {
     ).toMatchObject({
       result: "confidential",
     });
+    const asNonMember = ["--org", "Org5", "--user", "User1"];
+    expect(
+      await stack.tryConsortium("chaincode", "query", "notes", "read", "n1", ...channel, ...asNonMember),
+    ).toMatchObject({ code: 1, stderr: expect.stringContaining("does not have read access permission") });
     const details = {
       creator: "Writer@org1.example.com (Org1MSP)",
       args: ["n1"],

@@ -92,7 +92,7 @@ describe("changes to a running network", () => {
       refused: [],
     },
     {
-      change: "setting the tier's default explicitly is allowed",
+      change: "stating the deployed value of `tls` is allowed",
       edit: (fabric) => {
         fabric.ordering.tls = false;
       },
@@ -123,6 +123,7 @@ describe("changes to a running network", () => {
 
 describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
   const production = { ...referenceStack(), tier: "production" as const };
+  delete production.fabric.ordering.tls;
   const asFounded = (record: typeof initialSettings) => compareGenesisSettings(record, recordOf(production));
 
   test("a network that was created with TLS cannot disable it", () => {
@@ -130,7 +131,7 @@ describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
     expect(asFounded(recordOf(production))).toEqual([]);
   });
 
-  test("a network that predates the TLS option must stay on plaintext, regardless of its tier's default", () => {
+  test("a network that predates the TLS option must stay on plaintext", () => {
     const { messaging: _unsaid, ...record } = recordOf(production);
     expect(
       asFounded(record).map(({ path, found, allowed, remedy }) => [path, found, allowed, remedy]),

@@ -9,6 +9,7 @@ import type { PeerMember } from "../peer.js";
 import type { PeerOnServer, PlannedChaincode, PlannedChannel } from "../types.js";
 import { chaincodeImage, minimumMemoryMiB, type NamedChaincode } from "./chaincode-build.js";
 import { chaincodePort } from "./chaincode-port.js";
+import { planCollections } from "./collection-defaults.js";
 import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
 
 /** Returns the sizes that select a build's port. Changing their form would move every chaincode to a new port. */
@@ -56,7 +57,7 @@ function planChaincode(
     policy: settings.policy,
     ...(settings.init ? { init: settings.init } : {}),
     ...(settings.check ? { check: settings.check } : {}),
-    collections: settings.collections,
+    collections: planCollections(context, named, settings),
     port,
     build: sha256(JSON.stringify(build)).slice(0, 16),
     imageIds: { [image]: build.imageId ?? "" },

@@ -17,8 +17,9 @@ test.each([
   { type: "kafka", found: ["kafka-plaintext"] },
   { type: "etcdraft", found: [] },
   { type: "BFT", found: [] },
-])("the Kafka rules on $type ordering in the trial tier report $found", ({ type, found }) => {
-  const stack = settingsWith({ tier: "trial", "fabric.ordering.type": type }) as FabricStack;
+])("the Kafka rules on $type ordering report $found", ({ type, found }) => {
+  const tls = type === "kafka" ? false : undefined;
+  const stack = settingsWith({ "fabric.ordering.type": type, "fabric.ordering.tls": tls }) as FabricStack;
   expect(kafkaFindings(stack).map(({ rule }) => rule)).toEqual(found);
 });
 
@@ -59,7 +60,7 @@ describe("kafka plaintext", () => {
   test.each([
     { tier: "production", tls: undefined, warned: false },
     { tier: "economy", tls: undefined, warned: false },
-    { tier: "trial", tls: undefined, warned: true },
+    { tier: "trial", tls: undefined, warned: false },
     { tier: "production", tls: false, warned: true },
     { tier: "trial", tls: true, warned: false },
   ])("the plaintext rule evaluates tls=$tls in tier $tier (warning: $warned)", ({ warned, ...written }) => {

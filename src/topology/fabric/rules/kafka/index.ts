@@ -6,7 +6,6 @@ import { formatSize } from "../../../../config/units.js";
 import { heapMiBOf } from "../../../plan/overrides.js";
 import { type Rule, type RuleGroup, repeated, runRules } from "../../../rules/rule.js";
 import { type KafkaStack, onKafka } from "../../plan/ordering/kafka/context.js";
-import { usesMessagingTls } from "../../plan/ordering/kafka/messaging.js";
 import { placementsOf } from "../../plan/placements.js";
 import type { FabricStack } from "../stack.js";
 import { kafkaProperties } from "./kafka-properties.js";
@@ -71,32 +70,38 @@ for (const [network, prefix] of [
 notRouted.addSubnet("fc00::", 7, "ipv6");
 notRouted.addSubnet("2001:db8::", 32, "ipv6");
 
+/** Returns the servers that run ZooKeeper or Kafka at a public address. */
+export function publicClusterServers({ servers, fabric }: FabricStack) {
+  const inner = placementsOf(fabric).filter(({ role }) => role === "zookeeper" || role === "kafka");
+  return [...new Set(inner.map(({ server }) => server))].flatMap((name) => {
+    const address = servers[name]?.address;
+    // `address-not-ip` reports a DNS name.
+    if (
+      address === undefined ||
+      !isIP(address) ||
+      notRouted.check(address, isIPv6(address) ? "ipv6" : "ipv4")
+    )
+      return [];
+    return { name, address, services: inner.filter(({ server }) => server === name).map((one) => one.name) };
+  });
+}
+
 /** ZooKeeper and Kafka are internal services. At a public address, one missing firewall rule exposes them. */
 export const publicAddress: Rule<KafkaStack> = {
   id: "public-address",
   severity: "warning",
   holds: "ZooKeeper and Kafka must use private addresses",
   source: "RFC 1918, 6598 and 4193",
-  check({ servers, fabric }, at) {
-    const inner = placementsOf(fabric).filter(({ role }) => role === "zookeeper" || role === "kafka");
-    return [...new Set(inner.map(({ server }) => server))].flatMap((name) => {
-      const address = servers[name]?.address;
-      // `address-not-ip` reports a DNS name.
-      if (
-        address === undefined ||
-        !isIP(address) ||
-        notRouted.check(address, isIPv6(address) ? "ipv6" : "ipv4")
-      )
-        return [];
-      const services = inner.filter(({ server }) => server === name).map((one) => one.name);
-      return at(["servers", name, "address"], {
+  check(stack, at) {
+    return publicClusterServers(stack).map(({ name, address, services }) =>
+      at(["servers", name, "address"], {
         message: "internal services listen on a public address",
         found: `${address}, used by ${services.join(", ")}`,
         allowed: "a private address, e.g. in 10.0.0.0/8",
         remedy:
           "set address to the server's private address and ssh.host to the public one; or restrict the server's firewall to the flows in the plan and add public-address to consortium:accept",
-      });
-    });
+      }),
+    );
   },
 };
 
@@ -124,17 +129,14 @@ export const kafkaPlaintext: Rule<KafkaStack> = {
   severity: "warning",
   holds: "Kafka and ZooKeeper traffic must be encrypted and authenticated",
   source: "Fabric docs, kafka.rst: TLS is highly recommended",
-  check({ tier, fabric: { ordering } }, at) {
-    if (usesMessagingTls(tier, ordering)) return [];
+  check({ fabric: { ordering } }, at) {
+    if (ordering.tls !== false) return [];
     return at(["fabric", "ordering", "tls"], {
       message: "traffic between orderers, Kafka and ZooKeeper is neither encrypted nor authenticated",
-      found:
-        ordering.tls === undefined
-          ? `plain listeners, the default of tier ${tier}`
-          : "plain listeners, bound to the servers' own addresses",
+      found: "plain listeners, bound to the servers' own addresses",
       allowed: "mutual TLS, or a private network that only these servers are on",
       remedy:
-        "set tls: true before you create the network. Alternatively, restrict ports 2181, 2888, 3888 and 9092 with the rules of npx consortium firewall, and add kafka-plaintext to consortium:accept",
+        "remove tls: false before you create the network, or migrate a running one to Raft. Alternatively, restrict ports 2181, 2888, 3888 and 9092 with the rules of npx consortium firewall, and add kafka-plaintext to consortium:accept",
     });
   },
 };

@@ -57,7 +57,7 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
   const hosts = placement.hostEntries([...zookeeper, ...brokers]);
   const messageMaxBytes = String(batch.absoluteMaxBytes + sizeLimits.headers);
 
-  const tls = usesMessagingTls(context.tier, context.fabric.ordering);
+  const tls = usesMessagingTls(context);
   const names = brokers.map(({ name }) => name);
   const protocol = tls ? "SSL" : "PLAINTEXT";
 

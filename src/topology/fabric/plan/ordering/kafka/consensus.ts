@@ -9,7 +9,7 @@ export function planKafkaConsensus(context: KafkaContext): Consensus {
   const { ordering } = context.fabric;
   const zookeeper = planZooKeeper(context);
   const kafka = planKafka(context, zookeeper);
-  const tls = usesMessagingTls(context.tier, ordering);
+  const tls = usesMessagingTls(context);
   return {
     quorumKind: "orderer",
     services: [...zookeeper, ...kafka],

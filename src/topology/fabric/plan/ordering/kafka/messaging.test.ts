@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../../plan/model/plan.js";
 import type { PlannedFile } from "../../../../plan/model/service.js";
+import { planNetwork } from "../../../../plan/plan.js";
+import { settingsWith } from "../../../../rules/testing/stack.js";
 import { fabricPlanOf, referenceStack } from "../../../../testing/stack.js";
 import type { PlanWithFabric } from "../../types.js";
-import { usesMessagingTls } from "./messaging.js";
 
 const planWith = (tls: boolean | undefined, logLevel = "info"): PlanWithFabric => {
   const input = referenceStack();
@@ -24,14 +25,26 @@ const filesOf = (files: readonly PlannedFile[]) =>
   files.flatMap(({ path, mode, source }) => (source.kind === "text" ? [] : `${mode} ${path} ${source.name}`));
 
 test.each([
-  { tier: "trial", tls: undefined, speaks: false },
-  { tier: "economy", tls: undefined, speaks: true },
-  { tier: "production", tls: undefined, speaks: true },
-  { tier: "trial", tls: true, speaks: true },
-  { tier: "production", tls: false, speaks: false },
-] as const)("in tier $tier, the setting tls=$tls resolves to $speaks", ({ tier, tls, speaks }) => {
-  expect(usesMessagingTls(tier, { tls })).toBe(speaks);
-});
+  { tier: "trial", tls: undefined, deployed: undefined, speaks: true },
+  { tier: "economy", tls: undefined, deployed: undefined, speaks: true },
+  { tier: "production", tls: undefined, deployed: undefined, speaks: true },
+  { tier: "production", tls: false, deployed: undefined, speaks: false },
+  { tier: "trial", tls: undefined, deployed: true, speaks: true },
+  { tier: "production", tls: undefined, deployed: false, speaks: false },
+  { tier: "trial", tls: true, deployed: false, speaks: true },
+])(
+  "in tier $tier, tls=$tls with $deployed deployed resolves to $speaks",
+  ({ tier, tls, deployed, speaks }) => {
+    const settings = settingsWith({ tier, "fabric.ordering.tls": tls });
+    const plan = planNetwork(settings, { stack: "prod", packages: { messagingTls: deployed } });
+    const isAuthenticated = (name: string) => serviceOf(plan, name).ports.some(({ authority }) => authority);
+    expect([
+      isAuthenticated("zookeeper1"),
+      isAuthenticated("kafka1"),
+      serviceOf(plan, "orderer0.example.com").env.ORDERER_KAFKA_TLS_ENABLED === "true",
+    ]).toEqual([speaks, speaks, speaks]);
+  },
+);
 
 function consensusOf({ networks }: PlanWithFabric) {
   const { consensus } = networks.fabric.ordering;

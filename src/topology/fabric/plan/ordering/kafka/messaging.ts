@@ -1,10 +1,16 @@
-import type { Tier } from "../../../../../config/enums.js";
-import type { KafkaOrderingSettings } from "../../../../../config/fabric/ordering.js";
 import type { PlannedFile, PlannedPort, PlannedService } from "../../../../plan/model/service.js";
 import type { Placement } from "../../../../plan/placement/placement.js";
 import { certificateNames } from "../../certificate-names.js";
 import { material, publicFile, secretFile } from "../../material.js";
 import type { MessagingCluster, PlannedCertificate } from "../../types.js";
+import type { KafkaContext } from "./context.js";
+
+declare module "../../../../plan/context.js" {
+  interface Packages {
+    /** Whether the deployed Kafka and ZooKeeper clusters use TLS. */
+    readonly messagingTls?: boolean | undefined;
+  }
+}
 
 /**
  * Mutual TLS among orderers, brokers and ZooKeeper. Each of the two clusters has its own CA, and any certificate from
@@ -12,9 +18,9 @@ import type { MessagingCluster, PlannedCertificate } from "../../types.js";
  * organisation gives access to neither cluster.
  */
 
-/** Returns whether the clusters use TLS. Default: in every tier except trial. Immutable once the network exists. */
-export function usesMessagingTls(tier: Tier, ordering: Pick<KafkaOrderingSettings, "tls">): boolean {
-  return ordering.tls ?? tier !== "trial";
+/** Returns whether the clusters use TLS. A running network cannot change that, so by default it keeps its value. */
+export function usesMessagingTls({ fabric, packages }: KafkaContext): boolean {
+  return fabric.ordering.tls ?? packages.messagingTls ?? true;
 }
 
 /** The TLS settings that a planner adds to an orderer, broker or ZooKeeper server. */

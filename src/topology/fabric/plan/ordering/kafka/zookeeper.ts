@@ -55,7 +55,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
       };
     });
 
-  const tls = usesMessagingTls(context.tier, context.fabric.ordering);
+  const tls = usesMessagingTls(context);
   const servers = Object.fromEntries(
     members.map((m) => [
       `server.${m.id}`,
