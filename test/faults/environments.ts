@@ -7,7 +7,7 @@ export const environmentDescriptions = {
   onePeer: "Fabric on Raft with one peer and frequent snapshots, 2 hosts",
   couchdb: "Fabric on Raft with CouchDB, 4 hosts",
   fabric24: "Fabric 2.4 on Raft with four orderers and retained data, 4 hosts",
-  previousRelease: "Fabric on Raft with retained data, deployed by the previous release, 4 hosts",
+  previousRelease: "Fabric, deployed by the previous release, 4 hosts",
   bft: "Fabric 3.1 on BFT, 4 hosts",
   kafkaTls: "Fabric on Kafka with TLS and retained data, 5 hosts",
   raftKept: "Fabric on Raft with retained data, 2 hosts",

@@ -23,6 +23,7 @@ import { bftChanged } from "./scenarios/bft.js";
 import { chaincodeRedefined, sourceBroken } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
 import { couchdbChanged } from "./scenarios/couchdb.js";
+import { collectionUpgraded, kafkaUpgraded } from "./scenarios/defaults-upgraded.js";
 import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved } from "./scenarios/disk-lost.js";
 import { localRepairs, releaseFailed } from "./scenarios/drills.js";
@@ -89,6 +90,8 @@ export const scenarios: readonly Scenario[] = [
   bftChanged,
   fabricUpgraded,
   releaseUpgraded,
+  collectionUpgraded,
+  kafkaUpgraded,
   kafkaExpired,
   kafkaRevoked,
   kafkaMigrated,

@@ -21,7 +21,7 @@ import { expectAccess, steal } from "./revoked.js";
 import { provideImagesAndInventory } from "./total-loss.js";
 
 const name = "release-upgraded";
-const project = "network";
+export const project = "network";
 const revokedUser = "Eve@org5.example.com";
 
 /** Follows "Upgrade" in docs/guides/install.md. */
@@ -52,36 +52,42 @@ export const releaseUpgraded: Scenario = {
 };
 
 /** Installs the previous release, and writes a stack file for the lab's hosts. Nothing is deployed yet. */
-async function createProject(
+export async function installPreviousRelease(
   lab: TestEnvironment,
   user: PackageUser,
-  backend: BackupServer,
-  receiver: AlertReceiver,
+  stackName: string,
+  furtherImages: readonly string[],
 ): Promise<TestEnvironment> {
   await copyFile(previousArchive ?? "", join(user.home, "previous.tgz"));
   await user.shell(
     ".",
     `mkdir ${project} && cd ${project} && cp ../previous.tgz consortium.tgz && npm init -y && npm install ./consortium.tgz`,
   );
-  await user.shell(project, "npx consortium init --servers 4 && : >Pulumi.prod.yaml");
+  await user.shell(project, `npx consortium init --servers 4 && : >Pulumi.${stackName}.yaml`);
   const { config } = parse(await readFile(lab.stack.file, "utf8"));
-  await writeFile(join(user.home, project, "Pulumi.prod.yaml"), stringify({ config }));
-  await provideImagesAndInventory(
-    user,
-    project,
-    monitoringImages.map((image) => image.name),
-  );
-  const stack = await InstalledStack.init(user, project, "prod");
+  await writeFile(join(user.home, project, `Pulumi.${stackName}.yaml`), stringify({ config }));
+  await provideImagesAndInventory(user, project, furtherImages);
+  const stack = await InstalledStack.init(user, project, stackName);
   // The test environment reads the plan and the state in this process.
   Object.assign(process.env, user.backend);
-  const testEnv = TestEnvironment.of(stack, lab.hosts, (edited) => {
+  return TestEnvironment.of(stack, lab.hosts, (edited) => {
     edited["consortium:inventory"] = "inventory.yaml";
+    edited["consortium:images"] = { archives: "archives" };
   });
+}
+
+async function createProject(
+  lab: TestEnvironment,
+  user: PackageUser,
+  backend: BackupServer,
+  receiver: AlertReceiver,
+): Promise<TestEnvironment> {
+  const images = monitoringImages.map((image) => image.name);
+  const testEnv = await installPreviousRelease(lab, user, "prod", images);
   const monitoring = await setAlertmanagerConfig(testEnv, receiver.config);
   const backup = await setBackupSecrets(testEnv, backend);
   await testEnv.configure((edited) => {
     edited["consortium:data"] = "keep";
-    edited["consortium:images"] = { archives: "archives" };
     edited["consortium:monitoring"] = { ...monitoring, server: "s1" };
     edited["consortium:backup"] = backup;
     organizationOf(edited, "Org5").users = ["User1", "Eve"];
@@ -131,7 +137,7 @@ async function upgrade(
 ): Promise<void> {
   const { stack, hosts } = testEnv;
   const containers = await testEnv.containers();
-  const volumes = await listVolumes(hosts);
+  const volumes = await listVolumes(hosts, stack.name);
   await user.shell(project, "cp ../first.tgz consortium.tgz && npm install ./consortium.tgz");
   findings.expectOutput(await user.shell(project, "npx consortium --version"), manifest.version);
   // An operator may inspect the network between the installation and the update.
@@ -145,7 +151,7 @@ async function upgrade(
     (service) => !isReplacementAnnounced(`${previous}/monitoring`, service),
   );
   findings.expect(unannounced.length === 0, `the changelog does not announce ${unannounced.join(", ")}`);
-  const remaining = await listVolumes(hosts);
+  const remaining = await listVolumes(hosts, stack.name);
   const gone = volumes.filter((volume) => !remaining.includes(volume));
   findings.expect(gone.length === 0, `the upgrade replaced these volumes: ${gone.join(", ")}`);
   findings.note(`${volumes.length} volumes before the upgrade, ${remaining.length} after it`);
@@ -158,9 +164,8 @@ async function upgrade(
  * Lists each named volume with its directory's creation time. In Docker 20.10, `CreatedAt` changes with the directory's entries.
  * Anonymous volumes come from an image's `VOLUME`, hold none of the stack's data, and are removed with their container.
  */
-async function listVolumes(hosts: readonly string[]): Promise<string[]> {
-  const script =
-    "stat -c '%n %w' $(docker volume inspect --format '{{.Mountpoint}}' $(docker volume ls -q -f name=prod-))";
+export async function listVolumes(hosts: readonly string[], stack: string): Promise<string[]> {
+  const script = `stat -c '%n %w' $(docker volume inspect --format '{{.Mountpoint}}' $(docker volume ls -q -f name=${stack}-))`;
   return Object.entries(await onHosts(script, hosts)).flatMap(([host, output]) =>
     output
       .trim()
