@@ -3,9 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkoutPath } from "../../runtime/checkout.js";
-import { firewallsOf } from "../../topology/plan/firewall/openings.js";
-import { planWithoutFabric } from "../../topology/testing/bridged.js";
-import { renderFirewalls, selectFirewalls, warningOf } from "./firewall.js";
+import { renderFirewalls, selectFirewalls } from "./firewall.js";
 
 const stackRef = {
   stack: "prod",
@@ -83,11 +81,4 @@ test("--out writes one file per server and prints the paths", async () => {
   } finally {
     rmSync(out, { recursive: true });
   }
-});
-
-test("only servers with ports published by Docker get a warning", async () => {
-  expect(warningOf(firewallsOf(planWithoutFabric(), { operator: [], clients: [] }))).toBe(
-    "warning: server p1: Docker publishes these ports, and its rules bypass this file: 13306. Restrict them in the DOCKER-USER chain or in an upstream firewall.\n",
-  );
-  expect(warningOf(await selectFirewalls(stackRef, options))).toBe("");
 });

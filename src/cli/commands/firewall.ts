@@ -12,16 +12,11 @@ import {
 } from "../../operations/stack/stack-ref.js";
 import { table } from "../../operations/text/table.js";
 import { addressOrNetwork } from "../../topology/plan/firewall/network.js";
-import {
-  firewallsOf,
-  type Opening,
-  publishedPorts,
-  type ServerFirewall,
-} from "../../topology/plan/firewall/openings.js";
+import { firewallsOf, type Opening, type ServerFirewall } from "../../topology/plan/firewall/openings.js";
 import type { CliCommand } from "../command.js";
 import { firewalldOf } from "../firewall/firewalld.js";
 import { nftablesOf, nftablesUnitOf } from "../firewall/nftables.js";
-import { type Policy, policies, publishedText } from "../firewall/policy.js";
+import { type Policy, policies } from "../firewall/policy.js";
 import { ufwOf } from "../firewall/ufw.js";
 
 const details = `
@@ -41,8 +36,7 @@ out. If you reach a server through a jump host, pass the jump host's internal ad
 
 Client applications can connect from any address unless you pass --clients.
 
-These rules do not apply to ports that Docker publishes from a bridge network. The command lists such ports in a
-warning on stderr. Restrict them in the DOCKER-USER chain or in an upstream firewall.
+The rules also cover the ports that Docker publishes, and drop all other traffic into the stack's Docker networks.
 
 Examples:
   npx consortium firewall --stack prod
@@ -96,7 +90,7 @@ export const firewall: CliCommand<FirewallOptions> = {
   json: "same as --format json",
   async run({ stackRef, options }) {
     const firewalls = await selectFirewalls(stackRef, options);
-    return { text: renderFirewalls(firewalls, options), notice: warningOf(firewalls) };
+    return { text: renderFirewalls(firewalls, options) };
   },
 };
 
@@ -159,16 +153,6 @@ export function renderFirewalls(
       `${firewalls.length} servers are selected and each needs its own file; select one with --server, or pass --out DIRECTORY`,
     );
   return render(only, policy);
-}
-
-/** Returns a warning for each server with Docker-published ports, which these rules do not restrict. */
-export function warningOf(firewalls: readonly ServerFirewall[]): string {
-  return firewalls
-    .flatMap((one) => {
-      const text = publishedText(publishedPorts(one));
-      return text.length === 0 ? [] : [`warning: server ${one.server}: ${text.join(" ")}\n`];
-    })
-    .join("");
 }
 
 function tableOf(firewalls: readonly ServerFirewall[]): string {

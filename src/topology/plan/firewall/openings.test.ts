@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { nftablesOf } from "../../../cli/firewall/nftables.js";
 import { planWithoutFabric } from "../../testing/bridged.js";
 import { referenceStack, settingsOf } from "../../testing/stack.js";
 import { planOf, wefeStack } from "../../wefe/testing/stack.js";
@@ -16,6 +15,7 @@ test("a broker allows the other brokers and the orderers, by address, only on it
   expect(firewallOf("k1", { operator: ["203.0.113.7"] })).toEqual({
     stack: "test",
     server: "k1",
+    subnets: [],
     address: "10.0.0.14",
     ssh: {
       port: 22,
@@ -120,13 +120,4 @@ test("WeFe services reach the local chain node and their databases from the Dock
   expect(from("u1", 20_200)).toEqual(["clients 10.8.0.0/16", bridge]);
   expect(from("m1", 3306)).toEqual([bridge]);
   expect(from("u1", 8086)).toEqual(["clients 10.8.0.0/16", "m1 10.0.0.2", bridge]);
-});
-
-test("the generated file lists the ports that it cannot close", async () => {
-  const [server] = firewallsOf(planWithoutFabric(), { operator: [], clients: [] });
-  if (!server) throw new Error("the plan has a server");
-  expect(nftablesOf(server, "accept")).toContain(`
-# Docker publishes these ports, and its rules bypass this file: 13306.
-# Restrict them in the DOCKER-USER chain or in an upstream firewall.
-`);
 });

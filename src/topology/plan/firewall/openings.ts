@@ -17,7 +17,7 @@ export interface Opening {
   /** Service and port name, e.g. `kafka1 client`, or `ssh`. */
   readonly service: string;
   readonly from: readonly Source[];
-  /** Set if Docker publishes the port. Docker's rules bypass the server's input rules. */
+  /** Set if Docker publishes the port. Other hosts' packets to it are forwarded, so they pass no input rule. */
   readonly published?: true;
 }
 
@@ -31,6 +31,8 @@ export interface ServerFirewall {
   readonly ssh: Opening;
   /** The stack's service ports, in ascending order. */
   readonly services: readonly Opening[];
+  /** The subnets of the stack's Docker networks. Other hosts may reach them only through the published ports. */
+  readonly subnets: readonly string[];
 }
 
 /** External source networks, supplied by the user. An empty list means any address. */
@@ -43,7 +45,7 @@ export interface ExternalSources {
 
 /** Returns the firewall of every server, in plan order. */
 export function firewallsOf(plan: Plan, outside: ExternalSources): ServerFirewall[] {
-  const { stack, servers, flows } = plan;
+  const { stack, servers, flows, bridges = [] } = plan;
   const addresses = new Map(servers.map(({ name, address }) => [name, address]));
   // A spare server in the inventory runs no services, so it opens no connections.
   const serverSource = (name: string): Source[] => {
@@ -71,6 +73,7 @@ export function firewallsOf(plan: Plan, outside: ExternalSources): ServerFirewal
         };
       })
       .sort((a, b) => a.port - b.port || byName(a.service, b.service)),
+    subnets: bridges.filter((one) => one.server === server.name).map(({ subnet }) => subnet),
   }));
 }
 
@@ -139,7 +142,11 @@ export function isOpenToAny({ from }: Opening): boolean {
   return from.some(({ network }) => network === "any");
 }
 
-/** Returns the ports that Docker publishes on a server, in order. Input rules cannot close them. */
-export function publishedPorts({ services }: Pick<ServerFirewall, "services">): number[] {
-  return [...new Set(services.filter(({ published }) => published).map(({ port }) => port))];
+/** Returns the published ports that other hosts may reach, with their sources. The Docker networks have only IPv4. */
+export function publishedSources({ services, subnets }: ServerFirewall) {
+  return services.flatMap((opening) => {
+    const all = isOpenToAny(opening) ? ["0.0.0.0/0"] : opening.from.map(({ network }) => network);
+    const networks = [...new Set(all)].filter((one) => !one.includes(":") && !subnets.includes(one));
+    return opening.published && networks.length > 0 ? { port: opening.port, networks } : [];
+  });
 }

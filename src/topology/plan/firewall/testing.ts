@@ -17,4 +17,5 @@ export const mixedServer: ServerFirewall = {
       ],
     },
   ],
+  subnets: [],
 };
