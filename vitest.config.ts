@@ -40,6 +40,7 @@ const networks = [
   "kubernetes",
   "tutorial",
   "wefe",
+  "upgraded-wefe",
   "fisco3",
   "machines",
   "destroy",

@@ -11,7 +11,7 @@ config:
     archives: ../.cache/images
     # The registry must not run on a member's server, because wefe-flow uses port 5000 there.
     registry: {server: u1}
-  # The fixture uses WeFe's default credentials, and nothing else runs on these hosts.
+  # Only hides the warning. The portal and the manager keep their public passwords, so they stay closed to other hosts.
   consortium:accept: [wefe-default-credentials]
   consortium:fisco:
     version: "2.9.1"

@@ -82,9 +82,6 @@ config:
     archives: archives
     # Serves the package's images. It runs on the union's server, because wefe-flow uses port 5000 on members' servers.
     registry: { server: u1 }
-  # (*) The package's default credentials are public. Remove this line until you have changed them. Change them after
-  # the first login (see the stack output byHand), then restore the line to silence the warning.
-  consortium:accept: [wefe-default-credentials]
 
   consortium:fisco:
     version: "2.9.1"
@@ -109,6 +106,8 @@ config:
       rights: { privileged: [wefe-fusion-service] }
     # Docker subnet on each server, if the package's default conflicts with yours. Changing it recreates all services.
     # subnet: 172.31.0.0/16
+    # The manager and the portals have public passwords, so they start closed to other hosts. After the first pulumi up,
+    # follow pulumi stack output byHand, which ends each password change with the line that opens that login.
     # For an external union, use { url: http://10.0.0.9:8086/union-service/ } and remove consortium:fisco.
     union: { server: u1 }
     members:

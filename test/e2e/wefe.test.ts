@@ -3,17 +3,21 @@
  * the vendor's package. Closed-source services are replaced by stubs that exit if a required file, name or service is
  * wrong. The tests depend on each other and run in order.
  */
+import { spawn } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
-import { type Collection, MongoClient } from "mongodb";
-import { beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { docker } from "../../dev/lab/docker.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { type Inventory, renderInventory } from "../../dev/lab/inventory.js";
-import { currentLab, labFolder } from "../../dev/lab/lab.js";
+import { containerOf, currentLab, inventoryFile, labFolder } from "../../dev/lab/lab.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
 import { root } from "../../src/runtime/checkout.js";
+import { run } from "../../src/runtime/process.js";
 import type { StatusReport } from "../../src/topology/health/status/report.js";
+import type { WefeManualStep } from "../../src/topology/wefe/plan/types.js";
+import { admissionAt, reachablePorts } from "./support/exposure.js";
 import {
   changedContainers,
   containers,
@@ -23,9 +27,12 @@ import {
   onHost,
   onHosts,
 } from "./support/hosts.js";
-import { LabStack, showTestTransaction } from "./support/stack.js";
+import { type Configuration, LabStack, showTestTransaction } from "./support/stack.js";
+import { joinUnion, wefeMongo, wefeSql } from "./support/wefe.js";
 
 const hosts = ["u1", "m1"] as const;
+/** A lab host that the stack does not know. */
+const outsider = "x1";
 const cleanHosts = Object.fromEntries(hosts.map((host) => [host, ""]));
 let stack: LabStack;
 let inventory: Inventory;
@@ -39,22 +46,23 @@ async function fetchJson(url: string): Promise<unknown> {
   return response.json();
 }
 
-/** Runs SQL in the member's database, as root. */
-function sql(statement: string): Promise<string> {
-  return onHost(
-    "m1",
-    `docker exec ${stack.name}-alpha-mysql sh -c 'mysql -N -uroot -p"$MYSQL_ROOT_PASSWORD" -e "${statement}" 2>/dev/null'`,
-  );
+const sql = (statement: string) => wefeSql(stack.name, statement);
+
+/** Returns the ports that the outsider reaches, by host. */
+async function exposure(): Promise<Record<string, number[]>> {
+  const scan = async (host: string) => [host, await reachablePorts(outsider, host, addressOf(host))];
+  return Object.fromEntries(await Promise.all(hosts.map(scan)));
 }
 
-/** Logs in to the union's MongoDB from outside its server, and passes a test collection to `use`. */
-async function withMongo<T>(password: string, use: (kept: Collection) => Promise<T>): Promise<T> {
-  const client = new MongoClient(`mongodb://wefe:${password}@${addressOf("u1")}/wefe_union?authSource=admin`);
-  try {
-    return await use(client.db().collection("kept"));
-  } finally {
-    await client.close();
-  }
+/** Runs this machine's `nft` in a lab host's network namespace. */
+async function nft(host: string, rules: string): Promise<void> {
+  const pid = await docker(["inspect", "--format", "{{.State.Pid}}", containerOf(currentLab(), host)]);
+  await run(["nsenter", "--target", pid.trim(), "--net", "nft", "-f", "-"], { stdin: rules });
+}
+
+function statePasswordsChanged(config: Configuration): void {
+  const { union, members } = Object(config)["consortium:wefe"];
+  for (const side of [union, members.alpha]) side.defaultPasswords = "changed";
 }
 
 async function status(): Promise<{ readonly code: number; readonly report: StatusReport }> {
@@ -66,7 +74,7 @@ beforeAll(async () => {
   const logProgress = (line: string) => console.log(line);
   await ensureWefePackage(logProgress);
   inventory = await labUp(currentLab(), {
-    names: [...hosts],
+    names: [...hosts, outsider],
     disk: undefined,
     // The hosts declare the capacity that WeFe requires for a member with optional services. Test machines have less.
     promise: parseCapacityOption("cpus=9,memory=36GiB,disk=300GiB"),
@@ -74,6 +82,8 @@ beforeAll(async () => {
     settings: { m1: { engine: "current", user: "deploy" } },
     logProgress,
   });
+  const { [outsider]: _, ...servers } = inventory;
+  await writeFile(inventoryFile, renderInventory(servers));
   stack = await LabStack.create("wefe-demo", "examples/Pulumi.wefe-demo.yaml");
 });
 
@@ -84,20 +94,19 @@ describe("the first up", () => {
     expect(await fetchJson(`http://${addressOf("u1")}:8086/union-service/service/alive`)).toMatchObject({
       code: 0,
     });
-    expect(await fetchJson(`http://${addressOf("m1")}:8084/board-service/service/alive`)).toMatchObject({
-      code: 0,
-    });
+    expect(await onHost("m1", "curl -s http://172.30.0.1:80/board-service/service/alive")).toContain(
+      '"code":0',
+    );
     const { code, report } = await status();
     const message = expect.stringContaining(
-      `waits for the member to join: log in at http://${addressOf("m1")}:80/portal/login`,
+      "waits for the member to join: follow pulumi stack output byHand",
     );
     expect([code, report.findings]).toEqual([
       0,
       [{ level: "warn", subject: "alpha-wefe-gateway on m1", message }],
     ]);
-    // What the board does when a user initialises the member. The later tests expect no finding.
-    const hex = (text: string) => `0x${Buffer.from(text).toString("hex")}`;
-    await sql(`UPDATE wefe_board.global_config SET value = 0 WHERE name = ${hex("rsa_private_key")}`);
+    // The later tests expect no finding.
+    await joinUnion(stack.name);
   });
 
   test("starts the services in WeFe's documented order", async () => {
@@ -169,11 +178,84 @@ describe("the first up", () => {
   });
 });
 
+describe("an unrelated host", () => {
+  const registry = 5000;
+  const chain = [20_200, 20_201, 30_300, 30_301];
+
+  test("reaches only the gateway, the union service, the chain and the registry without a firewall", async () => {
+    const open = await exposure();
+    expect(open).toEqual({ u1: [22, registry, 8086, ...chain], m1: [22, 50_052] });
+    // The stubs of the chain nodes have no TLS on their P2P ports, unlike the real program.
+    const admissions = [22, registry, 8086, 20_200].map((port) =>
+      admissionAt(outsider, addressOf("u1"), port),
+    );
+    expect(await Promise.all(admissions)).toEqual([
+      "SSH key",
+      "TLS and password",
+      "plain text",
+      "client certificate",
+    ]);
+  });
+
+  test("reaches only SSH with the generated rules, while the federation still works", async () => {
+    for (const host of hosts) {
+      const options = ["--server", host, "--format", "nftables", "--clients", "192.0.2.0/24"];
+      await nft(host, (await stack.consortiumRaw("firewall", ...options, ...stack.stackOptions)).stdout);
+      onTestFinished(() => nft(host, `delete table inet consortium_${stack.name}`));
+    }
+    expect(await exposure()).toEqual({ u1: [22], m1: [22] });
+    expect(await reachablePorts("m1", "u1", addressOf("u1"))).toEqual([22, registry, 8086]);
+    expect(await reachablePorts("u1", "m1", addressOf("m1"))).toEqual([22, 50_052]);
+    // The portal calls the API gateway, which calls the board.
+    expect(await onHost("m1", "curl -s http://172.30.0.1:80/board-service/service/alive")).toContain(
+      '"code":0',
+    );
+    const { code, report } = await status();
+    expect([code, report.findings]).toEqual([0, []]);
+  });
+});
+
+describe("the first login", () => {
+  test.each([
+    { side: "union", page: "manager" },
+    { side: "alpha", page: "portal" },
+  ])("to the $page works through the printed tunnel", async ({ side, page }) => {
+    const { stdout } = await stack.pulumi("stack", "output", "byHand", "--json", "--stack", stack.name);
+    const [tunnel, login] = (JSON.parse(stdout) as WefeManualStep[]).filter(({ of }) => of === side);
+    const env = { ...process.env, SSH_AUTH_SOCK: stack.agentSocket };
+    const ssh = spawn("sh", ["-c", `exec ${tunnel?.value}`], { env, stdio: ["ignore", "ignore", "inherit"] });
+    const closed = new Promise((resolve) => ssh.once("close", resolve));
+    onTestFinished(async () => void (ssh.kill() && (await closed)));
+    const read = async () => (await fetch(login?.where ?? "")).text();
+    await expect.poll(read, { timeout: 30_000 }).toContain(page);
+  });
+
+  test("ends with the line that opens the portal and the manager, and nothing else", {
+    tags: "full",
+  }, async () => {
+    await stack.configure(statePasswordsChanged);
+    const before = await currentContainers();
+    await stack.up();
+    expect(changedContainers(before, await currentContainers())).toEqual([
+      "alpha-iam-portal-web",
+      "alpha-wefe-serving-service",
+      "union-wefe-manager-service",
+      "union-wefe-manager-website",
+    ]);
+    expect(await exposure()).toEqual({
+      u1: [22, 85, 5000, 8085, 8086, 20_200, 20_201, 30_300, 30_301],
+      m1: [22, 80, 8083, 50_052],
+    });
+    const manager = `http://${addressOf("m1")}/manager-service/service/alive`;
+    expect(await fetchJson(manager)).toMatchObject({ code: 0 });
+  });
+});
+
 describe("data", { tags: "full" }, () => {
   test("outlives its containers and is never initialised again", async () => {
     await sql("CREATE TABLE wefe_board.kept (n INT); INSERT INTO wefe_board.kept VALUES (42)");
     // The write must be in the journal before the container is killed.
-    await withMongo("wefepass", (kept) => kept.insertOne({ n: 42 }, { writeConcern: { journal: true } }));
+    await wefeMongo(stack.name, "db.kept.insertOne({ n: 42 }, { writeConcern: { j: true } })");
     const before = await currentContainers();
     await onHosts(
       `docker rm -fv $(docker ps -aq --filter label=consortium.stack=${stack.name}) > /dev/null`,
@@ -188,8 +270,8 @@ describe("data", { tags: "full" }, () => {
     );
     expect(changedContainers(before, await currentContainers())).toEqual(Object.keys(before).sort());
     expect(await sql("SELECT n FROM wefe_board.kept")).toBe("42\n");
-    expect(await withMongo("wefepass", (kept) => kept.distinct("n"))).toEqual([42]);
-    await expect(withMongo("wrong", (kept) => kept.distinct("n"))).rejects.toThrow("Authentication failed");
+    expect(await wefeMongo(stack.name, "db.kept.distinct('n')")).toEqual([42]);
+    await expect(wefeMongo(stack.name, "1", "wrong")).rejects.toThrow();
     const output = await onHost(
       "m1",
       `docker logs ${stack.name}-alpha-mysql 2>&1 | grep -c 'entrypoint: running' || true`,
@@ -212,6 +294,7 @@ describe("changing the union's address", { tags: "full" }, () => {
     await writeFile(file, renderInventory({ u1: { ...u1, address: other }, m1 }));
     await stack.configure((config) => {
       config["consortium:inventory"] = relative(root, file);
+      statePasswordsChanged(config);
     });
     const before = await currentContainers();
     await stack.up();

@@ -25,31 +25,31 @@ consortium:gate:InSync:
   node0-in-sync: b30a21a2e4106bd0
   node1-in-sync: 7c732b1c7eff0fe7
 consortium:gate:Preflight:
-  preflight: 4c29ca1a57f1e759
+  preflight: 16e0ff314a3b639b
 consortium:gate:Ready:
   fisco-ready: a16fe0b262f97555
 consortium:gate:Registry:
   images-registry-ready: a63d5f2af6cac05d
 consortium:gate:Service:
-  alpha-clickhouse-ready: 9981bd5acced3444
-  alpha-iam-portal-web-ready: e5bf0abe7eeeda41
-  alpha-iam-web-ready: 14909bd972d25f2a
-  alpha-mysql-ready: b0b891906506aeba
-  alpha-nacos-ready: fc06d21845fe0d73
-  alpha-redis-ready: 88ca01b2d3098a87
-  alpha-wefe-board-service-ready: 45196de5ad14c256
-  alpha-wefe-board-website-ready: 0dbe65a457ebf38a
-  alpha-wefe-flow-ready: 6b357953d2672d07
-  alpha-wefe-gateway-ready: 9986bfe5db73abda
-  alpha-wefe-serving-service-ready: 9a0c43c7c38c09dd
-  alpha-wefe-serving-website-ready: f5a97237c591bf7c
-  alpha-welab-gateway-ready: d163e29bed4e4e27
-  alpha-welab-iam-ready: 58fd43b2a8386438
+  alpha-clickhouse-ready: 4f8c3cd9c2e6e05a
+  alpha-iam-portal-web-ready: c604b7b5499763b6
+  alpha-iam-web-ready: 848e1419b3c66bc4
+  alpha-mysql-ready: 2834656a5bc06402
+  alpha-nacos-ready: aac5d9d7ba602849
+  alpha-redis-ready: 2270fe501f80240e
+  alpha-wefe-board-service-ready: dd18101cf8df2c25
+  alpha-wefe-board-website-ready: 1c59793b92c4be87
+  alpha-wefe-flow-ready: b061205c979c1dae
+  alpha-wefe-gateway-ready: be1b4f03e961f421
+  alpha-wefe-serving-service-ready: 1b84bc3be622e571
+  alpha-wefe-serving-website-ready: 775d9ead9de79485
+  alpha-welab-gateway-ready: 579f58fb1290d4b9
+  alpha-welab-iam-ready: 7598037ac316138f
   fisco-console-ready: 793eabe701c31f28
-  union-mongo-ready: e161660e419d8240
-  union-wefe-blockchain-data-sync-ready: 6c3deeb856d02fde
-  union-wefe-manager-service-ready: 2c85c3153aa576c9
-  union-wefe-manager-website-ready: d53c9d3a6d43a093
+  union-mongo-ready: 6332b5ceeb5c6c00
+  union-wefe-blockchain-data-sync-ready: bdb38061e18033b4
+  union-wefe-manager-service-ready: 4c9e15c08a897674
+  union-wefe-manager-website-ready: 2c192a151bed9440
   union-wefe-union-service-ready: a24076dc4979eaf9
 consortium:images:Load:
   u1-load-images: a14cf741551051f7
@@ -60,29 +60,29 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 1adcfb59962fbb27
 docker:index/container:Container:
-  wefe-demo-alpha-clickhouse: 063c213af7c5432d spec 5308562bfba83a14
-  wefe-demo-alpha-iam-portal-web: d365cb74aeceab5c spec a58600146d46f2ee
-  wefe-demo-alpha-iam-web: 3790251b1595945b spec be5b70f1b3e0610d
-  wefe-demo-alpha-mysql: ddab6739d534cd12 spec 2956a53e389b2a89
-  wefe-demo-alpha-nacos: 46585f9cf034b5fe spec db0ebfae54f392fe
-  wefe-demo-alpha-redis: 374f9fa5ac069e96 spec 62847dc29dcccfe9
-  wefe-demo-alpha-wefe-board-service: 70fe96e98eb60a05 spec ce3f1f42ecff68f9
-  wefe-demo-alpha-wefe-board-website: 46ea2b48c53dbd7f spec 1f04d52c67d7eb4e
-  wefe-demo-alpha-wefe-flow: 7fa8c18382278ad4 spec c97106d773956529
-  wefe-demo-alpha-wefe-gateway: 51888def7579ebd3 spec 70a6503392477d8b
-  wefe-demo-alpha-wefe-serving-service: 3c3c0cc094a03cb9 spec 414e3dd98c0106cb
-  wefe-demo-alpha-wefe-serving-website: 150538ea4d26aa8f spec 32e3e37b3bfa6b9f
-  wefe-demo-alpha-welab-gateway: cd56732b2804ef4a spec 725c61807a7c0cf3
-  wefe-demo-alpha-welab-iam: e828a38c36727aa4 spec 6a6b7b027095fb3d
+  wefe-demo-alpha-clickhouse: cc435917e5db2290 spec 9f299f58e0b52636
+  wefe-demo-alpha-iam-portal-web: 1902a7ec8cfe8f54 spec a715420f7241376d
+  wefe-demo-alpha-iam-web: a703530e3fc345bf spec 2ed9d3fb7d4d86d6
+  wefe-demo-alpha-mysql: 472332bcef1fae17 spec 5300bfc7865a6e75
+  wefe-demo-alpha-nacos: 67ff7e2210afead7 spec 438bb7f14f3b0223
+  wefe-demo-alpha-redis: d55a19a285f3b208 spec 0b7eaaa8f5210e4c
+  wefe-demo-alpha-wefe-board-service: 6c4b57df47fa47da spec ba90064220789a6e
+  wefe-demo-alpha-wefe-board-website: 2ef11dbd68de9338 spec 6df784d314d6d91a
+  wefe-demo-alpha-wefe-flow: 110dcdc3e0d8c6ca spec 1f6697a09bc6887d
+  wefe-demo-alpha-wefe-gateway: d4da104e9e64c591 spec 5f727bcfa1ac0697
+  wefe-demo-alpha-wefe-serving-service: 8de7fefc51d2c6e9 spec ebfcb3f7dd5f0447
+  wefe-demo-alpha-wefe-serving-website: 8e5007b501a5de8c spec 50e761f7169f855c
+  wefe-demo-alpha-welab-gateway: c7da0468823869b0 spec 317446e6f41dc512
+  wefe-demo-alpha-welab-iam: e3868ceae95405e3 spec 5a8283069f302449
   wefe-demo-fisco-console: f7e1acac50198e32 spec 650dd8fd23816f6f
   wefe-demo-node0: f1fff828a91d7a58 spec abd1abe257b795e5
   wefe-demo-node1: bffbb1b2c99bde86 spec faa819e6c6319620
   wefe-demo-registry: a81b4c38770b082e spec eea24d79bc772bc7
-  wefe-demo-union-mongo: 282973d915434937 spec f7ff682b46975736
-  wefe-demo-union-wefe-blockchain-data-sync: 87fbaf4d2c0c2481 spec c87900188c5e2dbf
-  wefe-demo-union-wefe-manager-service: 55bf04cff1b043da spec 6f1c2f73c18c2043
-  wefe-demo-union-wefe-manager-website: 970421fc7c0579f9 spec 1cd2579284f3cca7
-  wefe-demo-union-wefe-union-service: 6431130dbcb46ae6 spec 04f150efa5a507db
+  wefe-demo-union-mongo: b7e1a8ee44dbe1dc spec 66fb19e0fb9dfbb4
+  wefe-demo-union-wefe-blockchain-data-sync: 707da1d9e43c996a spec 952126cd4b98fe16
+  wefe-demo-union-wefe-manager-service: c8097a3f45c4ede6 spec 40a08b5ea18b4255
+  wefe-demo-union-wefe-manager-website: 2ae9d662bd5862df spec 136ac5085af02271
+  wefe-demo-union-wefe-union-service: b7f13a8216310548 spec a6cb95bf03c688ca
 docker:index/network:Network:
   wefe-demo-wefe-on-m1: eb9c2ebcf000ed7d
   wefe-demo-wefe-on-u1: eb9c2ebcf000ed7d

@@ -34,57 +34,57 @@ consortium:gate:InSync:
   node2-in-sync: 7c896a405cc5924f
   node3-in-sync: a97a4771fc6377ab
 consortium:gate:Preflight:
-  preflight: e2e26cfbcc072d66
+  preflight: 162199677ef89b84
 consortium:gate:Ready:
   fisco-ready: f5a87eb54d71c4b6
 consortium:gate:Registry:
   images-registry-ready: 9b8be2116a7a74be
 consortium:gate:Service:
-  alpha-clickhouse-ready: 41e19a5315cd08f8
-  alpha-iam-portal-web-ready: 17f05c07870f0195
-  alpha-iam-web-ready: 0e6e71a65eb2afaf
-  alpha-mysql-ready: 01eaf24cf02573ed
-  alpha-nacos-ready: 90919b8928dfb941
-  alpha-redis-ready: 7216943c58bb2bf1
-  alpha-wefe-board-service-ready: b96e937739d59e5f
-  alpha-wefe-board-website-ready: b7dbd39337999a1b
-  alpha-wefe-flow-ready: 120da0c58866f2d2
-  alpha-wefe-fusion-service-ready: 7312565d2112e816
-  alpha-wefe-fusion-website-ready: 58fa10b95c0024d2
-  alpha-wefe-gateway-ready: 906e6998e2590b0a
-  alpha-wefe-serving-service-ready: dea73805d995413e
-  alpha-wefe-serving-website-ready: 548bd3a9a289a05b
-  alpha-welab-gateway-ready: 81f66c5fb2b6d3f8
-  alpha-welab-iam-ready: fb21938c78d6d382
-  beta-clickhouse-ready: a0c89e3ee14b155d
-  beta-iam-portal-web-ready: d5c95e8fb52ba934
-  beta-iam-web-ready: 86b835778ab7967d
-  beta-mysql-ready: 27f176e0cee7887b
-  beta-nacos-ready: 50c3650ccdaeb7b9
-  beta-redis-ready: 117a30e8778f47a6
-  beta-wefe-board-service-ready: 0cf6fa13c9264fc3
-  beta-wefe-board-website-ready: 4a0679a3f8db2f73
-  beta-wefe-flow-ready: 72a4c28090f4b24b
-  beta-wefe-gateway-ready: ad7d8835841ff88a
-  beta-welab-gateway-ready: b62e9d5f2a43a06f
-  beta-welab-iam-ready: 11cde80219b1cf3d
+  alpha-clickhouse-ready: e00291fa0f037ac5
+  alpha-iam-portal-web-ready: 0a29a338dea52764
+  alpha-iam-web-ready: 49c1fc23474e0fcc
+  alpha-mysql-ready: 67726bb373b8abcf
+  alpha-nacos-ready: 258143f257ca8393
+  alpha-redis-ready: 290a523eb04ec1ea
+  alpha-wefe-board-service-ready: 1539ea6cbd9e8320
+  alpha-wefe-board-website-ready: 7acdb5f0a839337d
+  alpha-wefe-flow-ready: ab3ec0dd6a3e86e6
+  alpha-wefe-fusion-service-ready: 606a5b1f22c2a41e
+  alpha-wefe-fusion-website-ready: 877d5458b8ae120c
+  alpha-wefe-gateway-ready: 640c97e9ca28d926
+  alpha-wefe-serving-service-ready: 9fe797d1137aa968
+  alpha-wefe-serving-website-ready: 16407e21202db41f
+  alpha-welab-gateway-ready: 7f2eebd961cbfdb6
+  alpha-welab-iam-ready: f7a633487b3e3a96
+  beta-clickhouse-ready: 40f451b80afeed19
+  beta-iam-portal-web-ready: 8e61a6adc983da82
+  beta-iam-web-ready: be474b2afd43c8fe
+  beta-mysql-ready: d5f7881bd2e95782
+  beta-nacos-ready: 97d6597c8fb01082
+  beta-redis-ready: 76b84602beffd1fd
+  beta-wefe-board-service-ready: f7750c0ba5bcfa5d
+  beta-wefe-board-website-ready: 7c08d7a747e547df
+  beta-wefe-flow-ready: 5dd1f78c238d45b4
+  beta-wefe-gateway-ready: 8d13bd7b7a93a372
+  beta-welab-gateway-ready: b187d3d9769e2048
+  beta-welab-iam-ready: df27e747bcc6873f
   fisco-console-ready: 8122c2ecdd6bce35
-  gamma-clickhouse-ready: 46cca312952ce660
-  gamma-iam-portal-web-ready: 821bc08a76bf9312
-  gamma-iam-web-ready: e79659277f6e0531
-  gamma-mysql-ready: 160ae61205894a3b
-  gamma-nacos-ready: fd2ea45d554b97b4
-  gamma-redis-ready: 2207f4d2195d72d8
-  gamma-wefe-board-service-ready: fd2f64db615d7faf
-  gamma-wefe-board-website-ready: cbda10ced11b2556
-  gamma-wefe-flow-ready: d627e8f32f0f144f
-  gamma-wefe-gateway-ready: 962161bc9bfa1f3e
-  gamma-welab-gateway-ready: 6c4724acc8058842
-  gamma-welab-iam-ready: 3dc5b271a633dc5e
-  union-mongo-ready: 6ce7f5c15e831d82
-  union-wefe-blockchain-data-sync-ready: d68aa73da6a11a72
-  union-wefe-manager-service-ready: 5d64d2ad7c42848d
-  union-wefe-manager-website-ready: b290e4f52ad66fa4
+  gamma-clickhouse-ready: d5ae2e60f130c09a
+  gamma-iam-portal-web-ready: 2168da071dc8d3ac
+  gamma-iam-web-ready: 66a001d2979653e2
+  gamma-mysql-ready: 001d1196e9543c61
+  gamma-nacos-ready: 3a114c834f194a5c
+  gamma-redis-ready: 3f3e49cf7d51d959
+  gamma-wefe-board-service-ready: 1a5954a08d0408c0
+  gamma-wefe-board-website-ready: f12a46589751de8f
+  gamma-wefe-flow-ready: 9f1fdbd10c8b3f1f
+  gamma-wefe-gateway-ready: bbb78b19ba694033
+  gamma-welab-gateway-ready: 440709c4a78e5c7b
+  gamma-welab-iam-ready: 10c53410d78d19f5
+  union-mongo-ready: 33aa4ac1a8097ee8
+  union-wefe-blockchain-data-sync-ready: 1c1276bd1f3bd484
+  union-wefe-manager-service-ready: c4e1dc20f3a6671a
+  union-wefe-manager-website-ready: 718b615f8cb62128
   union-wefe-union-service-ready: 19295f8336090ba6
 consortium:images:Build:
   f1-build-fisco-bcos: 69a87e1442240183
@@ -100,57 +100,57 @@ consortium:index:Revision:
 consortium:wefe:RootOrganization:
   gamma-root-organization: 3b988a2e1bf9b926
 docker:index/container:Container:
-  wefe-prod-alpha-clickhouse: b734aa0fb16acefb spec 7b345e04505d8546
-  wefe-prod-alpha-iam-portal-web: 71845c6a60a1ef2d spec 3f9ab0bac8c65955
-  wefe-prod-alpha-iam-web: 9b77a2a633db6afb spec e3c320e26ccd6948
-  wefe-prod-alpha-mysql: b827ef99a4981449 spec b5e18aa5058527fe
-  wefe-prod-alpha-nacos: 05bd490d7258b421 spec 57d547a7e6a7d597
-  wefe-prod-alpha-redis: 8e0abf47d00a9530 spec 0fb450a54712a27e
-  wefe-prod-alpha-wefe-board-service: abd1044b4dbb99d4 spec 0620a68106cc4e7d
-  wefe-prod-alpha-wefe-board-website: 52844982103edc75 spec f78dc76e5ae55026
-  wefe-prod-alpha-wefe-flow: b582c12f1b5b637d spec 6d3e14ccf0e17f48
-  wefe-prod-alpha-wefe-fusion-service: f2594502a29af3d2 spec d38c10ac18b942b5
-  wefe-prod-alpha-wefe-fusion-website: 12103ff5f7473ad9 spec 35ad00612047845e
-  wefe-prod-alpha-wefe-gateway: d3d7790c000a4533 spec 05a3fdae9f75c7ce
-  wefe-prod-alpha-wefe-serving-service: ee6d5725011e3353 spec 452264b5c7b440e4
-  wefe-prod-alpha-wefe-serving-website: be34b08a1848e9c2 spec 5c0b8abde04494f9
-  wefe-prod-alpha-welab-gateway: 5cfac3e558d18948 spec a9cee803c1eb8615
-  wefe-prod-alpha-welab-iam: 2051e24781eda8e3 spec 25dd4fcb277979b2
-  wefe-prod-beta-clickhouse: 35a54e359618ca05 spec 5c937b9a5baba0f0
-  wefe-prod-beta-iam-portal-web: d2fcf52d48fd007b spec e6fcc6d374b3329b
-  wefe-prod-beta-iam-web: 104c426be6d33b45 spec 794bee74df4e818c
-  wefe-prod-beta-mysql: 51840e3fc2283e7a spec f53d29636f7e947b
-  wefe-prod-beta-nacos: d46b010c0f067833 spec 3a00847d570ba06b
-  wefe-prod-beta-redis: 9d37266be1c00e2c spec ac89573b6afd5a0d
-  wefe-prod-beta-wefe-board-service: a857bfe76a16ecc3 spec 7c1cf8d4a7f5319e
-  wefe-prod-beta-wefe-board-website: 5291bd927f3c3b04 spec 90615bb2f3cceba7
-  wefe-prod-beta-wefe-flow: fb6969fcbc487ce8 spec 912ff84ae8cf54d0
-  wefe-prod-beta-wefe-gateway: 60bc08f6c4910a5a spec 08630db4938f709f
-  wefe-prod-beta-welab-gateway: 53ef4530563ab55e spec b09ae5b23ad32d5a
-  wefe-prod-beta-welab-iam: 5120bcd356cd0052 spec b0db560098982e23
+  wefe-prod-alpha-clickhouse: f23fa07615e2639b spec c8c37c748ce58d6b
+  wefe-prod-alpha-iam-portal-web: 8a4d587989b52ff1 spec 54539b1a7a986c0c
+  wefe-prod-alpha-iam-web: ba497a26bae2e1df spec 68876e6ac2deab48
+  wefe-prod-alpha-mysql: bdf5967b924514ed spec 545ad88967b6895f
+  wefe-prod-alpha-nacos: 6bd921860ce1c976 spec 952cb6b5881ff362
+  wefe-prod-alpha-redis: 86d4b15a4e1c7d03 spec b7ba8f81e820e2de
+  wefe-prod-alpha-wefe-board-service: 35d41edbd2ad8c3c spec b0cd2a8636d47436
+  wefe-prod-alpha-wefe-board-website: af25fc5d134914c9 spec 13bc18e9eeb498ad
+  wefe-prod-alpha-wefe-flow: cda29d07cd3a66dd spec ab119c0c3c21df6b
+  wefe-prod-alpha-wefe-fusion-service: 9923b546bb26a236 spec f01b021ac48a712f
+  wefe-prod-alpha-wefe-fusion-website: 94462efd3cb7c4c5 spec 4ad02de297eab545
+  wefe-prod-alpha-wefe-gateway: d91959e2b3af0235 spec 1bb4e23fa68c6b4b
+  wefe-prod-alpha-wefe-serving-service: f98ceb7c12177816 spec af2bb78d48f1c4f6
+  wefe-prod-alpha-wefe-serving-website: e7e20bdb6dfdcba0 spec e0d75a099bddf16c
+  wefe-prod-alpha-welab-gateway: 58d8f22a3980dc2b spec 05fb1358e672287f
+  wefe-prod-alpha-welab-iam: 941cc42478a0478c spec 14a8b61a78e42de2
+  wefe-prod-beta-clickhouse: e85831abfeff4b6d spec c75d0bfa132abfab
+  wefe-prod-beta-iam-portal-web: d62db8cec47d7032 spec efd23d31c8c58ac1
+  wefe-prod-beta-iam-web: 14dbcfacabf1914c spec 7cac850bc8d05f12
+  wefe-prod-beta-mysql: f9489a0846f3e622 spec 176c241c49c5c9ce
+  wefe-prod-beta-nacos: 1074c169c4b70035 spec b18b76fe1441f57b
+  wefe-prod-beta-redis: fefe17be70d207cc spec bf4821a173d9e9da
+  wefe-prod-beta-wefe-board-service: fc1c3dc6f5bb783b spec f865c281bb7c9378
+  wefe-prod-beta-wefe-board-website: d0719cd86fc71de7 spec 1dab3d43fd1b804c
+  wefe-prod-beta-wefe-flow: 38265cf08136625a spec 84b340a8477d622e
+  wefe-prod-beta-wefe-gateway: 08a4e6919f76e039 spec 8904a29fab40ae36
+  wefe-prod-beta-welab-gateway: 68e5d1d4e61802dd spec 83f0ec4521dd0113
+  wefe-prod-beta-welab-iam: 57d762ac85b5f978 spec f6fdf6e00dd99d0e
   wefe-prod-fisco-console: d8f34e6ee594662b spec 33e7ad14bc2e9866
-  wefe-prod-gamma-clickhouse: a1bdd8f3fde1f058 spec 93a1a481d7276188
-  wefe-prod-gamma-iam-portal-web: bd6f5348c960e7c8 spec 59f6ea11cdad97e8
-  wefe-prod-gamma-iam-web: 3e2de43d4937322e spec 6f4ef93b9338ce2f
-  wefe-prod-gamma-mysql: d2a8868a0dc7d2d5 spec 5c2c7c7ea00e2b94
-  wefe-prod-gamma-nacos: dd97e215843c498f spec 1c0711f1e42b3a02
-  wefe-prod-gamma-redis: edf9b8c9106664ba spec c2bd27d1fa8a94a6
-  wefe-prod-gamma-wefe-board-service: f11cd72b064a4553 spec 848ad067723f8ef4
-  wefe-prod-gamma-wefe-board-website: db708708ae8d5722 spec e98110bb22839790
-  wefe-prod-gamma-wefe-flow: 5ca5ca45e1848dab spec 95df671e258f7b39
-  wefe-prod-gamma-wefe-gateway: 503fcfcfb35ddd6f spec e4cb949b58b75ceb
-  wefe-prod-gamma-welab-gateway: abeb88382b52406b spec cea73dbb2c8b4f01
-  wefe-prod-gamma-welab-iam: d8e1465224a7bb8b spec e86308b7143c1577
+  wefe-prod-gamma-clickhouse: 2ee5b10317065432 spec b4ab5cf320c433c5
+  wefe-prod-gamma-iam-portal-web: 8f0942bd534fdd74 spec 123411dc0fe42af7
+  wefe-prod-gamma-iam-web: 2aeac4c4eac79da7 spec 7f3fc75cd56381d3
+  wefe-prod-gamma-mysql: b90983ce78a3a918 spec 1297c315748ea060
+  wefe-prod-gamma-nacos: 7435f93f4248b09e spec ade2ed1a8adf0853
+  wefe-prod-gamma-redis: 6ee31ea6adf83cfe spec 615fc1a0a6442136
+  wefe-prod-gamma-wefe-board-service: af90bd1be2ecedf5 spec 5dd3056bd6070280
+  wefe-prod-gamma-wefe-board-website: 01a317f113df384a spec 2a594cad5d0e4d63
+  wefe-prod-gamma-wefe-flow: f58e67a76711a541 spec bea16ff07666f746
+  wefe-prod-gamma-wefe-gateway: 2812ae95282fcd0d spec 616ec56642ef8e81
+  wefe-prod-gamma-welab-gateway: e30adc24d68cec7c spec 7185a7e8adc80773
+  wefe-prod-gamma-welab-iam: 5882599480643c2e spec e843e4577d839ffe
   wefe-prod-node0: eb60c9ff76e21905 spec 6ed4c3a1bfac8407
   wefe-prod-node1: 67992b7dde82b297 spec 7c4d9983f9942e0d
   wefe-prod-node2: 1e0d7c052d100c51 spec a94d48b5d7adca4b
   wefe-prod-node3: 1ac69ac3c776dcbc spec 0d29a5377fd981c4
   wefe-prod-registry: 8eccf32b60907bdd spec 9317a8bb281b8106
-  wefe-prod-union-mongo: 6ec67a676c01b69d spec 6bc1967562ba3705
-  wefe-prod-union-wefe-blockchain-data-sync: cfb83c79e4dff214 spec fb89badd5ea68a5d
-  wefe-prod-union-wefe-manager-service: 6f9cbab2a97b237f spec ae235bd8e940d8fb
-  wefe-prod-union-wefe-manager-website: 3e32bd73fbb45293 spec 167ab9512354ed34
-  wefe-prod-union-wefe-union-service: 2c85a7f3070de527 spec c17e3d1c810cb093
+  wefe-prod-union-mongo: f263deac735e7fee spec 9f2913e648704294
+  wefe-prod-union-wefe-blockchain-data-sync: 9ca61ece7a34a678 spec 03bf7f0553224d5a
+  wefe-prod-union-wefe-manager-service: cd56f0501364ef5f spec 093b5881ffd684b4
+  wefe-prod-union-wefe-manager-website: b474ec37298e5536 spec 50c7426b84443a5b
+  wefe-prod-union-wefe-union-service: 9ec31fc725357c81 spec 57c67347abdefd2f
 docker:index/network:Network:
   wefe-prod-wefe-on-m1: 6d32e23221830b0c
   wefe-prod-wefe-on-m2: 6d32e23221830b0c

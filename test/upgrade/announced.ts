@@ -2,7 +2,8 @@
 const replaced: Readonly<Record<string, RegExp>> = {
   "0.2.0/bft": /^orderer\d\./,
   "0.2.0/monitoring": /^(exporter-s\d|prometheus)$/,
-  "0.2.0/wefe": /-wefe-flow$/,
+  "0.2.0/wefe": /^(union|alpha)-/,
+  "0.3.0/wefe": /^(union|alpha)-/,
 };
 
 /** The peers of every Fabric network get the gateway's limit. */

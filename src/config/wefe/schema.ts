@@ -85,6 +85,15 @@ const tier = sideTier.optional().meta({
   description: "WeFe hardware tier. Default: the stack's tier.",
 });
 
+/** Returns the schema for the statement that opens a side's logins to other hosts. */
+const defaultPasswords = (what: string) =>
+  z
+    .enum(["unchanged", "changed"])
+    .optional()
+    .meta({
+      description: `Set \`changed\` after you have replaced the package's public passwords. That opens ${what} to other hosts. Databases and internal services stay closed. Default: \`unchanged\`.`,
+    });
+
 /** The union, either deployed by this stack or external. */
 const union = z
   .strictObject({
@@ -100,6 +109,7 @@ const union = z
         examples: ["http://10.0.0.9:8086/union-service/"],
       }),
     tier,
+    defaultPasswords: defaultPasswords("the manager"),
     existing: z
       .strictObject({ mongodb: existing("MongoDB instance"), fisco: existing("FISCO BCOS node") })
       .prefault({})
@@ -114,6 +124,7 @@ const union = z
 const member = z.strictObject({
   server: name.meta({ description: "Server that runs the WeFe member. Members cannot share a server." }),
   tier,
+  defaultPasswords: defaultPasswords("the portal and the optional components"),
   optional: z
     .array(z.enum(["serving", "fusion", "flsql", "visualfl"]))
     .default([])

@@ -28,7 +28,7 @@ export function planFlows(services: readonly PlannedService[], servers: readonly
     service.ports
       .filter((port) => port.exposure !== "loopback")
       .map((port): Flow => {
-        const key = `${service.role} ${port.name}`;
+        const key = `${service.role} ${port.name} ${port.callers}`;
         const callers = known.get(key) ?? callersIn(services, servers, service.role, port);
         known.set(key, callers);
         return {

@@ -11,7 +11,7 @@ export const portExposure: Rule<Plan> = {
   id: "port-exposure",
   severity: "error",
   holds:
-    "ports must be in the range 1 to 65535. Admin, operations, smart contract, state database and JSON-RPC ports must bind to loopback. Public ports of a vendor package may bind to all addresses. All other ports must bind to the server's address",
+    "ports must be in the range 1 to 65535. Admin, operations, smart contract, state database and JSON-RPC ports must bind to loopback. Ports of a vendor package bind to the gateway of their Docker network, or to all addresses if they are public. All other ports must bind to the server's address",
   // Fabric docs, couchdb_as_state_database.rst (do not publish 5984) and operations_service.rst.
   source: "project rule: the ports restricted to loopback give access to administration APIs or data",
   check({ services, servers }, at) {
@@ -35,7 +35,7 @@ export const portExposure: Rule<Plan> = {
 };
 
 function allowedAt(
-  { role }: PlannedService,
+  { role, bridge }: PlannedService,
   { name, address, port, exposure }: PlannedPort,
   own: string | undefined,
 ): string | undefined {
@@ -52,6 +52,7 @@ function allowedAt(
       ? undefined
       : `the server's own address ${own ?? ""}`;
   if (exposure === "loopback" && loopback && published) return undefined;
+  if (exposure === "bridge" && bridge && published) return undefined;
   return address === own ? undefined : `the server's own address ${own ?? ""}`;
 }
 
@@ -135,7 +136,8 @@ function settingOf(group: readonly Claim[]): string {
 
 /** Returns the claims of one port that collide: on the same address, or with a claim on all addresses. */
 function colliding(claims: readonly Claim[]): Claim[][] {
-  const everywhere = claims.some(({ port }) => port.address === "0.0.0.0");
+  // The other service may have the listen address 0.0.0.0, which includes a bridge's gateway.
+  const everywhere = claims.some(({ port }) => port.address === "0.0.0.0" || port.exposure === "bridge");
   return repeated(claims, ({ port: { address } }) =>
     everywhere && !address.includes(":") ? "0.0.0.0" : address,
   );

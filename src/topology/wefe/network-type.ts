@@ -11,7 +11,7 @@ import type { RoleTraits } from "../plan/model/role-traits.js";
 import type { Limits } from "../plan/model/service.js";
 import { placedOn } from "../plan/placed-on.js";
 import { runRules } from "../rules/rule.js";
-import { packageChanges } from "./changes/data.js";
+import { dataSaved, packageChanges } from "./changes/data.js";
 import { chainOf } from "./plan/addresses.js";
 import { contractFilesOf } from "./plan/contract-files.js";
 import { wefePlanRules } from "./plan/findings.js";
@@ -21,6 +21,8 @@ import { wefePlanner } from "./plan/plan.js";
 import { registeredTwice } from "./plan/registration.js";
 import { wefeStackRules } from "./rules/index.js";
 import { memoryFits } from "./rules/memory-settings.js";
+import { managerBehindPortal, passwordsChanged, passwordsStated } from "./rules/passwords.js";
+import { sharedNetwork } from "./rules/placement.js";
 import type { WefeStack } from "./rules/subject.js";
 
 /** No service of a union or a member has a replica, so each side needs all of its own, except the websites. */
@@ -46,7 +48,7 @@ const wefeAvailability: AvailabilityRules = {
 
 /**
  * The roles of a federation. Services connect to WeFe's own host names, which resolve to servers. The planner creates a
- * volume for each data path in the compose files.
+ * volume for each data path in the compose files, and sets the callers of each port.
  */
 const wefeRoles: Readonly<Record<string, RoleTraits>> = {
   // Only services on the same server connect to a data service (WeFe deployment manual, 3.3, 5, 7.13).
@@ -67,13 +69,6 @@ const wefeRoles: Readonly<Record<string, RoleTraits>> = {
     title: "WeFe services",
     backup: "with owner",
     packaged: true,
-    callers: {
-      union: ["wefe-service", "clients"],
-      manager: ["wefe-website"],
-      gateway: ["wefe-service", "clients"],
-      serving: ["clients"],
-      query: ["clients"],
-    },
     dialsAs: [{ role: "fisco-node", port: "channel", host: "fisco.service" }],
     published: "anywhere",
   },
@@ -81,7 +76,6 @@ const wefeRoles: Readonly<Record<string, RoleTraits>> = {
     title: "WeFe websites",
     backup: "with owner",
     packaged: true,
-    callers: { portal: ["clients"], "manager-pages": ["wefe-website"] },
     published: "anywhere",
   },
 };
@@ -102,6 +96,7 @@ export const wefeNetworkType: NetworkType = {
       return settings.wefe ? runRules(wefeStackRules, settings as WefeStack) : [];
     },
     plan: (plan) => runRules([memoryFits], plan),
+    updates: [passwordsStated, passwordsChanged, managerBehindPortal, sharedNetwork, dataSaved],
   },
   servers: () => [],
   images: () => [],
@@ -134,6 +129,11 @@ export const wefeNetworkType: NetworkType = {
       })),
       ...(wefe && fisco ? registrationIdentity(settings, fisco) : []),
     ],
+    planningInputs(status) {
+      const deployed = appliedPlan(status)?.networks.wefe;
+      const open = deployed && deployedSides(deployed).filter(({ logins }) => logins === undefined);
+      return open ? { openWefeSides: open.map(({ name }) => name) } : {};
+    },
     checkUpdate: (plan, status) => ({
       plan,
       findings: plan.networks.wefe ? packageChanges(appliedPlan(status), plan) : [],

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { MongoClient } from "mongodb";
-import { onHost } from "../../e2e/support/hosts.js";
+import { wefeMongo, wefeSql } from "../../e2e/support/wefe.js";
 import type { Scenario } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { backUp, loseAndRestore, loseAndRestoreService, withBackups } from "./backup-steps.js";
@@ -12,27 +11,17 @@ interface Database {
 }
 
 function mariadb({ stack }: TestEnvironment): Database {
-  const sql = (statement: string) =>
-    onHost(
-      "m1",
-      `docker exec ${stack.name}-alpha-mysql sh -c 'mysql -N -uroot -p"$MYSQL_ROOT_PASSWORD" wefe_board -e "${statement}" 2>/dev/null'`,
-    );
+  const sql = (statement: string) => wefeSql(stack.name, `USE wefe_board; ${statement}`);
   return {
     insert: (n) => sql(`CREATE TABLE IF NOT EXISTS saved (n INT); INSERT INTO saved VALUES (${n})`),
     read: async () => (await sql("SELECT n FROM saved")).trim().split("\n").map(Number),
   };
 }
 
-function mongodb(testEnv: TestEnvironment): Database {
-  const use = async <T>(work: (client: MongoClient) => Promise<T>) => {
-    const address = (await testEnv.plan()).servers.find(({ name }) => name === "u1")?.address;
-    const url = `mongodb://wefe:wefepass@${address}/wefe_union?authSource=admin&serverSelectionTimeoutMS=2000`;
-    const client = new MongoClient(url);
-    return work(client).finally(() => client.close());
-  };
+function mongodb({ stack }: TestEnvironment): Database {
   return {
-    insert: (n) => use((client) => client.db().collection("saved").insertOne({ n })),
-    read: () => use((client) => client.db().collection("saved").distinct("n")),
+    insert: (n) => wefeMongo(stack.name, `db.saved.insertOne({ n: ${n} })`),
+    read: () => wefeMongo(stack.name, "db.saved.distinct('n')"),
   };
 }
 

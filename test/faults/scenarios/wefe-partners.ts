@@ -1,7 +1,7 @@
 import { relative } from "node:path";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { root } from "../../../src/runtime/checkout.js";
-import { containers } from "../../e2e/support/hosts.js";
+import { containers, onHost } from "../../e2e/support/hosts.js";
 import { requireNoChanges, searchForKeys, withSecondStack } from "../fisco/owners.js";
 import type { Scenario } from "../scenario.js";
 
@@ -42,8 +42,8 @@ export const wefePartners: Scenario = {
           `${stack.name} uses the other's host`,
         );
       }
-      const board = await fetch(`http://${address}:8084/board-service/service/alive`);
-      findings.expectOutput(await board.text(), '"code":0');
+      const board = await onHost("m1", "curl -s http://172.30.0.1:8084/board-service/service/alive");
+      findings.expectOutput(board, '"code":0');
       const { stdout } = await testEnv.stack.consortiumRaw(
         "firewall",
         "--clients",
@@ -51,7 +51,7 @@ export const wefePartners: Scenario = {
         ...testEnv.stack.stackOptions,
       );
       const open = stdout.split("\n").filter((line) => line.includes("partner alpha"));
-      findings.expect(open.length === 3, `expected three ports for the member: ${stdout}`);
+      findings.expect(open.length === 1, `expected only the union service for the member: ${stdout}`);
       await requireNoChanges(owners, findings);
       await searchForKeys(owners[0], owners[1], [], findings);
     });

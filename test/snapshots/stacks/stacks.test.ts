@@ -66,7 +66,7 @@ test.each([
     file: "examples/Pulumi.wefe-prod.yaml",
     hosts: undefined,
     nodes: ["node0", "node1", "node2", "node3"],
-    warnings: ["image-unpinned"],
+    warnings: ["image-unpinned", ...Array(4).fill("wefe-default-credentials")],
   },
   { file: "examples/Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"], warnings: [] },
 ])("$file is valid", ({ file, hosts, nodes, warnings }) => {

@@ -1,12 +1,12 @@
-/** The binding of a port: the server's private address, loopback, or all addresses (as in vendor packages). */
-export type Exposure = "private" | "loopback" | "public";
+/** The binding of a port: the server's private address, loopback, the gateway of its Docker network, or all addresses. */
+export type Exposure = "private" | "loopback" | "bridge" | "public";
 
 export interface PlannedPort {
   /** The port's purpose, e.g. `client`, `quorum`, `operations`. */
   readonly name: string;
   readonly port: number;
   readonly exposure: Exposure;
-  /** Address to connect to: that of its server or pod, a loopback address, or `0.0.0.0` if public. */
+  /** Address to connect to: that of its server, pod or gateway, a loopback address, or `0.0.0.0` if public. */
   readonly address: string;
   /** Address that the port binds to. Absent if that is `address`. */
   readonly listenAddress?: string;

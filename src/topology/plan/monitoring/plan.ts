@@ -256,7 +256,9 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
   if (role === registryRole || (!onServers && !quorum && dependentPorts(service).length === 0))
     return undefined;
   const address = addressWithin(context, server);
-  const reach = (host: string) => (onServers && host.startsWith("127.") ? host : address);
+  const gateway = service.ports.find(({ exposure }) => exposure === "bridge")?.address;
+  const reach = (host: string) =>
+    (onServers && host.startsWith("127.")) || host === gateway ? host : address;
   const at = ({ address: host, port }: PlannedPort) => ({ host: reach(host), port });
   const endpointOf = (trait: { readonly port: string; readonly path: string } | undefined) => {
     const port = service.ports.find((one) => one.name === trait?.port);
@@ -273,7 +275,7 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
       ? [{ kind: "http", ...health }]
       : service.ports.slice(0, quorum ? 0 : 1).map((port) => ({ kind: "tcp", ...at(port) }));
   const checks = planned.length > 0 ? planned : fallback;
-  const [first] = service.ports;
+  const first = service.ports.find(({ exposure }) => exposure === "public");
   // On loopback, Docker's proxy accepts connections as long as the container runs.
   if (first && ready.some(({ kind }) => kind === "manual-step")) {
     const whileWaiting: ReadyCheck = { kind: "tcp", host: "127.0.0.1", port: first.port };

@@ -2,7 +2,8 @@
 
 import { posix } from "node:path";
 import type { Finding } from "../../../config/findings.js";
-import type { Plan } from "../../plan/model/plan.js";
+import { appliedPlan, type Plan } from "../../plan/model/plan.js";
+import type { UpdateRule } from "../../rules/rule.js";
 import { serviceFinding, settingFinding } from "../plan/findings.js";
 import { deployedSides } from "../plan/needs.js";
 import { entriesBelow, entryAt, within } from "../plan/package/entries.js";
@@ -64,6 +65,27 @@ export function dataFindings(
     ),
   ];
 }
+
+export const dataSaved: UpdateRule = {
+  id: "wefe-data-unsaved",
+  severity: "error",
+  sparesDeployed: true,
+  holds:
+    "a new package may let a service write to one of its directories only if `accept` lists `wefe-directory-writable`",
+  source: "project rule: backups save only volumes",
+  check({ settings, plan: { networks }, status }, at) {
+    const { unsaved, package: planned } = networks.wefe ?? {};
+    const isDeployed = appliedPlan(status)?.networks.wefe?.package.sha256 === planned?.sha256;
+    if (!unsaved || isDeployed || settings.accept.includes("wefe-directory-writable")) return [];
+    return at(["wefe", "package"], {
+      message: "services can write to directories of the package, which no backup would have",
+      found: unsaved.join(", "),
+      allowed: "read-only mounts, and volumes",
+      remedy:
+        "mount each with :ro or replace it by a volume, and pin the edited package. If they hold only logs, add wefe-directory-writable to consortium:accept",
+    });
+  },
+};
 
 /** Reports what another package would do to the deployed data. A volume's name follows from its service and source. */
 export function packageChanges(deployed: Plan | undefined, planned: Plan): Finding[] {

@@ -4,7 +4,7 @@ import type { FiscoNode, FiscoPlan, FiscoSdk } from "../../fisco/plan/types.js";
 import type { Middleware } from "./services.js";
 import type { WefeAddresses } from "./settings.js";
 import { type DeployedSide, type SideService, unionMiddleware } from "./sides.js";
-import type { WefeContext } from "./types.js";
+import type { Logins, WefeContext } from "./types.js";
 
 /** The connection from a union's services to the chain: one node and the SDK files. */
 export interface UnionChain {
@@ -18,6 +18,9 @@ export interface FederationAddresses {
   readonly addressOf: (server: string) => string;
   /** Returns the address at which other owners reach a server. */
   readonly externalAddressOf: (server: string) => string;
+  /** The address that each server has in its Docker network. Other hosts have no route to it. */
+  readonly gateway: string;
+  readonly loginsOf: (side: DeployedSide) => Logins | undefined;
   /** The union, if this stack deploys it. */
   readonly union?: DeployedSide;
   readonly unionUrl: string;
@@ -31,19 +34,26 @@ const unionPath = "/union-service/";
 
 /** Resolves a federation's addresses from the stack file and the chain's plan. */
 export function resolveFederationAddresses(
-  { wefe, settings, placement }: WefeContext,
-  union: DeployedSide | undefined,
+  { wefe, settings, placement, packages }: WefeContext,
+  { union, gateway }: { readonly union: DeployedSide | undefined; readonly gateway: string },
   services: readonly SideService[],
   fisco: FiscoPlan | undefined,
 ): FederationAddresses {
   const { addressOf } = placement;
   const externalAddressOf = (server: string) => placement.externalAddress(server) ?? addressOf(server);
   const unionExisting = unionMiddleware(wefe);
-  if (!union) return { addressOf, externalAddressOf, unionExisting, unionUrl: wefe.union.url ?? "" };
+  const loginsOf = ({ name, server, defaultPasswords }: DeployedSide): Logins | undefined => {
+    if (defaultPasswords === undefined && packages.openWefeSides?.includes(name)) return undefined;
+    // A portal forwards requests to the manager on its own server.
+    const hasPublicManager = union?.server === server && union.defaultPasswords !== "changed";
+    return defaultPasswords === "changed" && !hasPublicManager ? "open" : "closed";
+  };
+  const common = { addressOf, externalAddressOf, gateway, loginsOf, unionExisting };
+  if (!union) return { ...common, unionUrl: wefe.union.url ?? "" };
   const unionUrl = `http://${endpoint(addressOf(union.server), publishedUnionPort(services))}${unionPath}`;
   const ownChain = unionExisting.chain === undefined ? fisco : undefined;
   const chain = ownChain && chainOf(ownChain, union.server, settings.fisco?.console?.agency);
-  return { addressOf, externalAddressOf, unionExisting, unionUrl, union, ...(chain ? { chain } : {}) };
+  return { ...common, unionUrl, union, ...(chain ? { chain } : {}) };
 }
 
 /** Returns the published port of the union service, by default 8086. */
@@ -77,6 +87,7 @@ export function addressesFor(side: DeployedSide, where: FederationAddresses): We
   const chain = side.side === "union" ? resolveHost("chain", side, where) : undefined;
   return {
     own: where.addressOf(side.server),
+    ...(where.loginsOf(side) === "closed" ? { closedAt: where.gateway } : {}),
     ...(chain === undefined ? {} : { chain }),
     unionUrl: where.unionUrl,
     ...(where.union ? { union: where.addressOf(where.union.server) } : {}),
@@ -96,10 +107,12 @@ export function resolveHost(
 ): string | undefined {
   const given = what === "own" ? undefined : side.existing[what];
   if (given !== undefined) return given;
-  if (what !== "mongo" && what !== "chain") return where.addressOf(side.server);
+  const local = where.loginsOf(side) === undefined ? where.addressOf(side.server) : where.gateway;
+  if (what !== "mongo" && what !== "chain") return local;
   const ofUnion = where.unionExisting[what];
   if (ofUnion !== undefined) return ofUnion;
   if (what === "chain" && where.chain) return where.chain.node.address;
+  if (what === "mongo" && where.union?.server === side.server) return local;
   if (where.union) return what === "mongo" ? where.addressOf(where.union.server) : undefined;
   return hostOf(where.unionUrl) ?? where.addressOf(side.server);
 }

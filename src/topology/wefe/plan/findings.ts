@@ -27,8 +27,7 @@ export const wefePlanRules = [
   {
     id: "wefe-network",
     severity: "error",
-    holds:
-      "the Docker network must have a subnet, and each service must use that network or the host network",
+    holds: "the Docker network must have a subnet, and each of WeFe's services must use that network",
     source: "WeFe deployment manual, 7.12",
   },
   {
@@ -105,7 +104,7 @@ export const wefePlanRules = [
     id: "wefe-port-address",
     severity: "error",
     holds:
-      "a port must be published on all addresses or on a loopback address. A data service may also use its server's address",
+      "a port must be published on all addresses or on a loopback address. A data service may use any address at which the other services can reach it",
     source: "project rule: any other address is specific to one machine",
   },
   {

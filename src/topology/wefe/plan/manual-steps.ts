@@ -1,8 +1,10 @@
 import { endpoint } from "../../../runtime/endpoint.js";
 import type { FederationAddresses } from "./addresses.js";
 import { rootOrganizationId } from "./root-organization.js";
+import type { ServicePlan } from "./service.js";
 import type { DeployedSide } from "./sides.js";
-import type { WefeManualStep } from "./types.js";
+import { tunnelCommand, tunnelPort } from "./tunnel.js";
+import type { WefeContext, WefeManualStep } from "./types.js";
 
 /**
  * Returns the manual setup steps, in order. WeFe stores these settings in databases behind its web UI. Only steps from
@@ -23,8 +25,45 @@ export function manualSteps(
     ]);
 }
 
-/** Returns the login page of the member on this server. */
-export const portalOf = (address: string) => `http://${endpoint(address, 80)}/portal/login`;
+/** The websites with a public password, by service. */
+const loginPages: Readonly<Record<string, { readonly path: string; readonly user: string }>> = {
+  "iam-portal-web": { path: "/portal/login", user: "superAdmin" },
+  "wefe-manager-website": { path: "/manager-website/", user: "the administrator" },
+};
+
+/** Returns the steps that open the portals and the manager to other hosts. They precede all other steps. */
+export function passwordSteps(
+  { settings }: WefeContext,
+  planned: readonly ServicePlan[],
+  where: FederationAddresses,
+): WefeManualStep[] {
+  return planned.flatMap(({ origin: { side, catalogue, part }, service }) => {
+    const page = loginPages[catalogue.name];
+    const port = service.ports.find(({ port, target = port }) => target === 80) ?? service.ports[0];
+    if (!page || !port || part !== "main" || where.loginsOf(side) !== "closed") return [];
+    const of = side.name;
+    const path = side.side === "union" ? "wefe.union" : `wefe.members.${of}`;
+    return [
+      {
+        of,
+        where: "A terminal on your machine",
+        what: "Open an SSH tunnel with this command, and keep it running during the next step.",
+        value: tunnelCommand(settings, side.server, port),
+      },
+      {
+        of,
+        where: `http://127.0.0.1:${tunnelPort}${page.path}`,
+        what: `Log in as ${page.user}, and change the password of every account that the package has created. Then close the tunnel.`,
+      },
+      {
+        of,
+        where: `The stack file, ${path}`,
+        what: "Add this line and run pulumi up, which opens the login to other hosts. Then generate the firewall rules again.",
+        value: "defaultPasswords: changed",
+      },
+    ];
+  });
+}
 
 function rootOrganizationStep({ name, rootOrganization }: DeployedSide): WefeManualStep[] {
   if (rootOrganization === undefined) return [];
@@ -51,7 +90,6 @@ function memberSteps(
   const add = (where: string, what: string, value?: string) =>
     steps.push({ of: name, where, what, ...(value === undefined ? {} : { value }) });
 
-  add(portalOf(own), "Log in as superAdmin and change the default password, which is public.");
   for (const app of apps)
     add(
       "IAM, application list",
@@ -87,7 +125,11 @@ function memberSteps(
     );
   }
   if (parts.includes("visualfl"))
-    add(systemSettings, "Set the address of the visual federated learning service.", endpoint(own, 10_002));
+    add(
+      systemSettings,
+      "Set the address of the visual federated learning service.",
+      "http://host.service:10002",
+    );
   add(
     "Board, 企业设置 (enterprise settings)",
     "Set Gateway Uri to this value. Then join the federation, which registers the member with the union.",

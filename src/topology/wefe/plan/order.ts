@@ -1,7 +1,6 @@
 import type { Finding } from "../../../config/findings.js";
 import type { PlannedPort, ReadyCheck } from "../../plan/model/service.js";
 import { byName } from "../../plan/names.js";
-import { portalOf } from "./manual-steps.js";
 import { keyFinding } from "./package/findings.js";
 import { wefeStages } from "./services.js";
 import { unionClients } from "./settings.js";
@@ -93,14 +92,15 @@ function findCycle(after: Readonly<Record<string, readonly string[]>>): readonly
  * @param own the address of the service's server
  */
 export function readyChecks(
-  { catalogue, part, vendor }: SideService,
+  { catalogue, part }: SideService,
   ports: readonly PlannedPort[],
   own: string,
 ): ReadyCheck[] {
   const { health } = catalogue;
   const requested = part === "main" ? ports.find(({ port }) => port === health.port) : undefined;
   if (health.kind === "joined" && part === "main") {
-    const message = `waits for the member to join: log in at ${portalOf(own)}, and follow pulumi stack output byHand. If it has joined, check the union and this service's log`;
+    const message =
+      "waits for the member to join: follow pulumi stack output byHand. If it has joined, check the union and this service's log";
     return [
       {
         kind: "manual-step",
@@ -118,8 +118,8 @@ export function readyChecks(
     const { path, matches } = health;
     return [{ kind: "http", ...at, path, ...(matches === undefined ? {} : { matches }) }];
   }
-  // Data services start first. Containers on the same server connect to them at the server's address.
-  const checkInside = catalogue.stage === "data" && vendor.attachment.kind === "bridge";
+  // Data services start first. Containers on the same server connect to their published ports.
+  const checkInside = catalogue.stage === "data" && port.exposure !== "loopback";
   const tcp: ReadyCheck = { kind: "tcp", ...at };
   return checkInside ? [tcp, { kind: "inside", ...at }] : [tcp];
 }

@@ -111,14 +111,14 @@ describe("properties", () => {
                 `${name}-wefe-board-service`,
                 `${name}-wefe-gateway`,
               ]),
-              // Chain and union services that connect to their own server. MongoDB connects to no other service.
+              // Chain and union services that connect to the chain.
               ...["fisco-console", "node0", "node1", "union-wefe-blockchain-data-sync"],
-              ...["union-wefe-manager-service", "union-wefe-manager-website", "union-wefe-union-service"],
+              ...["union-wefe-manager-service", "union-wefe-union-service"],
             ].sort(),
           );
           // Only the union's own services listen on the union's address or are probed at it.
           expect(changedIn(before, after, listens).filter((name) => name.startsWith("member"))).toEqual([]);
-          expect(changedIn(before, after, listens)).toContain("union-mongo");
+          expect(changedIn(before, after, listens)).toContain("union-wefe-union-service");
         },
       ),
       { numRuns: 5 },

@@ -65,14 +65,14 @@ test("a service uses its Compose settings, capped at its share of the server's r
     command: ["wefe-board-service"],
     env: { TZ: "Asia/Shanghai", JAVA_OPTS: "-Xms256m -Xmx1024m" },
     hosts: {
-      "mysql.service": "10.0.0.2",
-      "redis.service": "10.0.0.2",
-      "clickhouse.service": "10.0.0.2",
-      "host.service": "10.0.0.2",
+      "mysql.service": "172.30.0.1",
+      "redis.service": "172.30.0.1",
+      "clickhouse.service": "172.30.0.1",
+      "host.service": "172.30.0.1",
     },
     // The Compose file's 2 GiB limit applies, because it is below the service's 4 GiB share of 32 GiB.
     limits: { memoryMiB: 2048, cpus: 1.5, cpuWeight: 192, openFiles: 16_384 },
-    ports: [{ name: "tcp-8084", port: 8084, target: 8080, exposure: "public", address: "0.0.0.0" }],
+    ports: [{ name: "tcp-8084", port: 8084, target: 8080, exposure: "bridge", address: "172.30.0.1" }],
     bridge: { network: "prod-wefe", aliases: ["wefe-board-service"] },
     stopSeconds: 10,
     binds: [
@@ -89,7 +89,7 @@ test("a service uses its Compose settings, capped at its share of the server's r
   expect(serviceOf(plan, "alpha-mysql")).toMatchObject({
     role: "wefe-data",
     stopSeconds: 60,
-    ports: [{ name: "tcp-3306", port: 3306, exposure: "private", address: "10.0.0.2" }],
+    ports: [{ name: "tcp-3306", port: 3306, exposure: "bridge", address: "172.30.0.1" }],
   });
   expect(serviceOf(plan, "alpha-wefe-flow").phase).toBe("wefe-follower");
   expect(serviceOf(plan, "alpha-iam-portal-web").role).toBe("wefe-website");
@@ -196,7 +196,7 @@ describe("SDK certificate location", () => {
     expect(serviceOf(plan, "union-wefe-union-service").hosts).toEqual({
       "mongodb.service": "10.9.9.8",
       "fisco.service": "10.9.9.9",
-      "host.service": "10.0.0.1",
+      "host.service": "172.30.0.1",
     });
     expect(plan.services.some(({ name }) => name === "union-mongo")).toBe(false);
   });
@@ -542,8 +542,15 @@ describe("a file that is changed for one service", () => {
   });
 });
 
+const openUnion = { server: "u1", defaultPasswords: "changed" } as const;
+
 test("only the flows in WeFe's documentation are allowed from other servers", async () => {
-  const { plan } = await planOf(wefeStack({ members: { alpha: { server: "m1" }, beta: { server: "m2" } } }));
+  const { plan } = await planOf(
+    wefeStack({
+      union: openUnion,
+      members: { alpha: { server: "m1", defaultPasswords: "changed" }, beta: { server: "m2" } },
+    }),
+  );
   expect(
     flowsOutput(plan.flows)
       .filter(({ from }) => from.length > 0)
@@ -556,7 +563,6 @@ test("only the flows in WeFe's documentation are allowed from other servers", as
     ["u1", 8085, ["m1", "m2"]],
     ["u1", 8086, ["clients", "m1", "m2"]],
     ["m1", 80, ["clients"]],
-    ["m2", 80, ["clients"]],
     ["u1", 85, ["m1", "m2"]],
   ]);
   expect(plan.servers.map(({ name, dials }) => [name, dials])).toEqual([
@@ -611,7 +617,9 @@ test("without the package, only the chain is planned", () => {
 });
 
 test("a member of another owner may connect to the union and to the gateways, and changes no service", async () => {
-  const { plan } = await planOf(wefeStack({ partners: { beta: { address: "203.0.113.7" } } }));
+  const { plan } = await planOf(
+    wefeStack({ union: openUnion, partners: { beta: { address: "203.0.113.7" } } }),
+  );
   const open = firewallsOf(plan, { operator: [], clients: ["192.0.2.0/24"] }).flatMap(
     ({ server, services }) =>
       services.flatMap(({ port, from }) =>
@@ -619,5 +627,5 @@ test("a member of another owner may connect to the union and to the gateways, an
       ),
   );
   expect(open).toEqual(["m1:50052", "u1:85", "u1:8085", "u1:8086"]);
-  expect(plan.services).toEqual((await planOf(wefeStack())).plan.services);
+  expect(plan.services).toEqual((await planOf(wefeStack({ union: openUnion }))).plan.services);
 });

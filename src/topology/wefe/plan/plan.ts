@@ -1,8 +1,9 @@
 import { parseCpuType } from "../../../config/cpu-type.js";
 import type { Finding } from "../../../config/findings.js";
 import { wefeHardware } from "../../../config/wefe/tiers.js";
+import { gatewayOf } from "../../../protocols/formats/ipv4.js";
 import type { NetworkPart, NetworkPlanner } from "../../network-type.js";
-import type { Networks } from "../../plan/model/plan.js";
+import type { Networks, PlannedPartner } from "../../plan/model/plan.js";
 import type { PlannedBridge } from "../../plan/model/server.js";
 import { byName, sortedEntries } from "../../plan/names.js";
 import { mergedSecrets } from "../../plan/package-secrets.js";
@@ -12,7 +13,7 @@ import { type FederationAddresses, resolveFederationAddresses } from "./addresse
 import { contractFilesOf } from "./contract-files.js";
 import { contractsAction } from "./contracts.js";
 import { serviceFinding, settingFinding } from "./findings.js";
-import { manualSteps } from "./manual-steps.js";
+import { manualSteps, passwordSteps } from "./manual-steps.js";
 import { cycleFindings, orderOf } from "./order.js";
 import { packageFinding } from "./package/findings.js";
 import { type NeededVendorImage, vendorImageFindings } from "./package/images.js";
@@ -38,12 +39,6 @@ export function wefePlanner(context: WefeContext): NetworkPlanner {
   return { claimPorts: () => claimPorts(context), plan: (before) => wefePart(context, before) };
 }
 
-/** The ports that another owner's member connects to: the other members' gateways, and the union. */
-const partnerPorts = [
-  ...["gateway", "union", "manager"].map((port) => ({ role: "wefe-service", port })),
-  { role: "wefe-website", port: "manager-pages" },
-];
-
 /** The port of a gateway for other members. */
 const gatewayPort = 50_052;
 
@@ -62,11 +57,13 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
   const sides = deployedSidesOf(context);
   const found = servicesOf(context);
   const union = sides.find(({ side }) => side === "union");
-  const where = resolveFederationAddresses(context, union, found, fisco);
-  const withoutFiles = found.map((one) => planService(context, one, where));
-  const planned = withFiles(vendorPackage.files, withoutFiles, where);
   const servers = [...new Set(sides.map(({ server }) => server))].sort(byName);
   const subnet = planBridges(context, servers);
+  // Without a subnet, the plan has an error and is never applied.
+  const gateway = gatewayOf(subnet.bridges[0]?.subnet ?? "192.0.2.0/24");
+  const where = resolveFederationAddresses(context, { union, gateway }, found, fisco);
+  const withoutFiles = found.map((one) => planService(context, one, found, where));
+  const planned = withFiles(vendorPackage.files, withoutFiles, where);
   const known = knownCredentials(vendorPackage);
   const services = planned.map(({ service }) => hideInService(service, known));
   const roots = rootOrganizationsOf(sides, found);
@@ -79,14 +76,18 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
   });
   const url = where.unionUrl;
   const namedMembers = roots.named.map(({ member }) => member);
+  const unsaved = planned
+    .flatMap(({ findings }) => findings)
+    .flatMap(({ rule, found }) => (rule === "wefe-directory-writable" && found) || []);
   const federation: WefePlan = {
     package: { path: wefe.package.path, sha256: vendorPackage.files.digest },
-    union: union ? { ...sidePlan(union, found), kind: "placed", url } : { kind: "there", url },
-    members: sides.filter(({ side }) => side === "member").map((side) => sidePlan(side, found)),
+    union: union ? { ...sidePlan(union, found, where), kind: "placed", url } : { kind: "there", url },
+    members: sides.filter(({ side }) => side === "member").map((side) => sidePlan(side, found, where)),
     placements: placements.map(({ shown }) => shown),
     changes: [...subnet.changes, ...planned.flatMap(({ changes }) => changes)].map(hideInChange),
     rootOrganizations: roots.named,
-    byHand: manualSteps(sides, where, namedMembers),
+    byHand: [...passwordSteps(context, planned, where), ...manualSteps(sides, where, namedMembers)],
+    ...(unsaved.length === 0 ? {} : { unsaved: [...new Set(unsaved)] }),
     memorySettings: planned.flatMap(({ service, sources }) =>
       mountedMemorySettings(vendorPackage.files, service.name, sources),
     ),
@@ -104,7 +105,7 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
     partners: sortedEntries(wefe.partners ?? {}).map(([name, { address }]) => ({
       name,
       sources: [address],
-      dials: partnerPorts,
+      dials: partnerPorts(planned),
       endpoints: Object.keys(wefe.members).length > 0 ? [{ address, port: gatewayPort }] : [],
     })),
     findings: [
@@ -126,12 +127,27 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
   };
 }
 
+/** Returns the ports that another owner's member connects to: the same as this stack's members. */
+function partnerPorts(planned: readonly ServicePlan[]): PlannedPartner["dials"] {
+  const ports = planned.flatMap(({ service: { role, ports } }) =>
+    ports.flatMap(({ name, callers = [] }) =>
+      callers.some((one) => one !== "clients") ? { role, port: name } : [],
+    ),
+  );
+  return [...new Map(ports.map((one) => [one.port, one])).values()];
+}
+
 /** Checks whether a service needs chain consensus and the deployed contracts to start. */
 function looksUpContracts({ catalogue, part }: SideService): boolean {
   return part === "main" && catalogue.needs.includes("chain");
 }
 
-function sidePlan(side: DeployedSide, found: readonly SideService[]): WefeSidePlan {
+function sidePlan(
+  side: DeployedSide,
+  found: readonly SideService[],
+  where: FederationAddresses,
+): WefeSidePlan {
+  const logins = where.loginsOf(side);
   const own = found.filter((one) => one.side.name === side.name);
   return {
     side: side.side,
@@ -141,6 +157,7 @@ function sidePlan(side: DeployedSide, found: readonly SideService[]): WefeSidePl
     row: wefeHardware(side.tier, side.side),
     services: own.map(({ name }) => name),
     optional: own.filter(({ catalogue }) => catalogue.part !== "always").map(({ name }) => name),
+    ...(logins && { logins }),
   };
 }
 

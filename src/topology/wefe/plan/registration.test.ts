@@ -24,7 +24,7 @@ test("the exporter accepts a gateway that waits for its member", async () => {
   const files = plan.services.find(({ name }) => name === "exporter-m1")?.files ?? [];
   const [config] = files.flatMap(({ source }) => (source.kind === "text" ? JSON.parse(source.text) : []));
   expect(config.services.filter((one: object) => "whileWaiting" in one)).toMatchObject([
-    { name: "alpha-wefe-gateway", whileWaiting: { kind: "tcp", host: "127.0.0.1", port: 50051 } },
+    { name: "alpha-wefe-gateway", whileWaiting: { kind: "tcp", host: "127.0.0.1", port: 50052 } },
   ]);
 });
 

@@ -1,11 +1,9 @@
 import type { Finding } from "../../../config/findings.js";
 import { wefeLimits } from "../../../config/wefe/tiers.js";
-import { endpoint } from "../../../runtime/endpoint.js";
 import { containerOf, openFilesFor } from "../../plan/context.js";
 import type {
   Healthcheck,
   Limits,
-  PlannedPort,
   PlannedService,
   PlannedVolume,
   VolumeMount,
@@ -17,7 +15,8 @@ import { privilegeFindings } from "../rules/privileges.js";
 import { type FederationAddresses, resolveHost } from "./addresses.js";
 import { serviceFinding } from "./findings.js";
 import { readyChecks } from "./order.js";
-import type { VendorPort, VendorService } from "./package/types.js";
+import type { VendorService } from "./package/types.js";
+import { aliasOf, bindingFindings, portsOf } from "./ports.js";
 import { oldArmImages, type WefeStage, wefeHostNames } from "./services.js";
 import type { SideService } from "./sides.js";
 import type { WefeChange, WefeContext } from "./types.js";
@@ -47,18 +46,25 @@ export function bridgeName(stack: string): string {
 }
 
 /** Plans one service of the package on one server. {@link withFiles} adds its files. */
-export function planService(context: WefeContext, one: SideService, where: FederationAddresses): ServicePlan {
+export function planService(
+  context: WefeContext,
+  one: SideService,
+  all: readonly SideService[],
+  where: FederationAddresses,
+): ServicePlan {
   const { side, catalogue, vendor, name } = one;
   const image = imageOf(context, one);
-  const hosts = hostsOf(one, where);
-  const ports = portsOf(one, where);
+  const hosts = hostsOf(one, all, where);
+  const published = portsOf(one, where);
+  const ports = published.ports.map(({ planned }) => planned);
+  const rebound = published.ports.filter(({ from, to }) => from !== to);
   const { role, phase } = roles[catalogue.stage];
   const stopSeconds =
     catalogue.stage === "data" ? Math.max(vendor.stopSeconds, dataStopSeconds) : vendor.stopSeconds;
   const limits = limitsOf(one);
   const healthcheck =
     limits.reservedMiB === undefined ? healthcheckOf(vendor) : killedFirst(healthcheckOf(vendor));
-  const network = networkOf(context, one);
+  const network = networkOf(context, one, where);
   return {
     origin: one,
     service: {
@@ -74,21 +80,26 @@ export function planService(context: WefeContext, one: SideService, where: Feder
       hosts: hosts.hosts,
       volumes: volumesOf(context, one),
       files: [],
-      ports: ports.ports,
+      ports,
       limits,
       stopSeconds,
       ...(network.bridge ? { bridge: network.bridge } : {}),
       ...(healthcheck ? { healthcheck } : {}),
       ...(Object.keys(vendor.options).length === 0 ? {} : { options: vendor.options }),
       ready: [
-        ...readyChecks(one, ports.ports, context.placement.addressOf(side.server)),
+        ...readyChecks(one, ports, context.placement.addressOf(side.server)),
         ...(one.part === "main" ? catalogue.checks : []),
       ],
     },
-    changes: [...image.changes, ...hosts.changes, ...ports.changes],
+    changes: [
+      ...image.changes,
+      ...hosts.changes,
+      ...rebound.map((port) => change(one, `ports.${port.planned.port}`, port)),
+    ],
     findings: [
       ...hosts.findings,
-      ...ports.findings,
+      ...published.findings,
+      ...bindingFindings(one, { all, files: context.vendorPackage.files }, where),
       ...network.findings,
       ...platformOf(context, one),
       ...privilegeFindings(vendor, context.wefe.package),
@@ -121,12 +132,15 @@ function imageOf({ settings }: WefeContext, one: SideService) {
   return { name: replacement, changes: [change(one, "image", { from: vendor.image, to: replacement })] };
 }
 
-function hostsOf(one: SideService, where: FederationAddresses) {
+function hostsOf(one: SideService, all: readonly SideService[], where: FederationAddresses) {
   const { vendor, side } = one;
   const hosts: Record<string, string> = {};
   const changes: WefeChange[] = [];
   const findings: Finding[] = [];
+  const aliases = all.flatMap((other) => (other.side.server === side.server && aliasOf(other, where)) || []);
   for (const [name, written] of Object.entries(vendor.hosts)) {
+    // A host entry would hide the alias.
+    if (aliases.includes(name)) continue;
     const key = `extra_hosts.${name}`;
     const target = wefeHostNames.get(name) ?? (written === "host-gateway" ? "own" : undefined);
     const address = target && resolveHost(target, side, where);
@@ -145,53 +159,6 @@ function hostsOf(one: SideService, where: FederationAddresses) {
       );
   }
   return { hosts, changes, findings };
-}
-
-function portsOf(one: SideService, where: FederationAddresses) {
-  const { vendor, side, catalogue } = one;
-  const own = where.addressOf(side.server);
-  const changes: WefeChange[] = [];
-  const findings: Finding[] = [];
-  // On the host network Docker publishes no ports: the service binds them itself.
-  const published = vendor.attachment.kind === "bridge" ? vendor.ports : [];
-  const ports = published.map((port): PlannedPort => {
-    const name = catalogue.portNames[port.published] ?? port.name ?? `tcp-${port.published}`;
-    const { exposure, address } = portBinding(one, port, own);
-    if (address !== (port.address ?? "0.0.0.0")) {
-      const from = endpoint(port.address ?? "0.0.0.0", port.published);
-      changes.push(change(one, `ports.${port.published}`, { from, to: endpoint(address, port.published) }));
-      if (catalogue.stage !== "data")
-        findings.push(
-          serviceFinding("wefe-port-address", vendor, "ports", {
-            message: `${vendor.name} is published on a machine-specific address`,
-            found: from,
-            allowed: "all addresses, or a loopback address",
-            remedy: `remove the address from the compose file: ${port.published}:${port.target}`,
-          }),
-        );
-    }
-    return {
-      name,
-      port: port.published,
-      exposure,
-      address,
-      ...(port.target === port.published ? {} : { target: port.target }),
-    };
-  });
-  return { ports, changes, findings };
-}
-
-/** Returns a port's binding: the server's address for data services, otherwise as in the vendor's file. */
-function portBinding(
-  { catalogue }: SideService,
-  { address }: VendorPort,
-  own: string,
-): Pick<PlannedPort, "exposure" | "address"> {
-  if (catalogue.stage === "data") return { exposure: "private", address: own };
-  if (address === undefined || address === "0.0.0.0" || address === "::")
-    return { exposure: "public", address: "0.0.0.0" };
-  if (/^127\./.test(address)) return { exposure: "loopback", address };
-  return { exposure: "private", address: own };
 }
 
 /** Plans a volume for each data source of a service. A compose file may mount one source at several paths. */
@@ -247,10 +214,12 @@ function killedFirst(vendor: Healthcheck | undefined): Healthcheck {
   return { test: [...prefix, "true"], intervalSeconds: 15, timeoutSeconds: 30, retries: 3, startSeconds: 0 };
 }
 
-function networkOf(context: WefeContext, { vendor }: SideService) {
+function networkOf(context: WefeContext, one: SideService, where: FederationAddresses) {
+  const { vendor } = one;
   const { attachment } = vendor;
   if (attachment.kind === "bridge") {
     const aliases = new Set([vendor.name, vendor.containerName ?? vendor.name, ...attachment.aliases]);
+    aliases.add(aliasOf(one, where) ?? vendor.name);
     return { bridge: { network: bridgeName(context.stack), aliases: [...aliases] }, findings: [] };
   }
   if (attachment.kind === "host") return { findings: [] };
@@ -259,7 +228,7 @@ function networkOf(context: WefeContext, { vendor }: SideService) {
       serviceFinding("wefe-network", vendor, "network_mode", {
         message: `${vendor.name} has no network`,
         found: "none",
-        allowed: "the package's network, or host",
+        allowed: "the package's network",
         remedy: "remove network_mode",
       }),
     ],

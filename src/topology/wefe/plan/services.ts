@@ -5,6 +5,7 @@
  */
 import type { WefeSettings } from "../../../config/wefe/schema.js";
 import type { WefeSide } from "../../../config/wefe/tiers.js";
+import type { Caller } from "../../plan/model/role-traits.js";
 import type { ReadyCheck } from "../../plan/model/service.js";
 import { dataSyncCaughtUp } from "./registration.js";
 
@@ -44,8 +45,12 @@ export interface WefeService {
   readonly health: WefeHealth;
   /** Further readiness checks, which do not depend on a port. */
   readonly checks: readonly ReadyCheck[];
-  /** Names of the published ports that have known callers, by port number. The role traits list those callers. */
+  /** Names of published ports, by port number. */
   readonly portNames: Readonly<Record<number, string>>;
+  /** The callers on other hosts, by port number. Only the side's own server reaches any other port. */
+  readonly remotePorts: Readonly<Record<number, readonly Caller[]>>;
+  /** Set if it has no password, and the federation needs it. Other remote ports wait for `defaultPasswords: changed`. */
+  readonly opensAtOnce?: true;
   /** Its data directory in the official image, then in Bitnami's. One of them must be on a volume. */
   readonly dataPaths: readonly string[];
   /** The property that names a directory of user data. */
@@ -53,10 +58,7 @@ export interface WefeService {
 }
 
 /** The properties that have a default. */
-type Details = Pick<
-  WefeService,
-  "architectures" | "needs" | "health" | "checks" | "portNames" | "dataPaths" | "dataProperty"
->;
+type Details = Omit<WefeService, "name" | "side" | "part" | "stage">;
 
 const defaults: Details = {
   architectures: ["amd64", "arm64"],
@@ -64,6 +66,7 @@ const defaults: Details = {
   health: { kind: "tcp" },
   checks: [],
   portNames: {},
+  remotePorts: {},
   dataPaths: [],
 };
 
@@ -90,6 +93,13 @@ const visualfl = entryFactory("member", "visualfl", { architectures: ["amd64"] }
 /** Accounts are in MySQL (WeFe deployment manual, 7.5). The use of redis and nacos is assumed. */
 const accountStores = ["mysql", "redis", "nacos"];
 
+const users = ["clients"];
+const members = ["wefe-service"];
+const portals = ["wefe-website"];
+
+/** The cluster manager and the workers, which share one address. Other members' trainers connect to the workers. */
+const visualflPorts = [10_001, ...Array.from({ length: 100 }, (_, at) => 12_000 + at)];
+
 const uploads = "wefe.file.upload.dir";
 
 /** All services, grouped as `upstart --center` and `--member` list them (WeFe deployment manual, 6.1). */
@@ -106,12 +116,21 @@ export const wefeServices: readonly WefeService[] = [
       port: 8086,
     },
     portNames: { 8086: "union" },
+    remotePorts: { 8086: [...members, ...users] },
+    opensAtOnce: true,
   }),
   // Stops permanently at the first block that it cannot process (InitListener.java, DataSyncTask.java).
   union("services", "wefe-blockchain-data-sync", { needs: ["mongo", "chain"], checks: [dataSyncCaughtUp] }),
   // Exits if a contract is missing (BlockChainConfig.java).
-  union("services", "wefe-manager-service", { needs: ["mongo", "chain"], portNames: { 8085: "manager" } }),
-  union("websites", "wefe-manager-website", { portNames: { 85: "manager-pages" } }),
+  union("services", "wefe-manager-service", {
+    needs: ["mongo", "chain"],
+    portNames: { 8085: "manager" },
+    remotePorts: { 8085: portals },
+  }),
+  union("websites", "wefe-manager-website", {
+    portNames: { 85: "manager-pages" },
+    remotePorts: { 85: portals },
+  }),
 
   member("data", "mysql", { dataPaths: ["/var/lib/mysql", "/bitnami/mysql/data"] }),
   member("data", "clickhouse", { dataPaths: ["/var/lib/clickhouse", "/bitnami/clickhouse"] }),
@@ -133,6 +152,8 @@ export const wefeServices: readonly WefeService[] = [
     // MemberCache.java
     health: { kind: "joined", port: 50_052, words: "member information has not been initialized" },
     portNames: { 50051: "gateway-internal", 50052: "gateway" },
+    remotePorts: { 50052: [...members, ...users] },
+    opensAtOnce: true,
   }),
   // Waits until the board has generated the member ID (flow/assembly/scripts/service.sh).
   member("followers", "wefe-flow", {
@@ -141,17 +162,28 @@ export const wefeServices: readonly WefeService[] = [
     health: { kind: "http", path: "/service/alive", port: 5000 },
   }),
   member("websites", "iam-web"),
-  member("websites", "iam-portal-web", { portNames: { 80: "portal" } }),
+  member("websites", "iam-portal-web", {
+    portNames: { 80: "portal" },
+    remotePorts: { 80: users, 443: users },
+  }),
   member("websites", "wefe-board-website"),
 
-  serving("services", "wefe-serving-service", { portNames: { 8083: "serving" }, dataProperty: uploads }),
+  serving("services", "wefe-serving-service", {
+    portNames: { 8083: "serving" },
+    remotePorts: { 8083: users },
+    dataProperty: uploads,
+  }),
   serving("websites", "wefe-serving-website"),
-  fusion("services", "wefe-fusion-service", { dataProperty: uploads }),
+  // In WeFe 2.x, members intersect their sets on this port.
+  fusion("services", "wefe-fusion-service", { remotePorts: { 11021: members }, dataProperty: uploads }),
   fusion("websites", "wefe-fusion-website"),
-  flsql("services", "wefe-tee-attestation"),
-  flsql("services", "wefe-tee-server"),
-  flsql("followers", "wefe-flsql-service", { portNames: { 51053: "query" } }),
-  visualfl("services", "wefe-visualfl-service"),
+  // Members share one member's TEE (WeFe federated SQL manual, 7).
+  flsql("services", "wefe-tee-attestation", { remotePorts: { 51051: members } }),
+  flsql("services", "wefe-tee-server", { remotePorts: { 51052: members } }),
+  flsql("followers", "wefe-flsql-service", { portNames: { 51053: "query" }, remotePorts: { 51053: users } }),
+  visualfl("services", "wefe-visualfl-service", {
+    remotePorts: Object.fromEntries(visualflPorts.map((port) => [port, members])),
+  }),
 ];
 
 /** Returns the services of a union or a member, in stage order. */
@@ -185,17 +217,3 @@ export const oldArmImages: Readonly<Record<string, string>> = {
   mongo: "wefe/mongo:4.2.20",
   clickhouse: "wefe/bitnami/clickhouse:22.3.20",
 };
-
-/** The default logins of every WeFe installation. WeFe's manuals publish their passwords. */
-export const defaultCredentials = [
-  {
-    of: "iam-portal-web",
-    username: "superAdmin",
-    change: "change the password in the portal after the first login",
-  },
-  {
-    of: "mysql",
-    username: "wefe",
-    change: "change the password in MySQL and in the package configuration of every service that uses it",
-  },
-] as const;

@@ -9,6 +9,8 @@ import type { PackageFiles } from "./package/types.js";
 export interface WefeAddresses {
   /** Server of this service. */
   readonly own: string;
+  /** The address of the optional components, while they are closed to other hosts. */
+  readonly closedAt?: string;
   /** The address of the chain node that the union's services connect to. Absent for members. */
   readonly chain?: string;
   /** `http://HOST:8086/union-service/`. */
@@ -89,8 +91,8 @@ export const wefeSettingsFiles: readonly WefeSettingsFile[] = [
   {
     service: "wefe-visualfl-service",
     file: "wefe-visualfl-service/config/standalone.yaml",
-    overlay: (file, text, { own }) =>
-      overlayYaml(file, text, [{ path: ["machines", "[]", "ip"], value: own }]),
+    overlay: (file, text, { own, closedAt = own }) =>
+      overlayYaml(file, text, [{ path: ["machines", "[]", "ip"], value: closedAt }]),
     source: "WeFe visual learning manual",
   },
 ];

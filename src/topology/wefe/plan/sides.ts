@@ -17,6 +17,7 @@ export interface DeployedSide {
   readonly existing: Readonly<Partial<Record<Middleware, string>>>;
   /** The name to give to IAM's root organisation. */
   readonly rootOrganization?: string;
+  readonly defaultPasswords: WefeSettings["union"]["defaultPasswords"];
 }
 
 /** The name of the union's side. */
@@ -26,20 +27,22 @@ export const unionName = "union";
 export function deployedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeSettings }): DeployedSide[] {
   const { union, members } = stack.wefe;
   const sides = sortedEntries(members).map(
-    ([name, { server, tier, optional, existing, rootOrganization }]): DeployedSide => ({
+    ([name, { server, tier, optional, existing, rootOrganization, defaultPasswords }]): DeployedSide => ({
       side: "member",
       name,
       server,
       tier: tier ?? commonTier(stack.tier),
       parts: optional,
       existing: present(existing),
+      defaultPasswords,
       ...(rootOrganization === undefined ? {} : { rootOrganization }),
     }),
   );
   if (union.server === undefined) return sides;
   const tier = union.tier ?? commonTier(stack.tier);
   const existing = unionMiddleware(stack.wefe);
-  return [{ side: "union", name: unionName, server: union.server, tier, parts: [], existing }, ...sides];
+  const { server, defaultPasswords } = union;
+  return [{ side: "union", name: unionName, server, tier, parts: [], existing, defaultPasswords }, ...sides];
 }
 
 /** Returns the union's existing middleware, whether or not this stack deploys the union. */

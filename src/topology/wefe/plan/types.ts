@@ -58,7 +58,14 @@ export interface WefeSidePlan {
   readonly services: readonly string[];
   /** Services of optional WeFe components. Their resource needs are not included in `row`. */
   readonly optional: readonly string[];
+  readonly logins?: Logins;
 }
+
+/**
+ * Whether other hosts reach a side's portal or manager, and its optional components. A side that was deployed with all
+ * ports open has no value, until the stack file sets `defaultPasswords`.
+ */
+export type Logins = "closed" | "open";
 
 /** The union. `placed`: this stack deploys it. `there`: it already exists, and only its URL is known. */
 export type WefeUnionPlan =
@@ -109,6 +116,8 @@ export interface WefePlan {
   readonly rootOrganizations: readonly WefeRootOrganization[];
   readonly changes: readonly WefeChange[];
   readonly byHand: readonly WefeManualStep[];
+  /** The writable mounts of package directories, as `source:path`. Absent if there is none. */
+  readonly unsaved?: readonly string[];
   /** Absent in the applied plans of 0.2.0. */
   readonly memorySettings?: readonly MemorySetting[];
 }
@@ -131,5 +140,7 @@ declare module "../../plan/model/plan.js" {
 declare module "../../plan/context.js" {
   interface Packages {
     readonly wefe?: VendorPackage;
+    /** The names of the deployed sides whose ports are all open. */
+    readonly openWefeSides?: readonly string[];
   }
 }

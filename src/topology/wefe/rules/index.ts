@@ -6,8 +6,8 @@ import { wefeNeeds } from "../../../config/wefe/tiers.js";
 import { isAir } from "../../../protocols/fisco/release.js";
 import type { Rule } from "../../rules/rule.js";
 import { sideRowName } from "../plan/needs.js";
-import { defaultCredentials } from "../plan/services.js";
 import { deployedSidesOf, servicesToDeploy } from "../plan/sides.js";
+import { defaultLogins } from "./passwords.js";
 import {
   memberName,
   memberServer,
@@ -54,29 +54,6 @@ export const hardware: Rule<WefeStack> = {
           }),
         ];
       });
-    });
-  },
-};
-
-/** The default logins are public and can only be changed manually, so the user must acknowledge this warning. */
-export const defaultLogins: Rule<WefeStack> = {
-  id: "wefe-default-credentials",
-  severity: "warning",
-  holds: "you must change WeFe's public default passwords manually, then accept this warning",
-  source: "WeFe deployment manual, 5; WeFe federated SQL manual, 6",
-  check(stack, at) {
-    return deployedSidesOf(stack).flatMap((side) => {
-      const created = new Set(servicesToDeploy(side).map(({ name }) => name));
-      const known = defaultCredentials.filter(({ of }) => created.has(of));
-      if (known.length === 0) return [];
-      return [
-        at(pathOf(side), {
-          message: "the deployment uses WeFe's public default logins until you change them",
-          found: known.map(({ of, username }) => `${username} of ${of}`).join(", "),
-          allowed: "private passwords",
-          remedy: `${known.map(({ of, change }) => `${of}: ${change}`).join("; ")}. Then accept wefe-default-credentials`,
-        }),
-      ];
     });
   },
 };

@@ -1,6 +1,8 @@
+import { appliedPlan } from "../../plan/model/plan.js";
 import { unknownServerViolation } from "../../rules/not-known.js";
-import { type Rule, repeated } from "../../rules/rule.js";
-import { deployedSidesOf, unionName } from "../plan/sides.js";
+import { type Rule, repeated, type UpdateRule } from "../../rules/rule.js";
+import { deployedSides } from "../plan/needs.js";
+import { type DeployedSide, deployedSidesOf, unionName } from "../plan/sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
 /** The union and every member must run on servers that the stack defines. */
@@ -100,24 +102,44 @@ export const memberName: Rule<WefeStack> = {
   },
 };
 
+function membersBesideUnion(sides: readonly DeployedSide[]): DeployedSide[] {
+  const union = sides.find(({ side }) => side === "union");
+  return sides.filter(({ side, server }) => side === "member" && server === union?.server);
+}
+
+/** The package addresses the services of both through `host.service`, so they cannot have separate Docker networks. */
+const sharing = ({ name, server }: DeployedSide) => ({
+  message:
+    "a member shares the union's server, so each can reach the other's databases and internal services",
+  found: `${name} on ${server}`,
+  allowed: "a separate server",
+  remedy: "give the member its own server, or add wefe-shared-server to consortium:accept",
+});
+
 /** WeFe recommends a separate server for the union, on which all members depend. */
 export const sharedServer: Rule<WefeStack> = {
   id: "wefe-shared-server",
   severity: "warning",
-  holds: "outside the trial tier, the union and members should run on different servers",
+  holds: "the union and members should run on different servers",
   source: "WeFe deployment manual, 3: separate servers are more stable and easier to maintain",
-  check(stack, at) {
-    const sides = deployedSidesOf(stack);
-    const union = sides.find(({ side }) => side === "union");
-    return sides
-      .filter(({ side, server, tier }) => side === "member" && server === union?.server && tier !== "trial")
-      .map((member) =>
-        at([...pathOf(member), "server"], {
-          message: "a member shares the server of the union, which all members depend on",
-          found: `${member.name} on ${member.server}`,
-          allowed: "a separate server",
-          remedy: "move the member to another server, or add wefe-shared-server to consortium:accept",
-        }),
-      );
+  check: (stack, at) =>
+    membersBesideUnion(deployedSidesOf(stack)).map((member) =>
+      at([...pathOf(member), "server"], sharing(member)),
+    ),
+};
+
+export const sharedNetwork: UpdateRule = {
+  id: "wefe-shared-network",
+  severity: "error",
+  sparesDeployed: true,
+  holds: "a new member may share the union's server only if `accept` lists `wefe-shared-server`",
+  source: "project rule: the services of one server share a Docker network",
+  check({ settings: { tier, wefe, accept }, status }, at) {
+    if (!wefe || accept.includes(sharedServer.id)) return [];
+    const applied = appliedPlan(status)?.networks.wefe;
+    const deployed = applied ? deployedSides(applied) : [];
+    return membersBesideUnion(deployedSidesOf({ tier, wefe }))
+      .filter(({ server }) => deployed.filter((one) => one.server === server).length < 2)
+      .map((member) => at([...pathOf(member), "server"], sharing(member)));
   },
 };

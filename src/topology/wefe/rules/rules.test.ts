@@ -8,13 +8,13 @@ import {
   armLevel,
   chainMissing,
   consoleMissing,
-  defaultLogins,
   existingAddress,
   hardware,
   noLoopback,
   partArchitecture,
   wefeStackRules,
 } from "./index.js";
+import { defaultLogins } from "./passwords.js";
 import {
   memberName,
   memberServer,
@@ -39,7 +39,10 @@ const url = "http://10.0.0.9:8086/union-service/";
 test("a valid federation has only the default credentials warning", () => {
   expect(
     runRules(wefeStackRules, stackWith()).map(({ rule, path, severity }) => [rule, path, severity]),
-  ).toEqual([["wefe-default-credentials", "wefe.members.alpha", "warning"]]);
+  ).toEqual([
+    ["wefe-default-credentials", "wefe.union", "warning"],
+    ["wefe-default-credentials", "wefe.members.alpha", "warning"],
+  ]);
 });
 
 test("every rule has a unique ID, a description and a source", () => {
@@ -85,7 +88,7 @@ test("unknown servers are reported", () => {
 });
 
 test.each([
-  { tier: "trial" as const, paths: [] },
+  { tier: "trial" as const, paths: ["wefe.members.alpha.server"] },
   { tier: "economy" as const, paths: ["wefe.members.alpha.server"] },
 ])("a union and a member that share a server in tier $tier produce findings at $paths", ({ tier, paths }) => {
   expect(pathsOf(sharedServer, stackWith({ members: { alpha: { server: "u1", tier } } }))).toEqual(paths);
@@ -211,11 +214,7 @@ describe("CPU architecture", () => {
   );
 });
 
-test("default logins are listed, except those of existing middleware", () => {
-  const found = (existing: object) =>
-    runRules([defaultLogins], stackWith({ members: { alpha: { server: "m1", existing } } })).map(
-      (one) => one.found,
-    );
-  expect(found({})).toEqual(["superAdmin of iam-portal-web, wefe of mysql"]);
-  expect(found({ mysql: "10.0.0.9" })).toEqual(["superAdmin of iam-portal-web"]);
+test("a side that has changed its passwords gets no warning", () => {
+  const members = { alpha: { server: "m1", defaultPasswords: "changed" } } as const;
+  expect(pathsOf(defaultLogins, stackWith({ members }))).toEqual(["wefe.union"]);
 });
