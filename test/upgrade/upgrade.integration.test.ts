@@ -54,6 +54,14 @@ async function stateMissingTls(stack: SimulatedStack): Promise<void> {
   await stack.pulumi("config", "set", "--path", "consortium:fabric.ordering.tls", "false");
 }
 
+/** Sees an update of a 2.9 chain without a committee refused, and adds the line that the error gives. */
+async function statePermissionControl(stack: SimulatedStack): Promise<void> {
+  // The error has only the last lines, which the outputs would fill.
+  const refused = stack.up("--suppress-outputs");
+  await expect(refused).rejects.toThrow("genesis: { permissionControl: true }");
+  await stack.pulumi("config", "set", "--path", "consortium:fisco.genesis.permissionControl", "true");
+}
+
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
 
@@ -62,6 +70,7 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
   { timeout },
   async (name) => {
     const { stack, lost } = await imported(name);
+    if (name.endsWith("/wefe")) await statePermissionControl(stack);
     if (name.endsWith("/kafka")) await stateMissingTls(stack);
     if (name.endsWith("/component")) {
       // Its settings are in the program, so commands read the applied ones.
@@ -106,6 +115,7 @@ test("one update both upgrades WeFe from 0.2.0 and moves it into a program", {
   tags: ["full"],
 }, async () => {
   const { stack, lost } = await imported("0.2.0/wefe");
+  await statePermissionControl(stack);
   await stack.useProgram(
     'import { Consortium } from "consortium";\nawait Consortium.fromStackFile("wefe");\n',
   );

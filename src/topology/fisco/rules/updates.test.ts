@@ -97,6 +97,9 @@ test.each([
 ] as const)("in 2.9, $state with permissionControl $stated gets the committee: $committee", (one) => {
   const input = { genesis: { permissionControl: one.stated } };
   expect(hasCommittee(planned(input).fisco, storedStatus(states[one.state]))).toBe(one.committee);
+  expect(refusals(input, states[one.state], "trial").map(({ remedy }) => remedy)).toEqual(
+    "remedy" in one ? [expect.stringContaining(one.remedy)] : [],
+  );
 });
 
 const limit = "flow_control.conn_outgoing_bw_limit_10.0.1.7";

@@ -1,7 +1,8 @@
 /** The rules of a chain that block only `validate` and updates. */
 
-import { defectsOf, isOlder, recommendedVersion } from "../../../protocols/fisco/release.js";
+import { defectsOf, isAir, isOlder, recommendedVersion } from "../../../protocols/fisco/release.js";
 import type { UpdateRule } from "../../rules/rule.js";
+import { hasCommittee } from "../changes/committee.js";
 import { deployedChain } from "../state.js";
 import { ignoredNodeConfig } from "./node-config.js";
 
@@ -54,4 +55,37 @@ const openChain: UpdateRule = {
   },
 };
 
-export const fiscoUpdateRules: readonly UpdateRule[] = [defectiveRelease, openChain, ignoredNodeConfig];
+const committeeStated: UpdateRule = {
+  id: "fisco-committee",
+  severity: "error",
+  holds:
+    "a 2.9 chain that runs without permission control must state `genesis.permissionControl`, and one that has it must keep it",
+  source: "project rule: a committee changes what a chain's clients may do",
+  check({ plan: { networks }, status }, at) {
+    const { fisco } = networks;
+    if (!fisco || isAir(fisco) || hasCommittee(fisco, status) === fisco.committee) return [];
+    if (fisco.committee === false)
+      return at(path, {
+        message:
+          "permission control cannot be turned off, because the admin account already governs the chain",
+        found: "false",
+        allowed: "true",
+        remedy: "set it to true. To act as that account in a console, run npx consortium sdk AGENCY --admin",
+      });
+    if (hasCommittee(fisco, status)) return [];
+    return at(path, {
+      message:
+        "any client can change this chain's members. With permission control, only the stack can change them, the system settings and the permissions; clients still deploy and call contracts",
+      found: "no value",
+      allowed: "true, or false to leave the chain's permissions as they are",
+      remedy: "add this line under consortium:fisco: genesis: { permissionControl: true }",
+    });
+  },
+};
+
+export const fiscoUpdateRules: readonly UpdateRule[] = [
+  defectiveRelease,
+  openChain,
+  committeeStated,
+  ignoredNodeConfig,
+];
