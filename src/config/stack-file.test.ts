@@ -125,6 +125,11 @@ test.each<[string, Record<string, string>, string[]]>([
     },
     ['Pulumi.yaml: config["consortium:ssh.user"]'],
   ],
+  [
+    "text that Pulumi turns into a number",
+    { "Pulumi.yaml": projectText('consortium:overrides.peer.env.GOGC: "200"') },
+    ['Pulumi.yaml: config["consortium:overrides.peer.env.GOGC"]'],
+  ],
   ["a program with its own settings", { "index.js": "Consortium.create('a', {})" }, ["tier"]],
   [
     "a program that passes them on",

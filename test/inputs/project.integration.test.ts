@@ -170,6 +170,7 @@ test.each<[string, Record<string, string>, unknown, string?]>([
   ["a type in another project", yaml("consortium:data: {type: string, value: delete}"), "rejected"],
   ["value and default", yaml("data: {value: a, default: b}", tier, "consortium"), "rejected"],
   ["a required key", yaml("data: {type: string}", tier, "consortium"), "rejected"],
+  ["a number as the project's name", yaml("", tier, "2026"), "rejected"],
   ["an empty key", yaml("consortium:data:"), "rejected"],
   ["a path through a text", yaml("consortium:overrides.peer.cpus.a: 1", peer), "rejected"],
   ["a malformed path", yaml("consortium:ssh.: a"), "rejected"],
@@ -200,6 +201,7 @@ test("the remedy of plain-secret encrypts each value, and changes no setting", {
 }, async () => {
   const settings = {
     ...referencedStack(),
+    accept: ["kafka-plaintext", "reference-unused"],
     backup: { password: "canary-0123456789" },
     overrides: { "peer0.org1.example.com": { env: { API_KEY: "canary 'a'\n$b", GOGC: "200" } } },
   };

@@ -61,6 +61,7 @@ test.each<[Settings, string[]]>([
   [{ ...env({ TOKEN_COLOR: "red" }), plainVariables: ["TOKEN_COLOR"] }, []],
   [{ ...cluster, ssh: { user: "a" }, docker: {} }, ["docker", "ssh"]],
   [{ ...cluster, monitoring: { retention: "24h" } }, ["monitoring.retention"]],
+  [{ ...cluster, fabric: { ...base.fabric, chaincodeSubnet: "10.9.0.0/24" } }, ["fabric.chaincodeSubnet"]],
   [{ monitoring: { server: "p1", externalPrometheus: true, labels: { a: "b" } } }, ["monitoring.labels"]],
   [{ overrides: { couchdb: { cpus: 1 }, peer: { cpus: 0.5 } } }, ["overrides.couchdb"]],
 ])("validate refuses in case %#", async (settings, paths) => {

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
+import { stringify } from "yaml";
 import { UsageError } from "../../operations/errors.js";
 import { findProject, nearest, programExport } from "../../operations/stack/project.js";
 import { checkoutPath } from "../../runtime/checkout.js";
@@ -60,11 +61,16 @@ export function projectFiles(directory: string): NewFiles {
   const main = existsSync(join(folder, "index.js")) ? "network.js" : "index.js";
   const files = {
     "Pulumi.yaml": [
-      `name: ${
-        basename(folder)
-          .replace(/[^\w.-]/g, "-")
-          .slice(0, 100) || "network"
-      }`,
+      // A name such as 2026 needs quotes.
+      stringify(
+        {
+          name:
+            basename(folder)
+              .replace(/[^\w.-]/g, "-")
+              .slice(0, 100) || "network",
+        },
+        { version: "1.1" },
+      ).trim(),
       "description: A consortium network",
       `main: ${main}`,
       "runtime:",

@@ -1,7 +1,10 @@
 /** `config:` in the project file, and how Pulumi merges it into a stack's (sdk/go/common/workspace/config.go). */
 import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { safeParse } from "zod";
 import { type Finding, formatPath, type Path } from "../findings.js";
+import { stackSchema } from "../schema.js";
+import { schemaAt } from "../schema-walk.js";
 import { isMap } from "./file.js";
 import { foreignFindings, namespace, namespaceFindings, settingOf, strayFindings } from "./keys.js";
 import type { PulumiProject } from "./project.js";
@@ -70,6 +73,7 @@ export function withShared(own: Readonly<Record<string, unknown>>, project: Pulu
     if (hasEncrypted(value)) report(encrypted);
     if (value !== undefined) shared.push({ key, path, value, applies: present === undefined });
     if (present === undefined && value !== undefined) {
+      if (path.length > 1 && isSpoiltByCoercion(path, value)) report(coercion);
       const merged = withValue(values, path, path.length > 1 ? coerced(value) : value, 0);
       const root = lookUp(values, path.slice(0, 1));
       if (merged === undefined || (root !== undefined && (typeof root !== "object" || isEncrypted(root))))
@@ -79,12 +83,32 @@ export function withShared(own: Readonly<Record<string, unknown>>, project: Pulu
     report(unmetDeclaration(declaration, lookUp(values, path), name));
   }
   const { read, content } = project;
+  if (content && !/^[\w.-]{1,100}$/.test(project.name ?? "")) found.push(badName);
   const shown = basename(project.file);
   found.push(...strayFindings(content, read.ok ? read.text : "", project));
   // The portability of YAML matters only for our settings.
   const ofFile = read.ok || !content || shared.length > 0 ? read.findings : [];
   const refusals = [...ofFile, ...found.map((one) => ({ ...one, path: `${shown}: ${one.path}` }))];
   return { values: Object(values), shared, refusals };
+}
+
+const badName: Finding = {
+  path: "name",
+  rule: "project-file",
+  severity: "error",
+  message: "Pulumi rejects a project without a valid name",
+  allowed: "text of at most 100 letters, digits, dots, dashes and underscores",
+  remedy: "correct the name, and put it in quotes if it is a number",
+};
+
+const coercion: Problem = {
+  message: "Pulumi turns this text into a number or a boolean, even in quotes",
+  remedy: "share the map that contains it, as KEY: {value: {NAME: TEXT}}, or move it to the stack files",
+};
+
+function isSpoiltByCoercion(path: Path, value: unknown): boolean {
+  const field = schemaAt(stackSchema, path);
+  return field !== undefined && safeParse(field, value).success && !safeParse(field, coerced(value)).success;
 }
 
 const badPath: Problem = {

@@ -25,6 +25,7 @@ import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionUpdateRules } from "./collection-updates.js";
 import { collectionReplicated, collectionShape } from "./collections.js";
 import { editionLimit } from "./edition.js";
+import { fabricSettingIgnored } from "./ignored.js";
 import { imageTag, imageVersion } from "./image-version.js";
 import { kafkaFindings, kafkaRuleGroup } from "./kafka/index.js";
 import { kafkaUpdateRules } from "./kafka/updates.js";
@@ -119,6 +120,7 @@ export const fabricRules: NetworkRules = {
     { title: "Planned and running Fabric networks", rules: [...planRules, ...stateRules] },
   ],
   updates: [
+    fabricSettingIgnored,
     ...kafkaUpdateRules,
     bftVersion,
     ...collectionUpdateRules,
