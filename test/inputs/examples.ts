@@ -43,6 +43,7 @@ function withPartner(raw: Raw): Raw {
   const changes: [Path, unknown][] = [
     [["fabric", "partners"], { Org2: { bundle: "partners/Org2.json", sources: ["192.0.2.0/24"] } }],
     [["fabric", "trustedBlocks"], ["9d41".repeat(16)]],
+    [["fabric", "unrevoked"], ["peer9.org1.example.com"]],
     [["fabric", "hostAliases"], { "peer0.org2.example.com": "192.0.2.7" }],
     [
       [...channel, "organizations"],
