@@ -48,6 +48,12 @@ function sent(name: string, content: string | Uint8Array): string {
   return join(stack.folder, name);
 }
 
+/** Runs a command that trusts a file, with the fingerprint that its dry run shows. */
+async function trust(command: string): Promise<string> {
+  const [, fingerprint] = /fingerprint: (\w+)/.exec(await stack.expectSuccess(`${command} --dry-run`)) ?? [];
+  return stack.expectSuccess(`${command} --fingerprint ${fingerprint}`);
+}
+
 const admitting = (edit: GroupEdit) =>
   forged(firstBlock("joined"), (content) =>
     edit(groupAt(content.getConfig()?.getChannelGroup() ?? expect.unreachable(), "Application/Org1MSP")),
@@ -114,13 +120,13 @@ describe.each<[string, GroupEdit, string]>([
     const invitation = (name: string, configBlock: Uint8Array) =>
       `channel accept ${sent(name, configBlock)} --genesis-block ${sent("0.block", first)}`;
     const first = firstBlock("joined");
-    await stack.expectSuccess(invitation("forged.block", first));
+    await trust(invitation("forged.block", first));
     await stack.expectRefusal(invitation("real.block", block), name);
     stack.storeStep("fabric:ChannelMembership", {
       channel: "joined",
       adminContext: { organization: { ...org1.msp, name: "Org1" } },
     });
-    expect(await stack.expectSuccess(invitation("real.block", block))).toContain(`warning: ${name}`);
+    expect(await trust(invitation("real.block", block))).toContain(`warning: ${name}`);
   });
 
   test("is drift for its owner", () => {
@@ -191,6 +197,15 @@ test("after a change of its CAs, an organisation accepts an invitation with the 
   );
 });
 
+test.each([
+  ["org import", () => sent("first.json", signedBundle(partner, partner))],
+  ["channel accept", () => sent("0.block", firstBlock("joined"))],
+])("%s trusts no file with --yes alone", async (command, file) => {
+  const before = readFileSync(stack.file, "utf8");
+  await stack.expectRefusal(`${command} ${file()}`, "Pass --fingerprint");
+  expect(readFileSync(stack.file, "utf8")).toBe(before);
+});
+
 describe("a bundle for a known MSP ID", () => {
   const moved = { hosts: { "peer0.partner.example": "192.0.2.99" } };
 
@@ -206,7 +221,7 @@ describe("a bundle for a known MSP ID", () => {
         () => signedBundle(ordererOrg, ordererOrg, { ...moved, msp_id: "PartnerMSP" }),
       ],
     ])("is refused if it is %s", async (_, text) => {
-      await stack.expectSuccess(command());
+      await trust(command());
       await stack.expectRefusal(
         `org import ${sent("next.json", text())}`,
         "no admin of that organisation has signed",
@@ -215,10 +230,8 @@ describe("a bundle for a known MSP ID", () => {
   });
 
   test("shows its difference if its owner has signed it", async () => {
-    await stack.expectSuccess(`org import ${sent("first.json", signedBundle(partner, partner))}`);
-    expect(
-      await stack.expectSuccess(`org import ${sent("next.json", signedBundle(partner, partner, moved))}`),
-    ).toMatch(
+    await trust(`org import ${sent("first.json", signedBundle(partner, partner))}`);
+    expect(await trust(`org import ${sent("next.json", signedBundle(partner, partner, moved))}`)).toMatch(
       /replaces partners\/Partner.json:\s+- peer0.partner.example is at 192.0.2.7\s+\+ peer0.partner.example is at 192.0.2.99\s+fingerprint/,
     );
   });

@@ -68,7 +68,10 @@ export function exportOutcome(subject: string, path: string, file: Sealed<object
 
 /** Returns the option `--fingerprint`. */
 export const fingerprintOption = () =>
-  new Option("--fingerprint <sha256>", "the fingerprint that the sender gave you (default: prompt)");
+  new Option(
+    "--fingerprint <sha256>",
+    "the fingerprint that the sender gave you (default: prompt, even with --yes)",
+  );
 
 /**
  * Returns the prompt for trusting a file. There is none if the operator gave the file's fingerprint.
@@ -80,6 +83,7 @@ export function fingerprintPrompt(path: string, found: string, given: string | u
       question: "Did the sender confirm this fingerprint by another route? Type yes:",
       answer: "yes",
       withoutTerminal: "Pass --fingerprint with the value that the sender gave you",
+      isRequired: true as const,
     };
   if (given.toLowerCase().replaceAll(":", "") === found) return false;
   throw new UsageError(

@@ -22,7 +22,7 @@ import { partnerOf, readBundle } from "../../../src/topology/fabric/plan/bundle.
 import type { Findings } from "../result.js";
 import type { Scenario } from "../scenario.js";
 import { ManualClient, memberIn } from "./manual-update.js";
-import { createOwner, fromGuide, mergedOperations } from "./steps.js";
+import { createOwner, fromGuide, mergedOperations, trusting } from "./steps.js";
 
 interface Owners {
   readonly bank: Owner;
@@ -136,7 +136,7 @@ async function alterAdmission({ bank, insurer, findings }: Owners): Promise<void
   });
   const file = seal(kind, { ...content, configBlock: Buffer.from(block).toString("base64") }, new Date());
   await writeFile(join(insurer.folder, "forged.json"), JSON.stringify(file));
-  await insurer.run("consortium", "channel", "accept", "forged.json", "--yes");
+  await trusting((...more) => insurer.run("consortium", "channel", "accept", "forged.json", ...more));
   findings.expectOutput(
     await insurer.up().then(() => "the update succeeded", String),
     "is not the invitation's",
@@ -146,7 +146,7 @@ async function alterAdmission({ bank, insurer, findings }: Owners): Promise<void
 
   await admin.update(admit);
   await invite();
-  await insurer.run("consortium", "channel", "accept", invitation, "--yes");
+  await trusting((...more) => insurer.run("consortium", "channel", "accept", invitation, ...more));
   await insurer.up();
 }
 

@@ -6,7 +6,14 @@ import { configOf, mspsOf } from "../../../src/protocols/fabric/blocks/index.js"
 import { checkoutPath } from "../../../src/runtime/checkout.js";
 import type { Scenario } from "../scenario.js";
 import { auditor, CliOwner } from "./cli-owner.js";
-import { createOwner, expectDestroyRefused, expectNoChanges, fromGuide, reviewAndSign } from "./steps.js";
+import {
+  createOwner,
+  expectDestroyRefused,
+  expectNoChanges,
+  fromGuide,
+  reviewAndSign,
+  trusting,
+} from "./steps.js";
 
 const signature = (rule: string) => ({ Type: "Signature", Rule: rule });
 const meta = (rule: string) => ({ Type: "ImplicitMeta", Rule: rule });
@@ -134,7 +141,7 @@ export const foreignNetwork: Scenario = {
 
     await cli.send("0.block", insurer);
     const alias = { "orderer.notary.example.com=192.0.2.30": `${auditor.orderer}=${cli.address}` };
-    await fromGuide(insurer, /^channel accept config.block/, alias, "--yes");
+    await trusting((...more) => fromGuide(insurer, /^channel accept config.block/, alias, ...more));
     await insurer.up();
     await insurer.run("consortium", "certs", "revoke", "Eve@insurer.example.com", "--yes");
     await insurer.up();

@@ -35,6 +35,11 @@ export function fromGuide(
   return owner.run("consortium", ...documented("partners.md", pattern, replaced), ...more);
 }
 
+/** Runs a command that trusts a file, with the fingerprint that its dry run shows. */
+export async function trusting(run: (...more: string[]) => Promise<string>): Promise<string> {
+  return run(...fingerprintIn(await run("--dry-run")));
+}
+
 /**
  * Each owner runs the documented commands, and no others. The insurer's first `pulumi up` has run.
  * @returns the output of `channel accept`

@@ -29,6 +29,7 @@ import {
   scanForKeys,
   signAndSubmit,
   stateOf,
+  trusting,
   waitingProposal,
 } from "./steps.js";
 
@@ -110,13 +111,15 @@ export const threeOwners: Scenario = {
 async function admitAuditor({ bank, insurer, cli, findings }: Owners): Promise<void> {
   const alias = { "peer0.auditor.example.com=192.0.2.30": `${auditor.peer}=${cli.address}` };
   for (const owner of [bank, insurer]) await cli.send(`${auditor.crypto}/msp`, owner, "auditor-msp");
-  await fromGuide(bank, /^org import auditor-msp/, alias, "--channel", "trade", "--yes");
+  await trusting((...more) =>
+    fromGuide(bank, /^org import auditor-msp/, alias, "--channel", "trade", ...more),
+  );
   const file = waitingProposal(await bank.up(), "InsurerMSP");
   findings.expectOutput((await bank.attempt("consortium", "status")).stdout, "waits for InsurerMSP");
   const early = await bank.attempt("consortium", "proposal", "submit", file, "--yes");
   findings.expect(early.code === 1, "a proposal without enough signatures was not refused");
 
-  await fromGuide(insurer, /^org import auditor-msp/, alias, "--yes");
+  await trusting((...more) => fromGuide(insurer, /^org import auditor-msp/, alias, ...more));
   await insurer.up();
   const received = { [exampleProposal]: await bank.send(file, insurer) };
   const signed = await reviewAndSign(insurer, received[exampleProposal]);
