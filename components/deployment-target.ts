@@ -47,6 +47,8 @@ export interface ServiceOptions {
   readonly after: readonly pulumi.Resource[] | Promise<readonly pulumi.Input<pulumi.Resource>[]>;
   /** Hooks that run when the service's container is created. */
   readonly hooks?: pulumi.ResourceHookBinding;
+  /** The same for its volumes. Docker only. */
+  readonly volumeHooks?: pulumi.ResourceHookBinding;
 }
 
 /**

@@ -2,7 +2,9 @@
 
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
+import { removedMachines } from "../src/actions/teardown/removed-machines.js";
 import { hasPendingRevocations } from "../src/artifacts/plan-update.js";
+import { ConfigurationError } from "../src/config/load.js";
 import { machinesOnlyVariable } from "../src/state/component.js";
 import { formatRecord } from "../src/state/records.js";
 import type { Status } from "../src/state/status.js";
@@ -16,7 +18,9 @@ import { runError, warnOnce } from "./run-error.js";
 import {
   type CheckedStack,
   checkedStack,
+  type PlannedStack,
   recordAccepted,
+  SettingsError,
   type SettingsSource,
   type SuppliedMachines,
 } from "./stack.js";
@@ -53,7 +57,7 @@ export async function prepareNetwork(
 ): Promise<PreparedNetwork> {
   const { outputsFinal = Promise.resolve(), ...stack }: StackWithMachines = machines
     ? await withBootedMachines(source, machines)
-    : await checkedStack(source);
+    : keepingMachines(await checkedStack(source));
   const { plan, previous } = stack;
   const flows = flowsOutput(plan.flows);
   if (createsOnlyMachines(plan.stack)) {
@@ -76,12 +80,23 @@ export async function prepareNetwork(
 
 type StackWithMachines = CheckedStack & Partial<Pick<PreparedNetwork, "outputsFinal">>;
 
+/**
+ * Refuses an update that would delete a machine with data. That includes the update of a recovery, which would remove
+ * the record of that machine.
+ */
+function keepingMachines(stack: PlannedStack): PlannedStack {
+  const { plan, previous, machineNames = [] } = stack;
+  const findings = removedMachines(plan, previous, machineNames);
+  if (stack.refusal || findings.length === 0) return stack;
+  return { ...stack, refusal: new SettingsError(new ConfigurationError(plan.stack, findings)) };
+}
+
 /** Plans with the machines in the state, and lets the program change them. */
 async function withBootedMachines(
   source: SettingsSource,
   { create, opts }: MachineSource,
 ): Promise<StackWithMachines> {
-  const stack = await checkedStack(source, knownMachines);
+  const stack = keepingMachines(await checkedStack(source, knownMachines));
   const { plan, previous } = stack;
   const declare = () => new Machines(create, source, { stack, clients: quorumClientsIn(previous) }, opts);
   const revokes = !currentMode() && hasPendingRevocations(plan, previous);

@@ -7,7 +7,7 @@ config:
   # The union needs 16 CPUs, 32 GiB RAM and a 500 GiB disk; a member needs 64, 128 GiB and 500 GiB. Each needs 100 Mbit/s.
   # The union or a member can override the tier: union: { server: u1, tier: economy }.
   consortium:tier: production
-  # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
+  # Volumes are protected: pulumi destroy fails, and names the command that removes everything else.
   consortium:data: keep
   # (*) With none, a lost site or a deleted volume cannot be restored. These commands replace it (docs/guides/backup.md):
   #   pulumi config set --path consortium:backup.repository s3:https://s3.example.com/BUCKET

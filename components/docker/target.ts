@@ -193,7 +193,7 @@ export class DockerTarget implements DeploymentTarget {
     const resource = this.#create(
       service,
       this.#describe(service, options.material),
-      this.#volumes(service, options.parent, undefined),
+      this.#volumes(service, options, undefined),
       options,
     );
     return { resource, id: resource.id };
@@ -234,7 +234,7 @@ export class DockerTarget implements DeploymentTarget {
         .map((one) => ({
           ...one,
           described: this.#describe(one.service, material),
-          volumes: this.#volumes(one.service, options.parent, from),
+          volumes: this.#volumes(one.service, options, from),
         }));
       const described = describeContainer({
         service,
@@ -295,9 +295,14 @@ export class DockerTarget implements DeploymentTarget {
     });
   }
 
-  #volumes(service: PlannedService, parent: pulumi.Resource, movedFrom: string | undefined): docker.Volume[] {
+  #volumes(
+    service: PlannedService,
+    { parent, volumeHooks }: Pick<ServiceOptions, "parent" | "volumeHooks">,
+    movedFrom: string | undefined,
+  ): docker.Volume[] {
     return dataVolumes(service, this.network, this.server(service.server), {
       parent,
+      ...(volumeHooks && { hooks: volumeHooks }),
       movedFrom,
       protect: this.#keep && !traitsOf(service.role).disposable,
       dependsOn: [this.end],

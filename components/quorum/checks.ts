@@ -47,6 +47,11 @@ export class QuorumChecks {
     return (await runAction({ action: "gate:Ready", spec, ...this.secrets })).stopped ?? [];
   }
 
+  /** @throws Error if all members would start empty, and the operator has not accepted that */
+  requireData(): Promise<void> {
+    return runCheck({ action: "empty-start-check", spec: { quorum: this.unspecified } });
+  }
+
   /** @throws Error unless the quorum can do without this member */
   requireMayStop(member: GateMember, options: { readonly precaution?: true } = {}): Promise<void> {
     const spec = { member, quorum: this.unspecified, ...options };

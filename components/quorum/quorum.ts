@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { Status } from "../../src/state/status.js";
 import { faultTolerance } from "../../src/topology/health/quorum/may-restart.js";
 import { quorumRulesOf } from "../../src/topology/networks.js";
 import type { PlannedQuorum } from "../../src/topology/plan/model/quorum.js";
@@ -52,7 +53,7 @@ export class Quorum extends pulumi.ComponentResource {
     const guard = new CreationGuard(
       name,
       async () => update.advance(await checks.beforeCreation()),
-      beforeStart(options),
+      beforeStart(options, hasRun(quorum, host.previous) ? () => checks.requireData() : undefined),
     );
     const ready = new ActionResource(
       `${name}-ready`,
@@ -93,11 +94,25 @@ export class Quorum extends pulumi.ComponentResource {
   }
 }
 
+/** Checks whether a quorum has had data. A destroy that keeps the data deletes the gates, but not the volumes. */
+function hasRun({ name, members }: PlannedQuorum, { quorums, usedVolumes }: Status): boolean {
+  return (
+    quorums.some((one) => one.name === name && one.containers.length > 0) ||
+    members.some(({ volumes }) => volumes.some((volume) => usedVolumes.has(volume.name)))
+  );
+}
+
+type Work = () => Promise<void>;
+
 /** Returns the work that precedes the start of any member, if there is any. */
-function beforeStart({ beforeStart: prepare, startCheck }: QuorumOptions): (() => Promise<void>) | undefined {
-  if (!prepare && !startCheck) return undefined;
+function beforeStart(
+  { beforeStart: prepare, startCheck }: QuorumOptions,
+  requireData: Work | undefined,
+): Work | undefined {
+  if (!prepare && !requireData && !startCheck) return undefined;
   return async () => {
     await prepare?.();
+    await requireData?.();
     if (startCheck) await runCheck(startCheck);
   };
 }

@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { asHost } from "../../src/runtime/pod.js";
+import type { Status } from "../../src/state/status.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
 import { runCheck } from "../action.js";
-import type { PreparedServer } from "../deployment-target.js";
+import type { PreparedServer, ServiceOptions } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
 
 /** One server's data volumes, for services that are not quorum members. Their data has no replica to rebuild from. */
@@ -22,20 +23,38 @@ export function guardedData(
 }
 
 /**
- * Returns hooks that check that a server's data volumes still hold their data, before the first container is created
- * there. Without the check, the engine would recreate a lost volume and the service would start with no data. A run
+ * Returns hooks that check that the volumes of a server's services still hold their data, before the first container is
+ * created there. Without the check, the engine would recreate a lost volume and the service would start with no data. A run
  * that creates no container skips the check.
  * @param name unique in the program, because all hooks share one registry.
  */
 export function dataGuard(
   name: string,
-  server: PreparedServer,
-  data: GuardedData,
-): pulumi.ResourceHookBinding {
+  { forActions }: PreparedServer,
+  services: readonly PlannedService[],
+  { network, previous }: { readonly network: NetworkIdentity; readonly previous: Status },
+): Pick<ServiceOptions, "hooks" | "volumeHooks"> {
+  const data = guardedData(services, network);
+  if (!data) return {};
+  const server = asHost(forActions);
+  const owners = Object.fromEntries(
+    services.flatMap(({ name, owner = name, volumes }) => volumes.map((volume) => [volume.name, owner])),
+  );
+  const used = { ...data, volumes: data.volumes.filter((volume) => previous.usedVolumes.has(volume)) };
+  const check = () => runCheck({ action: "data-loss-check", spec: { server, data, owners } });
+  // A restore creates all missing volumes, but fills only its own, so this hook must record the loss instead of failing.
+  const mark = () => runCheck({ action: "mark-lost-volumes", spec: { server, data: used } });
+  return {
+    hooks: beforeFirstCreation(name, check),
+    ...(used.volumes.length > 0 && { volumeHooks: beforeFirstCreation(`${name}-volumes`, mark) }),
+  };
+}
+
+function beforeFirstCreation(name: string, run: () => Promise<void>): pulumi.ResourceHookBinding {
   let requested: Promise<void> | undefined;
-  const query = new pulumi.ResourceHook(name, () => {
-    requested ??= runCheck({ action: "data-loss-check", spec: { server: asHost(server.forActions), data } });
+  const hook = new pulumi.ResourceHook(name, () => {
+    requested ??= run();
     return requested;
   });
-  return { beforeCreate: [query] };
+  return { beforeCreate: [hook] };
 }

@@ -4,6 +4,7 @@ import { uploadName } from "../../src/actions/wefe/upload/scripts.js";
 import type { UploadText } from "../../src/actions/wefe/upload/specs.js";
 import { asHost } from "../../src/runtime/pod.js";
 import { actionCommand } from "../../src/state/actions.js";
+import type { Status } from "../../src/state/status.js";
 import { consoleProgram } from "../../src/topology/fisco/plan/plan.js";
 import type { Networks, Plan } from "../../src/topology/plan/model/plan.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
@@ -56,10 +57,12 @@ type Shared = NonNullable<DeployedNetwork["shared"]>;
  */
 export class WefeFederation extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: PlanWithWefe;
+  readonly #previous: Status;
 
-  constructor(name: string, plan: PlanWithWefe, opts?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, plan: PlanWithWefe, previous: Status, opts?: pulumi.ComponentResourceOptions) {
     super(federationType, name, {}, opts);
     this.#plan = plan;
+    this.#previous = previous;
   }
 
   /** Creates the federation's services and returns its outputs. Call it once. */
@@ -119,7 +122,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
         .isReplaced?.(service, material)
         .then(async (is) => [...needed, ...(await failedAmong(is && isMember ? earlier : []))]);
       const container = target.service(service, {
-        ...(guard ? { hooks: guard } : {}),
+        ...guard,
         material,
         parent,
         after: after ?? needed,
@@ -157,10 +160,10 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   /** Returns each server's hooks that check for lost data volumes. Each check runs at most once per update. */
   #dataGuards(target: DeploymentTarget, services: readonly PlannedService[]) {
     return new Map(
-      [...new Set(services.map(({ server }) => server))].flatMap((name) => {
+      [...new Set(services.map(({ server }) => server))].map((name) => {
         const own = services.filter(({ server }) => server === name);
-        const data = guardedData(own, target.network);
-        return data ? [[name, dataGuard(`${name}-wefe-data-kept`, target.server(name), data)] as const] : [];
+        const known = { network: target.network, previous: this.#previous };
+        return [name, dataGuard(`${name}-wefe-data-kept`, target.server(name), own, known)] as const;
       }),
     );
   }

@@ -4,6 +4,6 @@ import { hasWefe, WefeFederation } from "./federation.js";
 /** The components of a WeFe federation. */
 export const wefeComponents: NetworkComponents = {
   key: "wefe",
-  create: (plan, parent) =>
-    hasWefe(plan) ? new WefeFederation("wefe", plan, parent && { parent }) : undefined,
+  create: (plan, parent, { previous }) =>
+    hasWefe(plan) ? new WefeFederation("wefe", plan, previous, parent && { parent }) : undefined,
 };

@@ -4,6 +4,7 @@
 export const risks = {
   outage: "a quorum or a channel becomes unavailable",
   "data-loss": "protected volumes, and data without a replica, are lost",
+  "empty-start": "a quorum or an owner's services start without their lost data. Write empty-start:NAME",
   "unread-ledger": "a ledger is not checked, and what only it has may be lost. Write unread-ledger:SERVICE",
   "lower-heights": "ledgers are below their heights at hibernation, or their nodes cannot start",
   "revoked-keys":

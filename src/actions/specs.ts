@@ -132,6 +132,8 @@ export interface GuardedVolumes {
 export interface DataLossCheckSpec {
   readonly server: Host;
   readonly data: GuardedVolumes;
+  /** The name by which the loss of each volume is accepted. */
+  readonly owners: Readonly<Record<string, string>>;
 }
 
 /**

@@ -193,7 +193,7 @@ export const cluster = z.strictObject({
   }),
   createNamespace: z.boolean().default(false).meta({
     description:
-      "Create the namespace with the restricted Pod Security Standard. The namespace is deleted when the stack's data is deleted.",
+      "Create the namespace with the restricted Pod Security Standard. The namespace is deleted with the stack's data, unless it has other PersistentVolumeClaims.",
   }),
   storageClass: objectName
     .optional()

@@ -26,7 +26,7 @@ export const stackSchema = z.strictObject({
   }),
   data: dataPolicy.default("keep").meta({
     description:
-      "Retention policy for data volumes on destroy. `keep` protects them (`pulumi destroy --exclude-protected` removes everything else). `delete` is intended for demo stacks.",
+      "Retention policy for data volumes on destroy. `keep` protects them. `delete` is intended for demo stacks; outside the trial tier, its destroy needs an acceptance. See docs/guides/teardown.md.",
   }),
   servers: z.record(name, server).optional().meta({
     description: "Servers by name. Set exactly one of `servers`, `inventory` and `cluster`.",

@@ -10,6 +10,7 @@ import { deletesWith } from "./read.js";
 import type { State, StateResource } from "./resources.js";
 import { inComponent, nameIn, ofType, resourcesOf, serverOf, withChanges } from "./resources.js";
 import { statusIn } from "./status.js";
+import { readVolumes } from "./workloads.js";
 
 /** The state without some resources. */
 export interface ForgetResult {
@@ -40,7 +41,12 @@ export function forgetServer(
     (one) => isProviderAction(one) && !one.delete && !one.urn.includes(`${serverType}$`),
   );
   return {
-    state: withForgotten(left, server, actions),
+    state: withForgotten(
+      left,
+      server,
+      actions,
+      readVolumes(removed).map(({ name }) => name),
+    ),
     removed: removed.map(({ urn, type, protect = false }) => ({
       urn,
       kind: type.slice(type.lastIndexOf(":") + 1),

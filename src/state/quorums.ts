@@ -83,3 +83,10 @@ export function readServicesWithData(state: State): ReadonlyMap<string, string> 
   const actions = readActions<Spec>(state, "gate:Service", member.omit({ volumes: true }));
   return new Map(actions.flatMap(({ spec }) => (spec.data ? [[spec.name, spec.server.name]] : [])));
 }
+
+/** Returns the volumes of the services that have passed their gate outside a quorum, and all those of the lost servers. */
+export function readUsedVolumes(state: State): ReadonlySet<string> {
+  const schema = z.object({ data: z.object({ volumes: z.array(z.string()) }).optional() });
+  const gates = readActions<z.infer<typeof schema>>(state, "gate:Service", schema);
+  return new Set([...gates.flatMap(({ spec }) => spec.data?.volumes ?? []), ...readForgotten(state).volumes]);
+}

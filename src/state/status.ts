@@ -17,7 +17,7 @@ import { readForgotten } from "./forgotten.js";
 import { readStoredJournal } from "./journal.js";
 import { readKeyResources, readPrivateKeys } from "./keys.js";
 import { readMachines } from "./machines.js";
-import { readDeployedMembers, readQuorums, readServicesWithData } from "./quorums.js";
+import { readDeployedMembers, readQuorums, readServicesWithData, readUsedVolumes } from "./quorums.js";
 import type { State, StateResource } from "./resources.js";
 import { isLeftOutside, nameIn, ofType, resourcesOf } from "./resources.js";
 import { readSettingsRecord, settingsType } from "./settings.js";
@@ -134,6 +134,10 @@ export class Status {
 
   get servicesWithData() {
     return this.part(readServicesWithData);
+  }
+
+  get usedVolumes() {
+    return this.part(readUsedVolumes);
   }
 
   get workloads() {

@@ -94,6 +94,19 @@ test("another destroy finishes, and up then creates a new network", async () => 
   expect((await balances(stack)).map(({ A }) => A)).toEqual([10, 10, 10]);
 });
 
+test("after the loss of its server, an organisation's only peer starts empty only with an acceptance", async () => {
+  await downHosts(lab, ["s2"], console.log);
+  await startHosts();
+  await stack.consortium("recover", "server", "s2", "--accept=data-loss", "--yes");
+  await expect(up()).rejects.toThrow("npx consortium recover node orderer1.example.com");
+  const rebuild = () => stack.tryConsortium("recover", "node", "orderer1.example.com", "--yes");
+  expect((await rebuild()).stderr).toContain("CONSORTIUM_ACCEPT=destroyed:empty-start:peers-Org1");
+  expect(Object.keys(await containers(stack.name, ["s2"]))).not.toContain("peer0.org1.example.com");
+  expect(await withAccepted(stack.name, ["empty-start:peers-Org1"], rebuild)).toMatchObject({ code: 0 });
+  expect((await balances(stack)).map(({ A }) => A)).toEqual([10, 10, 10]);
+  await stack.up("--expect-no-changes");
+});
+
 test("a destroy that has failed on a lost server finishes after recover server", async () => {
   await downHosts(lab, ["s3"], console.log);
   await startHosts();

@@ -3,6 +3,7 @@
  * the vendor's package. Closed-source services are replaced by stubs that exit if a required file, name or service is
  * wrong. The tests depend on each other and run in order.
  */
+
 import { spawn } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
@@ -13,6 +14,7 @@ import { type Inventory, renderInventory } from "../../dev/lab/inventory.js";
 import { containerOf, currentLab, inventoryFile, labFolder } from "../../dev/lab/lab.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
+import { withAccepted } from "../../src/actions/risks.js";
 import { root } from "../../src/runtime/checkout.js";
 import { run } from "../../src/runtime/process.js";
 import type { StatusReport } from "../../src/topology/health/status/report.js";
@@ -343,15 +345,11 @@ describe("lost data", { tags: "full" }, () => {
     expect(await sql("SELECT n FROM wefe_board.kept")).toBe("42\n");
   });
 
-  test("is reinitialised once after the user accepts the loss", async () => {
+  test("is reinitialised after the user accepts the loss", async () => {
     await onHost("m1", `docker rm -f ${mysql()} > /dev/null; docker volume rm ${volume()} > /dev/null`);
     await refused();
-    await onHost("m1", `touch "/var/lib/consortium/${stack.name}/volumes/${volume()}.accept-empty"`);
-    await stack.up("--refresh");
+    await withAccepted(stack.name, ["empty-start:alpha"], () => stack.up("--refresh"));
     expect(await sql("SHOW TABLES FROM wefe_board")).not.toContain("kept");
-    expect(await onHost("m1", `ls /var/lib/consortium/${stack.name}/volumes | grep -c accept || true`)).toBe(
-      "0\n",
-    );
     await stack.up("--expect-no-changes");
   });
 });

@@ -1,6 +1,7 @@
-/** What a destroy may do, with the real engine on simulated hosts. The tests run in order. */
+/** What may happen to the data, with the real engine on simulated hosts. The tests run in order. */
 
 import { beforeAll, expect, test, vi } from "vitest";
+import { forgetServer } from "../../src/state/edits.js";
 import { resourcesOf } from "../../src/state/resources.js";
 import { generatedNetwork } from "../support/simulated/network.js";
 import { SimulatedStack } from "../support/simulated/stack.js";
@@ -44,4 +45,12 @@ test("with data: keep, a plain destroy deletes nothing, and the command in its e
   expect(after.filter((urn) => urn.includes(":Container::"))).toEqual([]);
   expect(durable(after)).toEqual(durable(before));
   expect(durable(after)).toHaveLength(6);
+});
+
+test("if a server is lost after that destroy, its only peer is checked before it starts", async () => {
+  await stack.importState(forgetServer(await stack.exportState(), "s3").state);
+  const { stdout } = await shell("FAILING_STEP=empty-start-check pulumi up --stack sim");
+  expect(stdout).toContain("simulated failure");
+  const nodes = (await urns()).flatMap((urn) => /:Container::sim-(orderer|peer)/.exec(urn)?.[1] ?? []);
+  expect(nodes).toEqual(["orderer", "orderer", "orderer"]);
 });

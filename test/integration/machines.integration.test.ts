@@ -227,6 +227,25 @@ describe("with data: delete", () => {
     await stack.pulumi("preview", "--expect-no-changes");
   });
 
+  test("a server leaves the stack file with its machine only if the loss of its data is accepted", async () => {
+    const { config } = parse(await readFile(inProject("Pulumi.sim.yaml"), "utf8"));
+    const fabric = config["consortium:fabric"];
+    const organizations = { Org0: { ...fabric.organizations.Org0, peers: { peer0: "s3" } } };
+    await stack.configure({
+      ...settings,
+      fabric: { ...fabric, organizations, unrevoked: ["peer1.org0.example.com"] },
+    });
+    await setMachines({ size: 2 });
+    const error = await stack.up().then(() => "", String);
+    expect(error).toContain("Pulumi would delete machine s4-1");
+    expect(error).toContain("CONSORTIUM_ACCEPT=sim:data-loss");
+    expect((await stack.plan()).code).toBe(1);
+    expect(await cloudChanges()).toEqual([]);
+    await withAccepted("sim", ["data-loss"], () => stack.up());
+    expect(await cloudChanges()).toEqual(["delete s4"]);
+    await setMachines({ size: 2 });
+  });
+
   test(
     "the destroy of one machine and its dependents keeps the teardown and the other volumes",
     full,
@@ -246,7 +265,7 @@ describe("with data: delete", () => {
   test("a destroy deletes the machines", async () => {
     await stack.pulumi("destroy", "--yes", "--skip-preview");
     const changes = await cloudChanges();
-    expect(changes.filter((one) => one.startsWith("delete"))).toHaveLength(5);
+    expect(changes.filter((one) => one.startsWith("delete"))).toHaveLength(4);
     expect(changes.at(-1)).toBe("remove subnet");
   });
 });

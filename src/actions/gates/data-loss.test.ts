@@ -3,8 +3,9 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { withAccepted } from "../risks.js";
 import type { GuardedVolumes } from "../specs.js";
-import { lostScript, lostText, markVolumesScript, parseLost } from "./data-loss.js";
+import { lostScript, markLostScript, markVolumesScript, parseLost, refuseLost } from "./data-loss.js";
 
 const data: GuardedVolumes = {
   stack: "prod",
@@ -70,26 +71,27 @@ test("only volumes that held data when the service was ready are marked and chec
 test.each([
   { is: "absent" as const, lose: () => rmSync(volume("prod-mysql-data"), { recursive: true }) },
   { is: "empty" as const, lose: () => rmSync(join(volume("prod-mysql-data"), "ibdata1")) },
-])(
-  "a volume that had data and is now $is is reported until the operator accepts the data loss",
-  ({ is, lose }) => {
-    simulateReadyService();
-    lose();
-    expect(lost()).toEqual([{ volume: "prod-mysql-data", is }]);
-    writeFileSync(join(filled, "prod-mysql-data.accept-empty"), "");
-    expect(lost()).toEqual([]);
-  },
-);
-
-test("accepting a data loss applies only once, so a later loss is reported again", () => {
+])("a volume that had data and is now $is is reported", ({ is, lose }) => {
   simulateReadyService();
-  rmSync(join(volume("prod-mysql-data"), "ibdata1"));
-  writeFileSync(join(filled, "prod-mysql-data.accept-empty"), "");
-  writeFileSync(join(volume("prod-mysql-data"), "ibdata1"), "new");
-  markReady();
-  expect(readdirSync(filled)).toEqual(["prod-mysql-data"]);
-  rmSync(join(volume("prod-mysql-data"), "ibdata1"));
-  expect(lost()).toHaveLength(1);
+  lose();
+  expect(lost()).toEqual([{ volume: "prod-mysql-data", is }]);
+});
+
+test("a volume that was empty at the last check is reported after it has been deleted and recreated", () => {
+  simulateReadyService();
+  printed(markLostScript(data, root));
+  expect(lost()).toEqual([]);
+  rmSync(volume("prod-mysql-log"), { recursive: true });
+  printed(markLostScript(data, root));
+  mkdirSync(volume("prod-mysql-log"));
+  expect(lost()).toEqual([{ volume: "prod-mysql-log", is: "empty" }]);
+});
+
+test("on a new server, every volume is reported until its service is restored or ready", () => {
+  printed(markLostScript(data, root));
+  expect(lost().map((one) => one.volume)).toEqual(["prod-mysql-data", "prod-mysql-log"]);
+  simulateReadyService();
+  expect(lost()).toEqual([]);
 });
 
 test("another network's volume marker is ignored", () => {
@@ -102,16 +104,20 @@ test("an unresponsive Docker Engine is not reported as a lost volume", () => {
   simulateReadyService();
   writeFileSync(join(root, "docker"), "#!/bin/sh\nexit 1\n");
   expect(run(lostScript(data, root))).toMatchObject({ status: 1, stdout: "" });
+  expect(run(markLostScript(data, root)).status).toBe(1);
 });
 
-test("the error names the server and volumes, and explains how to restore or accept each loss", () => {
+test("the error names each loss that is not accepted for its owner, and the acceptance", async () => {
   const server = { name: "m1", address: "10.0.0.1", ssh: { host: "", port: 22, user: "root", hostKey: "" } };
-  const text = lostText({ server, data }, [{ volume: "prod-mysql-data", is: "empty" }]);
-  expect(text.split("\n")).toEqual([
-    "Services on m1 have lost their data; no container was created on the affected volumes.",
+  const owners = { "prod-mysql-data": "alpha", "prod-mongodb-data": "union" };
+  const both = Object.keys(owners).map((name) => ({ volume: name, is: "empty" as const }));
+  const check = (...ids: string[]) =>
+    withAccepted("prod", ids, async () => refuseLost({ server, data, owners }, both));
+  expect((await check("empty-start:union").then(() => "", String)).split("\n")).toEqual([
+    "Error: Services on m1 have lost their data; no container was created on the affected volumes.",
     "  prod-mysql-data is empty",
-    expect.stringContaining("If there is a backup, restore it into the volume."),
-    "    To accept the data loss, run on m1: sudo touch /var/lib/consortium/prod/volumes/prod-mysql-data.accept-empty",
-    "Then run pulumi up again.",
+    expect.stringContaining("Restore one service"),
+    "To start without it, run the command again with CONSORTIUM_ACCEPT=prod:empty-start:union,empty-start:alpha",
   ]);
+  await expect(check("empty-start:union", "empty-start:alpha")).resolves.toBeUndefined();
 });

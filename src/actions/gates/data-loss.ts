@@ -6,16 +6,29 @@ import type { Action } from "../action.js";
 import { volumeState } from "../records/bootstrap-marker.js";
 import type { DataLossCheckSpec, GateMember, GuardedVolumes } from "../specs.js";
 import { runContainerAction } from "./container-action.js";
+import { emptyStartRemedies, mayStartEmpty } from "./empty-start.js";
 
 /** Checks that a server's services still have their data. See {@link DataLossCheckSpec}. */
 export const dataLossCheck: Action<DataLossCheckSpec> = {
+  run: (spec) =>
+    ConnectionPool.during(async (connections) => {
+      const printed = await connections.runAsRoot(
+        spec.server,
+        "checking the data volumes",
+        lostScript(spec.data),
+      );
+      refuseLost(spec, parseLost(printed));
+    }),
+};
+
+/**
+ * Runs before volumes that were in use are created again. They have no marker if their server is new, or if they were
+ * empty when their service was last checked.
+ */
+export const markLostVolumes: Action<Omit<DataLossCheckSpec, "owners">> = {
   run: ({ server, data }) =>
     ConnectionPool.during(async (connections) => {
-      const lost = parseLost(
-        await connections.runAsRoot(server, "checking the data volumes", lostScript(data)),
-      );
-      if (lost.length > 0) throw new Error(lostText({ server, data }, lost));
-      return { server: server.name, state: "data is there" };
+      await connections.runAsRoot(server, "marking the lost volumes", markLostScript(data));
     }),
 };
 
@@ -48,44 +61,54 @@ function markerFile({ stack }: Pick<GuardedVolumes, "stack">, volume: string, ro
   return `${storedPaths(stack, root).volumeMarkers}/${volume}`;
 }
 
-function acceptanceFile(data: Pick<GuardedVolumes, "stack">, volume: string, root = ""): string {
-  return `${markerFile(data, volume, root)}.accept-empty`;
+/** Without this check, every volume would appear absent when Docker Engine does not respond. */
+const requireEngine = "docker version --format '{{.Server.Version}}' >/dev/null";
+
+function writeMarker(data: GuardedVolumes, volume: string, root: string): string {
+  const marker = quote(markerFile(data, volume, root));
+  return `mkdir -p ${quote(markerFile(data, "", root))}; printf '%s\\n' ${quote(data.network)} >${marker}.$$; mv ${marker}.$$ ${marker}`;
+}
+
+/** Returns a script that writes a marker for each absent volume, so that it is reported after it has been recreated. */
+export function markLostScript(data: GuardedVolumes, root = ""): string {
+  return [
+    "set -eu",
+    "umask 077",
+    requireEngine,
+    ...data.volumes.map(
+      (volume) => `if [ "$(${volumeState(volume)})" = absent ]; then ${writeMarker(data, volume, root)}; fi`,
+    ),
+    "",
+  ].join("\n");
 }
 
 /**
- * Returns a script to run once a service is ready. It writes a marker for each volume that holds data, and revokes the
- * operator's consent to start with an empty volume. The markers are stored in the stack's directory on the server,
- * which is removed only after the volumes.
+ * Returns a script to run once a service is ready or restored. It writes a marker for each volume that holds data. The
+ * markers are stored in the stack's directory on the server, which is removed only after the volumes.
  * @param root prefix of the stack's directory: "" on a server, a temporary directory in tests.
  */
 export function markVolumesScript(data: GuardedVolumes, root = ""): string {
   return [
     "set -eu",
     "umask 077",
-    ...data.volumes.flatMap((volume) => {
-      const stamp = quote(markerFile(data, volume, root));
-      return [
-        `mkdir -p ${quote(markerFile(data, "", root))}`,
-        `case $(${volumeState(volume)}) in`,
-        `  data) printf '%s\\n' ${quote(data.network)} >${stamp}.$$; mv ${stamp}.$$ ${stamp} ;;`,
-        // The service is ready although this volume is empty, so the volume has no data to lose.
-        `  *) rm -f ${stamp} ;;`,
-        "esac",
-        `rm -f ${quote(acceptanceFile(data, volume, root))}`,
-      ];
-    }),
+    ...data.volumes.flatMap((volume) => [
+      `case $(${volumeState(volume)}) in`,
+      `  data) ${writeMarker(data, volume, root)} ;;`,
+      // The service is ready although this volume is empty, so the volume has no data to lose.
+      `  *) rm -f ${quote(markerFile(data, volume, root))} ;;`,
+      "esac",
+    ]),
     "",
   ].join("\n");
 }
 
-/** Returns a script that prints every marked volume that is now absent or empty, unless its loss was accepted. */
+/** Returns a script that prints every marked volume that is now absent or empty. */
 export function lostScript(data: GuardedVolumes, root = ""): string {
   return [
     "set -eu",
-    // Without this check, every volume would appear absent when Docker Engine does not respond.
-    "docker version --format '{{.Server.Version}}' >/dev/null",
+    requireEngine,
     ...data.volumes.flatMap((volume) => [
-      `if [ "$(cat ${quote(markerFile(data, volume, root))} 2>/dev/null)" = ${quote(data.network)} ] && [ ! -e ${quote(acceptanceFile(data, volume, root))} ]; then`,
+      `if [ "$(cat ${quote(markerFile(data, volume, root))} 2>/dev/null)" = ${quote(data.network)} ]; then`,
       `  is=$(${volumeState(volume)})`,
       `  [ "$is" = data ] || echo "$is" ${quote(volume)}`,
       "fi",
@@ -105,15 +128,16 @@ export function parseLost(printed: string): LostVolume[] {
     });
 }
 
-/** Formats the error for lost volumes, with remedies. */
-export function lostText({ server, data }: DataLossCheckSpec, lost: readonly LostVolume[]): string {
-  return [
-    `Services on ${server.name} have lost their data; no container was created on the affected volumes.`,
-    ...lost.flatMap(({ volume, is }) => [
-      `  ${volume} is ${is}`,
-      `    If there is a backup, restore it into the volume. If the data is lost, start the service with an empty volume.`,
-      `    To accept the data loss, run on ${server.name}: sudo touch ${acceptanceFile(data, volume)}`,
-    ]),
-    "Then run pulumi up again.",
-  ].join("\n");
+/** Fails if a volume is lost, unless the operator lets its owner start empty. @throws Error with the remedies */
+export function refuseLost({ server, data, owners }: DataLossCheckSpec, lost: readonly LostVolume[]): void {
+  const ownerOf = ({ volume }: LostVolume) => owners[volume] ?? volume;
+  const refused = lost.filter((one) => !mayStartEmpty(data.stack, ownerOf(one)));
+  if (refused.length === 0) return;
+  throw new Error(
+    [
+      `Services on ${server.name} have lost their data; no container was created on the affected volumes.`,
+      ...refused.map(({ volume, is }) => `  ${volume} is ${is}`),
+      ...emptyStartRemedies(data.stack, refused.map(ownerOf)),
+    ].join("\n"),
+  );
 }

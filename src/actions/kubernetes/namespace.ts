@@ -6,6 +6,7 @@ import { namespacePath, type ObjectKind, pathOf } from "../../runtime/kubernetes
 import { deleteAndWait } from "../../runtime/kubernetes/pods.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
+import { logWarning } from "../../runtime/scope.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { Action } from "../action.js";
 
@@ -82,10 +83,12 @@ export const leaveNamespace: Action<NamespaceSpec> = {
     await deleteAll("PersistentVolumeClaim");
     await deleteAll("ConfigMap");
     const path = namespacePath(cluster.namespace);
-    if (
-      createNamespace &&
-      (await api.get<KubernetesObject>(path))?.metadata?.labels?.[labelKey.network] === network
-    )
-      await deleteAndWait(api, path);
+    if (!createNamespace) return;
+    if ((await api.get<KubernetesObject>(path))?.metadata?.labels?.[labelKey.network] !== network) return;
+    const others = await api.list<KubernetesObject>(pathOf(cluster.namespace, "PersistentVolumeClaim"));
+    if (others.length === 0) return deleteAndWait(api, path);
+    logWarning(
+      `namespace ${cluster.namespace} stays, because it has claims that are not this network's: ${others.map(({ metadata }) => metadata?.name).join(", ")}`,
+    );
   },
 };

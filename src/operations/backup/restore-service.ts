@@ -1,8 +1,10 @@
 /** Restores services that lost their data into a network that still runs. */
 
+import { markVolumesScript } from "../../actions/gates/data-loss.js";
 import { serverOf } from "../../actions/gates/member.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { platformOf } from "../../runtime/create-runtime.js";
+import { asHost } from "../../runtime/pod.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { volumeExists, withVolumes } from "../../runtime/volume.js";
 import { stagingDirectory } from "../../runtime/volume-directory.js";
@@ -88,6 +90,16 @@ export const restoreServices = operation("restore-service", {
           { ...run, stackRef: updated },
           services,
           "Repeat the command with --abandon, and then without it",
+        ).map((phase) =>
+          phase.name === "move"
+            ? {
+                ...phase,
+                run: async (signal: AbortSignal) => {
+                  await phase.run?.(signal);
+                  await markRestored(services, run);
+                },
+              }
+            : phase,
         ),
         {
           name: "start",
@@ -215,6 +227,17 @@ async function resetServices(
     else if (await volumesExist(plan, [service], connections))
       await (await runtime.to({ ...service, server: serverOf(plan, service) })).remove(service.name);
   }
+}
+
+/** Updates the markers of the services outside a quorum, because a volume that is empty in the backup has lost nothing. */
+function markRestored(services: readonly PlannedService[], { plan, current }: Restore): Promise<void> {
+  return ConnectionPool.during(async (connections) => {
+    for (const service of services.filter((one) => !quorumOfService(plan, one))) {
+      const volumes = service.volumes.map(({ name }) => name);
+      const script = markVolumesScript({ stack: plan.stack, network: networkOf(current) ?? "", volumes });
+      await connections.runAsRoot(asHost(serverOf(plan, service)), "marking the data volumes", script);
+    }
+  });
 }
 
 /** Returns the restore in which a service gets another node's snapshot. @throws Refused if it must not get it */

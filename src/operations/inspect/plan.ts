@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { acceptedIn } from "../../actions/risks.js";
+import { removedMachines } from "../../actions/teardown/removed-machines.js";
 import { refuseUnfinishedDestroy } from "../../actions/teardown/unfinished.js";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readers } from "../../artifacts/networks.js";
@@ -89,7 +90,11 @@ export async function planReport(
     ...refusals,
     ...(hasErrors(refusals)
       ? []
-      : [...genesisRefusals(plan, previous), ...droppedMachines(plan, previous, machines ?? [])]),
+      : [
+          ...genesisRefusals(plan, previous),
+          ...droppedMachines(plan, previous, machines ?? []),
+          ...removedMachines(plan, previous, machines ?? []),
+        ]),
   ];
   // The deployed state can turn a warning into an error.
   const isRaised = ({ rule, path }: Finding) =>

@@ -87,7 +87,9 @@ async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Pro
     listStackObjects(plan, "PersistentVolumeClaim"),
   ]);
   if (createNamespace)
-    process.stderr.write(`namespace ${cluster.namespace} and everything in it will also be deleted\n`);
+    process.stderr.write(
+      `namespace ${cluster.namespace} and everything in it will also be deleted, unless it has other claims\n`,
+    );
   return {
     decision: decidePurge(network, workloads, claims, [], [...statusIn(state).workloads.keys()]),
     workloadTypes: ["StatefulSet", "Deployment"],

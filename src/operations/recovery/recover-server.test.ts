@@ -60,7 +60,7 @@ describe("forget refusal", () => {
       question: { unreplicated: ["peers-Org1"] },
       reasons: [
         {
-          message: expect.stringMatching(/^no other server has a replica of peers-Org1, /),
+          message: expect.stringMatching(/^no other server has a replica of peers-Org1\. /),
           accept: "data-loss",
         },
       ],

@@ -275,7 +275,7 @@ export function recoverServerRefusals(request: RecoverServerRequest): Refusal[] 
     });
   else if (unreplicated.length > 0)
     reasons.push({
-      message: `no other server has a replica of ${unreplicated.join(", ")}, and the next update would use empty volumes. Data that only this server had remains only in backups (docs/guides/backup.md)`,
+      message: `no other server has a replica of ${unreplicated.join(", ")}. Data that only this server had remains only in backups (docs/guides/backup.md)`,
       accept: "data-loss",
     });
   return reasons;

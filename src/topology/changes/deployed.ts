@@ -150,7 +150,7 @@ function bootstrappedMembers({ quorums, preflight }: Status): Identity[] {
 }
 
 /**
- * Returns the quorums and services whose data only this server has. Their markers are lost with it, so no update notices.
+ * Returns the quorums and services whose data only this server has.
  * @returns undefined if the server has volumes, but the status does not say whose they are
  */
 export function unreplicatedOn(status: Status, server: string): string[] | undefined {

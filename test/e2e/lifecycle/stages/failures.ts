@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { downHosts } from "../../../../dev/lab/down.js";
+import { withAccepted } from "../../../../src/actions/risks.js";
 import { cachePath } from "../../../../src/runtime/checkout.js";
 import { findTransaction, hostilePayload, withDashboard } from "../../../support/browser.js";
 import { changedContainers, onHost } from "../../support/hosts.js";
@@ -95,7 +96,8 @@ export const serverLost: Stage = {
       code: 1,
       stderr: expect.stringMatching(/nothing was changed.*Vault is sealed/s),
     });
-    expect(await stack.consortium("recover", "node", orderer, "--yes")).toMatchObject({
+    const rebuild = () => stack.consortium("recover", "node", orderer, "--yes");
+    expect(await withAccepted(stack.name, ["empty-start:peers-Org5"], rebuild)).toMatchObject({
       refused: [],
       done: true,
     });
