@@ -1,7 +1,7 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { checkoutPath } from "../../runtime/checkout.js";
 import { renderFirewalls, selectFirewalls } from "./firewall.js";
 
@@ -68,6 +68,23 @@ test.each([
 ] as const)("$title", async ({ server, print: how, message }) => {
   const firewalls = await selectFirewalls(stackRef, { ...options, server });
   expect(() => renderFirewalls(firewalls, how)).toThrow(message);
+});
+
+test.each([
+  { format: "nftables", file: "o2.nft" },
+  { format: "nftables-unit", file: "o2.nft.sh" },
+  { format: "ufw", file: "o2.ufw.sh" },
+  { format: "firewalld", file: "o2.firewalld.sh" },
+] as const)("--out replaces its earlier $file, but not the user's", async ({ format, file }) => {
+  const out = mkdtempSync(join(tmpdir(), "consortium-firewall-"));
+  onTestFinished(() => rmSync(out, { recursive: true }));
+  const firewalls = await selectFirewalls(stackRef, { ...options, server: ["o*"] });
+  const write = () => renderFirewalls(firewalls, { ...print, format, out });
+  writeFileSync(join(out, file), "my rules");
+  expect(write).toThrow(`${file} exists`);
+  expect([readdirSync(out), readFileSync(join(out, file), "utf8")]).toEqual([[file], "my rules"]);
+  rmSync(join(out, file));
+  expect(write()).toBe(write());
 });
 
 test("--out writes one file per server and prints the paths", async () => {
