@@ -12,7 +12,7 @@ import { programFolderOf } from "./project.js";
 import type { StackRef } from "./stack-ref.js";
 
 /** The directory of imported files, relative to the project directory. */
-export const partnersDirectory = "partners";
+const partnersDirectory = "partners";
 
 /** Returns the absolute path of a file that a stack file refers to. */
 export function projectPath({ folder }: StackRef, path: string): string {
