@@ -53,7 +53,7 @@ const tier = fc.constantFrom("trial", "economy", "production");
 const names = fc
   .subarray(["bank", "Port-1", "123", "1e3", "null", "On", "a", "b", "c"], { minLength: 1 })
   .map((list) => list.join(","));
-const fiscoVersion = fc.constantFrom("2.9.1", "3.2.7", "3.7.3");
+const fiscoVersion = fc.constantFrom("2.9.1", "3.16.3", "3.17.1");
 const runs = { numRuns: 60 };
 
 const fabricAnswers = ["raft", "kafka"].flatMap((topology) =>
