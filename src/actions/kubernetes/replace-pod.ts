@@ -1,5 +1,8 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
 import { withRuntime } from "../../runtime/create-runtime.js";
-import { specAnnotation } from "../../runtime/kubernetes/names.js";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { recordsName, specAnnotation } from "../../runtime/kubernetes/names.js";
+import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { deletePodAndWait, findPod, scale } from "../../runtime/kubernetes/pods.js";
 import type { Pod } from "../../runtime/pod.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -35,17 +38,34 @@ export const replacePod: Action<ReplacePodSpec, GateSecrets, { readonly containe
       await waitUntilObserved(pod, quorum.deadlineSeconds);
       const { workload, pod: old } = await findPod(pod);
       if (old && old.metadata?.annotations?.[specAnnotation] !== spec) {
-        if (isBootstrapping(kept)) await deletePodAndWait(pod, old);
+        const isUnmarked = isBootstrapping(kept);
+        if (isUnmarked && !(await isOlderThanRecords(pod, workload))) await deletePodAndWait(pod, old);
         else
-          await withLease(createUpLease(quorum), connections, "pass on", async () => {
-            await waitUntilStoppable(quorum, member, runtime);
-            await deletePodAndWait(pod, old);
-          });
+          await withLease(
+            createUpLease(quorum),
+            connections,
+            isUnmarked ? "give back" : "pass on",
+            async () => {
+              await waitUntilStoppable(quorum, member, runtime);
+              await deletePodAndWait(pod, old);
+            },
+          );
       }
       if (workload?.spec?.replicas === 0) await scale(pod, 1);
       return { container };
     }),
 };
+
+/** Checks whether the records were recreated after a workload. Its quorum may then run without a bootstrap marker. */
+async function isOlderThanRecords(
+  { cluster }: Pod,
+  workload: KubernetesObject | undefined,
+): Promise<boolean> {
+  const api = await connectApi(cluster);
+  const records = await api.get<KubernetesObject>(pathOf(cluster.namespace, "ConfigMap", recordsName));
+  const created = (object?: KubernetesObject) => new Date(object?.metadata?.creationTimestamp ?? 0);
+  return created(workload) < created(records);
+}
 
 /** Waits until the StatefulSet controller has observed the change. Until then, it would recreate the old pod. */
 function waitUntilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
