@@ -25,8 +25,10 @@ export interface PodContext {
   readonly images: PodImages;
   /** The secret environment values. */
   readonly secretEnv: Material;
-  /** The image pull Secret, if any. */
-  readonly login: readonly pulumi.Resource[];
+  /** The certificate and key of the operations client. */
+  readonly operations: Material;
+  /** The Secrets that must exist before any pod: the operations client's, and any image pull Secret. */
+  readonly secrets: readonly pulumi.Resource[];
   /** The workloads in the state, by pod name. */
   readonly stored: ReadonlyMap<string, StoredWorkload>;
 }
@@ -42,7 +44,7 @@ export interface DescribedPod {
 
 /** Describes a pod. @param options resource options of its PersistentVolumeClaims */
 export function describePod(
-  { plan, namespace, images, secretEnv, login, stored }: PodContext,
+  { plan, namespace, images, secretEnv, operations, secrets, stored }: PodContext,
   pod: PlannedPod,
   material: Material,
   options: { readonly parent: pulumi.Resource; readonly hooks?: pulumi.ResourceHookBinding },
@@ -69,10 +71,11 @@ export function describePod(
     ),
   );
   const files = services.flatMap((service) => service.files);
+  const all = new Map([...material, ...operations]);
   const data = Object.fromEntries(
     files.map((file) => [
       fileKey(file),
-      contentOf(file, material).apply((content) =>
+      contentOf(file, all).apply((content) =>
         file.source.kind === "block" ? content : Buffer.from(content).toString("base64"),
       ),
     ]),
@@ -107,7 +110,7 @@ export function describePod(
     createDependencies(after) {
       const opts = namespace.options({ parent, dependsOn: after });
       return [
-        ...login,
+        ...secrets,
         ...claims,
         new k8s.networking.v1.NetworkPolicy(
           pod.name,

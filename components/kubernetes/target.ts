@@ -43,6 +43,7 @@ import { silenceHooks } from "../service/silence.js";
 import { changes, keyComponents } from "../summary.js";
 import { dataCheck, type WithTeardown } from "../teardown.js";
 import { Namespace, notAwaited } from "./namespace.js";
+import { createOperationsClient } from "./operations-client.js";
 import { describePod, type PodContext } from "./pod.js";
 
 /** The deployment target for a Kubernetes namespace. It needs no Kubernetes operator and defines no CRDs. */
@@ -71,14 +72,19 @@ export class KubernetesTarget implements DeploymentTarget {
       { ...options, protect: plan.data === "keep" },
     ).hex;
     const images = resolvedImages(stack.images, stack.login);
-    const input = afterGenesisCheck(id).apply((network) => clusterCheckSpec(plan, images, network));
+    const input = afterGenesisCheck(id).apply((network) =>
+      clusterCheckSpec(plan, images, network, stack.previous),
+    );
     const checked = new ActionResource(
       "preflight",
       {
         action: "gate:ClusterPreflight",
         spec: input.apply(({ objects: _, ...spec }) => spec),
-        // Not secret, but too large to store twice.
-        secrets: { objects: input.objects },
+        // The objects are not secret, but too large to store twice.
+        secrets: {
+          objects: input.objects,
+          ...(stack.login && { dockerConfig: dockerConfigOf(stack.login) }),
+        },
       },
       options,
     );
@@ -94,6 +100,7 @@ export class KubernetesTarget implements DeploymentTarget {
       options,
     );
     this.end = namespace.claim;
+    const operations = createOperationsClient(plan, namespace, options);
     dataCheck("data-check", stack, { ...options, dependsOn: [checked, this.end, ...keyComponents] });
     this.withTeardown = namespace.withTeardown;
     const silence = silenceHooks(
@@ -107,7 +114,8 @@ export class KubernetesTarget implements DeploymentTarget {
       images,
       secretEnv,
       stored: stack.previous.workloads,
-      login: stack.login ? [pullSecret(stack.login, namespace)] : [],
+      operations: operations.material,
+      secrets: [operations.secret, ...(stack.login ? [pullSecret(stack.login, namespace)] : [])],
     };
     const exposed = podsOf(plan).flatMap((pod) => {
       const address = exposePod(this.#context, pod);
@@ -200,10 +208,12 @@ export class KubernetesTarget implements DeploymentTarget {
   }
 }
 
-function pullSecret({ address, username, password }: RegistryLogin, namespace: Namespace): pulumi.Resource {
-  const config = pulumi.jsonStringify({
-    auths: { [address]: { username, password: pulumi.secret(password) } },
-  });
+function dockerConfigOf({ address, username, password }: RegistryLogin): pulumi.Output<string> {
+  return pulumi.jsonStringify({ auths: { [address]: { username, password: pulumi.secret(password) } } });
+}
+
+function pullSecret(login: RegistryLogin, namespace: Namespace): pulumi.Resource {
+  const config = dockerConfigOf(login);
   return new k8s.core.v1.Secret(
     loginSecret,
     {

@@ -68,6 +68,7 @@ export interface CheckedServer {
 /** Returns the last preflight, or undefined if none has passed. */
 export function readPreflight(state: State) {
   type OfCluster = {
+    readonly policies?: "required" | "expected";
     readonly restic?: {
       readonly image: { readonly image: string; readonly imagePullPolicy: "IfNotPresent" | "Never" };
       readonly login: boolean;
@@ -85,6 +86,8 @@ export function readPreflight(state: State) {
     servers: ofServers?.spec.servers ?? [],
     /** On Kubernetes, the image of the pods that `backup` and `restore` create. */
     restic: ofCluster?.spec.restic,
+    /** On Kubernetes, `required` if the stack was created only after its NetworkPolicies were found to be enforced. */
+    policies: ofCluster?.spec.policies,
   };
 }
 

@@ -7,7 +7,8 @@ import { readdir, readFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import type { V1PodList } from "@kubernetes/client-node";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { down } from "../../dev/lab/kubernetes/down.js";
 import { cluster, kubeconfigFile } from "../../dev/lab/kubernetes/folder.js";
 import { startGateway } from "../../dev/lab/kubernetes/gateway.js";
@@ -18,11 +19,13 @@ import { findMachineProcesses } from "../../dev/lab/kubernetes/power.js";
 import { status } from "../../dev/lab/kubernetes/status.js";
 import { up } from "../../dev/lab/kubernetes/up.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
+import { enforcesPolicies } from "../../src/actions/kubernetes/preflight/probe-policies.js";
 import type { PreflightReport } from "../../src/actions/preflight/report.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
 import type { StatsReport } from "../../src/operations/target-operations.js";
 import { run, tryRun } from "../../src/runtime/process.js";
 import type { StatusReport } from "../../src/topology/health/status/report.js";
+import { answerTo, reachablePodPorts, withPolicyStub } from "./support/cluster-exposure.js";
 import { killDestroyAt } from "./support/kill.js";
 import { callWithBundle } from "./support/sdk.js";
 import { balances, type Configuration, LabStack } from "./support/stack.js";
@@ -189,6 +192,28 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await k("get namespace fabric --ignore-not-found")).toBe("");
   });
 
+  test("load balancers without source ranges are refused", { tags: "full" }, async () => {
+    await configure({ outside: { type: "LoadBalancer", annotations: { "example.com/internal": "true" } } });
+    expect(await refusal("preview")).toContain("sourceRanges: [0.0.0.0/0]");
+  });
+
+  test("a new production stack is refused, also the second time, because NetworkPolicies are not enforced", {
+    tags: "full",
+  }, async () => {
+    const production = await LabStack.create("e2e-k8s-prod", "examples/Pulumi.kubernetes.yaml");
+    onTestFinished(
+      async () => void (await production.pulumi("stack", "rm", "--force", "--yes", production.name)),
+    );
+    await production.configure((config) =>
+      Object.assign(config, { "consortium:tier": "production", "consortium:backup": "none" }),
+    );
+    const namespaces = await k("get namespaces --output=name");
+    for (const _ of ["first", "second"]) {
+      await expect(production.up()).rejects.toThrow(/fail +network policies +not enforced/);
+      expect(await k("get namespaces --output=name")).toBe(namespaces);
+    }
+  });
+
   test("one up creates a working network at the restricted Pod Security level, with orderers on three nodes", async () => {
     await configure();
     await stack.up();
@@ -214,6 +239,57 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
         "get services --field-selector=spec.type=LoadBalancer --output=jsonpath={.items[*].metadata.labels.consortium\\.role}",
       ),
     ).toBe("peer peer peer");
+  });
+
+  test("a machine that reaches the pods finds only the planned ports, and cannot change a log level", async () => {
+    const { items } = JSON.parse(await k("get pods --output=json")) as V1PodList;
+    const found = new Set<string>();
+    for (const pod of items)
+      for (const port of await reachablePodPorts(pod)) {
+        const role = pod.metadata?.labels?.["consortium.role"];
+        const name = pod.spec?.containers[0]?.ports?.find((one) => one.containerPort === port)?.name ?? port;
+        const requests = name === "operations" ? ["PUT /logspec", "GET /metrics", "GET /version"] : ["GET /"];
+        for (const request of requests)
+          found.add(`${role} ${name}, ${request}: ${await answerTo(pod, port, request)}`);
+      }
+    expect([...found].sort()).toEqual([
+      // Only a NetworkPolicy protects this port, and the lab's cluster enforces none.
+      "chaincode chaincode, GET /: plain text",
+      // Fabric checks the signature of each gRPC request.
+      "orderer grpc, GET /: TLS",
+      "orderer operations, GET /metrics: 401",
+      "orderer operations, GET /version: 200",
+      "orderer operations, PUT /logspec: 401",
+      "peer grpc, GET /: TLS",
+      "peer operations, GET /metrics: 401",
+      "peer operations, GET /version: 200",
+      "peer operations, PUT /logspec: 401",
+    ]);
+  });
+
+  test("the operations client can change a log level, and a certificate of the peer's organisation cannot", async () => {
+    const pod = JSON.parse(await k("get pod/bar-org5-example-com-0 --output=json"));
+    const putWith = async (secret: string, certificate: string, key: string) => {
+      const data = Object.entries<string>(JSON.parse(await k(`get secret/${secret} --output=json`)).data);
+      const file = (ending: string) => atob(data.find(([name]) => name.endsWith(ending))?.[1] ?? "");
+      return answerTo(pod, 9443, "PUT /logspec", { CERTIFICATE: file(certificate), KEY: file(key) });
+    };
+    expect(await putWith("consortium-operations", "tls.crt", "tls.key")).toBe("204");
+    // The handshake fails, so there is no status.
+    expect(await putWith("bar-org5-example-com", "server.crt", "server.key")).toBe("TLS");
+  });
+
+  test("the probe passes with a stub that enforces its policy, and leaves nothing", {
+    tags: "full",
+  }, async () => {
+    vi.stubEnv("KUBECONFIG", kubeconfigFile);
+    const everything = () => k("get pods,secrets,networkpolicies --output=name");
+    const objectsBefore = await everything();
+    const { template } = JSON.parse(await k("get statefulset/orderer0-example-com --output=json")).spec;
+    const target = { context: "consortium-lab", namespace: "fabric" };
+    const spec = { target, createNamespace: true, objects: [{ kind: "Pod", ...template }] };
+    expect(await withPolicyStub(() => enforcesPolicies(spec, '{"auths":{}}'))).toBe(true);
+    expect(await everything()).toBe(objectsBefore);
   });
 
   test("a second up changes nothing, even after a refresh", async () => {
@@ -291,7 +367,14 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       `create configmap consortium-records --from-literal=stack=${stack.name} --from-literal=network=${network}`,
     );
     await k(`label configmap consortium-records consortium.network=${network}`);
+    // A change that is applied in the same update still reaches one member at a time.
+    await configure({ roles: { orderer: { podAnnotations: { "example.com/changed": "yes" } } } });
     await stack.up("--replace", "**-healthy");
+    const times = await k(
+      "get pods --selector=consortium.role=orderer --sort-by=.metadata.creationTimestamp --output=jsonpath={.items[*].metadata.creationTimestamp},{.items[*].status.containerStatuses[0].state.running.startedAt}",
+    );
+    const [created = [], started = []] = times.split(",").map((some) => some.split(" ").map(Date.parse));
+    expect(created.slice(1).map((time, index) => time >= (started[index] ?? Infinity))).toEqual([true, true]);
     expect(
       (await k("get configmap/consortium-records --output=jsonpath={.data}")).match(
         /"(bootstrapped|volume)\./g,
@@ -351,7 +434,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     const keys = held.items
       .flatMap(({ data }) => Object.values(data))
       .filter((value) => atob(value).includes("PRIVATE KEY"));
-    expect(keys).toHaveLength(12);
+    expect(keys).toHaveLength(13);
     const [, token = ""] = /token: (\w+)/.exec(await readFile(kubeconfigFile, "utf8")) ?? [];
     const everywhere = [
       await readFile(stack.log, "utf8"),

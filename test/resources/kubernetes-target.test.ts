@@ -45,7 +45,7 @@ test("deleting resources cannot lose data, because PVCs are protected and retain
 });
 
 test("no input contains a plaintext secret or a path on the operator's machine", () => {
-  expect(ofKind("Secret").map(({ inputs }) => isSecret(inputs.data))).toEqual(Array(14).fill(true));
+  expect(ofKind("Secret").map(({ inputs }) => isSecret(inputs.data))).toEqual(Array(15).fill(true));
   expect(JSON.stringify(registered.map(({ inputs }) => maskSecrets(inputs)))).not.toMatch(
     /KEY of|hunter22|home\/ann/,
   );

@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 184efea26ad65c07
+  preflight: 41f429d2c23194db
 consortium:gate:Healthy:
-  orderers-healthy: 434fbf433766150d
-  peers-Org1-healthy: b763ea78f47d871d
-  peers-Org5-healthy: 63273e7eb8791d95
+  orderers-healthy: b6ca936a99167856
+  peers-Org1-healthy: c5b244d073136886
+  peers-Org5-healthy: 2ac42da405bae2d4
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -49,9 +49,9 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: 6e085a397a550312
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
-  orderers-ready: 5b68b9ec5a040383
-  peers-Org1-ready: 3ae276400b5896cd
-  peers-Org5-ready: d9dc0550065f36f0
+  orderers-ready: 8ef5915c81727021
+  peers-Org1-ready: 0e4ca5f9e8ea6d6f
+  peers-Org5-ready: c281150b87e37261
 consortium:gate:Service:
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
@@ -63,23 +63,23 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 4aea911d66a47280
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 1cf07febe5230b94
-  foo27.org5.example.com-pod: 60a9e264ad61368c
-  orderer0.example.com-pod: d29be9325cc3c90d
-  orderer1.example.com-pod: 5c0956b6c8773872
-  orderer2.example.com-pod: 2c70f964a48ac899
-  peer0.org1.example.com-pod: 1cf7871e09c52de7
+  bar.org5.example.com-pod: 580d6b34c1ff40c3
+  foo27.org5.example.com-pod: 48b588121a3bd63e
+  orderer0.example.com-pod: 7ee9bd3a66dc836b
+  orderer1.example.com-pod: 228c00fe86629641
+  orderer2.example.com-pod: 019a09ccfba36fca
+  peer0.org1.example.com-pod: 8b9363aaddd47179
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: a374ff2678175bc8
-  foo27-org5-example-com: 218aaa4381cab92b
-  orderer0-example-com: 00bab557ec7a583c
-  orderer1-example-com: 1634fd2df925cdd7
-  orderer2-example-com: 379c9dec3a7c3b3c
-  peer0-org1-example-com: 6790b793fdb9befe
+  bar-org5-example-com: 5329dd07017cf408
+  foo27-org5-example-com: 1c706f1c3303f3b9
+  orderer0-example-com: 9c1e7f38415f92f5
+  orderer1-example-com: c6dcf8117e349b60
+  orderer2-example-com: dcd610b52f5994cf
+  peer0-org1-example-com: 7b21b300ee435fc4
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -90,12 +90,13 @@ kubernetes:core/v1:PersistentVolumeClaim:
   kubernetes-orderer2-example-com-ledger: 21ef27448f58f606
   kubernetes-peer0-org1-example-com-ledger: 5df3158af29cf8c9
 kubernetes:core/v1:Secret:
-  bar-org5-example-com: a0591237a7475abd
-  foo27-org5-example-com: 013bc96b0ceef10a
-  orderer0-example-com: 837c04a483870d65
-  orderer1-example-com: 0363505d4a95b5ad
-  orderer2-example-com: c0b8cd37a6ae8c03
-  peer0-org1-example-com: c83a368a988237dc
+  bar-org5-example-com: 453e6ac3877f8076
+  consortium-operations: 28914a8e376cdd81
+  foo27-org5-example-com: 86387f43848e54cf
+  orderer0-example-com: c91564b8679d390a
+  orderer1-example-com: fd59acff0aa6c4db
+  orderer2-example-com: c0ac595a0d63985a
+  peer0-org1-example-com: bda19f1cd852669e
 kubernetes:core/v1:Service:
   bar-org5-example-com: 453bb0b9d3b80822
   bar-org5-example-com-23664: 47fcaeaba3ccef47
@@ -139,13 +140,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 4cd8a70bfb7cbe1e
+  bar-org5-example-com-revision: 8685d55b7fd2c1a2
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 53bd0107dc905c3e
-  orderer0-example-com-revision: e11beb4e523b6cfe
-  orderer1-example-com-revision: 495451ff6bed3766
-  orderer2-example-com-revision: a24e196db6be3fe5
-  peer0-org1-example-com-revision: 05aa54fbab769633
+  foo27-org5-example-com-revision: d8f6f2c3f023f070
+  orderer0-example-com-revision: eced3ab2844207e5
+  orderer1-example-com-revision: 4fdf15abf1487596
+  orderer2-example-com-revision: 5fe4bf5e3dcbca6c
+  peer0-org1-example-com-revision: 738421d7b7e08b2d
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104
@@ -192,6 +193,7 @@ tls:index/privateKey:PrivateKey:
   bar.org5.example.com-tls-key: 68b2568b5947d64a
   foo27.org5.example.com-identity-key: 68b2568b5947d64a
   foo27.org5.example.com-tls-key: 68b2568b5947d64a
+  operations-client-key: 68b2568b5947d64a
   orderer0.example.com-identity-key: 68b2568b5947d64a
   orderer0.example.com-tls-key: 68b2568b5947d64a
   orderer1.example.com-identity-key: 68b2568b5947d64a
@@ -211,6 +213,7 @@ tls:index/privateKey:PrivateKey:
   User1@org1.example.com-key: 68b2568b5947d64a
   User1@org5.example.com-key: 68b2568b5947d64a
 tls:index/selfSignedCert:SelfSignedCert:
+  operations-client-cert: 799f3d28d91ee466
   OrdererOrg-adminca-cert: e1e1c0b871621c5b
   OrdererOrg-ca-cert: b11b233a1a2d1d36
   OrdererOrg-tlsca-cert: 434ffe50b3111e34

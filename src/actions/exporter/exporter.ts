@@ -6,9 +6,11 @@ import { readdir, readFile } from "node:fs/promises";
 import { createServer, type Server } from "node:https";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
+import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { httpGetUpTo, shortReason } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
+import { asOperationsClient } from "../../runtime/operations-client.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import type { MemberProbeResult } from "../../topology/health/quorum/rules.js";
 import { isReadOnly } from "../../topology/health/status/read-only.js";
@@ -65,9 +67,13 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
   const routes = new Map<string, () => Promise<string>>([
     ["/report", async () => JSON.stringify(await report())],
   ]);
-  for (const { name, metrics } of config.services)
+  for (const service of config.services) {
+    const { name, metrics } = service;
     if (metrics)
-      routes.set(`/metrics/${name}`, async () => get(await dial(metrics.host, metrics.port), metrics));
+      routes.set(`/metrics/${name}`, async () =>
+        get(await handleOf(service).dial(metrics.host, metrics.port), metrics),
+      );
+  }
   if (config.network) routes.set("/metrics", await evaluator(config.network, config.server, report, repeat));
 
   server.on("request", async ({ method, url = "" }, response) => {
@@ -82,8 +88,9 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
   return server;
 }
 
+const read = (path: string) => readFileSync(path, "utf8");
+
 function readTls({ ca, certificate, key }: TlsFiles): TlsFiles {
-  const read = (path: string) => readFileSync(path, "utf8");
   return { ca: read(ca), certificate: read(certificate), key: read(key) };
 }
 
@@ -99,7 +106,7 @@ async function dial(host: string, port: number): Promise<Socket> {
 }
 
 async function get(
-  socket: Socket,
+  socket: Duplex,
   { host, path }: Readonly<Record<"host" | "path", string>>,
   maxBytes: number = limits.outputBytes,
 ): Promise<string> {
@@ -108,12 +115,17 @@ async function get(
   return body;
 }
 
-/** The part of a service's handle that the probes need, without a container runtime. */
-const direct = {
-  dial,
-  searchLog: async () => "",
-  auxiliaryContainers: async () => [],
-} satisfies Partial<ServiceHandle> as unknown as ServiceHandle;
+/** Returns the part of a service's handle that the probes need, without a container runtime. */
+function handleOf({ operationsTls: tls }: ProbedService): ServiceHandle {
+  return {
+    async dial(host, port) {
+      const socket = await dial(host, port);
+      return port === tls?.port ? asOperationsClient(socket, read(tls.certificate), read(tls.key)) : socket;
+    },
+    searchLog: async () => "",
+    auxiliaryContainers: async () => [],
+  } satisfies Partial<ServiceHandle> as unknown as ServiceHandle;
+}
 
 /** A ledger's configuration rarely changes, and can be large. */
 const trustIntervalMs = 20_000;
@@ -135,6 +147,7 @@ export function proberOf(service: ProbedService, server: string) {
 
 async function probe(service: ProbedService, server: string): Promise<ExporterReport["services"][string]> {
   const { name, checks, member } = service;
+  const direct = handleOf(service);
   const failures = await Promise.all(checks.map((check) => runReadyCheck(direct, check)));
   const passes = failures.every((failure) => failure === undefined);
   if (!member) return { passes };
@@ -145,14 +158,15 @@ async function probe(service: ProbedService, server: string): Promise<ExporterRe
 }
 
 async function readTrust(
-  { name, member }: ProbedService,
+  service: ProbedService,
   server: string,
   response: MemberResponse<MemberProbeResult>,
 ) {
+  const { name, member } = service;
   if (!member) return {};
   const requests = member.trustRequests ? JSON.parse(readFileSync(member.trustRequests, "utf8")) : {};
   const { trust } = await loadQuorumProbe(member.kind);
-  return (await trust?.(direct, gateMemberOf(name, member, server), response, requests)) ?? {};
+  return (await trust?.(handleOf(service), gateMemberOf(name, member, server), response, requests)) ?? {};
 }
 
 function gateMemberOf(

@@ -141,7 +141,8 @@ export const clusterChecks = {
   nodes: {
     passes:
       "the cluster has one node for each member of the largest quorum, without taints that the pods do not tolerate",
-    warns: "the total node capacity is too small, or listing nodes is forbidden",
+    warns:
+      "the total node capacity is too small, too few nodes are large enough for a pod or for the members of a quorum, or listing nodes is forbidden",
   },
   "storage class": {
     passes:
@@ -160,6 +161,11 @@ export const clusterChecks = {
   egress: {
     passes: "no other NetworkPolicy restricts the pods' egress, or `cluster.restrictEgress` is set",
     warns: "other policies may allow enough egress, or an injected container has none",
+  },
+  "network policies": {
+    passes:
+      "outside the trial tier, a NetworkPolicy blocks a connection between two temporary pods. Only `pulumi up` runs this check",
+    warns: "the stack is already deployed",
   },
   monitoring: { passes: "if the stack has monitoring, the cluster has the CRDs of the Prometheus Operator" },
   gateway: {

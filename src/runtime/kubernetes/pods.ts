@@ -21,11 +21,16 @@ export async function livePod({ name, cluster }: Pick<Pod, "name" | "cluster">):
   );
 }
 
+/** Returns a workload's current pod. @throws ClusterError if there is none */
+export async function requireLivePod(of: Pick<Pod, "name" | "cluster">): Promise<V1Pod> {
+  const pod = await livePod(of);
+  if (!pod) throw new ClusterError(`${of.name} has no pod`, 404);
+  return pod;
+}
+
 /** Returns the name of a workload's current pod. @throws ClusterError if there is none */
 export async function liveName(of: Pick<Pod, "name" | "cluster">): Promise<string> {
-  const name = (await livePod(of))?.metadata?.name;
-  if (name === undefined) throw new ClusterError(`${of.name} has no pod`, 404);
-  return name;
+  return (await requireLivePod(of)).metadata?.name ?? "";
 }
 
 /**

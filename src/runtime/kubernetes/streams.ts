@@ -1,27 +1,37 @@
 import type { EventEmitter } from "node:events";
 import { Duplex, PassThrough, Readable, Writable } from "node:stream";
-import type { V1Status } from "@kubernetes/client-node";
+import type { V1Secret, V1Status } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
+import { asOperationsClient } from "../operations-client.js";
 import type { Pod } from "../pod.js";
 import { currentScope } from "../scope.js";
 import { onAbort } from "../ssh/on-abort.js";
 import type { ExecOptions, ExecResult } from "../ssh/types.js";
-import { connectApi } from "./api.js";
+import { type Api, connectApi } from "./api.js";
 import { ClusterError } from "./errors.js";
-import { liveName } from "./pods.js";
+import { operationsClient, usesOperationsTls } from "./operations-port.js";
+import { pathOf } from "./paths.js";
+import { liveName, requireLivePod } from "./pods.js";
 
 type WebSocket = EventEmitter & { terminate(): void };
 
 /**
  * Connects to a port on a pod's loopback address, through the API server. A refused connection is reported later, as a
- * stream error.
+ * stream error. On an operations port with TLS, the stream presents the operations client.
  */
 export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: number): Promise<Duplex> {
-  const [{ PortForward }, api, name] = await Promise.all([
-    import("./client.js"),
-    connectApi(to.cluster),
-    liveName(to),
-  ]);
+  const [api, pod] = await Promise.all([connectApi(to.cluster), requireLivePod(to)]);
+  const open = () => openPort(api, to.cluster.namespace, pod.metadata?.name ?? "", port);
+  if (!usesOperationsTls(pod, port)) return open();
+  const { secret } = operationsClient;
+  const { data } = (await api.get<V1Secret>(pathOf(to.cluster.namespace, "Secret", secret))) ?? {};
+  const { "tls.crt": certificate, "tls.key": key } = data ?? {};
+  if (!certificate || !key) throw new ClusterError(`Secret ${secret} is missing. Run pulumi up --refresh`);
+  return asOperationsClient(await open(), atob(certificate), atob(key));
+}
+
+async function openPort(api: Api, namespace: string, name: string, port: number): Promise<Duplex> {
+  const { PortForward } = await import("./client.js");
   const sent = new PassThrough();
   const stream = new Duplex({ read() {}, write: (chunk, _encoding, done) => sent.write(chunk, done) });
   // The stream may fail before the caller adds an error listener.
@@ -36,7 +46,7 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
     api.upgrade(
       () =>
         new PortForward(api.config).portForward(
-          to.cluster.namespace,
+          namespace,
           name,
           [port],
           received,

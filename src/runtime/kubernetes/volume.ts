@@ -33,7 +33,11 @@ const obstacleSeconds = 30;
 export const untilRemoved = 2 ** 31 - 1;
 /** Maximum lifetime of a helper pod. A pod left behind by a killed command releases its volume after this time. */
 const lifetimeSeconds = { read: 900, write: untilRemoved };
-const smallResources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "1", memory: "128Mi" } };
+/** The resources that a helper pod prefers. */
+export const smallResources = {
+  requests: { cpu: "100m", memory: "128Mi" },
+  limits: { cpu: "1", memory: "128Mi" },
+};
 
 /**
  * Returns a function that runs scripts on a PVC. The scripts run in the container that mounts the PVC if it is running,

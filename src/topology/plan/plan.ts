@@ -12,6 +12,7 @@ import { runRules } from "../rules/rule.js";
 import type { Packages, StackBase, StackContext } from "./context.js";
 import { planFlows } from "./flows.js";
 import { planRegistry } from "./images/registry.js";
+import { withOperationsTls } from "./kubernetes/operations-port.js";
 import type { Networks, Plan } from "./model/plan.js";
 import type { PlannedServer } from "./model/server.js";
 import type { PlannedService } from "./model/service.js";
@@ -231,7 +232,7 @@ function planNetworks(stack: StackBase): Required<NetworkPart> {
 /** Adds the settings that are the same for all network types to a service. */
 function finished(service: PlannedService, { placement, settings }: StackBase): PlannedService {
   const named = {
-    ...service,
+    ...(settings.cluster ? withOperationsTls(service) : service),
     container: placement.containerOf(service),
     // A pod requests half of the tier's CPUs by default, because it can use the idle CPUs of a large node.
     ...(settings.cluster ? { limits: { ...service.limits, cpus: service.limits.cpus / 2 } } : {}),

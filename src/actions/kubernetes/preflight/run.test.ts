@@ -9,6 +9,8 @@ import { type ClusterCheckSpec, clusterCheckSpec } from "./spec.js";
 /** The spec of a network with 16 pods, 4 of which are brokers. */
 const spec = clusterCheckSpec(clusterPlan({ "cluster.storageClass": "ssd" }), images, "3f9a");
 const node = { status: { allocatable: { cpu: "8", memory: "32Gi" } } };
+const small = { status: { allocatable: { cpu: "8", memory: "1Gi" } } };
+const large = { status: { allocatable: { cpu: "32", memory: "128Gi" } } };
 const ssd = { metadata: { name: "ssd" }, provisioner: "disk.example.com" };
 const healthyFacts: ClusterFacts = {
   version: "v1.34.1-eks",
@@ -147,6 +149,18 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   ["a cordoned node", "", tainted("node.kubernetes.io/unschedulable")],
   ["members that may share a node", "", tainted("gpu"), { spread: "preferred" }],
   ["too little total capacity", "warn nodes", { nodes: [node] }, { spread: "preferred" }],
+  [
+    "enough capacity, but only in nodes that are smaller than a pod",
+    "warn nodes",
+    { nodes: Array(200).fill(small) },
+  ],
+  ["large nodes for only three of four brokers", "warn nodes", { nodes: [large, large, large, small] }],
+  [
+    "the same nodes for members that may share one",
+    "",
+    { nodes: [large, large, large, small] },
+    { spread: "preferred" },
+  ],
   ["no default class", "fail storage class", {}, { storageClass: undefined }],
   ["a class without its driver", "warn storage class", { drivers: [] }],
   ["a static volume for each claim", "", staticVolumes(16)],
@@ -166,7 +180,7 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   ["a gateway limited to its own namespace", "fail gateway", listening("Passthrough", "Same"), routed],
 ])("the cluster preflight for %s reports the problems %j", (...[, expected, facts, requested]) => {
   const open = evaluateCluster({ ...spec, ...requested }, { ...healthyFacts, ...facts }).filter(
-    ({ verdict }) => verdict !== "pass",
+    ({ verdict }) => verdict === "warn" || verdict === "fail",
   );
   expect(open.map(({ verdict, check }) => `${verdict} ${check}`).join(", ")).toBe(expected);
 });

@@ -1,6 +1,8 @@
 import type { V1PodSpec, V1Taint, V1Toleration } from "@kubernetes/client-node";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
-import { logWarning } from "../../../runtime/scope.js";
+import { logProgress, logWarning } from "../../../runtime/scope.js";
+import { labelKey } from "../../../runtime/stored-names.js";
+import type { Manifest } from "../../../topology/plan/kubernetes/objects.js";
 import { readQuantity } from "../../../topology/plan/kubernetes/quantity.js";
 import { usageOf } from "../../../topology/plan/kubernetes/usage.js";
 import { groupedBy } from "../../../topology/plan/services-on.js";
@@ -26,6 +28,7 @@ import {
 import { amount, checkAdmission, checkEgress, checkQuotas } from "./check-policies.js";
 import { checkClass, checkSizes, checkTerminating } from "./check-storage.js";
 import { type ClusterFacts, clusterFacts } from "./facts.js";
+import { enforcesPolicies } from "./probe-policies.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
 /** Evaluates all cluster checks. */
@@ -41,6 +44,7 @@ export function evaluateCluster(spec: ClusterCheckSpec, facts: ClusterFacts): Pr
     ...checkQuotas(facts),
     ...checkPullSecrets(spec, facts),
     ...checkEgress(spec, facts),
+    ...(spec.policies ? [unprobed] : []),
     ...checkGateway(spec, facts),
     ...checkMonitors(spec, facts),
   ];
@@ -72,18 +76,62 @@ export async function checkCluster(
 /** Checks a cluster before anything on it is changed. Reports all findings in one table. */
 export const clusterPreflight: Action<
   Omit<ClusterCheckSpec, "objects">,
-  Pick<ClusterCheckSpec, "objects">,
-  { readonly context: string }
+  Pick<ClusterCheckSpec, "objects"> & { readonly dockerConfig?: string },
+  { readonly context: string; readonly enforcesPolicies?: true }
 > = {
-  async run(spec, { objects }, previous) {
-    const context = previous?.context;
-    const open = openReports([await checkCluster({ ...spec, objects }, context)]);
+  async run(stored, { objects, dockerConfig }, previous) {
+    const spec = { ...stored, objects };
+    const { server, rows: all } = await checkCluster(spec, previous?.context);
+    const rows = all.filter(({ check }) => check !== "network policies");
+    let isEnforced = previous?.context === server && previous.enforcesPolicies;
+    if (spec.policies && !isEnforced && worst([{ server, rows }]) !== "fail") {
+      const otherwise = spec.policies === "required" && !previous ? fail : warn;
+      const row = await checkEnforcement(spec, dockerConfig, otherwise);
+      rows.push(row);
+      isEnforced = row.verdict === "pass";
+    }
+    const open = openReports([{ server, rows }]);
     if (worst(open) === "fail")
       throw new Error(`${renderReports(open)}\nNothing was changed on the cluster.`);
     if (open.length > 0) logWarning(renderReports(open));
-    return { context: spec.target.context };
+    return { context: server, ...(isEnforced && { enforcesPolicies: true }) };
   },
 };
+
+/** The probe creates pods, so only an update runs it. */
+const unprobed: PreflightRow = {
+  check: "network policies",
+  verdict: "not checked",
+  found: "needs two temporary pods",
+  desired: "enforced",
+  remedy: "pulumi up checks this before it creates anything of the network",
+};
+
+async function checkEnforcement(
+  spec: ClusterCheckSpec,
+  dockerConfig: string | undefined,
+  otherwise: typeof fail,
+): Promise<PreflightRow> {
+  const { check, desired } = unprobed;
+  logProgress("checking that the cluster enforces NetworkPolicies");
+  try {
+    if (await enforcesPolicies(spec, dockerConfig)) return pass(check, "enforced", desired);
+    return otherwise(
+      check,
+      "not enforced, so any pod can call the network's internal ports",
+      desired,
+      "enable NetworkPolicies in the cluster's network plugin, or install one that enforces them, such as Calico or Cilium; remove any policy that allows all traffic in the namespace",
+    );
+  } catch (error) {
+    if (!(error instanceof ClusterError)) throw error;
+    return otherwise(
+      check,
+      `unknown: ${error.message}`,
+      desired,
+      "remove the cause, and run pulumi up again",
+    );
+  }
+}
 
 /** Checks that there are enough nodes. Down or cordoned nodes are included, so that they do not block an update. */
 function checkNodes(spec: ClusterCheckSpec, { nodes, dryRuns }: ClusterFacts): PreflightRow {
@@ -139,15 +187,32 @@ function checkNodes(spec: ClusterCheckSpec, { nodes, dryRuns }: ClusterFacts): P
       "add nodes, or set cluster.spread: preferred to let quorum members share a node",
     );
   for (const what of ["cpu", "memory"]) {
-    const has = usable.reduce((sum, { status }) => sum + readQuantity(status?.allocatable?.[what] ?? "0"), 0);
-    const needed = usageOf(pods)[`requests.${what}`] ?? 0;
-    if (has < needed)
+    const sizes = usable.map(({ status }) => readQuantity(status?.allocatable?.[what] ?? "0"));
+    const requestOf = (some: readonly Manifest[]) => usageOf(some)[`requests.${what}`] ?? 0;
+    const has = sizes.reduce((sum, size) => sum + size, 0);
+    if (has < requestOf(pods))
       return warn(
         "nodes",
         `${what} ${amount(what, has)} in total`,
-        amount(what, needed),
+        amount(what, requestOf(pods)),
         "unless the cluster autoscales, add nodes or choose a smaller tier",
       );
+    const groupOf = ({ metadata: { name, labels } }: Manifest) =>
+      (spec.spread === "required" ? labels?.[labelKey.quorum] : undefined) ?? name;
+    // Each pod of a group needs its own node, so the nth largest pod needs n nodes of its size.
+    for (const group of groupedBy(pods, groupOf).values())
+      for (const pod of group) {
+        const size = requestOf([pod]);
+        const needed = group.filter((other) => requestOf([other]) >= size).length;
+        const fitting = sizes.filter((one) => one >= size).length;
+        if (fitting < needed)
+          return warn(
+            "nodes",
+            `${fitting} with ${what} ${amount(what, size)} for ${pod.metadata.name}`,
+            `${needed} or more`,
+            "unless the cluster autoscales, add larger nodes, choose a smaller tier, or lower the size in consortium:overrides",
+          );
+      }
   }
   return pass("nodes", found, desired);
 }

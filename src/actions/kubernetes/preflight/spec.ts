@@ -1,4 +1,5 @@
 import { objectName } from "../../../runtime/kubernetes/names.js";
+import type { Status } from "../../../state/status.js";
 import { resticImage } from "../../../topology/plan/backup.js";
 import type { PodImage } from "../../../topology/plan/kubernetes/containers.js";
 import { type Manifest, objectsOf } from "../../../topology/plan/kubernetes/objects.js";
@@ -20,18 +21,26 @@ export interface ClusterCheckSpec
   readonly claims: Readonly<Record<string, number>>;
   /** The image of the pods that `backup` and `restore` create. They read it from the state. */
   readonly restic?: { readonly image: PodImage; readonly login: boolean };
+  /**
+   * Absent in the trial tier, which does not probe the NetworkPolicies. With `required`, the first run fails unless they
+   * are enforced. Later runs, and all with `expected`, only warn.
+   */
+  readonly policies?: "required" | "expected";
   /** All objects and pods of the stack. */
   readonly objects: readonly Manifest[];
 }
 
-/** Builds the cluster preflight spec of a plan. */
+/** Builds the cluster preflight spec of a plan. @param status decides whether the stack is new */
 export function clusterCheckSpec(
   plan: ClusterPlan,
   images: PodImages,
   network: string | undefined,
+  status?: Pick<Status, "isNew" | "preflight">,
 ): ClusterCheckSpec {
   const { target, createNamespace, storageClass, nodes, spread, outside, pullSecrets } = plan.cluster;
   const volumes = plan.services.flatMap((service) => service.volumes.map(({ name }) => ({ name, service })));
+  // The value outlasts the first update, so that the second one has no change.
+  const isRequired = status?.isNew || status?.preflight?.policies === "required";
   return {
     target,
     createNamespace,
@@ -46,6 +55,7 @@ export function clusterCheckSpec(
       volumes.map(({ name, service }) => [objectName(name), volumeMiB(plan, service)]),
     ),
     ...(plan.backup && { restic: { image: images.of({ image: resticImage.name }), login: images.login } }),
+    ...(plan.tier === "trial" ? {} : { policies: isRequired ? "required" : "expected" }),
     objects: objectsOf(plan, images, network),
   };
 }

@@ -1,4 +1,5 @@
 import { localAddress } from "../../../runtime/host.js";
+import { operationsClient } from "../../../runtime/kubernetes/operations-port.js";
 import type { Status } from "../../../state/status.js";
 import { leafLifetime, networkTypes } from "../../networks.js";
 import { registryMaterial } from "../../plan/images/registry.js";
@@ -29,7 +30,13 @@ export function materialSources(
       const material = { [registryMaterial.certificate]: { certificates: [leaf] } };
       return { keys: [], certificates: [certificateSource("registry-ca"), leaf], material };
     });
-  if (!plan.monitoring) return mergeSources([networks, ...ofRegistry]);
+  const operations = plan.cluster ? [certificateSource(operationsClient.resource)] : [];
+  const unmonitored = mergeSources([
+    networks,
+    ...ofRegistry,
+    { keys: [], certificates: operations, material: {} },
+  ]);
+  if (!plan.monitoring) return unmonitored;
   const holders = [{ name: "client", ports: [] }, ...plan.services.filter(({ role }) => role === "exporter")];
   const leaves = mergeSources(
     holders.map(({ name, ports }) => {
@@ -53,5 +60,5 @@ export function materialSources(
     },
   };
   const own = { keys: [], certificates: [certificateSource("monitoring-ca")], material };
-  return mergeSources([networks, ...ofRegistry, leaves, own]);
+  return mergeSources([unmonitored, leaves, own]);
 }

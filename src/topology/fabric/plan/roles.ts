@@ -43,6 +43,13 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     // /healthz is unsuitable: on Kafka each call writes to the topic, and on Raft it checks nothing.
     health: { port: "operations", path: "/version" },
     metrics: { port: "operations", path: "/metrics" },
+    // With TLS, /logspec and /metrics always require a client certificate (core/operations/system.go).
+    operationsTls: (env, trusted) => ({
+      ORDERER_OPERATIONS_TLS_ENABLED: "true",
+      ORDERER_OPERATIONS_TLS_CERTIFICATE: env.ORDERER_GENERAL_TLS_CERTIFICATE ?? "",
+      ORDERER_OPERATIONS_TLS_PRIVATEKEY: env.ORDERER_GENERAL_TLS_PRIVATEKEY ?? "",
+      ORDERER_OPERATIONS_TLS_CLIENTROOTCAS: `[${trusted}]`,
+    }),
     dataPaths: ({ env }) => [env.ORDERER_FILELEDGER_LOCATION ?? "/var/hyperledger/production/orderer"],
     reservedEnv: ordererEnv,
     tunableEnv: /^ORDERER_KAFKA_RETRY_/,
@@ -72,6 +79,12 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     hostOnly: ["chaincode", "operations"],
     health: { port: "operations", path: "/healthz" },
     metrics: { port: "operations", path: "/metrics" },
+    operationsTls: (env, trusted) => ({
+      CORE_OPERATIONS_TLS_ENABLED: "true",
+      CORE_OPERATIONS_TLS_CERT_FILE: env.CORE_PEER_TLS_CERT_FILE ?? "",
+      CORE_OPERATIONS_TLS_KEY_FILE: env.CORE_PEER_TLS_KEY_FILE ?? "",
+      CORE_OPERATIONS_TLS_CLIENTROOTCAS_FILES: trusted,
+    }),
     // Without these variables, /healthz checks for a Docker engine and never passes. Fabric 2.5.0 ignores the empty
     // CORE_VM_ENDPOINT, but in that version any value of CORE_VM overrides the whole `vm` section of core.yaml.
     podEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },

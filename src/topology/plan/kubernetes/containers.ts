@@ -159,10 +159,11 @@ function isWritten({ role }: PlannedService, { path }: PlannedFile): boolean {
 
 /** Returns only a readiness probe, because a liveness probe could kill a node that is replaying its ledger. */
 function probesOf({ role, ports, volumes }: PlannedService) {
-  const { health } = traitsOf(role);
+  const { health, operationsTls } = traitsOf(role);
   const dialled = ports.find(({ exposure }) => exposure !== "loopback");
   if (!dialled) return {};
-  const requested = health ? { httpGet: health } : { tcpSocket: { port: dialled.name } };
+  const scheme = operationsTls && { scheme: "HTTPS" };
+  const requested = health ? { httpGet: { ...health, ...scheme } } : { tcpSocket: { port: dialled.name } };
   return {
     readinessProbe: {
       ...requested,

@@ -1,4 +1,5 @@
 import { objectName, recordsName } from "../../../runtime/kubernetes/names.js";
+import { operationsClient } from "../../../runtime/kubernetes/operations-port.js";
 import { type ObjectHead, resources } from "../../../runtime/kubernetes/paths.js";
 import { labelKey } from "../../../runtime/stored-names.js";
 import type { ClusterPlan } from "../model/plan.js";
@@ -120,6 +121,7 @@ export function objectsOf(plan: ClusterPlan, images: PodImages, network: string 
       annotations: merged(annotations),
     }),
     ...(images.login ? [object("Secret", metadataOf(plan, loginSecret), login)] : []),
+    object("Secret", metadataOf(plan, operationsClient.secret)),
     ...podsOf(plan).flatMap(ofPod),
     ...(plan.monitoring ? [object("Secret", metadataOf(plan, monitorName))] : []),
     ...monitorSpecs(plan).map(({ kind, spec }) =>

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { usesOperationsTls } from "../../../runtime/kubernetes/operations-port.js";
 import { helperMetadata } from "../../../runtime/kubernetes/pods.js";
 import { addressesOf } from "../placement/addresses.js";
 import { podName } from "../placement/kubernetes.js";
@@ -86,6 +87,24 @@ test.each([
   ).toEqual(expected);
   expect(policyTypes.includes("Egress")).toBe(role === "chaincode");
 });
+
+test.each([
+  ["orderer0-example-com", "ORDERER_OPERATIONS_TLS", "_CLIENTROOTCAS", 8443, "/version"],
+  ["bar-org5-example-com", "CORE_OPERATIONS_TLS", "_CLIENTROOTCAS_FILES", 9443, "/healthz"],
+])(
+  "the operations port of %s uses TLS, and trusts only the operations client",
+  (pod, prefix, trust, port, path) => {
+    const spec = specOf(pod);
+    expect(podOf(plan, pod).main.env).toMatchObject({
+      [`${prefix}_ENABLED`]: "true",
+      [prefix + trust]: expect.stringMatching(/^\[?\/etc\/consortium\/operations-client\.crt\]?$/),
+    });
+    expect(spec.containers[0]?.readinessProbe).toMatchObject({ httpGet: { path, scheme: "HTTPS" } });
+    expect([port, 7050, 7051].map((one) => usesOperationsTls({ spec }, one))).toEqual([true, false, false]);
+    const earlier = { containers: spec.containers.map((one) => ({ ...one, volumeMounts: [] })) };
+    expect(usesOperationsTls({ spec: earlier }, port)).toBe(false);
+  },
+);
 
 test("a role's settings extend those of all pods, and a helper pod keeps only the user's", () => {
   const own = clusterPlan({

@@ -87,6 +87,11 @@ export interface RoleTraits {
   readonly reverseLookup?: true;
   /** Environment variables needed only in a pod. */
   readonly podEnv?: Readonly<Record<string, string>>;
+  /**
+   * Returns the variables with which the port `operations` uses TLS in a pod, and requires a client certificate for
+   * everything but health checks. @param trusted the path of the only certificate that it may accept
+   */
+  operationsTls?(env: PlannedService["env"], trusted: string): PlannedService["env"];
   /** Variables that the user must not set. The first match applies. Variables that the plan sets are reserved too. */
   readonly reservedEnv?: readonly ReservedEnv[];
   /** Matches the names of variables that the plan sets only as defaults. */

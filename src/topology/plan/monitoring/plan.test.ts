@@ -5,6 +5,7 @@ import { podsOf } from "../kubernetes/pods.js";
 import { policySpec } from "../kubernetes/traffic.js";
 import { podSpec } from "../kubernetes/workloads.js";
 import type { ClusterPlan, Plan } from "../model/plan.js";
+import type { ExporterConfig } from "./types.js";
 
 const alertmanagerConfig = "route: {receiver: a}\nreceivers: [{name: a}]";
 
@@ -64,6 +65,11 @@ test("on a cluster, the pods stay the same, and only the exporter may reach an o
       pod.name === "exporter" ? [] : [[pod.labels, podSpec(plan, pod, images)]],
     );
   expect(specs(after)).toEqual(specs(before));
+  const [, config] = after?.services.find(({ name }) => name === "exporter")?.files ?? [];
+  const { services } = JSON.parse(Object(config?.source).text) as ExporterConfig;
+  expect(services.flatMap(({ operationsTls }) => operationsTls?.port ?? [])).toEqual([
+    8443, 8443, 8443, 9443, 9443, 9443,
+  ]);
   const orderer = after && podsOf(after).find(({ name }) => name.startsWith("orderer0"));
   expect(orderer && policySpec({ restrictEgress: false }, orderer).ingress).toContainEqual({
     ports: [{ port: 8443, protocol: "TCP" }],

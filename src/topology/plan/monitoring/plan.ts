@@ -8,6 +8,7 @@ import { stringify } from "yaml";
 import { limitsFor } from "../../../config/tiers.js";
 import { endpoint } from "../../../runtime/endpoint.js";
 import { localAddress } from "../../../runtime/host.js";
+import { operationsClient } from "../../../runtime/kubernetes/operations-port.js";
 import { storedPaths } from "../../../runtime/stored-names.js";
 import { diskProbeDirectory } from "../../../runtime/volume-directory.js";
 import { channelsOf } from "../../health/availability/channels.js";
@@ -301,8 +302,22 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
     ...(tls && { client: tls.paths }),
     ...(requests && { trustRequests: requests.path }),
   };
-  const probed: ProbedService = { name, checks, member, ...(metrics && { metrics }) };
-  return { service: probed, files: [...(tls?.files ?? []), ...(requests ? [requests] : [])] };
+  const guarded =
+    traitsOf(role).operationsTls && !onServers ? operations && operationsFiles(operations) : undefined;
+  const probed: ProbedService = {
+    name,
+    checks,
+    member,
+    ...(metrics && { metrics }),
+    ...(guarded && { operationsTls: guarded.paths }),
+  };
+  return { service: probed, files: [tls?.files ?? [], requests || [], guarded?.files ?? []].flat() };
+}
+
+function operationsFiles({ port }: PlannedPort) {
+  const certificate = materialFile("operations.crt", "0600", operationsClient.material.certificate);
+  const key = materialFile("operations.key", "0600", operationsClient.material.key);
+  return { files: [certificate, key], paths: { port, certificate: certificate.path, key: key.path } };
 }
 
 function baseService(context: StackBase, role: MonitoringRole, name: string, server: string): PlannedService {

@@ -58,6 +58,8 @@ export interface ProbedService {
     /** The path of a JSON file with a signed request for each ledger, in base64. */
     readonly trustRequests?: string;
   };
+  /** Set if the service's operations port requires a client certificate. The files are paths. */
+  readonly operationsTls?: Omit<TlsFiles, "ca"> & { readonly port: number };
   /** The endpoint that the exporter serves as `/metrics/NAME`. */
   readonly metrics?: { readonly host: string; readonly port: number; readonly path: string };
 }

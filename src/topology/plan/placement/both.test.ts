@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadStack, readStackFile } from "../../../config/load.js";
+import { operationsClient } from "../../../runtime/kubernetes/operations-port.js";
 import { checkStack } from "../../rules/check.js";
 import type { Plan } from "../model/plan.js";
 
@@ -48,7 +49,8 @@ function networkOf({ services, quorums, networks }: Plan): unknown {
         image,
         command,
         volumes,
-        files,
+        // On a server, the operations port listens on loopback and needs no client certificate.
+        files: files.filter(({ path }) => path !== operationsClient.path),
         // A pod requests half of the CPUs.
         limits: { ...limits, cpus: undefined },
       })),

@@ -42,7 +42,7 @@ export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespac
     ownAddress: () => loopback,
     listenAddress: () => everywhere,
     externalAddress: () => undefined,
-    // The kubelet probes from outside the pod. A NetworkPolicy blocks other pods.
+    // The kubelet probes from outside the pod. See `withOperationsTls`.
     probedAddress: everywhere,
     nameOf: ({ server }) => addressOf(server),
     containerOf: ({ role }) => role,
