@@ -201,7 +201,6 @@ test("the remedy of plain-secret encrypts each value, and changes no setting", {
 }, async () => {
   const settings = {
     ...referencedStack(),
-    accept: ["kafka-plaintext", "reference-unused"],
     backup: { password: "canary-0123456789" },
     overrides: { "peer0.org1.example.com": { env: { API_KEY: "canary 'a'\n$b", GOGC: "200" } } },
   };

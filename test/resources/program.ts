@@ -197,6 +197,8 @@ export async function underMocks(
     stack,
     mode === "preview",
   );
+  // The configuration is in the environment, which outlives a test file.
+  pulumi.runtime.setAllConfig({}, []);
   // The SDK reads a stack trace for every promise. Vitest would source-map 100 frames of each.
   const { prepareStackTrace, stackTraceLimit } = Error;
   Object.assign(Error, { prepareStackTrace: undefined, stackTraceLimit: 4 });

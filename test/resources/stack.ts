@@ -4,7 +4,6 @@ import { type ReferenceStack, referenceStack } from "../../src/topology/testing/
 const digest = digestOf("an image");
 const images = [
   "couchdb",
-  "fabric-couchdb",
   "fabric-kafka",
   "fabric-orderer",
   "fabric-peer",
