@@ -2,14 +2,7 @@ import { digestOf } from "../../src/topology/plan/images/manifest.js";
 import { type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
 
 const digest = digestOf("an image");
-const images = [
-  "couchdb",
-  "fabric-kafka",
-  "fabric-orderer",
-  "fabric-peer",
-  "fabric-zookeeper",
-  "mycc",
-];
+const images = ["couchdb", "fabric-kafka", "fabric-orderer", "fabric-peer", "fabric-zookeeper", "mycc"];
 
 /** Returns the reference network with every image referenced by digest, so that no archive is read. */
 export function referencedStack(): ReferenceStack {
