@@ -9,10 +9,11 @@ config:
   consortium:tier: production
   # Volumes are protected: pulumi destroy fails, and names the command that removes everything else.
   consortium:data: keep
-  # (*) With none, a lost site or a deleted volume cannot be restored. These commands replace it (docs/guides/backup.md):
+  # (*) Required before the first pulumi up: set up backups (docs/guides/backup.md),
   #   pulumi config set --path consortium:backup.repository s3:https://s3.example.com/BUCKET
   #   pulumi config set --secret --path consortium:backup.password
-  consortium:backup: none
+  # or uncomment this line to run without them.
+  # consortium:backup: none
 
   # (*) Servers by name. The addresses (RFC 5737) and host keys are placeholders. Get your host keys from a trusted
   # source. A zone may hold at most one of 4 sealers, and any number of observers.

@@ -87,6 +87,8 @@ function withFiles(
   const images = (raw.images ?? {}) as { readonly archives?: string };
   const wefe = raw.wefe as object | undefined;
   return {
+    // The production examples leave this choice to the user.
+    ...(raw.tier !== "trial" && { backup: "none" }),
     ...raw,
     ...(wefe && vendorPackage
       ? { wefe: { ...wefe, package: { ...vendorPackage, ...packagePrivileges(wefe) } } }

@@ -7,6 +7,8 @@ import type { Finding } from "../../config/findings.js";
 import { ruleGroups } from "../../topology/rules/index.js";
 import { stackWith } from "../../topology/rules/testing/stack.js";
 import { referenceStack } from "../../topology/testing/stack.js";
+import { emptyStatus } from "../../state/status.js";
+import { storedStatus } from "../../state/testing.js";
 import { validateFile } from "./validate.js";
 
 const project = join(import.meta.dirname, "../../..");
@@ -208,11 +210,22 @@ test("an unused `consortium:accept` entry is a warning, not an error", async () 
 
 test.each([
   { file: "test/snapshots/stacks/bad.yaml", status: 1 },
-  { file: "Pulumi.prod.yaml", status: 0 },
+  { file: "Pulumi.prod.yaml", status: 1 },
   { file: "nowhere.yaml", status: 2 },
   { file: "package.json", status: 1 },
 ])("validating $file exits with status $status", async ({ file, status }) => {
   expect((await validateFile(join(project, file), "text")).status).toBe(status);
+});
+
+test.each([
+  { state: "empty", status: emptyStatus, severities: ["error"] },
+  { state: "deployed", status: Object.defineProperty(storedStatus([]), "isNew", { value: false }), severities: [] },
+  { state: "unreadable", status: undefined, severities: ["warning"] },
+])("if the state is $state, the example's lack of backups gives $severities", async ({ status, severities }) => {
+  const verdict = await validateFile(join(project, "Pulumi.prod.yaml"), "json", undefined, async () => status);
+  const findings = (JSON.parse(verdict.output) as Finding[]).filter(({ rule }) => rule === "backup-missing");
+  expect(findings.map(({ severity }) => severity)).toEqual(severities);
+  expect(verdict.status).toBe(severities.includes("error") ? 1 : 0);
 });
 
 test("paths are relative to the program's directory, as in pulumi up", async () => {
