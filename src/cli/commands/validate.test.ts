@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
 import type { Finding } from "../../config/findings.js";
+import { emptyStatus } from "../../state/status.js";
+import { storedStatus } from "../../state/testing.js";
 import { ruleGroups } from "../../topology/rules/index.js";
 import { stackWith } from "../../topology/rules/testing/stack.js";
 import { referenceStack } from "../../topology/testing/stack.js";
-import { emptyStatus } from "../../state/status.js";
-import { storedStatus } from "../../state/testing.js";
 import { validateFile } from "./validate.js";
 
 const project = join(import.meta.dirname, "../../..");
@@ -219,14 +219,28 @@ test.each([
 
 test.each([
   { state: "empty", status: emptyStatus, severities: ["error"] },
-  { state: "deployed", status: Object.defineProperty(storedStatus([]), "isNew", { value: false }), severities: [] },
+  {
+    state: "deployed",
+    status: Object.defineProperty(storedStatus([]), "isNew", { value: false }),
+    severities: [],
+  },
   { state: "unreadable", status: undefined, severities: ["warning"] },
-])("if the state is $state, the example's lack of backups gives $severities", async ({ status, severities }) => {
-  const verdict = await validateFile(join(project, "Pulumi.prod.yaml"), "json", undefined, async () => status);
-  const findings = (JSON.parse(verdict.output) as Finding[]).filter(({ rule }) => rule === "backup-missing");
-  expect(findings.map(({ severity }) => severity)).toEqual(severities);
-  expect(verdict.status).toBe(severities.includes("error") ? 1 : 0);
-});
+])(
+  "if the state is $state, the example's lack of backups gives $severities",
+  async ({ status, severities }) => {
+    const verdict = await validateFile(
+      join(project, "Pulumi.prod.yaml"),
+      "json",
+      undefined,
+      async () => status,
+    );
+    const findings = (JSON.parse(verdict.output) as Finding[]).filter(
+      ({ rule }) => rule === "backup-missing",
+    );
+    expect(findings.map(({ severity }) => severity)).toEqual(severities);
+    expect(verdict.status).toBe(severities.includes("error") ? 1 : 0);
+  },
+);
 
 test("paths are relative to the program's directory, as in pulumi up", async () => {
   const stack = referenceStack();

@@ -137,8 +137,32 @@ export const balancerRanges: UpdateRule = {
   },
 };
 
+const balancerOpen: Rule<LoadedSettings> = {
+  id: "load-balancer-open",
+  severity: "warning",
+  holds: "outside the trial tier, load balancers should not accept every address",
+  source: balancerRanges.source,
+  check({ cluster, tier }, at) {
+    const outside = cluster?.outside?.type === "LoadBalancer" ? cluster.outside : undefined;
+    const open = outside?.sourceRanges?.find((range) => range.endsWith("/0"));
+    if (tier === "trial" || open === undefined) return [];
+    return at(["cluster", "outside", "sourceRanges"], {
+      message: "the load balancers accept connections from any address",
+      found: open,
+      allowed: "the address ranges of the clients",
+      remedy: "list those ranges, or add load-balancer-open to consortium:accept",
+    });
+  },
+};
+
 /** Rules for stacks on a cluster. Preflight checks the cluster itself. */
-export const clusterRules: readonly Rule<LoadedSettings>[] = [serversOnly, podName, diskRole, clusterRole];
+export const clusterRules: readonly Rule<LoadedSettings>[] = [
+  serversOnly,
+  podName,
+  diskRole,
+  clusterRole,
+  balancerOpen,
+];
 
 /** Settings for a single service name one that is exposed. */
 export const exposedService: Rule<Plan> = {

@@ -46,6 +46,7 @@ test("exactly these warnings can be accepted", () => {
     "image-unpinned",
     "kafka-heap",
     "kafka-plaintext",
+    "load-balancer-open",
     "orderer-single",
     "orderer-zones",
     "overlay-missing",

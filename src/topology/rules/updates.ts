@@ -4,7 +4,9 @@
  */
 
 import type { Finding } from "../../config/findings.js";
+import { withoutSecrets } from "../../config/secrets.js";
 import { locate } from "../../config/servers.js";
+import { changedSettingLines, comparableSettings } from "../changes/summary/settings.js";
 import { networkTypes } from "../networks.js";
 import { backupMissing } from "./backup.js";
 import { balancerRanges } from "./cluster.js";
@@ -27,14 +29,27 @@ export const updateRules: readonly UpdateRule[] = [
   ...networkTypes.flatMap(({ rules }) => rules.updates ?? []),
 ];
 
-/** Returns the errors that refuse an update. The update that completes `recover server` has none. @throws StatusError */
+/**
+ * Returns the errors that refuse an update. The update that completes `recover server` is part of a recovery, so it is
+ * refused only for settings that it changes.
+ * @throws StatusError
+ */
 export function updateRefusals(update: ProposedUpdate): Finding[] {
-  if (update.status.forgottenServers.length > 0) return [];
+  const { settings, written, status, origin } = update;
   const findings = runRules(updateRules, update).map((finding) => ({
     ...finding,
-    path: locate(finding.path, update.settings.inventory),
+    path: locate(finding.path, settings.inventory),
   }));
-  return [...(update.origin?.refusals ?? []), ...findings];
+  if (status.forgottenServers.length === 0) return [...(origin?.refusals ?? []), ...findings];
+  const changed = changedSettingLines(
+    status.settings?.settings,
+    withoutSecrets(comparableSettings(settings, written)),
+  ).map((line) => line.slice(0, line.indexOf(": ")));
+  return findings.filter(({ path }) =>
+    changed.some(
+      (setting) => path === setting || path.startsWith(`${setting}.`) || path.startsWith(`${setting}[`),
+    ),
+  );
 }
 
 /** Turns a refusal into a warning if it may not apply, because the state cannot be read. */
