@@ -62,6 +62,13 @@ async function statePermissionControl(stack: SimulatedStack): Promise<void> {
   await stack.pulumi("config", "set", "--path", "consortium:fisco.genesis.permissionControl", "true");
 }
 
+/** Sees an update of a federation with open ports refused, and adds the lines that the error gives. */
+async function stateDefaultPasswords(stack: SimulatedStack): Promise<void> {
+  await expect(stack.up("--suppress-outputs")).rejects.toThrow("defaultPasswords: unchanged");
+  for (const side of ["union", "members.alpha"])
+    await stack.pulumi("config", "set", "--path", `consortium:wefe.${side}.defaultPasswords`, "unchanged");
+}
+
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
 
@@ -71,6 +78,7 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
   async (name) => {
     const { stack, lost } = await imported(name);
     if (name.endsWith("/wefe")) await statePermissionControl(stack);
+    if (name.endsWith("/wefe")) await stateDefaultPasswords(stack);
     if (name.endsWith("/kafka")) await stateMissingTls(stack);
     if (name.endsWith("/component")) {
       // Its settings are in the program, so commands read the applied ones.
@@ -116,13 +124,18 @@ test("one update both upgrades WeFe from 0.2.0 and moves it into a program", {
 }, async () => {
   const { stack, lost } = await imported("0.2.0/wefe");
   await statePermissionControl(stack);
+  await stateDefaultPasswords(stack);
   await stack.useProgram(
     'import { Consortium } from "consortium";\nawait Consortium.fromStackFile("wefe");\n',
   );
   const { text } = await stack.up();
+  const containers = Array(17).fill({
+    type: expect.stringMatching(/:Container$/),
+    name: expect.stringMatching(/^sim-(union|alpha)-/),
+  });
   expect(
-    (await lost()).map((one) => JSON.parse(one).name),
+    (await lost()).map((one) => JSON.parse(one)),
     text,
-  ).toEqual([expect.stringMatching(/-wefe-flow$/)]);
-  expect(text.match(/\d+ (replaced|deleted)/g)).toEqual(["1 replaced"]);
+  ).toMatchObject(containers);
+  expect(text.match(/\d+ (replaced|deleted)/g)).toEqual(["17 replaced"]);
 });
