@@ -101,3 +101,12 @@ test.each([
 test("every command and option in a page exists", () => {
   expect(pages.flatMap((page) => unknownWords(read(page)).map((word) => `${page}: ${word}`))).toEqual([]);
 });
+
+test("settings in a snippet are indented, so that they can be pasted under config", () => {
+  const unindented = pages.filter((page) =>
+    [...read(page).matchAll(/^( *)```yaml\n(.*?)^\1```/gms)].some(([, margin, body = ""]) =>
+      body.split("\n").some((line) => line.startsWith(`${margin}consortium:`)),
+    ),
+  );
+  expect(unindented.filter((page) => page !== "CHANGELOG.md")).toEqual([]);
+});
