@@ -164,7 +164,7 @@ config:
         domain: org5.example.com
         peers: { foo27: p2, bar: p3 }
         anchors: [bar]
-        # stateDatabase: couchdb   # rich queries
+        # stateDatabase: couchdb   # rich queries; set it for all organisations of a channel
     channels:
       mychannel:
         organizations: [Org1, Org5]

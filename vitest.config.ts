@@ -46,6 +46,7 @@ const networks = [
   "destroy",
   "exports",
   "engine-settings",
+  "state-database",
   "online",
   "macos",
 ].map((name) => `test/e2e/${name}.test.ts`);
