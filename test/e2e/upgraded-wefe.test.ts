@@ -79,7 +79,7 @@ describe.skipIf(!previousArchive)("a federation that 0.3.0 has deployed", () => 
     await copyFile(previousArchive ?? "", join(user.home, "previous.tgz"));
     await user.shell(".", `mkdir ${project} && cd ${project} && npm init -y`);
     await install("previous.tgz");
-    await user.shell(project, `npx consortium init --servers 4 && mv Pulumi.prod.yaml Pulumi.${name}.yaml`);
+    await user.shell(project, `npx consortium init --servers 4 && : >Pulumi.${name}.yaml`);
     await writeProject(join(user.home, project));
     stack = await InstalledStack.init(user, project, name);
     await stack.up();
