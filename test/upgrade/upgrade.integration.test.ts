@@ -79,7 +79,7 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
     const { stack, lost } = await imported(name);
     if (name.endsWith("/wefe")) await statePermissionControl(stack);
     if (name.endsWith("/wefe")) await stateDefaultPasswords(stack);
-    if (name.endsWith("/kafka")) await stateMissingTls(stack);
+    if (/^0\.[23]\.0\/kafka$/.test(name)) await stateMissingTls(stack);
     if (name.endsWith("/component")) {
       // Its settings are in the program, so commands read the applied ones.
       expect(await stack.consortium("firewall")).toContain("198.51.100.4");
