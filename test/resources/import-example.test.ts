@@ -39,6 +39,7 @@ test("docs/guides/import.md quotes the example's Pulumi.yaml verbatim", () => {
 test("a non-Fabric network and the stack-wide resources are children of the component", () => {
   const below = all.filter(({ parent }) => parent.endsWith("::chain"));
   expect(below.map(({ name }) => name).sort()).toEqual([
+    "destroy-check",
     "f1",
     "f2",
     "f3",

@@ -86,16 +86,17 @@ test.each([
 });
 
 test("index files and a collections file are used as they are", async () => {
+  const stated = { ...prices, memberOnlyRead: true, memberOnlyWrite: false };
   const files = {
     ...source,
     [`${indexes}/size.json`]: index,
     [`${indexes}/size.json.bak`]: "ignored",
     ".gitignore": "*.bak",
-    "private.json": JSON.stringify([prices], null, "\t"),
+    "private.json": JSON.stringify([stated], null, "\t"),
   };
   const { valid } = await project(files, { collectionsFile: "private.json" }).check();
   const [chaincode] = valid?.plan.networks.fabric?.channels[0]?.chaincodes ?? [];
-  expect(chaincode?.collections).toEqual([prices]);
+  expect(chaincode?.collections).toEqual([stated]);
   expect(gunzipSync(Buffer.from(chaincode?.packageBase64 ?? "", "base64")).toString()).toContain(index);
 });
 

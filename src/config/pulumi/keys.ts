@@ -10,7 +10,7 @@ export const namespace = "consortium";
 type Project = Pick<PulumiProject, "name" | "runsStackFiles"> | undefined;
 
 /** Splits a key. One without a namespace belongs to the project. Returns undefined if Pulumi rejects the key. */
-export function parseKey(key: string, project: Project): { space: string; name: string } | undefined {
+function parseKey(key: string, project: Project): { space: string; name: string } | undefined {
   const [, space = project?.name ?? "", name] = /^(?:([^:]*):(?:config:)?)?([^:]*)$/.exec(key) ?? [];
   return name === undefined ? undefined : { space, name };
 }

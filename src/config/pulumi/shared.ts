@@ -36,7 +36,7 @@ interface Problem {
 export const isEncrypted = (value: unknown) =>
   isMap(value) && Object.keys(value).length === 1 && typeof value.secure === "string";
 
-export const hasEncrypted = (value: unknown): boolean =>
+const hasEncrypted = (value: unknown): boolean =>
   isEncrypted(value) || (typeof value === "object" && Object.values(value ?? {}).some(hasEncrypted));
 
 /**

@@ -1,10 +1,9 @@
 /** Restores services that lost their data into a network that still runs. */
 
 import { markVolumesScript } from "../../actions/gates/data-loss.js";
-import { serverOf } from "../../actions/gates/member.js";
+import { actionServer, serverOf } from "../../actions/gates/member.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { platformOf } from "../../runtime/create-runtime.js";
-import { asHost } from "../../runtime/pod.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { volumeExists, withVolumes } from "../../runtime/volume.js";
 import { stagingDirectory } from "../../runtime/volume-directory.js";
@@ -233,9 +232,11 @@ async function resetServices(
 function markRestored(services: readonly PlannedService[], { plan, current }: Restore): Promise<void> {
   return ConnectionPool.during(async (connections) => {
     for (const service of services.filter((one) => !quorumOfService(plan, one))) {
+      const server = plan.servers.find(({ name }) => name === service.server);
+      if (!server) continue;
       const volumes = service.volumes.map(({ name }) => name);
       const script = markVolumesScript({ stack: plan.stack, network: networkOf(current) ?? "", volumes });
-      await connections.runAsRoot(asHost(serverOf(plan, service)), "marking the data volumes", script);
+      await connections.runAsRoot(actionServer(server), "marking the data volumes", script);
     }
   });
 }

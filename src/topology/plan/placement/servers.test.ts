@@ -53,7 +53,7 @@ test("a broker behind NAT binds the listen address, and only other servers resol
   expect([own?.hosts.kafka1, other?.hosts.kafka1]).toEqual(["10.0.0.7", "203.0.113.7"]);
 });
 
-test("Docker publishes the private ports of a server behind NAT on its listen address", () => {
+test("behind NAT, Docker publishes no port on the advertised address, which the server lacks", () => {
   const stack = wefeStack({}, { images: { archives: "images" } });
   const servers = Object.entries(stack.servers ?? {}).map(([name, one]) => [
     name,
@@ -61,8 +61,11 @@ test("Docker publishes the private ports of a server behind NAT on its listen ad
   ]);
   const ports = planOf({ ...stack, servers: Object.fromEntries(servers) })
     .services.filter(({ bridge }) => bridge)
-    .flatMap((service) => service.ports.filter(({ exposure }) => exposure === "private"));
-  expect([...new Set(ports.map(({ listenAddress }) => listenAddress))]).toEqual(["10.9.0.1"]);
+    .flatMap((service) => service.ports);
+  expect([...new Set(ports.map(({ address, listenAddress = address }) => listenAddress))].sort()).toEqual([
+    "0.0.0.0",
+    "172.30.0.1",
+  ]);
 });
 
 const named = (server: string) => ({ [`servers.${server}.address`]: "ff1.example.com" });
