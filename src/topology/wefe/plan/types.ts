@@ -118,8 +118,8 @@ export interface WefePlan {
   readonly byHand: readonly WefeManualStep[];
   /** The writable mounts of package directories, as `source:path`. Absent if there is none. */
   readonly unsaved?: readonly string[];
-  /** Absent in the applied plans of 0.2.0. */
-  readonly memorySettings?: readonly MemorySetting[];
+  /** Read only while the stack file is validated, never from a stored plan. */
+  readonly memorySettings: readonly MemorySetting[];
 }
 
 /** A heap or cache size in a file of the package that a service mounts. */
