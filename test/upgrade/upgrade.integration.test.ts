@@ -90,7 +90,7 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
     }
     const { text } = await stack.up();
     const gone = (await lost()).map((one): Record<"type" | "name", string> => JSON.parse(one));
-    const serviceOf = (one: (typeof gone)[number]) => one.name.replace(/^sim-/, "");
+    const serviceOf = (one: (typeof gone)[number]) => one.name.replace(/^(sim|ledger)-/, "");
     const isAnnounced = (one: (typeof gone)[number]) =>
       one.type.endsWith(":Container") && isReplacementAnnounced(name, serviceOf(one));
     expect(
