@@ -339,10 +339,10 @@ describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {
         { namespace: "labelled" },
         [
           "ConfigMap",
+          "Secret",
           "PersistentVolumeClaim",
           "NetworkPolicy",
           "Service",
-          "Secret",
           "StatefulSet",
           "Pod",
           "Deployment",
