@@ -23,7 +23,7 @@ test("the launcher works through a symlink and resolves paths against the workin
     cwd: directory,
     encoding: "utf8",
   });
-  expect(output).toMatch(/Pulumi\.prod\.yaml: valid, 0 errors, 1 warning$/m);
+  expect(output).toMatch(/Pulumi\.prod\.yaml: valid, 0 errors, 2 warnings$/m);
 });
 
 test("--help lists at most 28 commands in 50 lines of 80 columns", () => {

@@ -65,6 +65,8 @@ for (const [network, prefix] of [
   ["203.0.113.0", 24],
   // For benchmarks (RFC 2544).
   ["198.18.0.0", 15],
+  // Reserved (RFC 1112). A machine that the program has not created yet has such an address.
+  ["240.0.0.0", 4],
 ] as const)
   notRouted.addSubnet(network, prefix, "ipv4");
 notRouted.addSubnet("fc00::", 7, "ipv6");

@@ -19,6 +19,7 @@ function deployedWith(tls: boolean, address: string) {
 test.each([
   { tls: undefined, deployed: undefined, address: "8.8.8.8", refused: [] },
   { tls: false, deployed: undefined, address: "10.0.0.1", refused: [] },
+  { tls: false, deployed: undefined, address: "240.0.0.1", refused: [] },
   { tls: false, deployed: undefined, address: "8.8.8.8", refused: ["kafka-exposed"] },
   { tls: false, deployed: false, address: "8.8.8.8", refused: [] },
   { tls: undefined, deployed: false, address: "10.0.0.1", refused: ["kafka-tls-unstated"] },
