@@ -5,10 +5,11 @@ import { summarize } from "../../../../protocols/formats/certificate-summary.js"
 import type { State } from "../../../../state/resources.js";
 import { settingsOutput, settingsType } from "../../../../state/settings.js";
 import { storedRecord, storedResource, storedStatus } from "../../../../state/testing.js";
+import { runRules } from "../../../rules/rule.js";
 import { settingsWith } from "../../../rules/testing/stack.js";
 import { updateRefusals } from "../../../rules/updates.js";
 import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
-import { deliveredIn } from "./unnamed-keys.js";
+import { deliveredIn, earlierKeyValid } from "./unnamed-keys.js";
 
 const [eve, peer, removed] = ["Eve@org1.example.com", "peer0.org1.example.com", "peer1.org1.example.com"];
 const ca = await testCa();
@@ -141,7 +142,7 @@ test.each<Case>([
   { change: "a node is removed and listed", has: ["removed"], unrevoked: [removed], refused: [] },
   { change: "a node was removed earlier", certified: ["removed"], refused: ["removed"] },
   { change: "a node was removed and revoked", certified: ["removed"], revoked: ["removed"], refused: [] },
-  { change: "a node's key was replaced", certified: ["earlierPeer"], refused: ["earlierPeer"] },
+  { change: "a recovery has replaced a node's key", certified: ["earlierPeer"], refused: [] },
   { change: "an organisation has left", certified: ["otherOrganization"], refused: [] },
   { change: "an organisation has returned with a new CA", certified: ["ofFormerCa"], refused: [] },
 ])("the change '$change' is refused for the keys $refused", ({ after, unrevoked, refused, ...state }) => {
@@ -167,3 +168,14 @@ test.each([
     expect(certificates.includes(keys.removed.certificate)).toBe(isDelivered);
   },
 );
+
+test("the earlier key of a rebuilt node gives a warning with the command that revokes it", () => {
+  const { fabric } = planWith(undefined).networks;
+  const issued = deliveredIn(fabric, statusOf({ certified: ["earlierPeer"] }));
+  expect(runRules([earlierKeyValid], { stack: "prod", fabric, issued })).toMatchObject([
+    {
+      severity: "warning",
+      remedy: expect.stringContaining(`--key ${fingerprint("earlierPeer").slice(0, 19)}`),
+    },
+  ]);
+});

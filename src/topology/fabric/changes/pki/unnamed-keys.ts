@@ -130,17 +130,22 @@ const revokeCommand = ({ identity, key }: UnnamedKey, stack: string) =>
 /** A user keeps its name when its key changes, so an entry with that name would also cover its next key. */
 const entryOf = ({ identity, key }: UnnamedKey) => (identity.includes("@") ? key : identity);
 
+/** `recover node` and a restore give an orderer new keys. The updates after a recovery must pass, so they only warn. */
+const isOfRebuiltNode = ({ identity, holder }: UnnamedKey) => holder === "present" && !identity.includes("@");
+
 export const keyNotRevoked: UpdateRule = {
   id: "key-not-revoked",
   severity: "error",
-  holds: "the key of a removed node, and a key that was replaced, must be revoked or listed in `unrevoked`",
+  holds:
+    "the key of a removed node, and a user's key that was replaced, must be revoked or listed in `unrevoked`",
   source: "Fabric docs, msp.rst: every certificate of the CA is valid until a CRL lists it",
   check({ settings, plan: { stack, networks }, status }, at) {
     const { fabric } = networks;
     if (!fabric) return [];
     const listed = settings.fabric?.unrevoked ?? [];
     const keys = unnamedKeys(fabric, deliveredIn(fabric, status)).filter(
-      (one) => !listed.some((entry) => entry === entryOf(one) || entry.startsWith(one.key)),
+      (one) =>
+        !isOfRebuiltNode(one) && !listed.some((entry) => entry === entryOf(one) || entry.startsWith(one.key)),
     );
     const entries = [...new Set([...listed, ...keys.map(entryOf)])].map((entry) => `"${entry}"`);
     const line = `set this line in consortium:fabric: unrevoked: [${entries.join(", ")}]`;
@@ -165,7 +170,8 @@ export const earlierKeyValid: Rule<{
 }> = {
   id: "earlier-key-valid",
   severity: "warning",
-  holds: "a key that `unrevoked` lists should be revoked once nothing uses it",
+  holds:
+    "a key that `unrevoked` lists, and the earlier key of a rebuilt node, should be revoked once nothing uses it",
   source: keyNotRevoked.source,
   check: ({ stack, fabric, issued }, at) =>
     unnamedKeys(fabric, issued).map((one) =>
