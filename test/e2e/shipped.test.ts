@@ -86,7 +86,7 @@ const fisco3 = ["fisco-air-node p2p: client certificate", "fisco-air-node rpc: c
 const fisco2 = ["fisco-node channel: client certificate", "fisco-node p2p: client certificate"];
 const wefe = [...fisco2];
 
-const fabricOptions = "--chaincode-image example.com/mycc:1";
+const fabricOptions = "--chaincode-image registry.bank.internal/mycc:1";
 const wefeOptions = "--network wefe --members alpha";
 
 test.each([
