@@ -67,7 +67,8 @@ async function exposureOf(exportedState: string): Promise<string[]> {
 
 async function deployAndScan(stack: LabStack): Promise<string[]> {
   await stack.up();
-  await stack.consortium("ledger", "verify", "--write");
+  const isFabric = (await readFile(stack.file, "utf8")).includes("consortium:fabric");
+  await stack.consortium("ledger", "verify", "--write", ...(isFabric ? ["--org", "Org1"] : []));
   return exposureOf((await stack.pulumiUnlogged("stack", "export", "--stack", stack.name)).stdout);
 }
 
@@ -87,6 +88,11 @@ const fisco2 = ["fisco-node channel: client certificate", "fisco-node p2p: clien
 const wefe = [...fisco2];
 
 const fabricOptions = "--chaincode-image registry.bank.internal/mycc:1";
+const sampleChaincode = {
+  image: "mycc",
+  init: { function: "init", args: ["A", "10", "B", "20"] },
+  check: { function: "query", args: ["A"] },
+};
 const wefeOptions = "--network wefe --members alpha";
 
 test.each([
@@ -109,7 +115,7 @@ test.each([
   const { config } = parse(await run([checkoutPath("consortium"), ...init.split(" ")], { cwd: root }));
   if (tier !== "trial") config["consortium:backup"] = "none";
   const { "consortium:fabric": fabric, "consortium:fisco": chain, "consortium:wefe": federation } = config;
-  if (fabric) fabric.channels.mychannel.chaincodes.mycc.image = "mycc";
+  if (fabric) fabric.channels.mychannel.chaincodes.mycc = sampleChaincode;
   let archives = ".cache/images";
   if (chain?.version.startsWith("2.")) await ensureImages("fisco", logProgress);
   // The stub reports the starter's version.
