@@ -187,7 +187,6 @@ describe("an unrelated host", () => {
   test("reaches only the gateway, the union service, the chain and the registry without a firewall", async () => {
     const open = await exposure();
     expect(open).toEqual({ u1: [22, registry, 8086, ...chain], m1: [22, 50_052] });
-    // The stubs of the chain nodes have no TLS on their P2P ports, unlike the real program.
     const admissions = [22, registry, 8086, 20_200].map((port) =>
       admissionAt(outsider, addressOf("u1"), port),
     );
