@@ -126,7 +126,10 @@ test.each([
     const demo = await readFile(checkoutPath("examples/Pulumi.wefe-demo.yaml"), "utf8");
     federation.package = parse(demo).config["consortium:wefe"].package;
   }
-  const stack = await createShipped("starter", config, { archives, registry: { server: "s1" } });
+  const stack = await createShipped("starter", config, {
+    archives,
+    registry: { server: federation?.union.server ?? "s1" },
+  });
   expect(await deployAndScan(stack)).toEqual([...open, registry, sshd].sort());
 });
 

@@ -33,7 +33,7 @@ exit 255
 
 /**
  * Derives a variant from the lab's `fisco-bcos-air` image, which is the stub or a real node. The variant has the same
- * name and tag, and its directory also holds the registry's archive.
+ * name and, unless it is renumbered, the same tag, and its directory also holds the registry's archive.
  * @param nodeVersion the version of the node in that image, or the one that `renumbered` reports
  * @returns the directory relative to the checkout, for use as `images.archives`
  */
@@ -41,7 +41,8 @@ export async function buildAirVariant(variant: keyof typeof variants, nodeVersio
   await ensureImages("fisco3", () => undefined);
   const { name, version } = fiscoBcosAir;
   const { config, layers } = await readSavedImage(cachePath("images", `${name}.tar`));
-  const { tar } = await imageArchive(`${name}:${version}`, archOf(process.arch), config, [
+  const tag = variant === "renumbered" ? nodeVersion : version;
+  const { tar } = await imageArchive(`${name}:${tag}`, archOf(process.arch), config, [
     ...layers,
     await layerTar([{ kind: "file", mode: 0o755, ...variants[variant](nodeVersion) }]),
   ]);
