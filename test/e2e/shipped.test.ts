@@ -85,8 +85,8 @@ const kafka = [
 ];
 const fisco3 = ["fisco-air-node p2p: client certificate", "fisco-air-node rpc: client certificate"];
 const fisco2 = ["fisco-node channel: client certificate", "fisco-node p2p: client certificate"];
-/** WeFe authenticates both by its members' keys. The stubs speak plain HTTP. */
-const wefe = [...fisco2, "wefe-service gateway: plain text", "wefe-service union: plain text"];
+/** The union authenticates by its members' keys. A gateway listens only after its member has joined (wefe.test.ts). */
+const wefe = [...fisco2, "wefe-service union: plain text"];
 
 const fabricOptions = "--chaincode-image registry.bank.internal/mycc:1";
 const sampleChaincode = {
