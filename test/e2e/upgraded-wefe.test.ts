@@ -107,7 +107,8 @@ describe.skipIf(!previousArchive)("a federation that 0.3.0 has deployed", () => 
   });
 
   test("is closed by an update with the error's lines, and keeps its rows, volumes and keys", async () => {
-    const [before, durable] = [await containers(name, hosts), await volumesAndKeys()];
+    const before = await containers(name, hosts);
+    const durable = await volumesAndKeys();
     const boardSettings = () => wefeSql(name, "SELECT name, value FROM wefe_board.global_config ORDER BY 1");
     const settings = await boardSettings();
     await stack.configure((config) => {

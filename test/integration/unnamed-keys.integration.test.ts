@@ -17,7 +17,8 @@ vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
 const settings = generatedNetwork({ servers: 6, organizations: 2, channels: 1 });
 const { fabric } = settings;
 const org0 = fabric.organizations.Org0 ?? expect.unreachable();
-const [peer, user] = ["peer1.org0.example.com", "User1@org0.example.com"];
+const peer = "peer1.org0.example.com";
+const user = "User1@org0.example.com";
 let stack: SimulatedStack;
 
 const configure = () => stack.configure({ ...settings, tier: "trial", data: "delete" });

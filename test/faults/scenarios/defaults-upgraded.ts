@@ -58,7 +58,8 @@ async function upgrade({ testEnv, findings }: Upgrade, line: string, remedy: Edi
       .filter(({ type }) => /^tls:.*:PrivateKey$|^random:/.test(type))
       .map(({ urn, created, outputs }) => `${urn} ${created} ${outputs?.publicKeyPem}`),
   ];
-  const [containers, before] = [await testEnv.containers(), await durable()];
+  const containers = await testEnv.containers();
+  const before = await durable();
   const replaced = async () => changedContainers(containers, await testEnv.containers());
   findings.expectOutput(await testEnv.pulumiError("up", "--yes", "--skip-preview"), line);
   findings.expect((await replaced()).length === 0, "the refused update changed a container");
@@ -89,7 +90,8 @@ async function expectRefusedByPrevious({ testEnv, findings, install }: Upgrade):
 
 /** Reads a private value from a peer of Org5, as a user of an organisation. @returns it, or the peer's error */
 async function readAs({ organizations }: Operations, reader: string, collection: string): Promise<string> {
-  const [own, holder] = [reader, "Org5"].map((name) => organizations.find((one) => one.name === name));
+  const own = organizations.find(({ name }) => name === reader);
+  const holder = organizations.find(({ name }) => name === "Org5");
   const [node] = holder ? peersOf(holder) : [];
   const user = own?.identities.User1;
   if (!own || !user || !node) throw new Error(`${reader} has no user, or Org5 no peer`);

@@ -11,7 +11,9 @@ import { updateRefusals } from "../../../rules/updates.js";
 import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
 import { deliveredIn, earlierKeyValid } from "./unnamed-keys.js";
 
-const [eve, peer, removed] = ["Eve@org1.example.com", "peer0.org1.example.com", "peer1.org1.example.com"];
+const eve = "Eve@org1.example.com";
+const peer = "peer0.org1.example.com";
+const removed = "peer1.org1.example.com";
 const ca = await testCa();
 const formerCa = await testCa();
 const keys = {

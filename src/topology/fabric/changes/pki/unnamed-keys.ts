@@ -67,7 +67,8 @@ function exportedKeys(fabric: FabricPlan, status: Status): string[] {
   const deployed = applied?.organizations.flatMap(({ domain, users }) =>
     users.map((one) => `${one}@${domain}`),
   );
-  const [before, after] = [applied && requestedKeys(applied), requestedKeys(fabric)];
+  const before = applied && requestedKeys(applied);
+  const after = requestedKeys(fabric);
   // A key is exported only after the update that has revoked its predecessor is complete.
   const rekeying = pendingRevocations(issued)
     .filter(({ key }) => issued.keys.some(({ fingerprint }) => fingerprint === key))
