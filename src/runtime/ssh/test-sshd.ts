@@ -56,6 +56,8 @@ export async function startSshd(options: {
     [
       sshdConfig({ port, hostKey, authorized: join(directory, "authorized") }),
       ...(options.settings ?? []),
+      // The user's shell start-up files can take seconds under load, and would run before every command.
+      `SetEnv HOME=${directory}`,
       "",
     ].join("\n"),
   );
