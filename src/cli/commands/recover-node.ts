@@ -13,6 +13,7 @@ replicates its data from the other members. This command does the following:
   4. Records on the server that you accepted the data loss.
   5. Runs pulumi up --refresh, which recreates the volume and container and adds the member back to the quorum.
   6. Waits until the member is in sync.
+  7. If the member got new keys, revokes its earlier identity, which restarts its organisation's members one at a time.
 
 The servers of the member's quorum must be reachable. If others are not, only that quorum is updated; run pulumi up when they
 are back.

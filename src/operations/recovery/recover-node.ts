@@ -178,6 +178,7 @@ function describeRebuild(
       ? []
       : [`  ${data}: ${volumes.join(", ")}`, `  start ${service.name} with empty volumes; ${refill}`]),
     "  run pulumi up --refresh",
+    ...(isVoter ? ["  revoke its earlier key, which restarts its organisation's members one at a time"] : []),
     ...(plan.backup && strategy === "begin" && backupMethodOf(plan, service) === "each member"
       ? [
           `warning: a backup may be faster, and have data that no other node has: npx consortium backup restore latest ${service.name}`,
@@ -216,7 +217,10 @@ function rebuildPhase(
   };
 }
 
-/** The channels now expect the held members to have what an interrupted update was giving them, such as a new key. */
+/**
+ * The channels now expect the held members to have what an interrupted update was giving them, such as a new key. This
+ * update also revokes the earlier keys of the rebuilt members.
+ */
 function releasePhase(updated: RepairUpdate): OperationPhase<"release-voters"> {
   return {
     name: "release-voters",

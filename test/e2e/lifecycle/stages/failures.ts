@@ -79,6 +79,12 @@ export const serverLost: Stage = {
   audit: "all",
   async run(context) {
     const { testEnv, stack } = context;
+    const orderer = "orderer1.example.com";
+    const identityCertificates = async (wanted: string) =>
+      (await stack.consortium<{ name: string; status: string; serial: string }[]>("certs", "list"))
+        .filter(({ name, status }) => name === orderer && status === wanted)
+        .map(({ serial }) => serial);
+    const [lost] = await identityCertificates("valid");
     await downHosts(testEnv.lab, ["s3"], console.log);
     await writeServers(context, await startHosts());
     expect(await stack.tryConsortium("recover", "server", "s3", "--yes")).toMatchObject({
@@ -86,7 +92,6 @@ export const serverLost: Stage = {
       stderr: expect.stringContaining("no other server has a replica of peers-Org5"),
     });
     await stack.consortium("recover", "server", "s3", "--accept=data-loss", "--yes");
-    const orderer = "orderer1.example.com";
     expect(await testEnv.pulumiError("up", "--yes", "--skip-preview")).toContain(
       `npx consortium recover node ${orderer}`,
     );
@@ -101,6 +106,7 @@ export const serverLost: Stage = {
       refused: [],
       done: true,
     });
+    expect(await identityCertificates("revoked")).toContain(lost);
     const voting = { active: 3, size: 3 };
     expect((await status(context)).raft?.channels).toMatchObject({ mychannel: voting, trade: voting });
   },

@@ -17,7 +17,7 @@ import { clientCaRules, withRecordedCrls } from "./client-cas.js";
 import { domainOf, type Issued, latestKey } from "./issued.js";
 import { casOf, intermediateCaKept, rotationRules, trustedChains } from "./rotation.js";
 import { signerRules } from "./signer-keys.js";
-import { earlierKeyValid } from "./unnamed-keys.js";
+import { earlierKeyValid, replacedNodeKeys } from "./unnamed-keys.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
@@ -94,14 +94,18 @@ export function revocationOf(
   return certificate && serials.length > 0 ? { rekeyed: true, revocation: { certificate, serials } } : {};
 }
 
-/** Adds the revocations in the state to those of the stack file, so that no edit of the file undoes one. */
+/**
+ * Adds the revocations in the state to those of the stack file, so that no edit of the file undoes one. Also revokes the
+ * earlier keys of rebuilt nodes.
+ */
 export function reconcileRevocations(
   plan: PlanWithFabric,
   issued: Issued,
 ): { readonly plan: PlanWithFabric; readonly findings: readonly Finding[] } {
   const written = plan.networks.fabric;
   const certificates = issued.certificates.map(summarize);
-  const revoked = mergeRevocations([...issued.revoked, ...written.revoked], certificates);
+  const entries = [...issued.revoked, ...written.revoked, ...replacedNodeKeys(written, issued)];
+  const revoked = mergeRevocations(entries, certificates);
   const fabric = withRecordedCrls({ ...written, revoked }, issued);
   return {
     plan: withLocalMsps({ ...plan, networks: { ...plan.networks, fabric } }, fabric),

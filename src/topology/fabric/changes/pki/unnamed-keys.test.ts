@@ -1,15 +1,16 @@
 import { createPublicKey } from "node:crypto";
 import { expect, test } from "vitest";
 import { stored, testCa } from "../../../../../test/support/test-ca.js";
+import { revocation } from "../../../../config/fabric/certificates.js";
 import { summarize } from "../../../../protocols/formats/certificate-summary.js";
 import type { State } from "../../../../state/resources.js";
 import { settingsOutput, settingsType } from "../../../../state/settings.js";
 import { storedRecord, storedResource, storedStatus } from "../../../../state/testing.js";
-import { runRules } from "../../../rules/rule.js";
 import { settingsWith } from "../../../rules/testing/stack.js";
 import { updateRefusals } from "../../../rules/updates.js";
 import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
-import { deliveredIn, earlierKeyValid } from "./unnamed-keys.js";
+import { reconcileRevocations } from "./revocation.js";
+import { deliveredIn } from "./unnamed-keys.js";
 
 const eve = "Eve@org1.example.com";
 const peer = "peer0.org1.example.com";
@@ -61,6 +62,7 @@ function statusOf(
     identity: summarize(keys[name].certificate).name,
     key: fingerprint(name),
     serials: [keys[name].serial],
+    date: "2026-01-01T00:00:00Z",
   });
   return storedStatus([
     stored("Org1-ca-cert", { certPem: ca.certificate }),
@@ -171,13 +173,22 @@ test.each([
   },
 );
 
-test("the earlier key of a rebuilt node gives a warning with the command that revokes it", () => {
-  const { fabric } = planWith(undefined).networks;
-  const issued = deliveredIn(fabric, statusOf({ certified: ["earlierPeer"] }));
-  expect(runRules([earlierKeyValid], { stack: "prod", fabric, issued })).toMatchObject([
-    {
-      severity: "warning",
-      remedy: expect.stringContaining(`--key ${fingerprint("earlierPeer").slice(0, 19)}`),
-    },
-  ]);
+test.each<Partial<Case> & { readonly entries: readonly Name[] }>([
+  { change: "a recovery has replaced a node's key", certified: ["earlierPeer"], entries: ["earlierPeer"] },
+  {
+    change: "the replaced key is revoked already",
+    certified: ["earlierPeer"],
+    revoked: ["earlierPeer"],
+    entries: ["earlierPeer"],
+  },
+  { change: "a node was removed", certified: ["removed"], entries: [] },
+  { change: "a user had another key", certified: ["csr"], entries: [] },
+])("after the change '$change', the update revokes $entries", ({ entries, ...state }) => {
+  const plan = planWith(undefined);
+  const { fabric } = reconcileRevocations(plan, deliveredIn(plan.networks.fabric, statusOf(state))).plan
+    .networks;
+  expect(fabric.revoked).toMatchObject(
+    entries.map((name) => ({ identity: peer, key: fingerprint(name), serials: [keys[name].serial] })),
+  );
+  for (const entry of fabric.revoked) expect(revocation.parse(entry)).toEqual(entry);
 });

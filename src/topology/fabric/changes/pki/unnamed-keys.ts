@@ -1,6 +1,7 @@
 /** Keys that the stack file no longer names. Fabric accepts them until a CRL lists them, even after they have expired. */
 
 import { X509Certificate } from "node:crypto";
+import type { Revocation } from "../../../../config/fabric/certificates.js";
 import type { Path } from "../../../../config/findings.js";
 import { fingerprintOf, summarize } from "../../../../protocols/formats/certificate-summary.js";
 import type { Status } from "../../../../state/status.js";
@@ -13,8 +14,9 @@ import { organizationsOf, retiredCertificates } from "./rotation.js";
 
 interface UnnamedKey {
   readonly identity: string;
-  /** The start of its fingerprint. */
+  /** Its fingerprint. */
   readonly key: string;
+  readonly serial: string;
   /** `leaving` is a node that the update removes. */
   readonly holder: "leaving" | "removed" | "present";
   /** Below `fabric`. */
@@ -117,22 +119,38 @@ function unnamedKeys(fabric: FabricPlan, issued: Issued): UnnamedKey[] {
     if (stored.has(key) && (isNamed ? !isReplacedByCsr : !isNode)) return [];
     if (!isOfCurrentCa(pem, issued)) return [];
     const holder = isNamed ? "present" : stored.has(key) ? "leaving" : "removed";
-    return { identity, key: key.slice(0, 19), holder, path: pathOf(fabric, organization, identity) };
+    return { identity, key, serial, holder, path: pathOf(fabric, organization, identity) };
   });
   return [...new Map(found.map((one) => [one.key, one])).values()];
 }
 
+const isOfRebuiltNode = ({ identity, holder }: UnnamedKey) => holder === "present" && !identity.includes("@");
+
+/**
+ * Returns the revocations of the keys that nodes had before a recovery or a restore gave them others. The stack no longer
+ * has these keys, but a lost disk may. Each entry is dated by the node's newest certificate, so that a preview and its
+ * update agree.
+ */
+export function replacedNodeKeys(fabric: FabricPlan, issued: Issued): Revocation[] {
+  return unnamedKeys(fabric, issued)
+    .filter(isOfRebuiltNode)
+    .map(({ identity, key, serial }) => {
+      const certificates = issued.certificates.map(summarize).filter(({ name }) => name === identity);
+      const newest = Math.max(...certificates.map(({ notBefore }) => Date.parse(notBefore)));
+      return { identity, key, serials: [serial], date: new Date(newest).toISOString().replace(".000", "") };
+    });
+}
+
+const shortKeyOf = ({ key }: UnnamedKey) => key.slice(0, 19);
+
 const subjectOf = ({ identity, holder }: UnnamedKey) =>
   holder === "present" ? `an earlier key of ${identity}` : `the key of the removed ${identity}`;
 
-const revokeCommand = ({ identity, key }: UnnamedKey, stack: string) =>
-  `npx consortium certs revoke ${identity} --key ${key} --stack ${stack}`;
+const revokeCommand = (one: UnnamedKey, stack: string) =>
+  `npx consortium certs revoke ${one.identity} --key ${shortKeyOf(one)} --stack ${stack}`;
 
 /** A user keeps its name when its key changes, so an entry with that name would also cover its next key. */
-const entryOf = ({ identity, key }: UnnamedKey) => (identity.includes("@") ? key : identity);
-
-/** `recover node` and a restore give an orderer new keys. The updates after a recovery must pass, so they only warn. */
-const isOfRebuiltNode = ({ identity, holder }: UnnamedKey) => holder === "present" && !identity.includes("@");
+const entryOf = (one: UnnamedKey) => (one.identity.includes("@") ? shortKeyOf(one) : one.identity);
 
 export const keyNotRevoked: UpdateRule = {
   id: "key-not-revoked",
@@ -146,14 +164,15 @@ export const keyNotRevoked: UpdateRule = {
     const listed = settings.fabric?.unrevoked ?? [];
     const keys = unnamedKeys(fabric, deliveredIn(fabric, status)).filter(
       (one) =>
-        !isOfRebuiltNode(one) && !listed.some((entry) => entry === entryOf(one) || entry.startsWith(one.key)),
+        !isOfRebuiltNode(one) &&
+        !listed.some((entry) => entry === entryOf(one) || entry.startsWith(shortKeyOf(one))),
     );
     const entries = [...new Set([...listed, ...keys.map(entryOf)])].map((entry) => `"${entry}"`);
     const line = `set this line in consortium:fabric: unrevoked: [${entries.join(", ")}]`;
     return keys.map((one) =>
       at(["fabric", ...one.path], {
         message: `${subjectOf(one)} would stay valid`,
-        found: one.key,
+        found: shortKeyOf(one),
         allowed: "a key that is revoked, or listed in fabric.unrevoked",
         remedy:
           one.holder === "leaving"
@@ -171,14 +190,13 @@ export const earlierKeyValid: Rule<{
 }> = {
   id: "earlier-key-valid",
   severity: "warning",
-  holds:
-    "a key that `unrevoked` lists, and the earlier key of a rebuilt node, should be revoked once nothing uses it",
+  holds: "a key that `unrevoked` lists should be revoked once nothing uses it",
   source: keyNotRevoked.source,
   check: ({ stack, fabric, issued }, at) =>
     unnamedKeys(fabric, issued).map((one) =>
       at(one.path, {
         message: `${subjectOf(one)} stays valid`,
-        found: one.key,
+        found: shortKeyOf(one),
         allowed: "a key that is revoked once nothing uses it",
         remedy: `${one.holder === "leaving" ? "after this update" : "once nothing uses it"}, run ${revokeCommand(one, stack)}`,
       }),
