@@ -41,6 +41,7 @@ const networks = [
   "tutorial",
   "wefe",
   "upgraded-wefe",
+  "cluster-upgraded",
   "fisco3",
   "machines",
   "destroy",
