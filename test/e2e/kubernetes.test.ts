@@ -336,7 +336,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await podIds()).toBe(pods);
   });
 
-  test("volumes delete removes a claim that no service uses, and refuses one that is in use", async () => {
+  test("volumes delete removes a claim that no service uses, and refuses one that is in use", {
+    tags: "full",
+  }, async () => {
     const claims = () => k("get pvc --output=name");
     const inUse = await claims();
     const [{ metadata, spec }] = JSON.parse(await k("get pvc --output=json")).items;

@@ -72,7 +72,7 @@ async function expectNothingLeft(): Promise<void> {
 }
 
 beforeAll(async () => {
-  for (const group of ["fabric", "backup"] as const) await ensureImages(group, console.log);
+  for (const group of ["fabric", "couchdb", "backup"] as const) await ensureImages(group, console.log);
   const options = { names: ["bastion"], disk: undefined, promise: undefined, logProgress: console.log };
   const { address = "", hostKey } = (await labUp(currentLab(), options)).bastion ?? {};
   cloud = await LabCloud.start({ s1: { jump: "bastion" } });
@@ -83,11 +83,14 @@ beforeAll(async () => {
     "mkdir platform && cd platform && npm init -y && npm pkg set type=module && npm install ../first.tgz",
   );
   await mkdir(join(user.home, "archives"));
-  for (const image of ["fabric-orderer", "fabric-peer", "mycc", "restic"])
+  for (const image of ["fabric-orderer", "fabric-peer", "couchdb", "mycc", "restic"])
     await copyFile(cachePath("images", `${image}.tar`), join(user.home, "archives", `${image}.tar`));
 
   const keyFile = join(user.home, ".ssh/id_ed25519");
   const { config: demo } = parse(await readFile(checkoutPath("Pulumi.dev.yaml"), "utf8"));
+  // This is the only network with CouchDB outside `npm run test:full`.
+  for (const organization of Object.values<object>(demo["consortium:fabric"].organizations))
+    Object.assign(organization, { stateDatabase: "couchdb" });
   const config = {
     "consortium:tier": "trial",
     "consortium:data": "delete",

@@ -86,7 +86,7 @@ describe("with data: delete", () => {
     expect(await cloudChanges()).toEqual([]);
   });
 
-  test("a subnet that is deleted before its replacement takes no machine with it", async () => {
+  test("a subnet that is deleted before its replacement takes no machine with it", full, async () => {
     await setMachines({ vpc: 2 });
     await expect(stack.pulumi("preview")).rejects.toThrow("would give server s0 a new machine");
     await expect(stack.up()).rejects.toThrow("would give server s0 a new machine");
@@ -134,7 +134,7 @@ describe("with data: delete", () => {
     expect((await stepsRun()).filter((name) => !name.startsWith("check-"))).toEqual([]);
   });
 
-  test("a host key in the stack file does not make Pulumi delete the machine", async () => {
+  test("a host key in the stack file does not make Pulumi delete the machine", full, async () => {
     await setMachines({ size: 2 });
     await stack.configure({
       ...settings,
@@ -201,50 +201,58 @@ describe("with data: delete", () => {
     expect(await cloudChanges()).toEqual([]);
   });
 
-  test("a revocation is published before a new machine is created, and although that does not boot", async () => {
-    await setMachines({ size: 2 });
-    const organizations = {
-      Org0: { ...listed.fabric.organizations.Org0, peers: { peer0: "s3", peer1: "s4" } },
-    };
-    await stack.configure({
-      ...settings,
-      servers: { ...settings.servers, s4: {} },
-      fabric: { ...listed.fabric, organizations },
-    });
-    await stack.consortium("certs", "revoke", "User1@org0.example.com", "--yes");
-    await setMachines({ size: 2, mistake: "missing" });
-    await expect(stack.up()).rejects.toThrow("the program returns no machine");
-    expect(await stepsRun()).toContain("publish-crls-first");
-    await setMachines({ size: 2 });
-    await upWithFailing("server:Machine");
-    expect((await stepsRun()).filter((name) => /crls|Machine|Preflight/.test(name))).toEqual([
-      "publish-crls-first",
-      "server:Machine",
-    ]);
-    expect(JSON.stringify(await stack.exportState())).not.toContain("240.0.");
-    await expect(stack.up()).rejects.toThrow("They are ready now: run pulumi up again");
-    await stack.up();
-    await stack.pulumi("preview", "--expect-no-changes");
-  });
+  test(
+    "a revocation is published before a new machine is created, and although that does not boot",
+    full,
+    async () => {
+      await setMachines({ size: 2 });
+      const organizations = {
+        Org0: { ...listed.fabric.organizations.Org0, peers: { peer0: "s3", peer1: "s4" } },
+      };
+      await stack.configure({
+        ...settings,
+        servers: { ...settings.servers, s4: {} },
+        fabric: { ...listed.fabric, organizations },
+      });
+      await stack.consortium("certs", "revoke", "User1@org0.example.com", "--yes");
+      await setMachines({ size: 2, mistake: "missing" });
+      await expect(stack.up()).rejects.toThrow("the program returns no machine");
+      expect(await stepsRun()).toContain("publish-crls-first");
+      await setMachines({ size: 2 });
+      await upWithFailing("server:Machine");
+      expect((await stepsRun()).filter((name) => /crls|Machine|Preflight/.test(name))).toEqual([
+        "publish-crls-first",
+        "server:Machine",
+      ]);
+      expect(JSON.stringify(await stack.exportState())).not.toContain("240.0.");
+      await expect(stack.up()).rejects.toThrow("They are ready now: run pulumi up again");
+      await stack.up();
+      await stack.pulumi("preview", "--expect-no-changes");
+    },
+  );
 
-  test("a server leaves the stack file with its machine only if the loss of its data is accepted", async () => {
-    const { config } = parse(await readFile(inProject("Pulumi.sim.yaml"), "utf8"));
-    const fabric = config["consortium:fabric"];
-    const organizations = { Org0: { ...fabric.organizations.Org0, peers: { peer0: "s3" } } };
-    await stack.configure({
-      ...settings,
-      fabric: { ...fabric, organizations, unrevoked: ["peer1.org0.example.com"] },
-    });
-    await setMachines({ size: 2 });
-    const error = await stack.up().then(() => "", String);
-    expect(error).toContain("Pulumi would delete machine s4-1");
-    expect(error).toContain("CONSORTIUM_ACCEPT=sim:data-loss");
-    expect((await stack.plan()).code).toBe(1);
-    expect(await cloudChanges()).toEqual([]);
-    await withAccepted("sim", ["data-loss"], () => stack.up());
-    expect(await cloudChanges()).toEqual(["delete s4"]);
-    await setMachines({ size: 2 });
-  });
+  test(
+    "a server leaves the stack file with its machine only if the loss of its data is accepted",
+    full,
+    async () => {
+      const { config } = parse(await readFile(inProject("Pulumi.sim.yaml"), "utf8"));
+      const fabric = config["consortium:fabric"];
+      const organizations = { Org0: { ...fabric.organizations.Org0, peers: { peer0: "s3" } } };
+      await stack.configure({
+        ...settings,
+        fabric: { ...fabric, organizations, unrevoked: ["peer1.org0.example.com"] },
+      });
+      await setMachines({ size: 2 });
+      const error = await stack.up().then(() => "", String);
+      expect(error).toContain("Pulumi would delete machine s4-1");
+      expect(error).toContain("CONSORTIUM_ACCEPT=sim:data-loss");
+      expect((await stack.plan()).code).toBe(1);
+      expect(await cloudChanges()).toEqual([]);
+      await withAccepted("sim", ["data-loss"], () => stack.up());
+      expect(await cloudChanges()).toEqual(["delete s4"]);
+      await setMachines({ size: 2 });
+    },
+  );
 
   test(
     "the destroy of one machine and its dependents keeps the teardown and the other volumes",

@@ -72,10 +72,15 @@ async function stateDefaultPasswords(stack: SimulatedStack): Promise<void> {
 const timeout = 300_000;
 const unfinished = names.filter((name) => name.endsWith("/unfinished"));
 
-test.each(names.filter((name) => !unfinished.includes(name)))(
-  "an update from %s keeps every volume and key, and replaces only the announced containers",
-  { timeout },
-  async (name) => {
+/** `npm run test:e2e` updates every state of the newest release, and these of the earlier ones. */
+const isSampled = (name: string) =>
+  name.startsWith(`${manifest.version}/`) || /\/(raft|component)$/.test(name);
+
+for (const name of names.filter((one) => !unfinished.includes(one)))
+  test(`an update from ${name} keeps every volume and key, and replaces only the announced containers`, {
+    timeout,
+    tags: isSampled(name) ? [] : ["full"],
+  }, async () => {
     const { stack, lost } = await imported(name);
     if (name.endsWith("/wefe")) await statePermissionControl(stack);
     if (name.endsWith("/wefe")) await stateDefaultPasswords(stack);
@@ -102,8 +107,7 @@ test.each(names.filter((name) => !unfinished.includes(name)))(
     expect(Number(/(\d+) replaced$/m.exec(text)?.[1] ?? 0), text).toBe(gone.length + checks.length);
     // The program of the fixture `machines` logs each change of a machine.
     expect(existsSync(join(stack.folder, "cloud.log")), text).toBe(false);
-  },
-);
+  });
 
 test.each(unfinished)(
   "an update from %s names the command that continues the operation",

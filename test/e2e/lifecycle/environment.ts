@@ -20,6 +20,7 @@ import { setAlertmanagerConfig } from "../../faults/scenarios/monitoring-steps.j
 import { artifactDirectory, TestEnvironment } from "../../faults/test-environment.js";
 import { type AlertReceiver, startAlertReceiver } from "../../support/alert-receiver.js";
 import { type BackupServer, startBackupServer } from "../../support/backup-server.js";
+import { isFullRun } from "../../support/full.js";
 import { startVault, type Vault } from "../../support/signers.js";
 import daemon from "../daemon-defaults.json" with { type: "json" };
 import { InstalledStack, PackageUser } from "../support/installed-package.js";
@@ -140,9 +141,13 @@ export async function createEnvironment(defer: (cleanUp: () => unknown) => void)
     archives: "archives",
     registry: { server: "s1" },
   };
-  await testEnv.configure((config) =>
-    Object.assign(config, { "consortium:backup": backup, "consortium:images": images }),
-  );
+  await testEnv.configure((config) => {
+    Object.assign(config, { "consortium:backup": backup, "consortium:images": images });
+    // All peers of a channel need the same database, and three CouchDBs slow down every stage.
+    if (isFullRun())
+      for (const organization of Object.values(config["consortium:fabric"].organizations ?? {}))
+        organization.stateDatabase = "couchdb";
+  });
   await stack.consortium("images", "pin");
   return { testEnv, stack, user, inventory, mirror, backend, receiver, vault };
 }

@@ -1,5 +1,5 @@
 # Any one server may be down: both channels need a majority of their organisations, and the collection two of its three.
-# The test adds the images, the jump host, the backup repository and the receivers.
+# The test adds the images, the jump host, the backup repository and the receivers. `npm run test:full` also adds CouchDB.
 config:
   consortium:tier: trial
   consortium:data: delete
@@ -18,14 +18,12 @@ config:
         domain: org1.example.com
         peers: {peer0: s2}
         users: [User1, {name: Writer, attributes: {role: writer}}]
-        stateDatabase: couchdb
-      Org3: {domain: org3.example.com, peers: {peer0: s1}, stateDatabase: couchdb}
+      Org3: {domain: org3.example.com, peers: {peer0: s1}}
       Org5:
         domain: org5.example.com
         peers: {peer0: s3}
         users: [User1, Eve]
         signer: {command: [./vault.sh, transit, org5], timeout: 1m}
-        stateDatabase: couchdb
     channels:
       mychannel:
         organizations: [Org1, Org3, Org5]
