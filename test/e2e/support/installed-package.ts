@@ -1,4 +1,5 @@
 /** A user without root, Docker or a compiler, who has the packed archive. The fallback providers are preinstalled. */
+import { existsSync } from "node:fs";
 import { chmod, copyFile, mkdir, mkdtemp, readFile, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -55,8 +56,11 @@ export class PackageUser {
         pulumiHome: join(home, ".pulumi"),
         pulumiDirectory: bin,
       });
-    await copyFile(identityFile, join(home, ".ssh/id_ed25519"));
-    await chmod(join(home, ".ssh/id_ed25519"), 0o600);
+    // A lab that has only a cluster has no SSH key.
+    if (existsSync(identityFile)) {
+      await copyFile(identityFile, join(home, ".ssh/id_ed25519"));
+      await chmod(join(home, ".ssh/id_ed25519"), 0o600);
+    }
     await writeFile(join(home, "passphrase"), "correct horse");
 
     // Two test files may run at once, and both build in dist/.
