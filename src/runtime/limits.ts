@@ -62,6 +62,10 @@ export const limits = {
   loginSeconds: 600,
   /** Timeout for a service's response to a health check. */
   answerSeconds: scaled(5),
+  /** Timeout of a write and its flush. A node flushes every block, so a slower disk stalls it too. */
+  diskSeconds: scaled(10),
+  /** Timeout of a TLS handshake and one request between two nodes. */
+  pathSeconds: scaled(10),
   /** Timeout for the first byte of a block. A node reads and encodes the whole block before it responds. */
   blockSeconds: scaled(20),
   /** The minimum transfer rate of a gRPC response: 2 Mbit/s. */

@@ -54,6 +54,8 @@ export interface ServiceHandle {
   lastLines(): Promise<string>;
   /** Returns the lines in the range that contain `words` and were logged since the container last started. */
   searchLog(words: string, range?: Pick<LogRange, "tail">): Promise<string>;
+  /** Returns why the disk of one of the service's volumes accepts no write, or undefined if all do. */
+  writeFailure(volumes: readonly string[]): Promise<string | undefined>;
   /** Returns those of these volumes that Docker created because they were missing. A pod's init container checks that itself. */
   unlabelledVolumes?(names: readonly string[]): Promise<string[]>;
 }

@@ -38,6 +38,10 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
     node_filesystem_free_bytes: used,
     node_filesystem_avail_bytes: used,
   });
+  const inodes = (all: string, free: string) => ({
+    node_filesystem_files: all,
+    node_filesystem_files_free: free,
+  });
   const heights = (other: string) => ({
     'consortium_ledger_height{ledger="l",service="a"}': "100+10x130",
     'consortium_ledger_height{ledger="l",service="b"}': other,
@@ -59,6 +63,9 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
       fires: [],
     },
     { series: { consortium_channel_unavailable: "0x130", consortium_channel_unknown: "0x130" }, fires: [] },
+    { series: { ...disk("60x130"), ...inodes("1000x130", "2x130") }, fires: ["disk-full critical"] },
+    { series: { ...disk("1x130"), ...inodes("1000x130", "900x130") }, fires: ["disk-full critical"] },
+    { series: { ...disk("60x130"), ...inodes("0x130", "0x130") }, fires: [] },
     { series: { consortium_channel_unknown: "1x130" }, fires: ["channel-unknown critical"] },
     {
       series: {

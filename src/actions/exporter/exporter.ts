@@ -24,6 +24,7 @@ import type {
   TlsFiles,
 } from "../../topology/plan/monitoring/types.js";
 import type { MemberResponse } from "../gates/observe-members.js";
+import { carriesLargePackets, channelsCutOff } from "../gates/path-probe.js";
 import { runReadyCheck } from "../gates/ready-check.js";
 import { loadQuorumProbe } from "../probes.js";
 import type { GateMember } from "../specs.js";
@@ -59,8 +60,14 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
       });
     }),
   );
+  const cutOff = new Map<string, readonly string[]>();
+  // A blocked path takes its whole timeout, which must not delay the other probes.
+  for (const { name, upstream } of config.services)
+    if (upstream) void repeat(async () => void cutOff.set(name, await channelsCutOff(upstream, reaches)));
   const report = async (): Promise<ExporterReport> => ({
-    services,
+    services: Object.fromEntries(
+      Object.entries(services).map(([name, one]) => [name, { ...one, cutOff: cutOff.get(name) ?? [] }]),
+    ),
     signals: await readSignals(config.signals),
     readOnly: await readDisks(config.disks),
   });
@@ -103,6 +110,11 @@ async function dial(host: string, port: number): Promise<Socket> {
     },
   );
   return socket;
+}
+
+function reaches(endpoint: string): Promise<boolean> {
+  const [host = "", port] = endpoint.split(":");
+  return dial(host, Number(port)).then(carriesLargePackets, () => false);
 }
 
 async function get(

@@ -2,8 +2,10 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { logWarning } from "../../runtime/scope.js";
+import { upstreamOf } from "../../topology/health/availability/channels.js";
 import {
   type ChannelObservation,
+  type CutOff,
   faultyServices,
   type Outage,
   outagesOfStopping,
@@ -15,8 +17,9 @@ import type { Channel } from "../../topology/plan/model/channel.js";
 import type { Action } from "../action.js";
 import { createUpLease, withLease } from "../records/lease.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
-import { observe } from "./observe.js";
+import { observe, observeWithDisks } from "./observe.js";
 import { confirmationMs } from "./observe-members.js";
+import { channelsCutOff, reachesFromInside } from "./path-probe.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
 /** Channels with the quorums of their nodes. */
@@ -29,13 +32,31 @@ export interface WatchedChannels {
 export async function observeChannels(
   { quorums }: WatchedChannels,
   runtime: Runtime,
+  probe: typeof observe,
 ): Promise<ChannelObservation> {
   const probes = quorums.map(async (quorum) => ({
     name: quorum.name,
     quorum,
-    health: await observe(quorum, runtime),
+    health: await probe(quorum, runtime),
   }));
   return { quorums: await Promise.all(probes) };
+}
+
+/** Tests the path from each node to its ordering services. A node that cannot run the probe is omitted. */
+export async function observePaths(
+  { channels, quorums }: WatchedChannels,
+  runtime: Runtime,
+): Promise<CutOff> {
+  const probes = quorums
+    .flatMap(({ members }) => members)
+    .map(async (member) => {
+      const cutOff = await channelsCutOff(upstreamOf(channels, member.name), async (endpoint) =>
+        reachesFromInside(await runtime.to(member), endpoint),
+      );
+      return [member.name, cutOff] as const;
+    });
+  const results = await Promise.allSettled(probes);
+  return new Map(results.flatMap((one) => (one.status === "fulfilled" ? [one.value] : [])));
 }
 
 const isAvoidable = ({ repairFirst }: Outage) => repairFirst.length > 0;
@@ -61,12 +82,15 @@ export async function observeOutages(
       outagesOfStopping(watched.channels, stopping, { ...observed, repaired }).some(isAvoidable)
     );
   };
-  const observed = await poll(
-    { pauseMs: 1000 },
-    () => observeChannels(watched, runtime),
-    (found, elapsedMs) => elapsedMs > confirmationMs || !isUnconfirmed(found),
-  );
-  return outagesOfStopping(watched.channels, stopping, observed);
+  const [observed, cutOff] = await Promise.all([
+    poll(
+      { pauseMs: 1000 },
+      () => observeChannels(watched, runtime, observeWithDisks),
+      (found, elapsedMs) => elapsedMs > confirmationMs || !isUnconfirmed(found),
+    ),
+    observePaths(watched, runtime),
+  ]);
+  return outagesOfStopping(watched.channels, stopping, { ...observed, cutOff });
 }
 
 /** Long enough for a container that the same update creates, and for gossip to reconnect, which it tries every 25 s. */
@@ -149,7 +173,7 @@ export interface ChannelOrder {
 export const channelOrder: Action<WatchedChannels, Record<string, never>, ChannelOrder> = {
   run: (watched) =>
     withRuntime(async (runtime): Promise<ChannelOrder> => {
-      const observed = await observeChannels(watched, runtime);
+      const observed = await observeChannels(watched, runtime, observe);
       return {
         batches: quorumBatches(watched.channels, observed),
         faulty: [...faultyServices(watched.channels, observed)],

@@ -4,7 +4,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/errors.js";
 import { isUnconfirmed } from "../../topology/health/quorum/health.js";
 import { running } from "../../topology/health/quorum/testing.js";
-import { observe } from "./observe.js";
+import { observe, observeWithDisks } from "./observe.js";
 import { quorum } from "./testing.js";
 
 const refused = new SshError("channel", "connection refused");
@@ -19,4 +19,14 @@ test.each([
   const members = quorum.members.map((member) => ({ ...member, ...port }));
   const health = await observe({ ...quorum, members }, { to: async () => service } as unknown as Runtime);
   expect(isUnconfirmed(quorum, health)).toBe(unknown);
+});
+
+test.each([
+  { disk: "accepts writes", probe: async () => undefined, failure: undefined },
+  { disk: "is frozen", probe: async () => "hangs", failure: "hangs" },
+  { disk: "cannot be probed", probe: () => Promise.reject(refused), failure: undefined },
+])("if a running member's disk $disk, its write failure is $failure", async ({ probe, failure }) => {
+  const service = { state: async () => running, dial: () => Promise.reject(refused), writeFailure: probe };
+  const { members } = await observeWithDisks(quorum, { to: async () => service } as unknown as Runtime);
+  expect(members.kafka1?.writeFailure).toBe(failure);
 });

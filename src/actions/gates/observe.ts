@@ -14,6 +14,26 @@ export async function observe(
   return observeMembers(await loadQuorumProbe(kind), members, runtime);
 }
 
+/** Like {@link observe}, but a member also has to write to its disk. That is too costly for a wait's every probe. */
+export async function observeWithDisks(
+  quorum: Pick<WatchedQuorum, "kind" | "members">,
+  runtime: Runtime,
+): Promise<Health> {
+  const writes = quorum.members.map(async (member) =>
+    member.volumes.length === 0 ? undefined : (await runtime.to(member)).writeFailure(member.volumes),
+  );
+  // A member whose server cannot run the probe is reported by the other one.
+  const [health, results] = await Promise.all([observe(quorum, runtime), Promise.allSettled(writes)]);
+  const members = { ...health.members };
+  for (const [index, { name }] of quorum.members.entries()) {
+    const result = results[index];
+    const response = members[name];
+    if (result?.status === "fulfilled" && result.value && response?.container.status === "running")
+      members[name] = { ...response, writeFailure: result.value };
+  }
+  return { ...health, members };
+}
+
 /**
  * Probes a quorum to decide whether these members can be stopped. A member that is down may always be stopped, so a
  * transient probe failure could cause an outage. A member that the quorum needs therefore counts as down only after it

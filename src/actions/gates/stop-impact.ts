@@ -9,7 +9,7 @@ import type { TlsClient } from "../tls-over.js";
 import { observeOutages } from "./availability.js";
 import { withClient } from "./client-port.js";
 import { watchedQuorum } from "./member.js";
-import { observe, observeBeforeStop } from "./observe.js";
+import { observeBeforeStop, observeWithDisks } from "./observe.js";
 
 /** What stopping services does to one quorum. */
 export interface QuorumImpact {
@@ -43,7 +43,7 @@ export async function observeStopImpact(
   runtime: Runtime,
 ): Promise<{ readonly quorums: readonly QuorumImpact[]; readonly outages: readonly Outage[] }> {
   const impacts = quorumsWith(plan, stopping, clients).map(async ({ quorum, members }) => {
-    const health = await observeBeforeStop(quorum, members, () => observe(quorum, runtime));
+    const health = await observeBeforeStop(quorum, members, () => observeWithDisks(quorum, runtime));
     const ofSidecars = health.rules.lossWithoutDependants?.(stopping, quorum, health) ?? [];
     const losses = [...new Set([...lossOfStopping(quorum, health, members), ...ofSidecars])];
     return { name: quorum.name, losses, down: downMembers(quorum, health) };

@@ -37,6 +37,11 @@ export const checks = {
       "the disk has the free space that the tier requires. On servers that run a vendor package or already hold the stack's data, the threshold is 15 % of the disk instead",
     warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
   },
+  "disk inodes": {
+    passes:
+      "15 % of the inodes of each data disk are free. A disk without inodes is full, whatever its free space",
+    warns: "at least 5 % are free",
+  },
   "image disk": {
     passes:
       "15 % is free for the containerd image store, the default since Docker 29. Shown only if it is outside Docker's data file system",
@@ -112,7 +117,7 @@ export const checks = {
   },
   reach: {
     passes:
-      "every port of another server that this server's services connect to accepts or refuses a connection",
+      "every port of another server that this server's services connect to refuses a connection, or accepts one and receives large packets",
     warns: "only ports that Docker will publish are blocked",
   },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;

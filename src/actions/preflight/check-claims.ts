@@ -2,6 +2,7 @@ import { addressText, overlaps, parseNetwork } from "../../protocols/formats/ipv
 import { labelKey } from "../../runtime/stored-names.js";
 import type { PreflightService, PreflightSpec } from "../specs.js";
 import type { Container, DockerNetwork, Facts, Listener } from "./facts.js";
+import { largePacketsLost } from "./facts-script.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "./report.js";
 
 /** Checks for conflicting ports, names and data, and that the required servers are reachable from this one. */
@@ -138,6 +139,16 @@ function checkReachability({ dials }: PreflightSpec, { reachability }: Facts): P
     const blocked = ports.filter(({ port }) => !["open", "refused"].includes(resultOf(port)));
     if (blocked.length === 0) return [];
     const found = blocked.map(({ port }) => `${port}: ${resultOf(port)}`).join(", ");
+    if (blocked.some(({ port }) => resultOf(port) === largePacketsLost))
+      return withSubject(
+        name,
+        fail(
+          "reach",
+          found,
+          `${address} receives 8 KiB`,
+          `lower the MTU of this server and of ${name} to that of the path between them, and let ICMP "fragmentation needed" through`,
+        ),
+      );
     const open = `open these ports on ${name} (see npx consortium firewall) and in any security group`;
     const remedy =
       blocked.length < ports.length ? open : `${open}, and check servers.${name}.address and the routes`;

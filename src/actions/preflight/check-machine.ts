@@ -27,6 +27,7 @@ export function checkMachine(spec: PreflightSpec, facts: Facts, connection: Conn
     checkCpus(spec, facts),
     checkMemory(spec, facts),
     ...checkDisk(spec, facts),
+    ...checkInodes(facts),
     ...checkImageDisk(spec, facts),
     ...checkDirectories(spec, facts),
     ...runNetworkPreflights(spec, facts),
@@ -96,6 +97,17 @@ function checkDisk(spec: PreflightSpec, { disk, volumes, readOnly = [] }: Facts)
       ),
     ),
   ];
+}
+
+function checkInodes({ inodes = [] }: Facts): PreflightRow[] {
+  return inodes.map(({ usedPercent, path }) => {
+    const free = 1 - usedPercent / 100;
+    const row = free < freeFail ? fail : free < freeWarn ? warn : undefined;
+    const found = `${100 - usedPercent} % free at ${path}`;
+    const desired = `${freeWarn * 100} % free`;
+    const remedy = `delete files that you do not need; du --inodes -x ${path} counts them`;
+    return row ? row("disk inodes", found, desired, remedy) : pass("disk inodes", found, desired);
+  });
 }
 
 /** Checks the disk that holds the images and the containers' writable layers, if `servers.NAME.disk` does not cover it. */

@@ -294,6 +294,11 @@ describe("ports, names, data and reachability", () => {
       message: ["fail reach zk1: 2181: timeout"],
     },
     {
+      title: "a path with a wrong MTU",
+      facts: { reachability: { "zk1:2181": "loses large packets" } },
+      message: ["fail reach zk1: 2181: loses large packets"],
+    },
+    {
       title: "a server that was not tried",
       facts: { reachability: {} },
       message: ["fail reach zk1: 2181: not tried"],
@@ -497,4 +502,14 @@ test.each([
 ])("a separate image disk with $freeMiB MiB free causes $message", ({ freeMiB, message }) => {
   const imageDisk = { path: "/var/lib/containerd", totalMiB: 10_240, freeMiB };
   expect(openRows({ title: "", facts: { imageDisk }, message })).toEqual(message);
+});
+
+test.each([
+  { usedPercent: 80, message: [] },
+  { usedPercent: 90, message: ["warn disk inodes: 10 % free at /data"] },
+  { usedPercent: 100, message: ["fail disk inodes: 0 % free at /data"] },
+])("a disk that has used $usedPercent % of its inodes causes $message", ({ usedPercent, message }) => {
+  expect(openRows({ title: "", facts: { inodes: [{ usedPercent, path: "/data" }] }, message })).toEqual(
+    message,
+  );
 });

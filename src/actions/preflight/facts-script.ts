@@ -98,9 +98,26 @@ function directoryFacts(path: string): string {
 const readOnlyFact = (path: string) =>
   `[ "$(id -u)" != 0 ] || [ ! -d ${path} ] || { [ -w ${path} ] && ! read_only "$(stat -L -c %m ${path})"; } || echo read-only ${path}\n`;
 
+/** Returns a line that prints the used share of a file system's inodes, unless it has no fixed number. @param path a shell word */
+const inodeFact = (path: string) =>
+  `df -Pi ${path} 2>/dev/null | awk -v at=${path} 'NR == 2 && $2 > 0 { print "inodes", $5 + 0, at }'\n`;
+
 /** Prints the kernel's IPv4 routing table, without relying on tools that a server may lack. */
 const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
 `;
+
+/**
+ * Connects, sends 8 KiB as one TLS record, and waits until the other kernel has acknowledged them or closed the connection.
+ * That works whatever the service answers.
+ */
+const sendLargePackets = `exec 3<>"/dev/tcp/$1/$2" || exit
+echo connected
+socket=$(stat -L -c %i /proc/$$/fd/3)
+env printf '\\026\\003\\001\\040\\000%8192s' '' >&3
+while awk -v socket="$socket" '$10 == socket && $4 == "01" && $5 !~ /^0+:/ { waits = 1 } END { exit !waits }' /proc/net/tcp; do sleep 0.1; done`;
+
+/** The result of a connection that opens, but does not carry full packets. */
+export const largePacketsLost = "loses large packets";
 
 /** Returns a line that tests whether a server with a separate listen address reaches its own advertised address. */
 function reachSelf({ server: { name, address, listenAddress }, services }: PreflightSpec): string {
@@ -136,7 +153,7 @@ echo "groups $(id -nG "$user")"
 ( . /etc/os-release && echo "os $ID \${VERSION_ID:-}" ) 2>/dev/null
 echo "kernel $(uname -s)"
 ${spec.armLevel === undefined ? "" : armFeatures}
-${engineFacts}${limitFacts}${hardwareFacts(spec)}${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map(readOnlyFact).join("")}
+${engineFacts}${limitFacts}${hardwareFacts(spec)}${imageDisk}${directories.map(directoryFacts).join("")}${['"$data"', ...directories.map(quote)].map((path) => readOnlyFact(path) + inodeFact(path)).join("")}
 awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
 if command -v ss >/dev/null; then
   echo "listeners known"
@@ -157,9 +174,10 @@ ${spec.bridges === undefined ? "" : routes}owner=${quote(storedPaths(spec.stack)
 { sshd -T -C "user=$user,$login" || sshd -T; } 2>/dev/null | sed -n -E 's/^(allowtcpforwarding|allowstreamlocalforwarding|disableforwarding|permitopen) /sshd &/p'
 
 reach() {
-  said=$(timeout ${connectTimeoutSeconds} bash -c 'exec 3<>"/dev/tcp/$1/$2"' reach "$2" "$3" 2>&1)
+  said=$(timeout ${connectTimeoutSeconds} bash -c ${quote(sendLargePackets)} reach "$2" "$3" 2>&1)
   case $?:$said in
-    0:*) echo "reach $1 open" ;;
+    124:connected*) echo "reach $1 ${largePacketsLost}" ;;
+    *:connected*) echo "reach $1 open" ;;
     124:*) echo "reach $1 timeout" ;;
     *refused*) echo "reach $1 refused" ;;
     *) echo "reach $1 \${said##*: }" ;;

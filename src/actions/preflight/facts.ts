@@ -22,6 +22,8 @@ export interface Facts {
   /** The features of each CPU type, from `/proc/cpuinfo`. Read only if the stack declares an Arm version. */
   readonly features: readonly (readonly string[])[];
   readonly disk?: { readonly totalMiB: number; readonly freeMiB: number; readonly path: string };
+  /** The used share of the inodes at each data directory. A file system that allocates them on demand has none. */
+  readonly inodes?: readonly { readonly usedPercent: number; readonly path: string }[];
   /** The file system of the containerd image store, if it is another one than `disk`. */
   readonly imageDisk?: Facts["disk"];
   /** The planned data directories that exist, with their file systems. */
@@ -154,6 +156,10 @@ export function parseFacts(printed: string): Facts {
     const [total, free, mountPoint = "", ...path] = line.split(" ");
     return { path: path.join(" "), mountPoint, totalMiB: Number(total) / 1024, freeMiB: Number(free) / 1024 };
   });
+  const inodes = all("inodes").map((line) => ({
+    usedPercent: Number.parseInt(line, 10),
+    path: line.replace(/^\S* /, ""),
+  }));
   const [manager, listed, name, version] = one("engine-package").split(" ");
   const [url, ...noProxy] = one("proxy").split(" ");
   return {
@@ -171,6 +177,7 @@ export function parseFacts(printed: string): Facts {
     ...disk("disk", "disk-kib"),
     ...disk("imageDisk", "image-disk-kib"),
     ...(directories.length === 0 ? {} : { directories }),
+    ...(inodes.length === 0 ? {} : { inodes }),
     ...(one("read-only") === "" ? {} : { readOnly: all("read-only") }),
     ...(one("data-root") === "" ? {} : { dataRoot: { named: one("data-root"), real: one("data-real") } }),
     ...optional("engine", "engine"),

@@ -73,13 +73,18 @@ function heights({ heights: byChannel }: StatusReport, paint: Paint): string[] {
 
 function disks({ disks: rows }: StatusReport, paint: Paint): string[] {
   if (rows.length === 0) return [];
-  const lines = rows.map(({ server, path, sizeKiB, freeKiB, usedPercent, level }): Cell[] => [
-    server,
-    path,
-    sizeText(sizeKiB * 1024),
-    sizeText(freeKiB * 1024),
-    { text: `${usedPercent} %`, style: level },
-  ]);
+  const lines = rows.map(
+    ({ server, path, sizeKiB, freeKiB, usedPercent, inodesPercent = 0, level }): Cell[] => [
+      server,
+      path,
+      sizeText(sizeKiB * 1024),
+      sizeText(freeKiB * 1024),
+      {
+        text: inodesPercent > usedPercent ? `${inodesPercent} % of inodes` : `${usedPercent} %`,
+        style: level,
+      },
+    ],
+  );
   return table([["DISK", "MOUNT", "SIZE", "FREE", "USED"], ...lines], { paint });
 }
 

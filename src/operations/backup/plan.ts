@@ -1,6 +1,6 @@
 /** Decides what a backup can save now. */
 
-import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
+import { observe, observeBeforeStop, observeWithDisks } from "../../actions/gates/observe.js";
 import { acceptedIn } from "../../actions/risks.js";
 import type { StateExport } from "../../state/export.js";
 import { channelsOf, servicesOf } from "../../topology/health/availability/channels.js";
@@ -101,7 +101,7 @@ async function faultsOf(context: CommandContext): Promise<Map<string, string>> {
     const health = await observeBeforeStop(
       quorum,
       quorum.members.map(({ name }) => name),
-      () => observe(quorum, runtime),
+      () => observeWithDisks(quorum, runtime),
     );
     return downMembers(quorum, health).map(
       ({ member, condition }) => [member, `${member}: ${condition}`] as const,

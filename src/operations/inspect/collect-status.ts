@@ -1,5 +1,6 @@
+import { observePaths, type WatchedChannels } from "../../actions/gates/availability.js";
 import { serverOf, watchedQuorum } from "../../actions/gates/member.js";
-import { observe, observeProgress } from "../../actions/gates/observe.js";
+import { observeProgress, observeWithDisks } from "../../actions/gates/observe.js";
 import { probeService } from "../../actions/gates/probe-service.js";
 import { explainLastExit } from "../../actions/gates/wait-or-explain.js";
 import { readyChecksOf } from "../../actions/networks.js";
@@ -12,6 +13,7 @@ import { withVolumes } from "../../runtime/volume.js";
 import { outputsOf, type StateExport } from "../../state/export.js";
 import { isDeclarative } from "../../state/phases.js";
 import { emptyStatus, statusIn } from "../../state/status.js";
+import { channelsOf } from "../../topology/health/availability/channels.js";
 import { highestOf, networkStatusRules, statusOf } from "../../topology/health/status/evaluate.js";
 import type { Observation, ObservedQuorum } from "../../topology/health/status/observed.js";
 import type { StatusFinding, StatusReport } from "../../topology/health/status/report.js";
@@ -54,8 +56,8 @@ export function collectStatus(
     const state = exportState(stackRef, outputSeconds).catch(() => undefined);
     const status = state.then((known) => (known ? statusIn(known) : emptyStatus));
     const published = state.then(publicOutputs);
-    const [journal, servers, exitReasons, quorums, standalone, outputs, called, examined] = await Promise.all(
-      [
+    const [journal, servers, exitReasons, quorums, cutOff, standalone, outputs, called, examined] =
+      await Promise.all([
         state.then((known) => readJournal(plan, known, connections)),
         inspected,
         inspected.then((observed) => explainExits(runtime, plan, services, observed)),
@@ -63,6 +65,7 @@ export function collectStatus(
         readQuorumClients(plan, stackRef)
           .catch(() => ({}))
           .then((clients) => observeQuorums(runtime, plan, services, clients)),
+        running.then((known) => observePaths(channelsWith(plan, known), runtime)),
         probeStandaloneServices(runtime, plan, services),
         published,
         Promise.all(commandHooks.flatMap((hooks) => hooks.inspection.call?.(plan, stackRef, running) ?? [])),
@@ -74,11 +77,11 @@ export function collectStatus(
           state.then(waitingFindings),
           published.then(async (known) => externalAccessFindings(await running, known?.outside)),
         ]),
-      ],
-    );
+      ]);
     const observation: Observation = {
       ...servers,
       ...quorums,
+      cutOff,
       exitReasons,
       waiting: standalone.waiting,
       unanswered: Object.assign({}, standalone.unanswered, ...called.map((one) => one.unanswered)),
@@ -117,6 +120,15 @@ function runs({ server, container }: PlannedService, { servers }: Pick<Observati
   return (servers[server]?.containers ?? []).some(
     ({ name, status: state }) => name === container && state === "running",
   );
+}
+
+/** Returns all channels, and the quorums with only these members. */
+function channelsWith(plan: Plan, services: readonly PlannedService[]): WatchedChannels {
+  const quorums = plan.quorums.map((quorum) => {
+    const members = quorum.members.filter(({ name }) => services.some((one) => one.name === name));
+    return watchedQuorum(plan, { ...quorum, members });
+  });
+  return { channels: channelsOf(plan), quorums };
 }
 
 /** Returns the known exit reasons of the services that may be in a crash loop. */
@@ -173,7 +185,7 @@ async function observeQuorums(
   const chosen = new Set(services.map(({ name }) => name));
   const quorums = plan.quorums.filter(({ members }) => members.some(({ name }) => chosen.has(name)));
   const observeOne = async (planned: PlannedQuorum): Promise<ObservedQuorum> => {
-    const health = await observe(quorumWithClient(planned, { plan, clients }), runtime);
+    const health = await observeWithDisks(quorumWithClient(planned, { plan, clients }), runtime);
     // The result is printed and recorded, so it must not include the client key used for the probe.
     return { name: planned.name, quorum: watchedQuorum(plan, planned), health };
   };

@@ -24,10 +24,11 @@ export type InspectionSubject = "disks" | "certificates" | "isolation";
 /** Timeout per Docker call. */
 const answerSeconds = scaled(20);
 
-/** Shell function `space VOLUME PATH`, which prints the usage of the file system at that path, and whether it is read-only. */
+/** Shell function `space VOLUME PATH`, which prints the used space and inodes of the file system at that path, and whether it is read-only. */
 export const spaceFunction = `${readOnlyFunction}
 space() { df -Pk "$2" 2>/dev/null | tail -n +2 | while read -r _ size _ free used mount; do
   echo "disk $1 $size $free \${used%\\%} $mount"; ! read_only "$mount" || echo "read-only $mount"
+  df -Pi "$2" 2>/dev/null | awk -v at="$mount" 'NR == 2 && $2 > 0 { print "inodes", $5 + 0, at }'
 done; }`;
 
 /** Shell code that prints the machine's memory usage in percent, also when run in a container. */
@@ -101,6 +102,7 @@ export function parseInspection(printed: string): ObservedServer {
   const certificates: ObservedCertificate[] = [];
   const machine: { memoryPercent?: number; bootedSeconds?: number } = {};
   const readOnly = new Set<string>();
+  const inodes = new Map<string, number>();
   const unisolated: string[] = [];
   let now = Number.NaN;
   let engineProblem: string | undefined;
@@ -111,6 +113,7 @@ export function parseInspection(printed: string): ObservedServer {
     else if (word === "memory") machine.memoryPercent = Number(text);
     else if (word === "booted") machine.bootedSeconds = Number(text);
     else if (word === "read-only") readOnly.add(text);
+    else if (word === "inodes") inodes.set(rest.slice(1).join(" "), Number(rest[0]));
     else if (word === "unisolated") unisolated.push(text);
     else if (word === "down") engineProblem = text.trim();
     else if (word === "container") containers.push(toObservedContainer(JSON.parse(text), now));
@@ -133,7 +136,11 @@ export function parseInspection(printed: string): ObservedServer {
   return {
     ...machine,
     containers,
-    disks: [...disks.values()].map((one) => (readOnly.has(one.path) ? { ...one, isReadOnly: true } : one)),
+    disks: [...disks.values()].map((one) => ({
+      ...one,
+      ...(inodes.has(one.path) && { inodesPercent: inodes.get(one.path) }),
+      ...(readOnly.has(one.path) && { isReadOnly: true }),
+    })),
     certificates,
     ...(unisolated.length > 0 && { unisolated }),
     ...(engineProblem === undefined ? {} : { engineProblem }),

@@ -105,7 +105,7 @@ async function inspectInsidePod(pod: Pod, service: PlannedService): Promise<stri
     // Print the volume's own path, because `df` may report another mount of the same disk.
     ...service.volumes.map(
       ({ name, path }) =>
-        `space ${quote(name)} ${quote(path)} | awk -v at=${quote(path)} '{ $6 = at; print }'`,
+        `space ${quote(name)} ${quote(path)} | awk -v at=${quote(path)} '{ $NF = at; print }'`,
     ),
     ...certificateFiles([service]).map(
       ({ container, name, path }) =>

@@ -1,7 +1,7 @@
 import { observeChannels, waitUntilDispensable } from "../../actions/gates/availability.js";
 import { waitUntilRecovered } from "../../actions/gates/in-sync.js";
 import { serverOf } from "../../actions/gates/member.js";
-import { observe } from "../../actions/gates/observe.js";
+import { observe, observeWithDisks } from "../../actions/gates/observe.js";
 import { describeReadiness, waitUntilServing } from "../../actions/gates/standalone-service.js";
 import { waitForQuorum } from "../../actions/gates/wait-for-quorum.js";
 import { checkStart, prepareStart } from "../../actions/networks.js";
@@ -75,7 +75,7 @@ export async function planRestart(selected: readonly Wave[], context: CommandCon
   });
   const planQuorum = async ({ quorum: planned, members }: ChosenMembers): Promise<Partial<RestartPlan>> => {
     const quorum = quorumWithClient(planned, context);
-    const health = await observe(quorum, context.runtime);
+    const health = await observeWithDisks(quorum, context.runtime);
     const sequence = restartOrder(quorum, health, members);
     const names = sequence.map(({ member }) => member);
     const permission = mayRestart(quorum, health, names);
@@ -131,7 +131,7 @@ async function faultyFirst(selected: readonly Wave[], context: CommandContext) {
     context,
   );
   const { channels } = watched;
-  const observed = await observeChannels(watched, context.runtime);
+  const observed = await observeChannels(watched, context.runtime, observe);
   const order = quorumBatches(channels, observed).flat();
   const faulty = faultyServices(channels, observed);
   const waves = selected.map((wave) => ({

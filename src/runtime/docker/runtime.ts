@@ -1,11 +1,13 @@
 import type { ConnectionPool } from "../connection-pool.js";
+import { probeDisks } from "../disk-probe.js";
 import { dialFrom, type Host } from "../host.js";
 import { limits, scaled } from "../limits.js";
 import { asHost } from "../pod.js";
 import type { ActionTarget, ContainerAction, Platform, Runtime, ServiceHandle } from "../runtime.js";
-import { dockerOf, outputOf, rootShell } from "../shell.js";
+import { asRoot, dockerOf, outputOf, rootShell } from "../shell.js";
 import { type Connection, commandLine, describeTarget } from "../ssh/index.js";
 import { quote } from "../ssh/quote.js";
+import { volumeDirectory } from "../volume-directory.js";
 import {
   containerState,
   failedHealthCheck,
@@ -111,6 +113,11 @@ function dockerServiceHandle(connection: Connection, container: string, server: 
     logs: (range, mode, signal) => dockerLogs(connection, container, range, mode, signal),
     auxiliaryContainers: (role) => listAuxiliaryContainers(connection, container, role),
     lastLines: () => lastLogLines(connection, container),
+    writeFailure: (volumes) =>
+      probeDisks(
+        (script, options) => connection.exec(asRoot(user, script), options),
+        volumes.map((volume) => `"$(${volumeDirectory(volume)})"`),
+      ),
     async unlabelledVolumes(names) {
       const command = commandLine([
         "docker",

@@ -1,14 +1,24 @@
 import type { V1Deployment } from "@kubernetes/client-node";
+import { probeDisks } from "../disk-probe.js";
 import { readLines, withoutStacks } from "../docker/container.js";
 import type { Pod } from "../pod.js";
 import type { ServiceHandle } from "../runtime.js";
+import { quote } from "../ssh/quote.js";
 import { labelKey } from "../stored-names.js";
 import { connectApi } from "./api.js";
 import { lastFailureEvent } from "./events.js";
 import { podLogs, podLogText } from "./logs.js";
 import { pathOf } from "./paths.js";
 import { containerIn, containerStatusIn, stateIn } from "./pod-state.js";
-import { deleteAndWait, deletePodAndWait, findPod, livePod, scale, workloadPath } from "./pods.js";
+import {
+  deleteAndWait,
+  deletePodAndWait,
+  findPod,
+  livePod,
+  requireLivePod,
+  scale,
+  workloadPath,
+} from "./pods.js";
 import { forwardPort, runInPod } from "./streams.js";
 
 /** Returns a handle for a pod's container. It uses the API server, so the operator needs no route into the cluster. */
@@ -43,6 +53,15 @@ export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
         ready: Boolean(spec?.replicas && status?.readyReplicas),
         env: (containerIn(spec?.template.spec, role)?.env ?? []).map(({ name, value }) => `${name}=${value}`),
       }));
+    },
+    async writeFailure() {
+      const { spec } = await requireLivePod(pod);
+      const claims = (spec?.volumes ?? []).flatMap((one) => (one.persistentVolumeClaim ? one.name : []));
+      const mounts = spec?.containers.find(({ name }) => name === container)?.volumeMounts ?? [];
+      return probeDisks(
+        (script, options) => runInPod(pod, container, ["sh", "-c", script], options),
+        mounts.flatMap(({ name, mountPath }) => (claims.includes(name) ? quote(mountPath) : [])),
+      );
     },
     async lastLines() {
       const found = await findPod(pod);

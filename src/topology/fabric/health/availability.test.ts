@@ -49,6 +49,8 @@ const up: PeerResponse = {
 };
 const states: Readonly<Record<string, PeerResponse>> = {
   up,
+  "cut-off": up,
+  frozen: { ...up, writeFailure: "a write did not finish within 10 s" },
   down: { container: { status: "exited", restarts: 0 }, serves: false, heights: {} },
   hung: { container: up.container, serves: false, heights: {} },
   unknown: { container: { status: "unknown", restarts: 0 }, serves: false, heights: {} },
@@ -62,6 +64,9 @@ const states: Readonly<Record<string, PeerResponse>> = {
 
 /** @param peers the states of the three peers, e.g. `up down up` */
 const observe = (peers: string) => ({
+  cutOff: new Map(
+    letters.map((one, index) => [peer(one), peers.split(" ")[index] === "cut-off" ? ["ch"] : []]),
+  ),
   quorums: letters.map((one, index) => ({
     name: `peers-${one}`,
     quorum: { members: [{ name: peer(one) }] },
@@ -109,6 +114,9 @@ test.each([
   ["majority", "up up down", "available"],
   ["majority", "up down down", "unavailable"],
   ["majority", "up no-chaincode not-joined", "unavailable"],
+  ["majority", "up up cut-off", "available"],
+  ["majority", "cut-off cut-off cut-off", "unavailable"],
+  ["majority", "up frozen cut-off", "unavailable"],
   ["majority", "up unknown down", "unknown"],
   ["majority", "unknown down down", "unavailable"],
   ["majority", "isolated sees-1 sees-1", "available"],
@@ -152,6 +160,9 @@ test.each([
   ["majority", "up up down", "repair p.c.io"],
   ["majority", "up up unknown", "repair p.c.io"],
   ["majority", "up up lagging", "repair p.c.io"],
+  ["majority", "up up cut-off", "repair p.c.io"],
+  ["majority", "up up frozen", "repair p.c.io"],
+  ["majority", "cut-off cut-off cut-off", "allowed"],
   ["majority", "up up isolated", "repair p.c.io"],
   ["majority", "isolated isolated isolated", "allowed"],
   ["majority", "up no-chaincode up", "repair cc-ch-p.b.io"],
@@ -203,7 +214,9 @@ test.each([
 
 const stored = (type: string, spec: object) => storedAction(type, { channel: "ch", ...spec });
 const deployed = [
-  stored("fabric:ChannelConfig", { desired: { organizations: letters.map((mspId) => ({ mspId })) } }),
+  stored("fabric:ChannelConfig", {
+    desired: { organizations: letters.map((mspId) => ({ mspId })), ordering: { organizations: [] } },
+  }),
   stored("gate:SmokeTest", {
     organizations: letters.map((mspId) => ({ mspId, peers: [{ name: peer(mspId) }] })),
   }),

@@ -5,6 +5,7 @@ import {
   parseSignaturePolicy,
 } from "../../../protocols/fabric/blocks/policy/policy-text.js";
 import { implicitGate, signerInRole } from "../../../protocols/fabric/blocks/policy/satisfied.js";
+import { usesBrokers } from "../../../protocols/fabric/consensus-traits.js";
 import { principalsOf, type SignatureTree, sufficientSigners } from "../../../protocols/policy.js";
 import type { Status } from "../../../state/status.js";
 import type { AvailabilityRules } from "../../network-type.js";
@@ -13,6 +14,7 @@ import type { PlannedService } from "../../plan/model/service.js";
 import { sidecarsOf } from "../../plan/sidecars.js";
 import { holdersOf, mspIdOfPrincipal } from "../plan/chaincode/collections.js";
 import { releaseOutage } from "../plan/chaincode/release.js";
+import { listedEndpoints } from "../plan/endpoints.js";
 import { kafkaQuorum } from "../plan/ordering/kafka/brokers.js";
 import { ordererQuorum } from "../plan/ordering/orderer.js";
 import { foreignMembers, isShared } from "../plan/partners.js";
@@ -28,6 +30,8 @@ interface Endorsement {
   /** The channel's own policies, by name. */
   readonly policies: Readonly<Record<string, string>>;
   readonly definitions: readonly Definition[];
+  /** The endpoints of the orderers in the deployed configuration. */
+  readonly endpoints?: readonly string[];
 }
 
 export const fabricAvailability: AvailabilityRules = {
@@ -99,6 +103,7 @@ function asDeployed(channel: string, planned: Endorsement, status: Status): Endo
     // A peer of a forgotten server would count as one that runs until the end of the update.
     peers: tested.isForgotten ? planned.peers : joined,
     policies: desired.agreement?.policies ?? {},
+    endpoints: desired.ordering.organizations.flatMap(({ endpoints }) => endpoints),
     definitions: planned.definitions.flatMap(
       ({ name }) => commits.findLast(({ chaincode }) => chaincode.name === name)?.chaincode ?? [],
     ),
@@ -115,10 +120,13 @@ function channelOf(
   const { peers, definitions } = endorsement;
   const serviceOf = new Map(services.map((service) => [service.name, service]));
   const signer = (mspId: string) => ({ principals: signerInRole(mspId, "peer").principals });
+  const orderers = invitation && !addOrderers ? [] : services.filter(({ role }) => role === "orderer");
   const nodes = peers.flatMap((peer) => {
     const service = serviceOf.get(peer.name);
-    const sidecars = service && sidecarsOf(service, services).map((one) => one.name);
-    return sidecars ? { name: peer.name, ...signer(peer.mspId), sidecars } : [];
+    if (!service) return [];
+    const sidecars = sidecarsOf(service, services).map((one) => one.name);
+    const upstream = upstreamOf(service, channel, endorsement, { fabric, orderers });
+    return { name: peer.name, ...signer(peer.mspId), sidecars, upstream };
   });
   const all = fabric.channels.flatMap(({ chaincodes }) => chaincodes);
   const ofChaincodes = definitions.flatMap((definition) => {
@@ -159,6 +167,29 @@ function channelOf(
       sufficientSigners([policy], [...nodes, ...external]),
     ),
   };
+}
+
+/** Returns the endpoints of the orderers, of which a peer must reach one. */
+function upstreamOf(
+  peer: PlannedService,
+  channel: PlannedChannel,
+  { endpoints: deployed = [] }: Endorsement,
+  { fabric, orderers }: { readonly fabric: FabricPlan; readonly orderers: readonly PlannedService[] },
+): string[] {
+  const endpointsOf = (some: readonly PlannedService[]) =>
+    listedEndpoints(
+      fabric,
+      some.map(({ name }) => name),
+    );
+  const foreign = foreignMembers(fabric, channel).flatMap((one) => one.orderers);
+  const local = orderers.filter(({ server }) => server === peer.server);
+  // A minority on the peer's own server cannot order, and would hide a fault of that server's links.
+  const needsRemote =
+    !usesBrokers(fabric.ordering.consensus) && foreign.length === 0 && local.length * 2 < orderers.length;
+  const ignored = needsRemote ? endpointsOf(local) : [];
+  return [...new Set([...endpointsOf(orderers), ...foreign, ...deployed])].filter(
+    (one) => !ignored.includes(one),
+  );
 }
 
 const anyPeerOf = (mspIds: readonly string[]) => ({

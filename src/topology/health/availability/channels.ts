@@ -26,6 +26,16 @@ export function servicesOf({ nodes, requirements }: Channel): string[] {
   ];
 }
 
+/** Returns the endpoints of which a node must reach one, by channel. */
+export function upstreamOf(channels: readonly Channel[], node: string): Record<string, readonly string[]> {
+  return Object.fromEntries(
+    channels.flatMap(({ name, nodes }) => {
+      const { upstream = [] } = nodes.find((one) => one.name === node) ?? {};
+      return upstream.length > 0 ? [[name, upstream]] : [];
+    }),
+  );
+}
+
 /** Returns the channels whose requirements depend on these services, and the quorums of those channels' nodes. */
 export function affectedChannels(
   { quorums }: Pick<Plan, "quorums">,

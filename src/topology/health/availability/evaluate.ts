@@ -18,9 +18,18 @@ export interface ChannelObservation {
   readonly quorums: readonly { readonly name: string; readonly quorum: Quorum; readonly health: Health }[];
   /** The faults that the probes of the quorums do not show, by service. */
   readonly faults?: ReadonlyMap<string, Fault>;
+  /** The channels whose ordering service a node does not reach, by node. */
+  readonly cutOff?: CutOff | undefined;
   /** Services that count as repaired, because they are restarted first. */
   readonly repaired?: readonly string[];
 }
+
+export type CutOff = ReadonlyMap<string, readonly string[]>;
+
+const cutOffReason = "cannot reach the ordering service";
+
+const isCutOff = (channel: Channel, node: string, { cutOff }: ChannelObservation) =>
+  cutOff?.get(node)?.includes(channel.name) === true;
 
 /** Whether applications can commit in a channel. */
 export interface Availability extends Pick<Channel, "name" | "title"> {
@@ -107,9 +116,9 @@ const serving = (nodes: readonly NodeState[]) => nodes.filter(({ fault }) => !fa
 const possiblyServing = (nodes: readonly NodeState[]) =>
   nodes.filter(({ fault }) => !fault || fault.state === "unknown");
 
-/** Evaluates whether a channel can order, and whether its serving nodes satisfy every requirement. */
-export function availabilityOf(channel: Channel, observed: ChannelObservation): Availability {
-  const ordering = observed.quorums
+/** Returns the reasons why a channel's ordering service does not work, or may not. */
+function orderingProblems(channel: Channel, observed: ChannelObservation) {
+  return observed.quorums
     .filter(({ name }) => channel.quorums.includes(name))
     .flatMap(({ name, quorum, health }) => {
       if (isUnconfirmed(quorum, health))
@@ -117,8 +126,23 @@ export function availabilityOf(channel: Channel, observed: ChannelObservation): 
       const { failures = 0 } = health.rules.tolerance?.(quorum, health, channel.name) ?? {};
       return failures >= 0 ? [] : { isKnown: true, reason: `the quorum of ${name} is lost` };
     });
+}
+
+/** Returns the nodes that do not reach a channel's ordering service, although that works. */
+export function nodesCutOff(channel: Channel, observed: ChannelObservation): string[] {
+  if (orderingProblems(channel, observed).length > 0) return [];
+  return channel.nodes.flatMap(({ name }) => (isCutOff(channel, name, observed) ? name : []));
+}
+
+/** Evaluates whether a channel can order, and whether its serving nodes satisfy every requirement. */
+export function availabilityOf(channel: Channel, observed: ChannelObservation): Availability {
+  const ordering = orderingProblems(channel, observed);
+  const faults = new Map([
+    ...nodesCutOff(channel, observed).map((name) => [name, { state: "down", reason: cutOffReason }] as const),
+    ...(observed.faults ?? []),
+  ]);
   const policies = channel.requirements.flatMap((requirement) => {
-    const nodes = nodeStates(channel, requirement, observed);
+    const nodes = nodeStates(channel, requirement, { ...observed, faults });
     const isMetBy = satisfies(channel, requirement, observed);
     if (isMetBy(serving(nodes))) {
       const hasGateway = possiblyServing(nodes).some(
@@ -215,6 +239,12 @@ function syncFault(channel: Channel, leaving: readonly ChannelNode[], observed: 
   return (node: ChannelNode): NodeState["fault"] => {
     const down = (reason: string) => ({ state: "down", service: node.name, reason }) as const;
     if (observed.repaired?.includes(node.name)) return undefined;
+    // If the leaving nodes are cut off too, the ordering service may be down, which must not block their repair.
+    if (
+      isCutOff(channel, node.name, observed) &&
+      !leaving.every(({ name }) => isCutOff(channel, name, observed))
+    )
+      return down(cutOffReason);
     if (heightOf(node) + toleratedLag < target)
       return down(`${channel.title}: height ${heightOf(node)} of ${target}`);
     return discoversOthers && !counts.get(node.name)

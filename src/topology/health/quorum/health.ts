@@ -4,7 +4,7 @@ import type { Health, Member, Quorum, Tolerance, UnmetCondition } from "./rules.
 export function isUp(member: Member, health: Health): boolean {
   const response = health.members[member.name];
   if (response?.container.status !== "running" || isLockedOut(member.name, health)) return false;
-  return health.rules.serves(member, health);
+  return response.writeFailure === undefined && health.rules.serves(member, health);
 }
 
 /** Describes why the network rejects the certificate with which a member runs. Such a member is replaced first. */
@@ -77,6 +77,7 @@ export function whyDown(member: Member, health: Health): string {
     return `its container is ${status}${exitCode === undefined ? "" : `, exit code ${exitCode}`}${memory}`;
   const fault = certificateFault(member.name, health);
   if (fault) return fault;
+  if (response.writeFailure) return `its disk accepts no writes: ${response.writeFailure}`;
   if (response.replay) return response.replay;
   if (response.unprobed) return `could not be probed${problem}`;
   return health.rules.notReadyReason?.(member, health) ?? `is running but not ready${problem}${memory}`;

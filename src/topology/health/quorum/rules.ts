@@ -40,6 +40,8 @@ export interface MemberProbeResult {
   readonly validFrom?: string;
   /** Whether it runs with a revoked certificate. Absent if it never had one, or if that is unknown. */
   readonly isRevoked?: boolean;
+  /** Why its disk accepts no write. Absent if it does, or if it was not probed. */
+  readonly writeFailure?: string;
   /** Heights of its ledgers. Absent if it has none. */
   readonly heights?: Heights;
 }

@@ -64,13 +64,19 @@ export const commonAlarms = {
     action: "check the stack's usage with npx consortium service stats; move other workloads or add CPUs",
   },
   "disk-full": {
-    cause: "the disk is almost full, usually because of ledger growth; services stop when no space is left",
+    cause:
+      "the disk has little space or few inodes left, usually because of ledger growth; services stop when it has none",
     action: "expand the disk; on a cluster, increase cluster.disks.ROLE and run pulumi up",
   },
   "disk-read-only": {
     cause: "the kernel has made a data disk read-only, usually after an I/O error",
     action:
       "read dmesg on the server, repair the disk with fsck, and reboot; if its data is damaged, run npx consortium recover node",
+  },
+  "disk-failing": {
+    cause: "the node's disk is frozen, detached, full or broken; the node answers, but cannot commit",
+    action:
+      "read dmesg on its server, and repair, thaw or reattach the disk. A restart does not help. Restart no other member meanwhile",
   },
   "not-isolated": {
     cause:
@@ -167,7 +173,7 @@ export const commonAlarms = {
   "ledger-behind": {
     cause: "the node is catching up, or is not receiving blocks",
     action:
-      "check the status again; if the node's block height does not increase, run npx consortium service restart SERVICE",
+      "check the status again; if the node's block height does not increase, run npx consortium check, and if that passes, npx consortium service restart SERVICE",
   },
   "monitoring-down": {
     cause:

@@ -60,6 +60,20 @@ describe("servers", () => {
     );
   });
 
+  test("a disk without inodes is full", () => {
+    const disk = {
+      path: "/data",
+      sizeKiB: 4096,
+      freeKiB: 3072,
+      usedPercent: 25,
+      inodesPercent: 100,
+      volumes: [],
+    };
+    expect(findings({ servers: withServer("k1", { disks: [disk] }) })).toEqual([
+      "bad k1: /data has used 100 % of its inodes: delete files or expand the disk",
+    ]);
+  });
+
   test("a full disk is reported even if Docker does not respond on that server", () => {
     const servers = withServer("k1", {
       containers: [],

@@ -44,7 +44,7 @@ export function statusOf(
   const confirmed = { ...observed, quorums: quorums.filter((one) => !isUnconfirmed(one.quorum, one.health)) };
   // Suppress `ledger-behind` after a fork, because a forked node cannot catch up.
   const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
-  const channels = hibernated ? [] : channelStatuses(plan, quorums, statuses);
+  const channels = hibernated ? [] : channelStatuses(plan, observed, statuses);
   const isUrgent = ({ alarm }: StatusFinding) => alarm === "revocation-not-in-force";
   const findings = [
     ...examined.filter(isUrgent),
@@ -115,7 +115,7 @@ function finding(
 
 function channelStatuses(
   plan: Plan,
-  quorums: readonly ObservedQuorum[],
+  { quorums, cutOff }: Observation,
   statuses: readonly ServiceStatus[],
 ): Availability[] {
   const selected = new Set([...statuses.map(({ service }) => service), ...quorums.map(({ name }) => name)]);
@@ -137,7 +137,7 @@ function channelStatuses(
       const needed = [...ordering, ...servicesOf(channel)];
       return needed.length > 0 && needed.every((name) => selected.has(name));
     })
-    .map((channel) => availabilityOf(channel, { quorums, faults: new Map(faults) }));
+    .map((channel) => availabilityOf(channel, { quorums, cutOff, faults: new Map(faults) }));
 }
 
 function enginesDown({ servers }: Observation): StatusFinding[] {
@@ -211,19 +211,12 @@ function reportedServices(statuses: readonly ServiceStatus[]): ReadonlySet<strin
 
 function disksOf({ thresholds }: Plan, { servers }: Observation): DiskStatus[] {
   return Object.entries(servers).flatMap(([server, { disks }]) =>
-    disks.map(({ path, sizeKiB, freeKiB, usedPercent }) => ({
-      server,
-      path,
-      sizeKiB,
-      freeKiB,
-      usedPercent,
-      level:
-        usedPercent >= thresholds.diskCritical
-          ? "bad"
-          : usedPercent >= thresholds.diskWarning
-            ? "warn"
-            : "good",
-    })),
+    disks.map(({ path, sizeKiB, freeKiB, usedPercent, inodesPercent }) => {
+      const fullest = Math.max(usedPercent, inodesPercent ?? 0);
+      const level =
+        fullest >= thresholds.diskCritical ? "bad" : fullest >= thresholds.diskWarning ? "warn" : "good";
+      return { server, path, sizeKiB, freeKiB, usedPercent, inodesPercent, level };
+    }),
   );
 }
 
@@ -251,8 +244,11 @@ function disksReadOnly({ servers }: Observation): StatusFinding[] {
 }
 
 function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
-  return disks.flatMap(({ server, path, usedPercent, freeKiB, level }) => {
-    const message = `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand the disk`;
+  return disks.flatMap(({ server, path, usedPercent, inodesPercent = 0, freeKiB, level }) => {
+    const message =
+      inodesPercent > usedPercent
+        ? `${path} has used ${inodesPercent} % of its inodes: delete files or expand the disk`
+        : `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand the disk`;
     return level === "good" ? [] : finding(level, server, message, "disk-full");
   });
 }

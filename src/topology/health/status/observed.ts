@@ -3,6 +3,7 @@
 import type { ObservedContainer } from "../../../runtime/docker/container-state.js";
 import type { Journal } from "../../../state/journal.js";
 import { entryOf } from "../../../state/journal.js";
+import type { CutOff } from "../availability/evaluate.js";
 import type { Health, Quorum } from "../quorum/rules.js";
 
 /** Usage of a file system that holds data. */
@@ -14,6 +15,8 @@ export interface ObservedDisk {
   readonly freeKiB: number;
   /** Used share of the space available to non-root users, rounded up, as in `df`. */
   readonly usedPercent: number;
+  /** Used share of the inodes. Absent if the file system allocates them on demand. */
+  readonly inodesPercent?: number | undefined;
   /** Volumes on it. */
   readonly volumes: readonly string[];
 }
@@ -78,6 +81,8 @@ export interface Observation {
   readonly quorums: readonly ObservedQuorum[];
   /** The greatest height of each channel at the start of the observation. Every member must reach it by the end. */
   readonly heights: Readonly<Record<string, number>>;
+  /** The channels whose ordering service a node does not reach, by node. */
+  readonly cutOff?: CutOff;
   /** Probe errors by service, for services outside any quorum. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** The manual steps that services wait for, by service. */

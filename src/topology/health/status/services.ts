@@ -79,6 +79,7 @@ function evaluateService(
   if (replay) return { level: "bad", message: replay, alarm: "replaying" };
   const [fault] = observed.quorums.flatMap(({ health }) => certificateFault(service.name, health) ?? []);
   if (fault) return { level: "bad", message: fault, alarm: "certificate-rejected" };
+  const cannotWrite = observed.quorums.some(({ health }) => health.members[service.name]?.writeFailure);
   const waiting = observed.waiting?.[service.name];
   if (waiting) return { level: "warn", message: waiting };
   const notReadyReason = notReadyReasonOf(service, observed);
@@ -87,7 +88,7 @@ function evaluateService(
       ({ health }) => service.name in health.members && isUnobserved(service, health),
     )
       ? { level: "unknown", message: notReadyReason }
-      : { level: "bad", message: notReadyReason, alarm: "unhealthy" };
+      : { level: "bad", message: notReadyReason, alarm: cannotWrite ? "disk-failing" : "unhealthy" };
   if (container.health === "unhealthy")
     return { level: "bad", message: `${runner}'s health check fails`, alarm: "unhealthy" };
   // Docker may run its first health check long after the readiness check, so the readiness check takes precedence.

@@ -21,6 +21,8 @@ export interface ChannelNode extends Signer {
   readonly name: string;
   /** The services without which it serves nothing. */
   readonly sidecars: readonly string[];
+  /** `host:port` of the ordering service's gRPC servers, of which it must reach one. Absent if it needs none. */
+  readonly upstream?: readonly string[];
 }
 
 /** A policy that the serving nodes must satisfy. */

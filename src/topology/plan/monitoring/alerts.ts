@@ -44,12 +44,18 @@ function expressionsOf({ stack, namespace }: AlertSubject) {
         `(node_filesystem_size_bytes${own} - node_filesystem_free_bytes${own})`,
         `node_filesystem_avail_bytes${own}`,
       ];
+  const [freeInodes, allInodes] = namespace
+    ? [`kubelet_volume_stats_inodes_free${volumes}`, `kubelet_volume_stats_inodes${volumes}`]
+    : [`node_filesystem_files_free${own}`, `node_filesystem_files${own}`];
+  // As in `df`, blocks that are reserved for root count neither as used nor as free.
+  const space = `${used} / (${used} + ${free})`;
+  // A file system that allocates inodes on demand reports none.
+  const inodes = `1 - ${freeInodes} / (${allInodes} > 0)`;
   return {
     own,
     health,
     free,
-    // As in `df`, blocks that are reserved for root count neither as used nor as free.
-    disk: `${used} / (${used} + ${free})`,
+    disk: `(${inodes} > ${space} or ${space})`,
     diskName: namespace ? ["persistentvolumeclaim"] : ["server", "mountpoint"],
     memory: `1 - node_memory_MemAvailable_bytes${own} / node_memory_MemTotal_bytes${own}`,
     cpu: `1 - avg by (stack, server) (rate(node_cpu_seconds_total{stack="${stack}",mode="idle"}[5m]))`,

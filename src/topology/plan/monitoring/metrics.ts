@@ -151,10 +151,13 @@ function channelSamples(
   for (const [name, { report }] of services)
     if (report?.services[name]?.passes !== true)
       faults.set(name, { state: report?.services[name] ? "down" : "unknown", reason: "does not respond" });
+  const cutOff = new Map(
+    [...services].map(([name, { report }]) => [name, [report?.services[name]?.cutOff ?? []].flat()]),
+  );
   return channels.flatMap((channel): Sample[] => {
     let state = "unknown";
     try {
-      state = availabilityOf(channel, { quorums, faults }).state;
+      state = availabilityOf(channel, { quorums, faults, cutOff }).state;
     } catch {
       // A malformed report leaves the state unknown.
     }

@@ -11,7 +11,7 @@ import { localAddress } from "../../../runtime/host.js";
 import { operationsClient } from "../../../runtime/kubernetes/operations-port.js";
 import { storedPaths } from "../../../runtime/stored-names.js";
 import { diskProbeDirectory } from "../../../runtime/volume-directory.js";
-import { channelsOf } from "../../health/availability/channels.js";
+import { channelsOf, upstreamOf } from "../../health/availability/channels.js";
 import { networkTypes, traitsOf } from "../../networks.js";
 import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js";
 import { registryRole } from "../images/registry-role.js";
@@ -59,6 +59,8 @@ interface Monitored {
   readonly own: Networks;
 }
 
+const monitoredChannels = ({ own, services }: Monitored) => channelsOf({ networks: own, services });
+
 /** A server with an exporter, and the services that this exporter probes. */
 interface Site {
   readonly server: string;
@@ -86,12 +88,15 @@ export function planMonitoring(
   for (const server of servers) ports.claim(server, port);
   const nodeExporters = onServers ? servers.map((server) => nodeExporter(context, server)) : [];
   const all = [...networks.services, ...nodeExporters];
+  const channels = onServers ? monitoredChannels(networks) : [];
 
   const sites = servers.sort(byName).map((server): Site => {
     const own = all.filter((one) => !onServers || one.server === server);
     const probed = own.flatMap((service) => {
       const found = probeOf(context, networks, service);
-      return found ? [{ ...found, labels: labelsOf(service) }] : [];
+      if (!found) return [];
+      const upstream = resolved(context, networks, upstreamOf(channels, service.name));
+      return { ...found, service: { ...found.service, ...upstream }, labels: labelsOf(service) };
     });
     const host = server === central ? addressWithin(context, server) : placement.addressOf(server);
     return { server, host, port, probed };
@@ -124,6 +129,23 @@ export function planMonitoring(
   };
 }
 
+/** Replaces the names of the stack's nodes by addresses. An exporter lacks their hosts file, so it omits a channel with any other name. */
+function resolved(
+  { placement }: StackBase,
+  { services }: Monitored,
+  upstream: Readonly<Record<string, readonly string[]>>,
+): Pick<ProbedService, "upstream"> {
+  const withAddress = (endpoint: string) =>
+    endpoint.replace(/^[^:]+/, (host) => {
+      const server = services.find(({ name }) => name === host)?.server;
+      return server === undefined ? host : placement.addressOf(server);
+    });
+  const known = Object.entries(upstream)
+    .map(([channel, endpoints]) => [channel, endpoints.map(withAddress)] as const)
+    .filter(([, endpoints]) => endpoints.every((one) => /^[\d.]+:/.test(one)));
+  return known.length > 0 ? { upstream: Object.fromEntries(known) } : {};
+}
+
 /** Returns what the central exporter evaluates. */
 function monitoredNetwork(
   { placement }: StackBase,
@@ -143,7 +165,7 @@ function monitoredNetwork(
         ...(one.memberId === undefined ? {} : { id: one.memberId }),
       })),
     })),
-    channels: channelsOf({ networks: networks.own, services: networks.services }),
+    channels: monitoredChannels(networks),
     certificates: `${directory}/certificates.json`,
     trust: `${directory}/trust.json`,
   };

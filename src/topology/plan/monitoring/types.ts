@@ -58,6 +58,8 @@ export interface ProbedService {
     /** The path of a JSON file with a signed request for each ledger, in base64. */
     readonly trustRequests?: string;
   };
+  /** The `address:port` of which the service must reach one, by channel. On a cluster, the exporter's paths are not its own. */
+  readonly upstream?: Readonly<Record<string, readonly string[]>>;
   /** Set if the service's operations port requires a client certificate. The files are paths. */
   readonly operationsTls?: Omit<TlsFiles, "ca"> & { readonly port: number };
   /** The endpoint that the exporter serves as `/metrics/NAME`. */
@@ -101,6 +103,8 @@ export interface ExporterReport {
         readonly passes: boolean;
         readonly member?: Omit<MemberProbeResult, "container">;
         readonly trust?: TrustByLedger<ObservedTrust>;
+        /** The channels whose ordering service its server does not reach. */
+        readonly cutOff?: readonly string[];
       }
     >
   >;

@@ -93,7 +93,7 @@ export const bftRules = consenterRules<BftView>(
       return byChannel.find(({ refused }) => refused !== undefined) ?? loss([]);
     },
   },
-  (channel, views) => {
+  ({ channel, views }) => {
     const newest = Math.max(...[...views.values()].map(({ view }) => view));
     return [...views]
       .filter(([, { view }]) => view < newest)

@@ -1,4 +1,4 @@
-import { downMembers, isUp } from "../../../health/quorum/health.js";
+import { isUp } from "../../../health/quorum/health.js";
 import { heightsOf, laggingLedgers } from "../../../health/quorum/heights.js";
 import type { Health, Quorum, QuorumRules, UnmetCondition } from "../../../health/quorum/rules.js";
 import type { LedgerResponse } from "./ledgers.js";
@@ -18,8 +18,7 @@ export interface ConsenterResponse<View extends ChannelView> extends LedgerRespo
 /**
  * Builds the quorum rules for Raft and BFT orderers. An orderer is in sync when it has caught up and participates in
  * every channel again. An orderer that is not a consenter only has to be ready.
- * @param apart returns the conditions that a channel's running consenters do not meet yet, given their views by name
- *   and the number of members that are down
+ * @param apart returns the conditions that a channel's running consenters do not meet yet
  */
 export function consenterRules<View extends ChannelView>(
   own: Pick<
@@ -36,12 +35,14 @@ export function consenterRules<View extends ChannelView>(
     | "backup"
     | "tolerance"
   >,
-  apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly UnmetCondition[],
+  apart: (
+    channel: ChannelViews<View>,
+    quorum: Quorum,
+    health: Health<ConsenterResponse<View>>,
+  ) => readonly UnmetCondition[],
 ): QuorumRules<ConsenterResponse<View>> {
   const unmetChannelConditions = (quorum: Quorum, health: Health<ConsenterResponse<View>>) =>
-    channelViews(quorum, health).flatMap(({ channel, views }) =>
-      apart(channel, views, downMembers(quorum, health).length),
-    );
+    channelViews(quorum, health).flatMap((channel) => apart(channel, quorum, health));
   return {
     ...own,
     members: "orderers",
@@ -77,11 +78,17 @@ export function consenterRules<View extends ChannelView>(
   };
 }
 
-/** Returns every channel with the views of its running consenters, by name. */
+/** A channel with the views of its running consenters, by name. */
+export interface ChannelViews<View extends ChannelView> {
+  readonly channel: string;
+  readonly views: ReadonlyMap<string, View>;
+}
+
+/** Returns the views of every channel. */
 export function channelViews<View extends ChannelView>(
   quorum: Quorum,
   health: Health<ConsenterResponse<View>>,
-): { readonly channel: string; readonly views: ReadonlyMap<string, View> }[] {
+): ChannelViews<View>[] {
   const up = quorum.members.filter((member) => isUp(member, health));
   const channels = new Set(up.flatMap(({ name }) => Object.keys(health.members[name]?.consents ?? {})));
   return [...channels].sort().map((channel) => ({

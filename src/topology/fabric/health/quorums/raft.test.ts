@@ -246,3 +246,29 @@ test.each([
   const shared = { members: quorum.members.slice(0, own.length), shared: true } as const;
   expect(mayRestart(shared, health(...own), ["orderer0"])).toMatchObject(ok ? { ok, warnings: [] } : { ok });
 });
+
+describe("an orderer with a frozen disk does not count", () => {
+  const frozen = { writeFailure: "a write did not finish within 10 s" };
+  test.each([
+    { title: "as an idle follower", members: [{ ...orderer(9), ...frozen }, leader(), orderer(9)] },
+    {
+      title: "as an idle leader",
+      members: [{ ...leader(), ...frozen }, orderer(9, { active: 3 }), orderer(9, { active: 3 })],
+    },
+    {
+      title: "as a replaced leader with fewer blocks",
+      members: [orderer(8, { leads: true, active: 3 }), leader(2), orderer(9, { active: 2 })],
+    },
+    {
+      title: "as a replaced leader at the same height",
+      members: [leader(), leader(2), orderer(9, { active: 2 })],
+    },
+  ])("$title", ({ members }) => {
+    const observed = health(...members);
+    expect(raftRules.tolerance?.(quorum, observed as Health<RaftResponse>).failures).toBe(0);
+    expect(["orderer1", "orderer2"].map((name) => mayRestart(quorum, observed, [name]).ok)).toEqual([
+      false,
+      false,
+    ]);
+  });
+});

@@ -14,6 +14,7 @@ import {
 } from "../../../health/quorum/rules.js";
 import {
   type ChannelView,
+  type ChannelViews,
   type ConsenterResponse,
   channelViews,
   consenterRules,
@@ -37,13 +38,40 @@ export interface ConsenterView extends ChannelView {
 export type RaftResponse = ConsenterResponse<ConsenterView>;
 
 /**
- * Returns the leader's view of a channel. If the leader is leaving the stack or has another owner, it is not probed, so
- * a follower's view is used instead.
- * @param down number of members that report no view because they are down
+ * Returns the consenters that claim to lead a channel although another has replaced them. An orderer that hangs keeps
+ * serving its last metrics. Its successor has more blocks, or no longer counts it as connected.
  */
-function leadersView(views: readonly ConsenterView[], down: number): ConsenterView | undefined {
-  const ledFromOutside = views.every(({ size, active }) => size > views.length + down && active > 0);
-  return views.find(({ leads }) => leads) ?? (ledFromOutside ? views[0] : undefined);
+export function deposedIn(
+  { channel, views }: ChannelViews<ConsenterView>,
+  health: Health<RaftResponse>,
+): string[] {
+  const claims = [...views]
+    .filter(([, { leads }]) => leads)
+    .map(([name, { active }]) => ({ name, active, height: heightsOf(health, name)[channel] ?? 0 }));
+  return claims
+    .filter((one) => claims.some((other) => (other.height - one.height || one.active - other.active) > 0))
+    .map(({ name }) => name);
+}
+
+/**
+ * Returns the leader with its view of a channel. A follower's view is used instead if the leader is leaving the stack or
+ * has another owner, and so is not probed, or if it cannot write, and so is replaced with the next transaction.
+ */
+function leaderIn(
+  ofChannel: ChannelViews<ConsenterView>,
+  quorum: Quorum,
+  health: Health<RaftResponse>,
+): readonly [string, ConsenterView] | undefined {
+  const deposed = deposedIn(ofChannel, health);
+  const views = [...ofChannel.views].filter(([name]) => !deposed.includes(name));
+  const down = downMembers(quorum, health).filter(({ member }) => {
+    const { writeFailure, consents } = health.members[member] ?? {};
+    return !(writeFailure && consents?.[ofChannel.channel]?.leads);
+  });
+  const isLedFromOutside = views.every(
+    ([, { size, active }]) => size > views.length + down.length && active > 0,
+  );
+  return views.find(([, { leads }]) => leads) ?? (isLedFromOutside ? views[0] : undefined);
 }
 
 /**
@@ -51,7 +79,7 @@ function leadersView(views: readonly ConsenterView[], down: number): ConsenterVi
  * EvictionSuspicion, 10 minutes without a leader, has passed.
  */
 export function evictedFrom(
-  { channel, views }: { readonly channel: string; readonly views: ReadonlyMap<string, ConsenterView> },
+  { channel, views }: ChannelViews<ConsenterView>,
   health: Health<RaftResponse>,
 ): string[] {
   const [leader = "", led] = [...views].find(([, { leads, active, size }]) => leads && active === size) ?? [];
@@ -68,14 +96,15 @@ function connections(quorum: Quorum, health: Health<RaftResponse>) {
   return channelViews(quorum, health).map(({ channel, views }) => {
     const size = Math.max(...[...views.values()].map((view) => view.size));
     const majority = Math.floor(size / 2) + 1;
-    const evicted = evictedFrom({ channel, views }, health);
+    const excluded = [...evictedFrom({ channel, views }, health), ...deposedIn({ channel, views }, health)];
     const started = [...views].filter(
-      ([name, { hasSeenLeader }]) => hasSeenLeader && !evicted.includes(name),
+      ([name, { hasSeenLeader }]) => hasSeenLeader && !excluded.includes(name),
     );
     const following = started.filter(([, { leads, active }]) => leads || active > 0);
     // During an election every follower reports 0, so 0 means "disconnected" only if a majority reports more.
     const active = (following.length >= majority ? following : started).map(([name]) => name);
-    return { channel, views, size, majority, active };
+    const [, leader] = leaderIn({ channel, views }, quorum, health) ?? [];
+    return { channel, views, size, majority, active, leader };
   });
 }
 
@@ -87,10 +116,8 @@ function withoutMajority(
   unreachable: readonly string[],
   { quorum, health, up, idle }: RestartSimulation<RaftResponse>,
 ): Loss | undefined {
-  const down = downMembers(quorum, health).length;
   const back = [...up].filter((name) => !idle.has(name) && isBroken(quorum, name, health));
-  for (const { channel, views, size, majority, active } of connections(quorum, health)) {
-    const leader = leadersView([...views.values()], down);
+  for (const { channel, views, size, majority, active, leader } of connections(quorum, health)) {
     const outside = Math.max(0, size - quorum.members.length);
     // The leader counts a consenter for some seconds after it has stopped.
     const voting = leader ? Math.min(leader.active, active.length + outside) : active.length;
@@ -118,12 +145,10 @@ export const raftRules = consenterRules<ConsenterView>(
     recovery: (survivor) => `npx consortium recover quorum --from ${survivor}`,
     ...participationRules(connections, "has no connection to a Raft leader"),
     tolerance(quorum, health, only) {
-      const down = downMembers(quorum, health).length;
       const channels = connections(quorum, health);
       const [first, ...others] = channels
         .filter(({ channel }) => !only || channel === only)
-        .map(({ channel, views, size, majority, active }) => {
-          const leader = leadersView([...views.values()], down);
+        .map(({ channel, size, majority, active, leader }) => {
           // A new leader reports 0 active consenters for some seconds.
           const voting = Math.min(
             leader?.active || size,
@@ -154,11 +179,16 @@ export const raftRules = consenterRules<ConsenterView>(
       return loss.refused === undefined ? (withoutMajority(unreachable, walk) ?? loss) : loss;
     },
   },
-  (channel, views, down) => {
-    const led = leadersView([...views.values()], down);
-    const leader = [...views].find(([, view]) => view === led);
+  ({ channel, views }, quorum, health) => {
+    const leader = leaderIn({ channel, views }, quorum, health);
     if (!leader)
       return [{ member: [...views.keys()][0] ?? "", condition: `channel ${channel} has no leader` }];
+    const deposed = deposedIn({ channel, views }, health);
+    if (deposed.length > 0)
+      return deposed.map((member) => ({
+        member,
+        condition: `channel ${channel}: it still reports that it leads, but ${leader[0]} has replaced it, so it hangs`,
+      }));
     const waiting = [...views].filter(([, { hasSeenLeader }]) => !hasSeenLeader);
     if (waiting.length > 0)
       return waiting.map(([member]) => ({

@@ -5,7 +5,7 @@ import type { ObservedQuorum } from "../../../health/status/observed.js";
 import type { StatusFinding } from "../../../health/status/report.js";
 import { byName } from "../../../plan/names.js";
 import { channelViews } from "../quorums/consenters.js";
-import { evictedFrom, type RaftResponse, raftRules } from "../quorums/raft.js";
+import { deposedIn, evictedFrom, type RaftResponse, raftRules } from "../quorums/raft.js";
 
 /** A channel's status as reported by its leader. */
 export interface RaftChannelStatus {
@@ -31,12 +31,13 @@ export function raftOf(quorums: readonly ObservedQuorum[]): RaftStatus | undefin
   if (!observed) return undefined;
   const { quorum } = observed;
   const { members } = quorum;
-  const responses = (observed.health as Health<RaftResponse>).members;
-  const up = members.filter((member) => isUp(member, observed.health));
+  const health = observed.health as Health<RaftResponse>;
+  const up = members.filter((member) => isUp(member, health));
   const channels = new Map<string, RaftChannelStatus>();
-  for (const { name } of up)
-    for (const [channel, { leads, active, size }] of Object.entries(responses[name]?.consents ?? {}))
-      if (leads) channels.set(channel, { leader: name, active, size });
+  for (const { channel, views } of channelViews(quorum, health))
+    for (const [name, { leads, active, size }] of views)
+      if (leads && !deposedIn({ channel, views }, health).includes(name))
+        channels.set(channel, { leader: name, active, size });
       else if (quorum.shared && active > 0 && !channels.get(channel)?.leader)
         channels.set(channel, { leader: "another owner's orderer", active, size });
       else if (!channels.has(channel)) channels.set(channel, { active: 0, size });

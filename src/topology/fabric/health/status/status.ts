@@ -1,5 +1,7 @@
 import { bftQuorum } from "../../../../protocols/fabric/quorum-size.js";
 import { entryOf } from "../../../../state/journal.js";
+import { channelsOf } from "../../../health/availability/channels.js";
+import { nodesCutOff } from "../../../health/availability/evaluate.js";
 import { isUp } from "../../../health/quorum/health.js";
 import { heightsOf, laggingLedgers } from "../../../health/quorum/heights.js";
 import type { Health } from "../../../health/quorum/rules.js";
@@ -69,12 +71,27 @@ function notJoined(
   }));
 }
 
+/** Reports the running peers that reach no orderer of a channel. */
+function peersCutOff(plan: Plan, observed: Observation, reported: ReadonlySet<string>): StatusFinding[] {
+  return channelsOf(plan).flatMap((channel) =>
+    nodesCutOff(channel, observed)
+      .filter((name) => !reported.has(name))
+      .map((subject) => ({
+        level: "bad",
+        subject,
+        message: `a new connection to the orderers of ${channel.title} fails, or drops large packets`,
+        alarm: "orderer-unreachable",
+      })),
+  );
+}
+
 /** Fabric alarms. Source: Huawei BCS guide, table 2-9 and chapters 3.1.1.2.5 and 3.1.1.4.2. */
 const fabricAlarms = {
   "orderer-unreachable": {
-    cause: "the orderers are down, or a firewall or policy blocks them; the peer receives no new blocks",
+    cause:
+      "the orderers are down, a firewall or policy blocks them, or the path has a wrong MTU; the peer receives no new blocks",
     action:
-      "start the orderers or restore connectivity. Do not restore a backup, because that can fork the chain. After a long outage, run npx consortium service restart SERVICE to reconnect immediately",
+      "start the orderers, or run npx consortium check and restore connectivity. Do not restore a backup, because that can fork the chain. After a long outage, run npx consortium service restart SERVICE to reconnect immediately",
   },
   "state-database": {
     cause: "the peer's CouchDB is down, or its state database is corrupt",
@@ -119,12 +136,13 @@ export const fabricStatus: NetworkStatusRules = {
       ...(bft ? [bftLine(bft)] : []),
     ];
   },
-  findings(plan, observed) {
+  findings(plan, observed, reported) {
     const kafka = kafkaOf(observed.quorums);
     return [
       ...migrationFindings(plan, observed),
       ...(kafka ? partitionsAtRisk(kafka) : []),
       ...orderersWithoutVote(observed.quorums),
+      ...peersCutOff(plan, observed, reported),
       ...ledgersBehind(plan, observed),
     ];
   },
