@@ -29,3 +29,10 @@ test.each<{ other: PeerReading; status: number; message: string }>([
   ]);
   expect(verdict).toMatchObject({ status, text: expect.stringContaining(message) });
 });
+
+test("peers with equal blocks disagree if they have validated a transaction differently", () => {
+  const disagreement = "transaction 1f in block 3 is VALID at a, but INVALID_WRITESET at b";
+  const readings = [reading, { ...reading, peer: "b" }];
+  const verdict = channelsVerdict("dev", [{ channel: "ch", block: 7, readings, disagreement }]);
+  expect(verdict).toMatchObject({ status: 1, text: expect.stringContaining(`agree: ${disagreement}.`) });
+});

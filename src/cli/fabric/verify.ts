@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import type { PeerReading } from "../../actions/fabric/chaincode/verification.js";
+import type { ChannelReading, PeerReading } from "../../actions/fabric/chaincode/verification.js";
 import type { OperatedChannel } from "../../actions/fabric/specs.js";
 import { UsageError } from "../../operations/errors.js";
 import {
@@ -19,20 +19,17 @@ import type { Call } from "../../topology/fabric/state/specs.js";
 import type { Verdict, Verifier } from "../command-extension.js";
 
 const help = `
-Compares the hash of each channel's highest block, and the response to each chaincode's \`check\`, on all peers. Each
+Compares the blocks, their validation results, and the response to each chaincode's \`check\`, on all peers. Each
 peer is queried through a server of its own organisation, with a client identity of that organisation.
 
 --write submits the first \`check\` of each channel as a transaction. It is endorsed, ordered and committed, and changes
 no state. A check that would write is not submitted.`;
 
 /** The result of verifying one channel. */
-export interface ChannelReport {
+export interface ChannelReport extends ChannelReading {
   readonly channel: string;
   /** The test transaction of `--write`. */
   readonly transaction?: { readonly chaincode: string; readonly id: string; readonly block: number };
-  /** The number of the compared block. */
-  readonly block: number;
-  readonly readings: readonly PeerReading[];
 }
 
 /** `verify` for a Fabric network. */
@@ -138,12 +135,13 @@ function submitTest(caller: Caller, test: TestTransaction, seconds: number) {
 }
 
 /** Returns the ways in which a channel's peers differ. */
-function differences({ block, readings }: ChannelReport): string[] {
+function differences({ block, readings, disagreement }: ChannelReport): string[] {
   const current = readings.filter(({ hash }) => hash !== undefined);
   const behind = readings.filter(({ hash }) => hash === undefined).map(({ peer }) => peer);
   const differ = (read: (reading: PeerReading) => unknown) => new Set(current.map(read)).size > 1;
   return [
     ...(differ(({ hash }) => hash) ? [`block ${block} has different hashes`] : []),
+    ...(disagreement ? [disagreement] : []),
     ...(behind.length > 0 ? [`block ${block} is missing on ${behind.join(", ")}`] : []),
     ...Object.keys(current[0]?.responses ?? {})
       .filter((name) => differ(({ responses }) => responses[name]))

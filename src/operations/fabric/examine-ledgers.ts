@@ -3,6 +3,7 @@ import type { StoredNodes } from "../../actions/fabric/ledger/stored-configs.js"
 import { readNodes, type StoredNode } from "../../actions/fabric/ledger/stored-nodes.js";
 import { openGroups, oversizedGroups } from "../../protocols/fabric/blocks/changes/partner-warnings.js";
 import { configOf, settingsOf } from "../../protocols/fabric/blocks/index.js";
+import { firstDisagreement, type PeerLedger } from "../../protocols/fabric/validation.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import type { OpenVolume, ServiceVolume } from "../../runtime/volume.js";
@@ -17,7 +18,7 @@ import type { RevocationCheck } from "../command-hooks.js";
 import { findForks } from "../inspect/forks.js";
 
 /**
- * Compares the block hashes of the selected nodes. Reads block files, because a forked node crashes on startup.
+ * Compares the block hashes of the selected nodes, and the peers' validation results. Reads block files, because a forked node crashes on startup.
  * @param fabric the network, for the checks of channels with other owners
  */
 export async function examineLedgers(
@@ -28,8 +29,8 @@ export async function examineLedgers(
 ): Promise<StatusFinding[]> {
   const nodes = [...orderers, ...peers];
   const channels = new Set(nodes.flatMap(({ ledgers }) => [...ledgers.keys()]));
-  const forks = [...channels].map((channel) =>
-    findForks(
+  const forks = [...channels].map(async (channel) => {
+    const forked = await findForks(
       `channel ${channel}`,
       nodes.flatMap(({ name, ledgers }) => {
         const ledger = ledgers.get(channel);
@@ -37,8 +38,9 @@ export async function examineLedgers(
           ? { name, last: ledger.height - 1, hashAt: (number: number) => ledger.hashAt(number) }
           : [];
       }),
-    ),
-  );
+    );
+    return forked.length > 0 ? forked : compareValidations(channel, peers);
+  });
   const unread = [...volumes.orderers, ...volumes.peers].map((volume) => {
     const problem = nodes.find(({ name }) => name === volume.name)?.problem;
     // An unreachable node already has a finding.
@@ -70,6 +72,30 @@ export async function examineLedgers(
     }),
   );
   return [...ahead, ...outdated];
+}
+
+/** Compares each peer with the one that has the most blocks. */
+async function compareValidations(channel: string, peers: readonly StoredNode[]): Promise<StatusFinding[]> {
+  const [longest, ...others] = peers
+    .flatMap(({ name, ledgers }): (PeerLedger & { last: number }) | [] => {
+      const ledger = ledgers.get(channel);
+      if (!ledger) return [];
+      return { name, last: ledger.height - 1, block: async (number) => (await ledger.block(number)).bytes() };
+    })
+    .sort((a, b) => b.last - a.last);
+  if (!longest) return [];
+  const found = others.map(async (peer): Promise<StatusFinding[]> => {
+    const subject = peer.name;
+    try {
+      const difference = await firstDisagreement([peer, longest], peer.last);
+      const message = `channel ${channel}: the states differ, because ${difference}`;
+      return difference ? [{ level: "bad", subject, message, alarm: "ledger-fork" }] : [];
+    } catch (error) {
+      const message = `channel ${channel}: its validation results could not be compared with ${longest.name}: ${shortReason(error)}`;
+      return [{ level: "unknown", subject, message }];
+    }
+  });
+  return (await Promise.all(found)).flat();
 }
 
 /** An earlier backup brings a deleted channel back. */

@@ -1,4 +1,5 @@
 import { readBlock } from "../../../protocols/fabric/blocks/index.js";
+import { firstDisagreement, type PeerLedger, validationOf } from "../../../protocols/fabric/validation.js";
 import { poll } from "../../../runtime/poll.js";
 import { asUser, type Session } from "../as-user.js";
 import type { OrganizationClient } from "../organization-client.js";
@@ -13,8 +14,19 @@ export interface PeerReading {
   readonly height: number;
   /** The hash of the compared block. Absent if the peer did not receive that block in time. */
   readonly hash?: string;
+  /** The compared block's validation codes and commit hash. */
+  readonly validation?: string;
   /** The response to each chaincode's `check`, by chaincode. */
   readonly responses: Readonly<Record<string, string>>;
+}
+
+/** The state of a channel's peers. */
+export interface ChannelReading {
+  /** The number of the compared block. */
+  readonly block: number;
+  readonly readings: readonly PeerReading[];
+  /** The first transaction that peers with the same blocks have validated differently. */
+  readonly disagreement?: string | undefined;
 }
 
 /** A peer with the client that queries it. */
@@ -27,14 +39,14 @@ interface Connected {
 const attempts = 20;
 
 /**
- * Reads the hash of the highest block, and the response to each check, from every peer of a channel.
+ * Reads the hash and the validation results of the highest block, and the response to each check, from every peer of a channel.
  * @param members the channel's organisations, each with only the peers that joined it
  */
 export function readChannel(
   session: Session,
   channel: OperatedChannel,
   members: readonly OperatedOrganization[],
-): Promise<{ readonly block: number; readonly readings: PeerReading[] }> {
+): Promise<ChannelReading> {
   return withPeers(session, members, [], async (peers) => {
     const heights = () => Promise.all(peers.map((one) => heightOf(one, channel.name)));
     const block = Math.max(...(await heights())) - 1;
@@ -44,7 +56,13 @@ export function readChannel(
       // Responses are comparable only if all peers stayed at one height.
       const moved =
         differ && new Set([...readings.map(({ height }) => height), ...(await heights())]).size > 1;
-      if (!moved || attempt === attempts || readings.some(({ hash }) => !hash)) return { block, readings };
+      if (moved && attempt < attempts && readings.every(({ hash }) => hash)) continue;
+      const [first, ...others] = readings.filter(({ hash }) => hash);
+      const other = others.find((one) => one.hash === first?.hash && one.validation !== first?.validation);
+      const [a, b] = peers.filter((_, at) => [first, other].includes(readings[at]));
+      const disagreement =
+        a && b && (await firstDisagreement([ledgerOf(a, channel.name), ledgerOf(b, channel.name)], block));
+      return { block, readings, disagreement };
     }
   });
 }
@@ -78,7 +96,16 @@ async function readPeer(peer: Connected, channel: OperatedChannel, block: number
   for (const { name, check } of channel.chaincodes)
     if (check)
       responses[name] = await queryChaincodeWithRetry(client, target, callOf(channel.name, name, check));
-  const call = systemCall("qscc", "GetBlockByNumber", [channel.name, String(block)], channel.name);
-  const bytes = payloadOf(client, target, `block ${block}`, await client.queryWithRetry(target, call));
-  return { ...reading, hash: readBlock(bytes).hash, responses };
+  const bytes = await ledgerOf(peer, channel.name).block(block);
+  return { ...reading, hash: readBlock(bytes).hash, validation: validationOf(bytes), responses };
+}
+
+function ledgerOf({ client, target }: Connected, channel: string): PeerLedger {
+  return {
+    name: target.node.name,
+    async block(number) {
+      const call = systemCall("qscc", "GetBlockByNumber", [channel, String(number)], channel);
+      return payloadOf(client, target, `block ${number}`, await client.queryWithRetry(target, call));
+    },
+  };
 }

@@ -1,3 +1,4 @@
+import { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
 import { startRefusal } from "../../../actions/fabric/ledger/start-check.js";
 import { readAllNodes } from "../../../actions/fabric/ledger/stored-configs.js";
@@ -46,4 +47,32 @@ test.each<[string, Stored[], Stored, string[]]>([
   const { spec, open } = storedNetwork(orderers, [peer]);
   const found = await examineLedgers(spec, await readAllNodes(spec, open), {} as Runtime);
   expect(found.map(({ subject, alarm }) => `${subject} ${alarm}`)).toEqual(alarms);
+});
+
+const long = extended(old, 40);
+
+/** Returns the blocks as a peer stores them. From block `differing` on, its commit hashes are other ones. */
+function validated(height: number, differing = Number.POSITIVE_INFINITY, code = 0) {
+  return long.slice(0, height).map((block, number) => {
+    const copy = common.Block.deserializeBinary(block.serializeBinary());
+    const none = new Uint8Array();
+    const codes = Uint8Array.of(number === differing ? code : 0);
+    const hash = Uint8Array.of(number, Number(number >= differing));
+    if (number > 0) for (const entry of [none, codes, none, hash]) copy.getMetadata()?.addMetadata(entry);
+    return copy;
+  });
+}
+
+test.each([
+  { peer: validated(30), found: [] },
+  { peer: validated(1), found: [] },
+  { peer: validated(43, 42, 24), found: ["in block 42 is INVALID_WRITESET at p1, but VALID at p0"] },
+  { peer: validated(30, 17, 11), found: ["in block 17 is MVCC_READ_CONFLICT at p1, but VALID at p0"] },
+  { peer: validated(43, 1, 24), found: ["in block 1 is INVALID_WRITESET at p1, but VALID at p0"] },
+  { peer: validated(43, 9), found: ["block 9 has written other values at p1 than at p0"] },
+])("of two peers with the same blocks, status reports $found", async ({ peer, found }) => {
+  const { spec, open } = storedNetwork([long], [validated(43), peer]);
+  expect(await examineLedgers(spec, await readAllNodes(spec, open), {} as Runtime)).toMatchObject(
+    found.map((text) => ({ level: "bad", alarm: "ledger-fork", message: expect.stringContaining(text) })),
+  );
 });

@@ -113,7 +113,7 @@ export const commonAlarms = {
   },
   "ledger-fork": {
     cause:
-      "nodes were started from stale data and have conflicting blocks; this does not resolve automatically",
+      "nodes were started from stale data and have conflicting blocks, or peers have validated a transaction differently; this does not resolve automatically",
     action: "stop the applications, delete no data, and follow docs/guides/recovery.md",
   },
   "start-failed": {
