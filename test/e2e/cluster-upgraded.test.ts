@@ -39,6 +39,12 @@ const idsOf = async (kinds: string) =>
 
 const setLogLevel = async () => answerTo(await get(podNamed("bar.org5.example.com")), 9443, "PUT /logspec");
 
+async function refusal(): Promise<string> {
+  const { code, stdout, stderr } = await stack.pulumi("up", "--yes", "--skip-preview", "--stack", name);
+  expect(code).not.toBe(0);
+  return stdout + stderr;
+}
+
 /** Lists each key with its creation time and public part. */
 async function keys(): Promise<string[]> {
   const { stdout } = await stack.pulumiUnlogged("stack", "export", "--stack", name);
@@ -112,7 +118,7 @@ describe.skipIf(!previousArchive)("a network that 0.3.0 has deployed on Kubernet
   test("can be inspected and used while its update is refused", async () => {
     expect(await setLogLevel()).toBe("plain text");
     const before = await idsOf("pods");
-    await expect(stack.up()).rejects.toThrow("sourceRanges");
+    expect(await refusal()).toContain("[load-balancer-ranges]");
     await stack.consortium("status");
     expect(await balances(stack, "write")).toMatchObject([{ A: 9 }, { A: 9 }, { A: 9 }]);
     expect(await idsOf("pods")).toEqual(before);
@@ -159,6 +165,6 @@ describe.skipIf(!previousArchive)("a network that 0.3.0 has deployed on Kubernet
 
   test("is then refused by 0.3.0", async () => {
     await install("previous.tgz");
-    await expect(stack.up()).rejects.toThrow("has format 7");
+    expect(await refusal()).toContain("has format 7");
   });
 });
