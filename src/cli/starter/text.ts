@@ -49,7 +49,7 @@ export function starterText(answers: CommonAnswers, starter: Starter, to: Destin
     "config:",
     "  # Default CPU reservation, memory limit and disk space of each role.",
     `  consortium:tier: ${tier}`,
-    "  # keep: volumes are protected, so pulumi destroy fails. delete: pulumi destroy removes the data.",
+    "  # keep: pulumi destroy cannot delete the data. delete: it removes the data. See docs/guides/teardown.md.",
     `  consortium:data: ${data}`,
     ...(tier === "trial" ? [] : backupLines),
     "",
