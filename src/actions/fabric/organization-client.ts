@@ -411,7 +411,7 @@ function failureOf(error: unknown): RequestFailure {
 }
 
 /** Matches a rejected identity and a failed ACL (core/endorser/msgvalidation.go, core/aclmgmt). */
-const isDenied = (response: ChaincodeResponse) =>
+export const isDenied = (response: ChaincodeResponse) =>
   "failure" in response &&
   response.failure === "other" &&
   /access denied|failed evaluating policy/i.test(response.reason);

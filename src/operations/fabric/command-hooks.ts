@@ -290,6 +290,9 @@ export function chaincodesToCall(plan: Plan): CalledChaincode[] {
   );
 }
 
+const deniedText =
+  "was not checked, because a policy or an ACL denies the call to its organisation's user and admin";
+
 /** Calls the running chaincodes in parallel, as a user of each organisation. */
 export async function probeChaincodes(
   stackRef: StackRef,
@@ -322,14 +325,16 @@ export async function probeChaincodes(
   });
   const results = await Promise.all(calls);
   const problems = results.flatMap((one) => (typeof one === "string" ? [] : [...one]));
+  const denied: StatusFinding[] = [];
   for (const [service, problem] of problems)
     if (problem === undefined) answered.push(service);
+    else if (problem.isDenied) denied.push({ level: "warn", subject: service, message: deniedText });
     else unanswered[service] = problem.message;
   const outdated = problems.flatMap(([service, problem]) => (problem?.isOutdated ? service : []));
   return {
     answered,
     unanswered,
-    findings: lostReleases(requested, outdated),
+    findings: [...lostReleases(requested, outdated), ...denied],
     skippedChecks: results.filter((one) => typeof one === "string"),
   };
 }

@@ -3,7 +3,7 @@ import { withRuntime } from "../../../runtime/create-runtime.js";
 import { scaled } from "../../../runtime/limits.js";
 import type { Call } from "../../../topology/fabric/state/specs.js";
 import { asUser } from "../as-user.js";
-import type { OrganizationClient, RequestFailure } from "../organization-client.js";
+import { isDenied, type OrganizationClient, type RequestFailure } from "../organization-client.js";
 import { callOf, systemCall } from "../peers.js";
 import type { ChaincodeServer, OperatedOrganization, Operations } from "../specs.js";
 import { type Target, targetsIn } from "../targets.js";
@@ -29,6 +29,8 @@ export interface ChaincodeProblem {
   readonly message: string;
   /** Whether its peer lacks the release, as after a return to older data. */
   readonly isOutdated: boolean;
+  /** Whether a policy or an ACL has denied the call, which says nothing about the chaincode. */
+  readonly isDenied?: boolean;
 }
 
 /** Timeout for one call. A chaincode responds in milliseconds. */
@@ -54,25 +56,28 @@ export async function callChaincodes(
   const calls = { operations, deadlineSeconds: callSeconds };
   const callAs = (user?: string) =>
     asUser({ ...calls, user }, { ...organization, peers }, async (client) => {
-      const observed = chaincodes.map(async (called) => {
+      const observed = chaincodes.map(async (called): Promise<[string, ChaincodeProblem | undefined][]> => {
         const { service, peer, channel, name, check = defaultProbeCall } = called;
         const target = targets.find(({ node }) => node.name === peer);
         if (!target) return [];
         const response = await client.query(target, callOf(channel, name, check), callSeconds);
         if (called.mayWait && "failure" in response && response.failure === "no-definition") return [];
-        if ("payload" in response) return [[service, undefined] as const];
+        if ("payload" in response) return [[service, undefined]];
+        if (isDenied(response))
+          return [[service, { message: response.reason, isOutdated: false, isDenied: true }]];
         const isIgnored = response.failure === "unreachable" && (await ignoresProbe(client, target, called));
         const message = isIgnored ? undefined : problemOf(called, response);
-        if (message === undefined) return [[service, undefined] as const];
-        return [[service, { message, isOutdated: lacksRelease(called, response) }] as const];
+        if (message === undefined) return [[service, undefined]];
+        return [[service, { message, isOutdated: lacksRelease(called, response) }]];
       });
       return new Map((await Promise.all(observed)).flat());
     });
   const problems = await callAs();
-  // A user that was revoked outside the stack says nothing about the chaincode.
-  return [...problems.values()].some((one) => one?.message.includes("access denied: channel"))
-    ? callAs("Admin")
-    : problems;
+  const denied = [...problems].flatMap(([service, problem]) => (problem?.isDenied ? service : []));
+  if (denied.length === 0) return problems;
+  // An ACL may admit only admins, and a user may have been revoked outside the stack.
+  const ofAdmin = [...(await callAs("Admin"))].filter(([service]) => denied.includes(service));
+  return new Map([...problems, ...ofAdmin]);
 }
 
 /** A chaincode need not respond to an unknown function. It works if its peer responds, and if it registers. */

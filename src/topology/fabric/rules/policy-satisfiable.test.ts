@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { runRules } from "../../rules/rule.js";
 import { fabricWith, pathsOf } from "../../rules/testing/stack.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
 
@@ -49,4 +50,12 @@ test.each<[string, unknown, "refused" | "accepted"]>([
   expect(pathsOf(policySatisfiable, fabric)).toEqual(
     verdict === "refused" ? [expect.stringContaining(path)] : [],
   );
+});
+
+test("the remedy adds the missing signers to the user's policy, and is accepted", () => {
+  const findings = (Writers: string) =>
+    runRules([policySatisfiable], fabricWith({ "fabric.channels.mychannel.policies": { Writers } }));
+  const remedy = "OR(OR('Org1MSP.member'),'Org5MSP.admin')";
+  expect(findings("OR('Org1MSP.member')")).toMatchObject([{ remedy: `use a policy such as ${remedy}` }]);
+  expect(findings(remedy)).toEqual([]);
 });
