@@ -13,7 +13,8 @@ that unavoidable, it warns instead. If a member does not recover, the remaining 
 
 The command does not apply configuration changes. To recreate a missing container, run pulumi up --refresh.
 
-With --rebuild-state, each peer rebuilds its state database and becomes ready after it has replayed all blocks.
+With --rebuild-state, each peer rebuilds its state database and its block index, and each orderer its block index. They
+keep their blocks and private data, and become ready after they have read all blocks.
 ${selectionHelp}
 
 Examples:
@@ -36,7 +37,7 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
   configure: (command) =>
     command
       .argument("<services...>", "service names or patterns")
-      .option("--rebuild-state", "rebuild each peer's state database from its blocks"),
+      .option("--rebuild-state", "rebuild each node's state database and block index from its blocks"),
   dryRun: "show the restart order and readiness conditions without restarting",
   json: "print the plan and result as JSON; progress goes to stderr",
   accepts: ["revoked-keys", "outage", "partner-fork", "unfinished-operation"],

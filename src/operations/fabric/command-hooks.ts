@@ -1,25 +1,22 @@
 import type { CalledChaincode } from "../../actions/fabric/chaincode/chaincode-probe.js";
 import { chaincodeServer } from "../../actions/fabric/chaincode/servers.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
-import { serverOf } from "../../actions/gates/member.js";
 import { usesBrokers } from "../../protocols/fabric/consensus-traits.js";
-import { httpGet } from "../../runtime/exchange.js";
-import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { volumeDirectory } from "../../runtime/volume-directory.js";
 import { emptyStatus } from "../../state/status.js";
 import { sharedOrdering } from "../../topology/fabric/changes/history/known-channels.js";
 import { pendingRevocations } from "../../topology/fabric/changes/pki/issued.js";
 import { organizationsOf, pendingRotations } from "../../topology/fabric/changes/pki/rotation.js";
 import { writtenRevocations } from "../../topology/fabric/changes/pki/trust.js";
 import { dataInVolume } from "../../topology/fabric/health/quorums/unreplicated.js";
-import { parseEndpoint } from "../../topology/fabric/plan/endpoints.js";
 import { ordererQuorum } from "../../topology/fabric/plan/ordering/orderer.js";
-import { foreignMembers, isShared } from "../../topology/fabric/plan/partners.js";
+import { isShared } from "../../topology/fabric/plan/partners.js";
 import { peerCommand } from "../../topology/fabric/plan/peer.js";
-import { hasFabric, type PlanWithFabric } from "../../topology/fabric/plan/types.js";
+import { hasFabric } from "../../topology/fabric/plan/types.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "../../topology/fabric/state/edits.js";
 import { issuedIn } from "../../topology/fabric/state/pki.js";
 import type { StatusFinding } from "../../topology/health/status/report.js";
@@ -38,6 +35,7 @@ import { readSettings } from "../stack/project.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { onOneLine } from "../text/lines.js";
 import { blockIn } from "./blocks.js";
+import { examineNode } from "./examine-nodes.js";
 import {
   hasFabricOperations,
   readOperations,
@@ -74,11 +72,8 @@ const inspection: Inspectable = {
       reading.then(async (nodes) => examineTrust(plan, await status, written, nodes)),
       // An unreachable node already has a finding.
       ...services
-        .filter(({ role }) => role === "peer")
-        .map((peer) => examinePeer(plan, peer, runtime).catch(() => [])),
-      ...services
-        .filter(({ role }) => role === "orderer")
-        .map((orderer) => examineOrderer(plan, orderer, runtime).catch(() => [])),
+        .filter(({ role }) => role === "peer" || role === "orderer")
+        .map((node) => examineNode(plan, node, runtime).catch(() => [])),
       reading.then((nodes) => examineLedgers(volumes, nodes, runtime, plan.networks.fabric)),
     ];
     return (await Promise.all(found)).flat();
@@ -143,8 +138,10 @@ const members: MemberLifecycle = {
     if (!hasFabric(plan)) return undefined;
     return (await import("./start-guard.js")).revocationGuard(stackRef, { ...context, plan });
   },
-  dropDerived: (stack, service) =>
-    service.role === "peer" ? offlineCommand(stack, service, "rebuild-dbs") : undefined,
+  dropDerived(stack, service) {
+    if (service.role === "orderer") return dropBlockIndex(service);
+    return service.role === "peer" ? offlineCommand(stack, service, "rebuild-dbs") : undefined;
+  },
   async unreplicated(request, status, volume, running) {
     const { plan } = request.context;
     if (!hasFabric(plan)) return [];
@@ -195,77 +192,6 @@ const members: MemberLifecycle = {
 
 /** Fabric's hooks for the generic commands. */
 export const fabricCommandHooks: CommandHooks = { key: "fabric", inspection, backup, partners, members };
-
-/** Reports an orderer that crashes because its Raft log lacks entries that it has acknowledged (etcd, raft/log.go). */
-async function examineOrderer(
-  plan: PlanWithFabric,
-  orderer: PlannedService,
-  runtime: Runtime,
-): Promise<StatusFinding[]> {
-  const service = await runtime.to({ container: orderer.container, server: serverOf(plan, orderer) });
-  const { status } = await service.state();
-  if (status !== "restarting" || !/tocommit\(\d+\) is out of range/.test(await service.lastLines()))
-    return [];
-  const next = `npx consortium recover node ${orderer.name} --with-data`;
-  const message = `its Raft log has returned to older data; run ${next}`;
-  return [{ level: "bad", subject: orderer.name, message, next }];
-}
-
-/** Checks that a peer is connected to an orderer and to its state database. */
-async function examinePeer(
-  plan: PlanWithFabric,
-  peer: PlannedService,
-  runtime: Runtime,
-): Promise<StatusFinding[]> {
-  const service = await runtime.to({ container: peer.container, server: serverOf(plan, peer) });
-  const { status } = await service.state();
-  const subject = peer.name;
-  const message =
-    status === "restarting"
-      ? databaseFailureIn(await service.lastLines())
-      : status === "running" && (await couchdbFailure(service, peer));
-  if (message) return [{ level: "bad", subject, message, alarm: "state-database" }];
-  const { channels, ordering } = plan.networks.fabric;
-  if (status !== "running" || !channels.some(({ peers }) => peers.includes(subject))) return [];
-  // Read the socket table, because peers have no connection metric and their logs vary by version and log level.
-  const { code, stdout } = await service.run(["sh", "-c", "ls -l /proc/1/fd && cat /proc/1/net/tcp*"]);
-  const dialled = connectedPorts(stdout);
-  const foreign = channels
-    .flatMap((channel) => foreignMembers(plan.networks.fabric, channel))
-    .flatMap(({ orderers }) => orderers);
-  const known = [...Object.values(ordering.endpoints), ...foreign.map(parseEndpoint)];
-  if (code !== 0 || known.some(({ port }) => dialled.includes(port))) return [];
-  return [
-    { level: "warn", subject, message: "has no connection to an orderer", alarm: "orderer-unreachable" },
-  ];
-}
-
-/** Returns the remote ports of a process's connections. @param printed its open files, then the socket tables */
-export function connectedPorts(printed: string): number[] {
-  const established = printed.matchAll(/^ *\d+: \S+ \w+:(\w{4}) 01(?: +\S+){5} +(\d+) /gm);
-  return [...established]
-    .filter(([, , inode]) => printed.includes(`socket:[${inode}]`))
-    .map(([, port]) => Number(`0x${port}`));
-}
-
-/** Returns the log line with the database error that made a peer exit, if there is one. */
-export function databaseFailureIn(log: string): string | undefined {
-  return /^(panic|Error): .*(leveldb|couchdb).*/im.exec(log)?.[0].slice(0, 200);
-}
-
-async function couchdbFailure(
-  service: ServiceHandle,
-  { ports, env }: PlannedService,
-): Promise<string | undefined> {
-  const operations = ports.find(({ name }) => name === "operations");
-  if (!operations || env.CORE_LEDGER_STATE_STATEDATABASE !== "CouchDB") return undefined;
-  const socket = await service.dial(operations.address, operations.port);
-  // The peer's /healthz waits up to 30 s for CouchDB to respond.
-  const response = await httpGet(socket, operations.address, "/healthz").catch(() => undefined);
-  return response && !response.body.includes('"component":"couchdb"')
-    ? undefined
-    : "the peer's CouchDB health check fails";
-}
 
 /** Timeout for reading the stack outputs. */
 const outputSeconds = 60;
@@ -357,6 +283,16 @@ export function lostReleases(
     const message = `no peer has the last release of chaincode ${name}. If the ledgers have returned to older data, run ${next}`;
     return { level: "bad", subject: `channel ${channel}`, message, next };
   });
+}
+
+/** An orderer rebuilds a missing index from its block files (Fabric, common/ledger/blkstorage/blockfile_mgr.go). */
+function dropBlockIndex({ volumes: [ledger] }: PlannedService): DropOperation | undefined {
+  return (
+    ledger && {
+      script: `set -eu\nat=$(${volumeDirectory(ledger.name)})\nrm -rf "\${at:?}/index"\n`,
+      command: ["rm", "-rf", `${ledger.path}/index`],
+    }
+  );
 }
 
 /** Returns a `peer node` command for a stopped peer. It runs in a temporary container with the peer's environment, ledger and files. */

@@ -83,8 +83,8 @@ export const restartOperation = operation("restart", {
 });
 
 /**
- * Returns, for each service, the function that drops its state database while it is stopped.
- * @throws UsageError if a service has no state database
+ * Returns, for each service, the function that drops its derived data while it is stopped.
+ * @throws UsageError if a service has none
  */
 function stateRebuildTasks(
   services: readonly PlannedService[],
@@ -100,7 +100,7 @@ function stateRebuildTasks(
   const without = services.map(({ name }) => name).filter((name) => !tasks.has(name));
   if (without.length > 0)
     throw new UsageError(
-      `--rebuild-state applies only to nodes with a state database; remove ${without.join(", ")} from the selection`,
+      `--rebuild-state applies only to peers and orderers; remove ${without.join(", ")} from the selection`,
     );
   return tasks;
 }

@@ -109,7 +109,7 @@ export function serverOperations(plan: Plan): TargetOperations {
     findVolumes: findVolumesOnServers,
     separateSidecars: sidecarsOf,
     async dropState(service, { script }, connections) {
-      const what = `dropping the state database of ${service.name}`;
+      const what = `dropping the derived data of ${service.name}`;
       await connections.runAsRoot(hostOf(service), what, script, noLimit);
     },
     backup: async () => (await import("./backup.js")).serverBackup(plan),
