@@ -1,7 +1,7 @@
 import type { Runtime } from "../../runtime/runtime.js";
 import { affectedChannels, channelsOf } from "../../topology/health/availability/channels.js";
 import type { Outage } from "../../topology/health/availability/evaluate.js";
-import { downMembers } from "../../topology/health/quorum/health.js";
+import { downMembers, unableToRestart } from "../../topology/health/quorum/health.js";
 import { lossOfStopping } from "../../topology/health/quorum/may-restart.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
@@ -45,7 +45,8 @@ export async function observeStopImpact(
   const impacts = quorumsWith(plan, stopping, clients).map(async ({ quorum, members }) => {
     const health = await observeBeforeStop(quorum, members, () => observeWithDisks(quorum, runtime));
     const ofSidecars = health.rules.lossWithoutDependants?.(stopping, quorum, health) ?? [];
-    const losses = [...new Set([...lossOfStopping(quorum, health, members), ...ofSidecars])];
+    const unable = unableToRestart(members, health).map(({ condition }) => condition);
+    const losses = [...new Set([...lossOfStopping(quorum, health, members), ...ofSidecars, ...unable])];
     return { name: quorum.name, losses, down: downMembers(quorum, health) };
   });
   const names = stopping.map(({ name }) => name);

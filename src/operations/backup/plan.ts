@@ -4,7 +4,7 @@ import { observe, observeBeforeStop, observeWithDisks } from "../../actions/gate
 import { acceptedIn } from "../../actions/risks.js";
 import type { StateExport } from "../../state/export.js";
 import { channelsOf, servicesOf } from "../../topology/health/availability/channels.js";
-import { downMembers } from "../../topology/health/quorum/health.js";
+import { downMembers, unableToRestart } from "../../topology/health/quorum/health.js";
 import { restartOrder } from "../../topology/health/quorum/restart-order.js";
 import { wavesOf } from "../../topology/health/waves.js";
 import type { BackupStage } from "../../topology/plan/backup.js";
@@ -93,19 +93,19 @@ export async function planBackup(context: CommandContext, state: StateExport): P
   return { stages, gaps, warnings, serving: plan.services.filter(({ name }) => !faults.has(name)) };
 }
 
-/** Returns why each service that does not serve cannot be saved. */
+/** Returns why each service that does not serve, or would not start again, cannot be saved. */
 async function faultsOf(context: CommandContext): Promise<Map<string, string>> {
   const { plan, runtime } = context;
   const members = plan.quorums.map(async (planned) => {
     const quorum = quorumWithClient(planned, context);
-    const health = await observeBeforeStop(
-      quorum,
-      quorum.members.map(({ name }) => name),
-      () => observeWithDisks(quorum, runtime),
-    );
-    return downMembers(quorum, health).map(
-      ({ member, condition }) => [member, `${member}: ${condition}`] as const,
-    );
+    const names = quorum.members.map(({ name }) => name);
+    const health = await observeBeforeStop(quorum, names, () => observeWithDisks(quorum, runtime));
+    return [
+      ...downMembers(quorum, health).map(
+        ({ member, condition }) => [member, `${member}: ${condition}`] as const,
+      ),
+      ...unableToRestart(names, health).map(({ member, condition }) => [member, condition] as const),
+    ];
   });
   const containers = plan.services.map(async (service) => {
     const fault = await queryContainerStates([service], context).then(

@@ -15,6 +15,7 @@ import {
   outageText,
   quorumBatches,
 } from "../../topology/health/availability/evaluate.js";
+import { unableToRestart } from "../../topology/health/quorum/health.js";
 import { heightsOf } from "../../topology/health/quorum/heights.js";
 import { mayRestart } from "../../topology/health/quorum/may-restart.js";
 import { restartOrder } from "../../topology/health/quorum/restart-order.js";
@@ -87,6 +88,8 @@ export async function planRestart(selected: readonly Wave[], context: CommandCon
           stepOf(service, quorum.name, reason, health.rules.backWhen),
         ]),
     );
+    const unable = unableToRestart(names, health).map(({ condition }) => condition);
+    if (unable.length > 0) return { order, refused: unable };
     const ordered = channelsOf(context.plan).filter(({ quorums }) => quorums.includes(quorum.name));
     const interrupted = ordered.map(({ title }) => `; ${title} is unavailable`).join("");
     return permission.ok

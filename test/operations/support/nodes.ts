@@ -7,6 +7,7 @@ import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as docker from "../../../src/runtime/docker/runtime.js";
 import type { ServiceHandle } from "../../../src/runtime/runtime.js";
 import { observedChain } from "../../../src/topology/fisco/testing/health.js";
+import type { MemberProbeResult } from "../../../src/topology/health/quorum/rules.js";
 import type { Plan } from "../../../src/topology/plan/model/plan.js";
 import { type Effects, shortName } from "./effects.js";
 
@@ -17,6 +18,9 @@ interface FakeNode {
   /** Whether it fails its probes although it runs. */
   isBroken: boolean;
   isUnreachable?: true;
+  /** Further fields of its probe's result. */
+  faults?: Pick<MemberProbeResult, "expired" | "validFrom">;
+  writeFailure?: string;
 }
 
 const { loadQuorumProbe } = probes;
@@ -41,7 +45,9 @@ export class FakeNodes {
     vi.spyOn(probes, "loadQuorumProbe").mockImplementation(async (kind) => {
       const { rules, silent } = await loadQuorumProbe(kind);
       const query = async (_: ServiceHandle, { name }: { readonly name: string }) =>
-        this.get(name).isBroken ? { ...silent, problem: "connection refused" } : this.#response(kind, name);
+        this.get(name).isBroken
+          ? { ...silent, problem: "connection refused" }
+          : { ...this.#response(kind, name), ...this.get(name).faults };
       return { rules, silent, query };
     });
     // It has its own probes, and its own tests.
@@ -80,6 +86,7 @@ export class FakeNodes {
       failedCheck: async () => undefined,
       lastLines: async () => "",
       searchLog: async () => "",
+      writeFailure: async () => node.writeFailure,
     };
     return handle as ServiceHandle;
   }

@@ -30,6 +30,19 @@ export function hasInvalidCertificate(name: string, { members }: Health): boolea
   return (members[name]?.expired ?? members[name]?.validFrom) !== undefined;
 }
 
+/** Describes each of these members that runs, but whose certificate would keep it from starting again. */
+export function unableToRestart(names: readonly string[], health: Health): UnmetCondition[] {
+  return names.flatMap((member) => {
+    const { container, expired } = health.members[member] ?? {};
+    if (container?.status !== "running" || !hasInvalidCertificate(member, health)) return [];
+    const remedy = expired ? "run pulumi up, which renews it" : "correct its server's clock";
+    return {
+      member,
+      condition: `${member} would not start again, because ${certificateFault(member, health)}; ${remedy}`,
+    };
+  });
+}
+
 /** Checks whether a member's state is unknown. Gates do not count on such a member, and reports do not call it down. */
 export function isUnobserved(member: Member, health: Health): boolean {
   const response = health.members[member.name];
