@@ -196,6 +196,17 @@ test("repair unlocks the state while a server is down", async () => {
   expect(stack.effects.all).toEqual(["pulumi cancel", "import state"]);
 });
 
+test.each([
+  { error: "error: [409] Conflict: The Update has already completed", status: 0 },
+  { error: "error: stack org/network/dev has never been updated", status: 0 },
+  { error: "error: [401] Unauthorized: No credentials provided or are invalid.", status: 1 },
+])("if Pulumi Cloud answers a cancellation with $error, recover update exits with $status", async (row) => {
+  const stack = new FakeStack();
+  vi.spyOn(labelled, "listLabelled").mockResolvedValue([]);
+  stack.cancelError = row.error;
+  expect((await stack.run("recover update")).status).toBe(row.status);
+});
+
 test("stop leaves the restart of another service in place", async () => {
   const stack = new FakeStack();
   stack.records.set("p1 backup-stopped", { services: ["another"] });

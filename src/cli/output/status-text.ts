@@ -47,8 +47,9 @@ function services({ services: rows }: StatusReport, paint: Paint): string[] {
 
 function certificates([first, ...more]: readonly CertificateStatus[]): string[] {
   if (!first) return [];
+  const when = first.daysLeft < 0 ? "which has expired" : `in ${first.daysLeft} days`;
   return [
-    `Certificates: ${1 + more.length}, the first to expire is ${first.name}, in ${first.daysLeft} days (${first.notAfter.slice(0, 10)})`,
+    `Certificates: ${1 + more.length}, the first to expire is ${first.name}, ${when} (${first.notAfter.slice(0, 10)})`,
   ];
 }
 

@@ -129,7 +129,8 @@ function intentText(stackRef: Pick<StackRef, "stack">, found: FoundOrphans): str
 
 async function releaseLock(stackRef: StackRef): Promise<void> {
   const { code, stderr } = await callBackend(["cancel", "--yes"], stackRef);
-  if (code !== 0 && !/not (currently )?locked|no (active )?update|not being updated/i.test(stderr))
+  // Pulumi Cloud fails if no update runs (Pulumi, pkg/backend/httpstate/backend.go). Other backends succeed.
+  if (code !== 0 && !/update has already completed|has never been updated/i.test(stderr))
     throw new UsageError(`the state lock could not be released\n${stderr.trim()}`);
 }
 

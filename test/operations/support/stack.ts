@@ -75,6 +75,8 @@ export class FakeStack {
   readonly outputs: Record<string, unknown> = {};
   /** The number of updates that are needed until a preview shows no changes. */
   pendingUpdates = 0;
+  /** Makes `pulumi cancel` fail with this text. */
+  cancelError: string | undefined;
   /** What a preview shows for a volume. */
   volumeStep: "create" | "same" = "create";
   /** The servers' records, by `SERVER NAME`. */
@@ -185,7 +187,9 @@ export class FakeStack {
     if (command === "up") return this.#up(args);
     if (["refresh", "cancel", "destroy", "state"].includes(command ?? "")) {
       this.effects.record(`pulumi ${command}`);
-      return succeeded();
+      return command === "cancel" && this.cancelError
+        ? { code: 255, stdout: "", stderr: this.cancelError }
+        : succeeded();
     }
     if (command === "preview" && subcommand === "--json")
       return json({ steps: [{ op: this.volumeStep, newState: { urn: "docker:Volume::ledger" } }] });
