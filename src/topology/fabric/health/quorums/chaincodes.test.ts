@@ -90,7 +90,7 @@ test.each([
     undefined,
   ],
   ["no other peer serves the chaincode", peer([]), [peer(["-cc_1:a"]), stopped], "must serve chaincode cc"],
-  ["it is unreachable", unreachable, [lagging, lagging], "does not report its heights"],
+  ["it is unreachable", unreachable, [lagging, lagging], "npx consortium recover server"],
   [
     "it runs and fails a probe",
     { ...stopped, container: running },

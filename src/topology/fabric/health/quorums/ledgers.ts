@@ -212,13 +212,13 @@ function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<P
 /** A peer fetches a block's private data when it commits the block, and only from other peers. */
 function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerResponse>): UnmetCondition[] {
   const { container, serves } = health.members[removed] ?? {};
-  if (["running", "paused", "unknown"].includes(container?.status ?? "") && !serves)
-    return [
-      {
-        member: removed,
-        condition: "does not report its heights; to remove it without this check, stop it first",
-      },
-    ];
+  if (["running", "paused", "unknown"].includes(container?.status ?? "") && !serves) {
+    const condition =
+      container?.status === "unknown"
+        ? "its server does not respond; start that server, or if it is permanently lost, run npx consortium recover server"
+        : "does not report its heights; to remove it without this check, stop it first";
+    return [{ member: removed, condition }];
+  }
   const up = quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
   return Object.entries(heightsOf(health, removed)).flatMap(([channel, height]) => {
     const joined = up.filter((name) => channel in heightsOf(health, name));
