@@ -21,7 +21,7 @@ import { refuseReplacement } from "./previous-state.js";
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
-import { summarize } from "./summary.js";
+import { refuseWithoutSummary, summarize } from "./summary.js";
 import { dataCheck, destroyCheck, keptRecords } from "./teardown.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
@@ -82,6 +82,12 @@ export function createNetworks(
   const format = new pulumi.Stash(formatRecord.name, { input: formatRecord.input }, kept);
   const { journal } = previous;
   if (journal.serial > 0) new JournalRecord(journal, kept);
+  const beforePreflight = async () => {
+    if (refusal) throw refusal;
+    await stack.machines?.beforePreflight();
+    await refusePrematureCertificates();
+    for (const { network } of networks) await network.checkLedgers?.();
+  };
   const args: DeploymentTargetArgs = {
     stack,
     secretEnv: secretEnvMaterial(stack.secretEnv ?? new Map(), parent ? { parent } : {}),
@@ -91,13 +97,7 @@ export function createNetworks(
           (known, { network }) => network.afterGenesisCheck?.(known) ?? known,
           format.urn.apply(() => id),
         )
-        .apply(async (known) => {
-          if (refusal) throw refusal;
-          await stack.machines?.beforePreflight();
-          await refusePrematureCertificates();
-          for (const { network } of networks) await network.checkLedgers?.();
-          return known;
-        }),
+        .apply((known) => beforePreflight().then(() => known, refuseWithoutSummary)),
     revision: (network, checked) => {
       const opts = parent ? { parent } : {};
       const { published, isRecorded } = revision(

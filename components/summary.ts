@@ -30,6 +30,14 @@ export function reportTransactions(
   changes.transactions.push({ subject, lines, signers });
 }
 
+let isRefused = false;
+
+/** Rethrows the error that ends an update before its preflight. Its summary would list changes that it has not made. */
+export function refuseWithoutSummary(error: unknown): never {
+  isRefused = !pulumi.runtime.isDryRun();
+  throw error;
+}
+
 /** The program's private keys by resource name, and whether this run creates them. */
 const keys = new Map<string, boolean>();
 /** The components that hold these keys, with their certificates. */
@@ -85,6 +93,7 @@ export function summarize(
   const compared = compareUpdate(update);
   // The event loop is empty only after every resource was registered and its hooks have run.
   process.once("beforeExit", () => {
+    if (isRefused) return;
     // Only the engine knows about changed secrets, a refresh and `--replace`.
     const restarted = new Map(
       [...changes.restarted].map((name) => [name, compared.restarted.get(name) ?? []]),

@@ -66,6 +66,7 @@ test("a removed peer and a new CSR are refused, but do not delay another revocat
   expect(output).toMatch(/has the revocations of User1@org1.*key-not-revoked/s);
   expect(output).toContain(`the key of the removed ${peer} would stay valid`);
   expect(output).toContain(`an earlier key of ${user} would stay valid`);
+  expect(output).not.toContain("Summary of changes");
   expect([...statusIn(await stack.exportState()).workloads.keys()]).toContain(`sim-${peer}`);
   Object.assign(fabric, parse(/unrevoked: \[.*\]/.exec(output)?.[0] ?? ""));
 });
