@@ -15,7 +15,11 @@ import { crlRecordName, domainOf } from "../../src/topology/fabric/changes/pki/i
 import type { Publication } from "../../src/topology/fabric/changes/pki/publication.js";
 import { beforeNodes } from "../../src/topology/fabric/changes/pki/publication.js";
 import { organizationsOf } from "../../src/topology/fabric/changes/pki/rotation.js";
-import { holdersText, revokedCertificates } from "../../src/topology/fabric/changes/pki/trust.js";
+import {
+  holdersText,
+  revokedCertificates,
+  withRemovedNodes,
+} from "../../src/topology/fabric/changes/pki/trust.js";
 import { ordererQuorum } from "../../src/topology/fabric/plan/ordering/orderer.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
@@ -137,7 +141,15 @@ export class CrlPublisher {
     const deadlineSeconds =
       currentMode() || revoked.some((one) => !one.wasEnforced) ? firstAttemptSeconds : recheckSeconds;
     const ledgers = ledgerVolumes(this.#plan);
-    const spec = { ...channels, genesisHashes, organizations, revoked, ledgers, deadlineSeconds };
+    const spec = {
+      ...channels,
+      genesisHashes,
+      organizations,
+      revoked,
+      ledgers,
+      deadlineSeconds,
+      withRemovedNodes: withRemovedNodes(revoked, this.#plan.services),
+    };
     const results = Object.entries(await runAction({ action: "publish-crls-first", spec, secrets }));
     for (const [channel, { accepted, error }] of results)
       if (accepted && error === undefined)

@@ -12,6 +12,7 @@ import {
   test,
   vi,
 } from "vitest";
+import { withAnchors } from "../../../protocols/fabric/blocks/anchors.js";
 import { batchValues } from "../../../protocols/fabric/blocks/batch.js";
 import { configValue } from "../../../protocols/fabric/blocks/group.js";
 import {
@@ -29,6 +30,7 @@ import { TestChannel } from "../testing/test-channel.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { adminPortOf } from "./participation.js";
 import { addCrls, publishMissing } from "./publish-crls.js";
+import { revalidatePeers } from "./revalidate-peers.js";
 
 describe("against real orderers", () => {
   let network: LoopbackOrderers;
@@ -116,6 +118,29 @@ describe("against real orderers", () => {
     });
     expect(acceptedAtRecords).toEqual(row.records);
     expect(await channel.canRead(org1("User1"))).toBe(!row.isPublished);
+  });
+
+  test.each([
+    { listed: 1, blocks: 2, after: 1 },
+    { listed: 2, blocks: 2, after: 1 },
+    { listed: 0, blocks: 0, after: 0 },
+  ])("with an anchor peer listed $listed times, a revalidation takes $blocks blocks", async (row) => {
+    const channel = await created();
+    const spec = { channel: channel.name, orderers: network.orderers.slice(0, 1), deadlineSeconds: 50 };
+    const orderers = new ChannelOrderers(spec, network.secrets, direct);
+    const { mspId } = org1("Admin");
+    const listing = async (count: number) =>
+      withAnchors((await channel.config()).root, mspId, () =>
+        Array(count).fill({ host: "peer0", port: 7051 }),
+      );
+    const to = await listing(row.listed);
+    if (to) await orderers.change((await channel.config()).config, { what: "anchors", to });
+    const before = (await channel.config()).number;
+    await revalidatePeers(orderers, mspId);
+    expect([(await channel.config()).number - before, await listing(row.after)]).toEqual([
+      row.blocks,
+      undefined,
+    ]);
   });
 
   test("a revocation does not need the signer of the ordering organisation", async () => {

@@ -26,6 +26,7 @@ import { ordererProbe } from "../probes/ledger.js";
 import type { ConfigureChannelSecrets } from "../specs.js";
 import { ChannelOrderers, ForbiddenError } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
+import { revalidatePeers } from "./revalidate-peers.js";
 
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
   /** The same orderers as a quorum. The action probes them to list their channels. */
@@ -111,11 +112,15 @@ export interface MissingCrlsSpec extends Omit<PublishCrlsSpec, "managed" | "seri
 }
 
 /**
- * Adds CRLs to each channel that accepts one of these certificates and can order, whatever else is down. It adds nothing
- * else, so it is safe after any return to older data.
+ * Adds CRLs to each channel that accepts one of these certificates and can order, whatever else is down. It leaves
+ * nothing else changed, so it is safe after any return to older data.
  */
 export const publishCrlsFirst: Action<
-  MissingCrlsSpec & { readonly ledgers: LedgerVolumes },
+  MissingCrlsSpec & {
+    readonly ledgers: LedgerVolumes;
+    /** The MSP IDs of the removed nodes whose revocation is new. */
+    readonly withRemovedNodes: readonly string[];
+  },
   ConfigureChannelSecrets,
   Record<string, PublicationResult>
 > = {
@@ -129,7 +134,16 @@ export const publishCrlsFirst: Action<
         return recorded;
       };
       const results = await inParallel(4, Object.keys(spec.genesisHashes), async (channel) => {
-        return [channel, await publishMissing(channel, spec, record, secrets, runtime)] as const;
+        const result = await publishMissing(channel, spec, record, secrets, runtime);
+        for (const mspId of result.error === undefined ? spec.withRemovedNodes : [])
+          await orderersOf(channel, spec, secrets, runtime)
+            .then((orderers) => revalidatePeers(orderers, mspId))
+            .catch((error: unknown) =>
+              logWarning(
+                `${channel}: a restarted peer may find no other endorser until the next block: ${messageOf(error)}`,
+              ),
+            );
+        return [channel, result] as const;
       });
       return Object.fromEntries(results);
     }, failFast),

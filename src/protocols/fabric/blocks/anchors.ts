@@ -18,16 +18,33 @@ export function anchorUpdate(
   anchors: readonly Anchor[],
 ): common.ConfigUpdate | undefined {
   const { channel, root: present } = configOf(configBlock);
+  if (!organizationIn(present, mspId))
+    throw new Error(`${mspId} is not an organisation of channel ${channel}`);
+  const desired = withAnchors(present, mspId, () => anchors);
+  return desired && configUpdate(channel, present, desired);
+}
+
+/** Returns a copy of a configuration with an organisation's anchor peers edited. Undefined if that changes nothing, or if it is no member. */
+export function withAnchors(
+  present: common.ConfigGroup,
+  mspId: string,
+  edit: (anchors: readonly Anchor[]) => readonly Anchor[],
+): common.ConfigGroup | undefined {
   const desired = present.cloneMessage();
-  const organizations = desired.getGroupsMap().get("Application")?.getGroupsMap().values() ?? [];
-  const organization = [...organizations].find((group) => mspIdOf(bytesOf(group, "MSP")) === mspId);
-  if (!organization) throw new Error(`${mspId} is not an organisation of channel ${channel}`);
+  const organization = organizationIn(desired, mspId);
+  if (!organization) return undefined;
+  const anchors = edit(anchorsOf(organization));
   if (sameAnchors(anchorsOf(organization), anchors)) return undefined;
 
   const modPolicy = organization.getValuesMap().get(key)?.getModPolicy() ?? admins;
   const anchorPeersList = anchors.map(({ host, port }) => create(peer.AnchorPeer, { host, port }));
   organization.getValuesMap().set(key, configValue(create(peer.AnchorPeers, { anchorPeersList }), modPolicy));
-  return configUpdate(channel, present, desired);
+  return desired;
+}
+
+function organizationIn(root: common.ConfigGroup, mspId: string): common.ConfigGroup | undefined {
+  const organizations = root.getGroupsMap().get("Application")?.getGroupsMap().values() ?? [];
+  return [...organizations].find((group) => mspIdOf(bytesOf(group, "MSP")) === mspId);
 }
 
 function sameAnchors(a: readonly Anchor[], b: readonly Anchor[]): boolean {

@@ -4,7 +4,7 @@ import { channelRoot } from "../../../../protocols/fabric/blocks/channel-groups.
 import { keyFingerprint } from "../../../../protocols/fabric/blocks/policy/identity.js";
 import { raftChannel } from "../../../../protocols/fabric/blocks/testing/network.js";
 import { issueCrl } from "../../../../protocols/fabric/blocks/testing/signed.js";
-import { notInForce } from "./trust.js";
+import { notInForce, withRemovedNodes } from "./trust.js";
 
 const ca = await testCa();
 const eve = {
@@ -33,4 +33,15 @@ test.each([
   const organization = { mspId: "A", caCertificate: ca.certificate, tlsCaCertificate: ca.certificate, crls };
   const root = channelRoot({ ...raftChannel, organizations: [organization] });
   expect(notInForce([revoked], root)).toEqual(isAccepted ? [revoked] : []);
+});
+
+test.each([
+  { identity: "peer1.org1.io", wasEnforced: false, mspIds: ["Org1MSP"] },
+  { identity: "peer1.org1.io", wasEnforced: true, mspIds: [] },
+  { identity: "peer0.org1.io", wasEnforced: false, mspIds: [] },
+  { identity: "Eve@org1.io", wasEnforced: false, mspIds: [] },
+  { identity: "clients of ca", wasEnforced: false, mspIds: [] },
+])("the revocation of $identity, enforced $wasEnforced, concerns removed nodes of $mspIds", (row) => {
+  const revoked = [{ ...row, mspId: "Org1MSP", serial: "1", cas: [] }];
+  expect(withRemovedNodes(revoked, [{ name: "peer0.org1.io" }])).toEqual(row.mspIds);
 });

@@ -86,6 +86,19 @@ export function revokedCertificates(
   });
 }
 
+/** Returns the MSP IDs of the nodes that have left the stack, and whose revocation no update has completed. */
+export function withRemovedNodes(
+  revoked: readonly RevokedCertificate[],
+  services: readonly { readonly name: string }[],
+): string[] {
+  // The name of a user has an @, and that of a client CA has spaces.
+  const removed = revoked.filter(
+    ({ identity, wasEnforced }) =>
+      !wasEnforced && !/[@ ]/.test(identity) && services.every(({ name }) => name !== identity),
+  );
+  return [...new Set(removed.map(({ mspId }) => mspId))];
+}
+
 /** Returns those that a channel accepts: it trusts their CA, and its CRLs lack them. */
 export function notInForce(
   revoked: readonly RevokedCertificate[],
