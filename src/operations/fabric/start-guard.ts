@@ -135,6 +135,7 @@ class RevocationGuard implements StartGuard {
         revoked: this.#revoked.filter(({ wasEnforced }) => wasEnforced || isComplete),
         ledgers: ledgerVolumes(plan),
         deadlineSeconds: publicationSeconds,
+        withRemovedNodes: [],
       };
       const results = await publishCrlsFirst.run(spec, { ...administrators, stack, clients: {} });
       const errors = Object.entries(results).flatMap(([channel, { accepted, error }]) => {

@@ -74,7 +74,8 @@ export const commonAlarms = {
       "read dmesg on the server, repair the disk with fsck, and reboot; if its data is damaged, run npx consortium recover node",
   },
   "disk-failing": {
-    cause: "the node's disk is frozen, detached, full or broken; the node answers, but cannot commit",
+    cause:
+      "the node's disk is frozen, detached, full or broken; the node answers, but cannot commit, so calls to it may hang",
     action:
       "read dmesg on its server, and repair, thaw or reattach the disk. A restart does not help. Restart no other member meanwhile",
   },
