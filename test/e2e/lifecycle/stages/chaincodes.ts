@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { checkoutPath } from "../../../../src/runtime/checkout.js";
 import { mychannelOf, redefineChaincode } from "../../../faults/edits.js";
+import { isFullRun } from "../../../support/full.js";
 import { changedContainers } from "../../support/hosts.js";
 import type { Stage, StageContext } from "../stage.js";
 
@@ -12,9 +13,9 @@ export const chaincodeUpgrade: Stage = {
   outage: "none",
   async run({ testEnv, stack }) {
     const before = await testEnv.containers();
-    await stack.configure((config) =>
-      redefineChaincode(config, { env: { RELEASE: "2" }, indexes: { byOwner: { fields: ["owner"] } } }),
-    );
+    // Only a full run has CouchDB.
+    const indexes = isFullRun() ? { indexes: { byOwner: { fields: ["owner"] } } } : {};
+    await stack.configure((config) => redefineChaincode(config, { env: { RELEASE: "2" }, ...indexes }));
     await testEnv.up();
     expect(await stack.consortium("chaincode", "list", "--channel", "mychannel")).toMatchObject([
       { name: "mycc", version: "2.0", sequence: 2, collections: ["accounts"] },
