@@ -13,8 +13,8 @@ that unavoidable, it warns instead. If a member does not recover, the remaining 
 
 The command does not apply configuration changes. To recreate a missing container, run pulumi up --refresh.
 
-With --rebuild-state, each peer rebuilds its state database and its block index, and each orderer its block index. They
-keep their blocks and private data, and become ready after they have read all blocks.
+With --rebuild-state, each node rebuilds its block index, and its state database if it has one. It keeps its blocks and
+private data, and becomes ready after it has read all blocks.
 ${selectionHelp}
 
 Examples:

@@ -100,7 +100,7 @@ function stateRebuildTasks(
   const without = services.map(({ name }) => name).filter((name) => !tasks.has(name));
   if (without.length > 0)
     throw new UsageError(
-      `--rebuild-state applies only to peers and orderers; remove ${without.join(", ")} from the selection`,
+      `--rebuild-state applies only to nodes with derived data; remove ${without.join(", ")} from the selection`,
     );
   return tasks;
 }

@@ -208,7 +208,7 @@ function unmet(
   const distinct = [...new Set(all)];
   const counted = distinct.map((one) => `${all.filter((other) => other === one).length} × ${one}`);
   const byName = path[0] === "acls" || path.at(-1) === "channelConfigPolicy";
-  // Whoever satisfies the user's policy, such as an application, must keep its access.
+  // An application that satisfies the user's policy must keep its access.
   const keeps = how === "each" && !byName && attempt(() => parseSignaturePolicy(found)) !== undefined;
   const added = keeps ? signers.filter((one) => !alone(one)) : signers;
   const principals = new Set(added.map(({ principals }) => `'${principals.at(-1)}'`));

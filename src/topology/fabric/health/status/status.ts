@@ -1,6 +1,6 @@
 import { bftQuorum } from "../../../../protocols/fabric/quorum-size.js";
 import { entryOf } from "../../../../state/journal.js";
-import { channelsOf } from "../../../health/availability/channels.js";
+import { emptyStatus } from "../../../../state/status.js";
 import { nodesCutOff } from "../../../health/availability/evaluate.js";
 import { isUp } from "../../../health/quorum/health.js";
 import { heightsOf, laggingLedgers } from "../../../health/quorum/heights.js";
@@ -13,6 +13,7 @@ import type { Plan } from "../../../plan/model/plan.js";
 import type { AlertRule, Panel } from "../../../plan/monitoring/types.js";
 import type { Progress } from "../../changes/migration/phases.js";
 import { targets } from "../../changes/migration/targets.js";
+import { fabricAvailability } from "../availability.js";
 import { type BftResponse, bftRules } from "../quorums/bft.js";
 import { ordererRules, peerRules } from "../quorums/ledgers.js";
 import { raftRules } from "../quorums/raft.js";
@@ -73,7 +74,7 @@ function notJoined(
 
 /** Reports the running peers that reach no orderer of a channel. */
 function peersCutOff(plan: Plan, observed: Observation, reported: ReadonlySet<string>): StatusFinding[] {
-  return channelsOf(plan).flatMap((channel) =>
+  return (plan.deployedChannels ?? fabricAvailability.channels(plan, emptyStatus)).flatMap((channel) =>
     nodesCutOff(channel, observed)
       .filter((name) => !reported.has(name))
       .map((subject) => ({
