@@ -27,8 +27,20 @@ export async function observeClock(
   location: RecordLocation,
   connections: ConnectionPool,
 ): Promise<string | undefined> {
+  return clockRefusal(await sampleClocks(location, connections));
+}
+
+async function sampleClocks(location: RecordLocation, connections: ConnectionPool) {
   const samples = await Promise.allSettled(openRecordStore(location, connections).sampleClocks());
-  return clockRefusal(new Map(samples.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []))));
+  return new Map(samples.flatMap((one) => (one.status === "fulfilled" ? [one.value] : [])));
+}
+
+/** Returns the median of the servers' times, in ms. This machine's clock breaks a tie, and counts if no server responds. */
+export async function serversTimeMs(location: RecordLocation, connections: ConnectionPool): Promise<number> {
+  const skews = [...(await sampleClocks(location, connections)).values()];
+  const ahead = skews.map(({ aheadSeconds }) => aheadSeconds).filter(Number.isFinite);
+  if (ahead.length % 2 === 0) ahead.push(0);
+  return Math.round(Date.now() + 1000 * (ahead.sort((a, b) => a - b)[ahead.length >> 1] ?? 0));
 }
 
 /** Fails with the {@link clockRefusal}. */

@@ -13,6 +13,7 @@ export const risks = {
   "pending-changes": "the recovery also applies the changes in the stack file and in sources",
   "damaged-repository": "restic check finds damage, which may affect only other backups",
   "partial-backup": "the nodes that the backup lacks start empty, without their private data",
+  "private-data-loss": "restored transactions lack private data, which only the previous volumes may have",
   "unverified-history": "no running node confirms that the backup is of the same chain",
   "unreachable-servers": "machines that ran this network cannot be inspected, and must never start again",
   "partner-outage": "other owners lose their quorum, or keys that they need",

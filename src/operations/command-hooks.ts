@@ -162,10 +162,25 @@ export interface Backupable {
     ledger: string,
     number: number | undefined,
   ): Promise<DescribedBlock | "unmanaged" | undefined>;
-  /** Returns the hash of a block in a node's saved volume, or undefined if it is missing. Omit it for other formats. */
+  /**
+   * Returns the hash of a block in a node's saved volume, or undefined if it is missing. Omit it for other formats.
+   * @throws Error if a node could not start from that ledger
+   */
   savedBlockHash?(files: SavedFiles, ledger: string, number: number): Promise<string | undefined>;
-  /** Checks the hash chain of each ledger in a node's saved volume. Returns a line for each that is broken. */
-  verifySavedChains?(files: SavedFiles): Promise<string[]>;
+  /**
+   * Checks the hash chain of each ledger in a node's saved volume. Returns a line for each that is broken.
+   * @param verified the paths that have passed this check before, with the same content
+   */
+  verifySavedChains?(files: SavedFiles, verified: ReadonlySet<string>): Promise<string[]>;
+  /**
+   * Names each valid transaction after these blocks whose data no restored node has. Omit it if blocks hold all data.
+   * @throws Error if a node cannot be read
+   */
+  lostWrites?(
+    stackRef: StackRef,
+    plan: Plan,
+    blocks: readonly { readonly ledger: string; readonly number: number }[],
+  ): Promise<string[]>;
   /** Names the CAs that a backup trusts, and that were removed or rotated afterwards. */
   removedCas(saved: StateExport, current: StateExport): string[];
   /** Returns a refusal for each rotation in the current status that a restore with this plan would undo. */

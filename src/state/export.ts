@@ -26,6 +26,12 @@ export function versionOf({ deployment }: StateExport): string {
   return JSON.stringify([resources, deployment?.pending_operations?.length ?? 0]);
 }
 
+/** Returns the value of `pulumi stack init --secrets-provider` that a state needs. `default` is Pulumi Cloud's own key. */
+export function secretsProviderOf({ deployment }: StateExport): string | undefined {
+  const { type, state } = deployment?.secrets_providers ?? {};
+  return type === "service" ? "default" : type === "cloud" ? state?.url : type;
+}
+
 /** Checks whether an update is running, or was killed. */
 export function hasPendingOperations({ deployment }: StateExport): boolean {
   return (deployment?.pending_operations?.length ?? 0) > 0;

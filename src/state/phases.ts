@@ -128,6 +128,7 @@ const operations = {
       move: { restoreStage: "filling" },
       start: { restoreStage: "starting", allows: whileServing },
       verify: { restoreStage: "started", allows: whileServing },
+      "accept-loss": { restoreStage: "started", allows: whileServing },
       "delete-previous": { restoreStage: "final", allows: whileServing },
       "rotate-keys": { restoreStage: "final", allows: whileServing },
       /** The last phase of a rollback. */

@@ -8,6 +8,7 @@ import { networkIdUrn } from "./stored-names.js";
 /** The parts of `pulumi stack export` that are read. They are never printed. */
 export interface Deployment {
   readonly deployment?: {
+    readonly secrets_providers?: { readonly type: string; readonly state?: { readonly url?: string } };
     readonly resources?: State;
     readonly pending_operations?: readonly { readonly type: string; readonly resource: StateResource }[];
   };

@@ -80,6 +80,11 @@ test.each<Situation>([
   ["the state is stale", "is stale", ({ records }) => records.set("p1 revision", { serial: 7, timeMs: 1 })],
   ["another operator holds the lease", "ann@laptop", (stack) => Object.assign(stack, { isLeased: true })],
   [
+    "restic is Debian 12's",
+    "restic 0.14.0 is too old",
+    ({ storage }) => Object.assign(storage, { resticVersion: "0.14.0" }),
+  ],
+  [
     "the servers cannot reach the repository",
     "no route",
     ({ storage }) => Object.assign(storage, { isReachable: false }),
@@ -186,4 +191,51 @@ test("a backup with an override succeeds even if no server can record that", asy
   expect(await stack.expectSuccess("backup create --accept outage")).toContain(
     "this override is not in the shared audit log: disk full",
   );
+});
+
+const manifestOf = ({ storage }: FakeStack) =>
+  JSON.parse(storage.snapshots.at(-1)?.files?.["/manifest.json"] ?? "");
+
+test.each([
+  { damaged: ["orderer2"], saved: "orderer1", isVerified: true },
+  { damaged: ["orderer2", "orderer1"], saved: "orderer0", isVerified: true },
+  { damaged: ["orderer2", "orderer1", "orderer0"], saved: "orderer2", isVerified: undefined },
+])("with an old block damaged at $damaged, a backup has the ledger of $saved", async (row) => {
+  const stack = new FakeStack();
+  for (const name of row.damaged) stack.storage.brokenChains.add(name);
+  expect(await stack.expectSuccess(create)).toContain("the ledger of orderer2.example.com is damaged");
+  const { id, isVerified } = manifestOf(stack).snapshots.at(-1);
+  const { source } = stack.storage.snapshots.find((one) => one.id === id) ?? {};
+  expect([source, isVerified]).toEqual([`stopped ${row.saved}`, row.isVerified]);
+});
+
+test.each([
+  { given: "the operator's clock is behind", ahead: [3600, 3600, 3600], hours: 1 },
+  { given: "one server's clock is wrong", ahead: [0, 9e8, 0], hours: 0 },
+  { given: "one of two servers' clocks is wrong", ahead: [9e8, 0], hours: 0 },
+  { given: "the servers' clocks have gone back", ahead: [-7200], hours: 0 },
+])("if $given, a backup follows the previous one by $hours hours", async ({ ahead, hours }) => {
+  const stack = await stackWithBackup();
+  const first = manifestOf(stack).id;
+  stack.clocksAheadSeconds = ahead;
+  await stack.expectSuccess(create);
+  const timeOf = (id: string) => Date.parse(id.replace(/^(....)(..)(..T..)(..)/, "$1-$2-$3:$4:"));
+  const elapsedMs = timeOf(manifestOf(stack).id) - timeOf(first);
+  expect(elapsedMs).toBeGreaterThan(0);
+  expect(Math.round(elapsedMs / 3_600_000)).toBe(hours);
+});
+
+test.each([
+  {
+    provider: { type: "cloud", state: { url: "awskms://alias/prod?region=eu-west-1" } },
+    recorded: "awskms://alias/prod?region=eu-west-1",
+    text: "pulumi stack init dev --secrets-provider 'awskms://alias/prod?region=eu-west-1'",
+  },
+  { provider: { type: "service" }, recorded: "default", text: "only stack dev in Pulumi Cloud can decrypt" },
+  { provider: { type: "passphrase" }, recorded: "passphrase", text: "is complete" },
+])("a backup records that its keys need $recorded", async ({ provider, recorded, text }) => {
+  const stack = new FakeStack();
+  stack.secretsProvider = provider;
+  expect(await stack.expectSuccess(create)).toContain(text);
+  expect(manifestOf(stack).secretsProvider).toBe(recorded);
 });

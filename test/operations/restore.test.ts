@@ -109,6 +109,13 @@ describe("a restore onto new servers", () => {
     await stack.expectFailure(restore, reason);
   });
 
+  test("lists the transactions that lack their private data, and ends", async () => {
+    const stack = await lostNetwork();
+    stack.storage.lostWrites.mockResolvedValue(["transaction 5f3a"]);
+    const { status, report } = await stack.run(`${restore} --json`);
+    expect([status, report.lostWrites, stack.journal]).toEqual([0, ["transaction 5f3a"], []]);
+  });
+
   test("applies pending key rotations before it ends", async () => {
     const stack = await lostNetwork();
     stack.pendingUpdates = 3;
@@ -140,6 +147,31 @@ describe("a restore in place", () => {
       expect(readdirSync(join(stack.folder, ".consortium")).join()).toContain("dev-before-restore");
     },
   );
+
+  test.each<Situation>([
+    [
+      "is lost",
+      "transaction 5f3a",
+      ({ storage }) => storage.lostWrites.mockResolvedValue(["transaction 5f3a"]),
+    ],
+    ["is unknown", "no route", ({ storage }) => storage.lostWrites.mockRejectedValue(new Error("no route"))],
+  ])("keeps the previous data if private data %s, until that is accepted", async (_, reason, arrange) => {
+    const stack = await stackWithBackup();
+    arrange(stack);
+    await stack.expectFailure(restore, reason);
+    const { output } = await stack.run("backup restore latest");
+    expect(stack.storage.previous.size).toBeGreaterThan(0);
+    await stack.expectSuccess(/then run: npx consortium (.*) --stack/.exec(output)?.[1] ?? "");
+    expect([stack.storage.previous.size, stack.journal]).toEqual([0, []]);
+  });
+
+  test("returns to the previous data if private data is lost, with the command that it prints", async () => {
+    const stack = await stackWithBackup();
+    stack.storage.lostWrites.mockResolvedValue(["transaction 5f3a"]);
+    const { output } = await stack.run(restore);
+    await stack.expectSuccess(/return to it, run: npx consortium (.*) --stack/.exec(output)?.[1] ?? "");
+    expect(new Set(stack.storage.contents.values())).toEqual(new Set(["live"]));
+  });
 
   test("changes nothing in a dry run", async () => {
     const stack = await stackWithBackup();

@@ -14,7 +14,8 @@ const create: CliCommand = {
 Uploads each volume from its server while the network runs. Then stops one node at a time, with the same quorum check as
 npx consortium service restart, and uploads what has changed. Services that must be stopped together are listed as an outage.
 
-This machine then checks that each saved ledger has the expected blocks.
+This machine then checks that each saved ledger has the expected blocks. Where one member is saved for its whole quorum,
+it verifies that member's hash chains, and saves another member if they are damaged.
 
 If a service is down, the network cannot spare it, or the project is not the deployed one, the backup is partial and
 names its gaps. It always saves the deployed nodes, whatever the stack file lists. After Ctrl-C, the command starts the services that it stopped. If it is killed, they start by themselves.
@@ -41,7 +42,7 @@ const list: CliCommand = {
   name: "list",
   summary: "List the backups",
   details: `
-The ID is the start time in UTC. The size is that of the saved volumes, before deduplication and compression.
+The ID is the start time by the servers' clocks, in UTC. The size is that of the saved volumes, before deduplication and compression.
 
 Examples:
   npx consortium backup list --stack prod

@@ -15,13 +15,12 @@ replacement, or cluster.context to the new cluster. The command does the followi
   2. Replaces the Pulumi state with the one in the backup.
   3. Prepares the servers, and restores the volumes directly from the repository.
   4. Runs pulumi up, which also applies the revocations in the stack file, the state and the latest backup.
-  5. Compares the block hashes with those in the backup.
+  5. Compares the block hashes with those in the backup, and lists the later transactions that lack their private data.
 
 --discard-data returns a network to a backup on its own servers, or starts an unfinished restore again. It keeps the
 revocations in the current state, and refuses if a ledger has others or cannot be read.
-On servers with enough space, the
-previous data stays until the restored ledgers are verified, and --abandon returns to it. Otherwise, this machine first
-reads all data of the backup.
+On servers with enough space, the previous data stays until the restored ledgers are verified and lack no private data,
+and --abandon returns to it. Otherwise, this machine first reads all data of the backup.
 
 With a service name, the command fills only that service's empty volumes and runs pulumi up --refresh. Services whose
 data must be of one moment are restored together. With --from, a new or rebuilt node starts from another node's data.
@@ -63,11 +62,12 @@ export const restore: CliCommand<RestoreOptions> = {
     "unread-ledger",
     "damaged-repository",
     "partial-backup",
+    "private-data-loss",
     "unverified-history",
     "pending-changes",
   ],
   dryRun: "check the backup and the servers without changing anything",
-  json: "print the result as JSON {stack, backup, blocks, refused, done, problems, next}; progress goes to stderr",
+  json: "print the result as JSON {stack, backup, blocks, lostWrites, refused, done, problems, next}; progress goes to stderr",
   async run(invocation, id: string, pattern: string | undefined) {
     const { options } = invocation;
     const modes = [pattern ?? options.abandon, options.state, options.discardData];

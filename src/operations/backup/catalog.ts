@@ -14,12 +14,15 @@ import { firstLine } from "../text/lines.js";
 import { type BackupStore, type Repository, snapshotId } from "./restic.js";
 
 const manifest = z.object({
-  format: z.literal(1),
+  /** Format 2 has added `secretsProvider` and `isVerified`. */
+  format: z.literal([1, 2]),
   id: z.string(),
   stack: z.string(),
   network: z.string(),
   /** The project directory, relative to `files/` in the same snapshot. */
   project: z.string(),
+  /** The value of `pulumi stack init --secrets-provider` with which the state and the stack file can be decrypted. */
+  secretsProvider: z.string().optional(),
   snapshots: z.array(
     z.object({
       repository: z.string(),
@@ -33,6 +36,8 @@ const manifest = z.object({
       only: z.string().optional(),
       /** The ledgers whose entry in `blocks` it contains. */
       ledgers: z.array(z.string()).optional(),
+      /** Set if the whole hash chain of each of its ledgers was sound when it was saved. */
+      isVerified: z.boolean().optional(),
     }),
   ),
   /** The sources and packages of the project that it lacks. */
@@ -51,7 +56,7 @@ export const omissionsOf = ({ gaps, missingFiles }: Manifest) => [...gaps, ...mi
 
 /** A backup as the stack repository lists it. */
 export interface ListedBackup {
-  /** The start time in UTC, e.g. `20261227T203000Z`. */
+  /** The start time by the servers' clocks, in UTC, e.g. `20261227T203000Z`. */
   readonly id: string;
   readonly network: string;
   /** The size of the saved volumes before deduplication and compression. */
@@ -61,9 +66,16 @@ export interface ListedBackup {
   readonly snapshot: string;
 }
 
-/** Returns the ID of a backup that starts at this time. IDs sort by time. */
-export function backupIdAt(time: Date): string {
-  return time.toISOString().replace(/[-:]|\.\d+/g, "");
+/**
+ * Returns the ID of a new backup, and its time for `restic backup --time`, by which the retention policy orders it. It
+ * follows the latest backup even if a wrong clock has dated that, because a refusal would prevent all backups.
+ */
+export function nextBackup(nowMs: number, latestId = ""): { readonly id: string; readonly time: string } {
+  const latestMs = Date.parse(latestId.replace(/^(....)(..)(..T..)(..)/, "$1-$2-$3:$4:")) || 0;
+  if (latestMs > nowMs)
+    logWarning(`backup ${latestId} is dated in the future, so the ID of this one is not its time`);
+  const time = new Date(Math.max(nowMs, latestMs + 1000)).toISOString().slice(0, 19);
+  return { id: `${time.replace(/[-:]/g, "")}Z`, time: time.replace("T", " ") };
 }
 
 /** Returns the options of `restic backup` that assign a snapshot to a backup. */
@@ -191,7 +203,7 @@ export async function brokenChains(store: BackupStore, { snapshots, blocks }: Ma
     for (const { repository, id, services } of snapshots.filter(({ imageOf }) => !imageOf)) {
       const names = services.map(({ name }) => name).join(", ");
       logProgress(`checking the ledgers of ${names}`);
-      const problems = await verify(await savedFiles(store.repository(repository), id));
+      const problems = await verify(await savedFiles(store.repository(repository), id), new Set());
       lines.push(...problems.map((problem) => `the snapshot of ${names}: ${problem}`));
     }
   }

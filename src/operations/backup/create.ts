@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import { serversTimeMs } from "../../actions/clock.js";
 import { requireLease } from "../../actions/records/lease.js";
 import { openRecordStore } from "../../actions/records/open.js";
 import { recordLocationOf } from "../../actions/records/record-store.js";
@@ -8,8 +9,9 @@ import { ConfigurationError } from "../../config/load.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { quote } from "../../runtime/ssh/quote.js";
 import type { StateExport } from "../../state/export.js";
-import { hasPendingOperations } from "../../state/export.js";
+import { hasPendingOperations, secretsProviderOf } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
 import { wavesOf } from "../../topology/health/waves.js";
 import { stackRepository } from "../../topology/plan/backup.js";
@@ -30,7 +32,14 @@ import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
 import { keysDigest, latestBackup, readStopped, writeStopped } from "./backup-records.js";
 import type { Manifest } from "./catalog.js";
-import { backupIdAt, missingSnapshots, omissionsOf, snapshotOptions } from "./catalog.js";
+import {
+  listBackups,
+  missingSnapshots,
+  nextBackup,
+  omissionsOf,
+  readManifest,
+  snapshotOptions,
+} from "./catalog.js";
 import type { BackupPlan } from "./plan.js";
 import { namesOf, planBackup } from "./plan.js";
 import { copyProjectFiles } from "./project-files.js";
@@ -116,6 +125,7 @@ export const backupOperation = operation("backup create", {
         const lines = isPartial
           ? report.gaps.map(gapText)
           : blocks.map(({ ledger, number }) => `${ledger}: at least blocks 0 to ${number}`);
+        lines.push(...decryptionText(stackRef, report.backup?.secretsProvider));
         const title = `backup ${id} is ${isPartial ? "partial" : "complete"}, with ${sizeText(addedBytes)} of new data`;
         return { text: joinLines(listText(title, lines)), status: isPartial ? 3 : 0 };
       },
@@ -126,6 +136,18 @@ export const backupOperation = operation("backup create", {
 type Omission = Manifest["missingFiles"][number];
 
 const gapText = ({ name, reason }: Omission) => `${name} is not saved: ${reason}`;
+
+/** Says what decrypts the saved keys. A passphrase needs no option. */
+function decryptionText({ stack }: StackRef, provider = "passphrase"): string[] {
+  if (provider === "passphrase") return [];
+  return provider === "default"
+    ? [
+        `only stack ${stack} in Pulumi Cloud can decrypt the saved keys. To restore without it, run pulumi stack change-secrets-provider, and create another backup`,
+      ]
+    : [
+        `to restore it into a new backend, first run: pulumi stack init ${stack} --secrets-provider ${quote(provider)}`,
+      ];
+}
 
 /** Turns the first Ctrl-C, SIGTERM or SIGHUP into an abort, so that `work` can start what it has stopped. */
 async function withInterrupt<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
@@ -157,7 +179,10 @@ async function startStopped(context: CommandContext): Promise<void> {
 }
 
 /** @throws Error; no backup exists then */
-async function createBackup(source: BackupSource, planned: BackupPlan): Promise<CreatedBackup> {
+async function createBackup(
+  source: Omit<BackupSource, "previous">,
+  planned: BackupPlan,
+): Promise<CreatedBackup> {
   const {
     stackRef,
     context: { plan, connections },
@@ -165,14 +190,26 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
     network,
     store,
   } = source;
-  const started = new Date();
-  const about = { id: backupIdAt(started), stack: plan.stack, network };
+  const [startedMs, earlier] = await Promise.all([
+    serversTimeMs(recordLocationOf(plan), connections),
+    listBackups(store, plan.stack),
+  ]);
+  const { id, time } = nextBackup(startedMs, earlier.at(-1)?.id);
+  const about = { id, stack: plan.stack, network };
+  const latest = earlier.findLast((one) => one.network === network);
+  // It only saves time, so an unreadable manifest prevents no backup.
+  const previous = latest && (await readManifest(store, latest).catch(() => undefined));
   const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
   try {
     const project = await saveProject(stackRef, state, join(staging, "files"));
     await store.repository(stackRepository).prepare();
-    const { addedBytes, ...saved } = await saveVolumes(source, planned, snapshotOptions(about));
-    const manifest: Manifest = { format: 1, ...about, ...project, ...saved };
+    const { addedBytes, ...saved } = await saveVolumes(
+      { ...source, previous },
+      planned,
+      snapshotOptions(about),
+    );
+    const secretsProvider = secretsProviderOf(state);
+    const manifest: Manifest = { format: 2, ...about, secretsProvider, ...project, ...saved };
     const [missing] = await missingSnapshots(store, manifest);
     if (missing) throw new Error(missing);
     const later = await exportState(stackRef);
@@ -186,14 +223,14 @@ async function createBackup(source: BackupSource, planned: BackupPlan): Promise<
     requireLease();
     await store
       .repository(stackRepository)
-      .run(["backup", ...snapshotOptions(about), "--tag", tags, "."], { cwd: staging });
+      .run(["backup", ...snapshotOptions(about), "--tag", tags, "--time", time, "."], { cwd: staging });
     const records = openRecordStore(recordLocationOf(plan), connections);
     if (isComplete) {
       const writes = [
         ...records
           .replicas(latestBackup)
-          .map((replica) => replica.write({ timeMs: started.getTime(), keys: keysDigest(state) })),
-        ...(plan.monitoring ? [records.signal({ [signalName.backup]: started.getTime() })] : []),
+          .map((replica) => replica.write({ timeMs: startedMs, keys: keysDigest(state) })),
+        ...(plan.monitoring ? [records.signal({ [signalName.backup]: startedMs })] : []),
       ];
       await Promise.all(
         writes.map((one) =>

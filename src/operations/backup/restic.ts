@@ -74,6 +74,8 @@ export class Repository {
       RESTIC_REPOSITORY: this.location,
       RESTIC_PASSWORD: name === stackRepository ? password : scryptSync(password, name, 32).toString("hex"),
       RESTIC_PROGRESS_FPS: "0.1",
+      // restic reads `--time` as local time.
+      TZ: "UTC",
     };
   }
 
@@ -143,8 +145,6 @@ export class Repository {
 
   /** Returns the error for a failed run of restic, with a remedy. */
   failure(what: string, { code, stderr }: ProcessResult): UsageError {
-    if (stderr.includes("spawn restic ENOENT"))
-      return new UsageError("restic is not on the PATH. Install 0.17 or later: https://restic.net");
     const remedies: Readonly<Record<number, string>> = {
       [exitStatus.wrongPassword]: "set backup.password to the password with which the repository was created",
       [exitStatus.notStarted]: "run npx consortium status",
@@ -186,9 +186,13 @@ export async function openStore(stackRef: StackRef): Promise<BackupStore> {
     );
   if ((readSettings(stackRef).raw.backup ?? "none") === "none")
     throw new UsageError(`${stackRef.file} has no consortium:backup.repository; see docs/guides/backup.md`);
+  await requireRestic();
   const args = ["config", "get", "consortium:backup", "--json", "--config-file", stackRef.file];
   const { code, stdout, stderr } = await callBackend(args, stackRef);
-  if (code !== 0) throw new UsageError(`cannot decrypt consortium:backup\n${lastLines(stderr, 5)}`);
+  if (code !== 0)
+    throw new UsageError(
+      `cannot decrypt consortium:backup\n${lastLines(stderr, 5)}\nNext: check the passphrase or the access to the key service. If pulumi stack init has removed secretsprovider from the stack file, restore that file`,
+    );
   const { value, objectValue = JSON.parse(value) } = JSON.parse(stdout);
   const parsed = backup.safeParse(objectValue);
   if (!parsed.success)
@@ -200,6 +204,15 @@ export async function openStore(stackRef: StackRef): Promise<BackupStore> {
   const { caFile } = parsed.data;
   const directory = programFolderOf(stackRef.folder);
   return storeOf({ ...parsed.data, caFile: caFile && resolve(directory, caFile) });
+}
+
+/** Older releases have no {@link exitStatus} for a missing repository. @throws UsageError */
+async function requireRestic(): Promise<void> {
+  const { code, stdout } = await tryRun(["restic", "version"]);
+  const [version, minor] = /^restic 0\.(\d+)\S*/.exec(stdout) ?? [];
+  if (code === 0 && !(Number(minor) < 17)) return;
+  const found = version ? `${version} is too old` : "restic is not on the PATH";
+  throw new UsageError(`${found}. Install 0.17 or later: https://restic.net`);
 }
 
 /** @param settings with decrypted secrets and an absolute `caFile` */

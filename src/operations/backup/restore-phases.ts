@@ -14,13 +14,17 @@ import { attemptPulumi } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { saveStateBackup } from "../stack/state-backup.js";
 import { operationsOf } from "../target.js";
+import { listLostWrites, requireAcceptedLoss } from "./lost-writes.js";
 import type { NetworkRestore, RestoreFacts } from "./restore-network.js";
 import { fillingPhases, removeJobs, requireBlocks } from "./restore-volumes.js";
 
 type RestorePhase = OperationPhase<PhaseName<"restore">>;
 
 /** A restore in place becomes irreversible at `delete-previous`, or at `discard` if the previous data is not kept. */
-export function restorePhases({ run, update, facts }: NetworkRestore): RestorePhase[] {
+export function restorePhases(
+  { run, update, facts }: NetworkRestore,
+  report: { lostWrites?: readonly string[] },
+): RestorePhase[] {
   const { stackRef, plan, manifest, saved } = run;
   const importState = (current: StateExport) => {
     if (networkOf(current) || facts.previous) {
@@ -31,6 +35,15 @@ export function restorePhases({ run, update, facts }: NetworkRestore): RestorePh
   };
   const up = (signal: AbortSignal) =>
     withAccepted(plan.stack, ["partner-fork"], () => runUpdate(stackRef, signal));
+  const lostWrites = async () => {
+    report.lostWrites ??= await listLostWrites(run);
+    return report.lostWrites;
+  };
+  const acceptLoss: RestorePhase = {
+    name: "accept-loss",
+    command: `backup restore ${manifest.id} --accept private-data-loss`,
+    run: async () => requireAcceptedLoss(run, await lostWrites()),
+  };
   const deletePrevious: RestorePhase = {
     name: "delete-previous",
     run: async () => (await operationsOf(plan).backup()).previousData?.remove(manifest.network),
@@ -39,8 +52,8 @@ export function restorePhases({ run, update, facts }: NetworkRestore): RestorePh
     ...clearingPhases(plan, facts, update.state, importState),
     ...fillingPhases(run, savedServices(plan), "Repeat the command with --discard-data"),
     { name: "start", update: inMode(stackRef, "recovery"), run: up },
-    { name: "verify", run: () => requireBlocks(run) },
-    ...(facts.previous ? [deletePrevious] : []),
+    { name: "verify", run: () => requireBlocks(run).then(lostWrites) },
+    ...(facts.previous ? [acceptLoss, deletePrevious] : []),
     {
       name: "rotate-keys",
       update: inMode(stackRef, "all"),

@@ -247,13 +247,19 @@ export async function requireBlocks({ stackRef, manifest }: Restore): Promise<vo
 
 /** Returns the report of a restore, and its `finish`, which adds the network's problems. */
 export function restoreResult({ stackRef, manifest: { id, blocks } }: Restore) {
-  const report = { backup: id, blocks, problems: [] as string[] };
+  const report = {
+    backup: id,
+    blocks,
+    problems: [] as string[],
+    lostWrites: undefined as string[] | undefined,
+  };
   const finish = async () => {
     const plan = await loadPlan(stackRef);
     const { findings } = await collectStatus(stackRef, plan, plan.services);
     report.problems = findings
       .filter(({ level, alarm }) => level !== "warn" && alarm !== "notification-failed")
       .map(({ subject, message }) => `${subject}: ${message}`);
+    const lost = report.lostWrites?.length ? "; the private data listed above is lost" : "";
     return report.problems.length > 0
       ? {
           text: joinLines(
@@ -261,7 +267,7 @@ export function restoreResult({ stackRef, manifest: { id, blocks } }: Restore) {
           ),
           status: 1,
         }
-      : { text: `backup ${id} is restored; compared block hashes: ${blocks.length}, all equal\n` };
+      : { text: `backup ${id} is restored; compared block hashes: ${blocks.length}, all equal${lost}\n` };
   };
   return {
     report,

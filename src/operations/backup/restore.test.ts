@@ -77,7 +77,7 @@ test("a restore in place deletes the previous data only after the verification, 
   const { refused, phases } = await planned(inPlace);
   expect(refused).toEqual([]);
   expect(phases.slice(0, 3)).toEqual(["import-state", "set-aside", "discard"]);
-  expect(phases.slice(-3)).toEqual(["verify", "delete-previous", "rotate-keys"]);
+  expect(phases.slice(-4)).toEqual(["verify", "accept-loss", "delete-previous", "rotate-keys"]);
   vi.mocked(checkInPlace).mockResolvedValue({ refusals: [], hasRoom: false });
   expect((await planned(inPlace)).phases).not.toContain("set-aside");
 });

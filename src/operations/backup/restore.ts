@@ -3,7 +3,7 @@
 import { basename } from "node:path";
 import { entryOf, unfinishedText } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
-import { type Operation, operation, requireUnfinished } from "../operation.js";
+import { type Operation, operation, type Procedure, requireUnfinished } from "../operation.js";
 import { refuseStaleComparison } from "../stack/current-state.js";
 import { exportState } from "../stack/stack-ref.js";
 import { checkInPlace, hasStarted, lostRevocations, stageOf } from "./restore-checks.js";
@@ -12,6 +12,7 @@ import {
   isInVolumes,
   keptStateOf,
   type NetworkRequest,
+  type NetworkRestore,
   networkRefusals,
   observeFirstUpdate,
   observeLoss,
@@ -25,6 +26,11 @@ import {
 import { restorePhases } from "./restore-phases.js";
 import { abandonRestore, rollBack } from "./restore-rollback.js";
 
+function restoreProcedure(restore: NetworkRestore): Procedure<RestoreFacts, "restore"> {
+  const { report = {}, ...described } = describeRestore(restore);
+  return { ...described, report, phases: restorePhases(restore, report) };
+}
+
 /** Restores onto servers that have no data of the stack. */
 const restoreOntoEmptyServers = operation("restore", {
   async observe(request: NetworkRequest, args: RestoreArgs) {
@@ -36,7 +42,7 @@ const restoreOntoEmptyServers = operation("restore", {
     return { run, args, servers, update, loss, facts };
   },
   refusals: (restore) => networkRefusals(restore, undefined),
-  procedure: (restore) => ({ ...describeRestore(restore), phases: restorePhases(restore) }),
+  procedure: restoreProcedure,
 });
 
 /** Replaces the network's data. If the disks have room, the previous data is kept until the ledgers are verified. */
@@ -73,7 +79,7 @@ const restoreInPlace = operation("restore", {
     return { ...found, room, facts, loss: await observeLoss(request, run, ledgers) };
   },
   refusals: (restore) => [...networkRefusals(restore, undefined), ...(restore.room?.refusals ?? [])],
-  procedure: (restore) => ({ ...describeRestore(restore), phases: restorePhases(restore) }),
+  procedure: restoreProcedure,
 });
 
 /** Continues either of them, with the state that it has imported. */
@@ -99,7 +105,7 @@ const resumeRestore = operation("restore", {
     const { earlier, facts } = restore;
     const isExchanged = String(earlier.facts.machines) !== String(facts.machines);
     const resumeAt = earlier.phase === "download" && isExchanged ? "volumes" : earlier.phase;
-    return { ...describeRestore(restore), phases: restorePhases(restore), resumeAt };
+    return { ...restoreProcedure(restore), resumeAt };
   },
 });
 

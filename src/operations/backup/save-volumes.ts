@@ -1,6 +1,6 @@
 import { inParallel } from "../../runtime/in-parallel.js";
 import { scaled } from "../../runtime/limits.js";
-import { logProgress, logWarning } from "../../runtime/scope.js";
+import { logProgress } from "../../runtime/scope.js";
 import type { StateExport } from "../../state/export.js";
 import { channelsOf } from "../../topology/health/availability/channels.js";
 import { wavesOf } from "../../topology/health/waves.js";
@@ -16,12 +16,12 @@ import { sizeText } from "../text/size.js";
 import { writeStopped } from "./backup-records.js";
 import { saveBuiltImages } from "./built-images.js";
 import type { Manifest } from "./catalog.js";
-import { missingBlocks } from "./catalog.js";
 import { catchUp, highestAmong, lastBlocks, waitForHeights } from "./ledgers.js";
 import type { BackupPlan, PlannedStage } from "./plan.js";
 import { gapsOf, namesOf } from "./plan.js";
 import type { BackupStore } from "./restic.js";
 import { VolumeJob } from "./restic.js";
+import { soundCopy } from "./sound-copy.js";
 
 /** The longest that a backend may keep a service stopped. The second pass uploads only the data of a few minutes. */
 const stoppedSeconds = scaled(600);
@@ -38,6 +38,8 @@ export interface BackupSource {
   readonly state: StateExport;
   readonly network: string;
   readonly store: BackupStore;
+  /** The network's latest backup. */
+  readonly previous: Manifest | undefined;
   /** Ends the backup after it has started the services that it stopped. */
   readonly signal: AbortSignal;
 }
@@ -133,22 +135,22 @@ export async function saveVolumes(
     );
     return own;
   };
-  for (const [index, stage] of stages.entries()) {
-    let problem: string | undefined;
-    for (const stopping of [stage.stopping, ...stage.fallbacks.map((one) => [one])]) {
-      signal.throwIfAborted();
-      await firstPass(stopping);
-      if (stage.method !== "each member")
-        await catchUp(context, { ...stage, stopping }, stages.slice(0, index), initial);
-      const own = await secondPass({ ...stage, stopping });
-      [problem] = await missingBlocks(store, { snapshots: own, blocks });
-      if (problem === undefined) {
-        snapshots.push(...own);
-        break;
-      }
-      logWarning(`${problem}. Check ${stopping.map(({ server }) => server).join(", ")}, which saved it`);
-    }
-    if (problem !== undefined) gaps.push(...gapsOf(plan, stage, problem));
+  const saveStage = async (stage: PlannedStage, stopping: readonly PlannedService[]) => {
+    signal.throwIfAborted();
+    await firstPass(stopping);
+    if (stage.method !== "each member")
+      await catchUp(context, { ...stage, stopping }, stages.slice(0, stages.indexOf(stage)), initial);
+    return secondPass({ ...stage, stopping });
+  };
+  // Private data that arrives between two stages may be in no snapshot, so the checks follow the last stage.
+  const saved = new Map<PlannedStage, Manifest["snapshots"]>();
+  for (const stage of stages) saved.set(stage, await saveStage(stage, stage.stopping));
+  for (const [stage, first] of saved) {
+    const copy = await soundCopy({ store, blocks, previous: source.previous }, stage, first, (member) =>
+      saveStage(stage, [member]),
+    );
+    if (typeof copy === "string") gaps.push(...gapsOf(plan, stage, copy));
+    else snapshots.push(...copy);
   }
   return { snapshots, gaps, blocks, addedBytes };
 }

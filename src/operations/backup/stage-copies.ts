@@ -5,7 +5,7 @@ import { networkOf } from "../../state/status.js";
 import type { CommandContext } from "../command-context.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { exportState } from "../stack/stack-ref.js";
-import { backupIdAt, snapshotOptions } from "./catalog.js";
+import { nextBackup, snapshotOptions } from "./catalog.js";
 import { openStore, VolumeJob } from "./restic.js";
 import { concurrentJobs } from "./save-volumes.js";
 
@@ -27,7 +27,7 @@ export async function stageCopies(
     const options = snapshotOptions({
       stack: plan.stack,
       network: networkOf(site.state) ?? "",
-      id: backupIdAt(new Date()),
+      id: nextBackup(Date.now()).id,
     });
     await VolumeJob.during(named(targets), "copy", site, async (jobs) => {
       const empty: VolumeJob[] = [];

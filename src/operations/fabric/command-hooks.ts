@@ -57,7 +57,7 @@ const inspection: Inspectable = {
   },
   async examine({ stackRef, plan, services, status, runtime, open }) {
     if (!hasFabric(plan)) return [];
-    const { examineLedgers } = await import("./examine-ledgers.js");
+    const { damagedLedgers, examineLedgers } = await import("./examine-ledgers.js");
     const { examineTrust } = await import("./examine-trust.js");
     const { readAllNodes } = await import("../../actions/fabric/ledger/stored-configs.js");
     const volumes = ledgerVolumes(plan);
@@ -76,7 +76,7 @@ const inspection: Inspectable = {
         .map((node) => examineNode(plan, node, runtime).catch(() => [])),
       reading.then((nodes) => examineLedgers(volumes, nodes, runtime, plan.networks.fabric)),
     ];
-    return (await Promise.all(found)).flat();
+    return [...(await Promise.all(found)).flat(), ...(await damagedLedgers(plan.stack, await reading))];
   },
   async drift({ networks: { fabric } }, status, outputs, running) {
     if (fabric && running.length === 0)
@@ -97,8 +97,12 @@ const backup: Backupable = {
   blockIn,
   savedBlockHash: async (...args) =>
     (await import("../../actions/fabric/ledger/saved-ledger.js")).savedBlockHash(...args),
-  verifySavedChains: async (files) =>
-    (await import("../../actions/fabric/ledger/saved-ledger.js")).verifySavedChains(files),
+  verifySavedChains: async (...args) =>
+    (await import("../../actions/fabric/ledger/saved-ledger.js")).verifySavedChains(...args),
+  async lostWrites(stackRef, plan, blocks) {
+    if (!hasFabric(plan)) return [];
+    return (await import("./private-data-gaps.js")).lostPrivateData(stackRef, plan, blocks);
+  },
   removedCas,
   revocations: {
     list(status) {

@@ -74,13 +74,42 @@ export async function examineLedgers(
   return [...ahead, ...outdated];
 }
 
+/** Reports the damage that earlier reads have met. A rebuild needs another node with that block. */
+export async function damagedLedgers(
+  stack: string,
+  { orderers, peers }: StoredNodes,
+): Promise<StatusFinding[]> {
+  const found: StatusFinding[] = [];
+  for (const { name: subject, ledgers } of [...orderers, ...peers])
+    for (const [channel, { damagedBlock }] of ledgers) {
+      if (damagedBlock === undefined) continue;
+      const copies = orderers.map((one) => one.ledgers.get(channel)?.ownBlock(damagedBlock));
+      const hasCopy = (await Promise.allSettled(copies)).some(
+        (one) => one.status === "fulfilled" && one.value,
+      );
+      const next = `npx consortium recover node ${subject} --with-data --stack ${stack}`;
+      const message = `block ${damagedBlock} of channel ${channel} is damaged`;
+      found.push(
+        hasCopy
+          ? { level: "bad", subject, message: `${message}; run ${next}`, next }
+          : { level: "warn", subject, message: `${message}, and none of the inspected orderers has it` },
+      );
+    }
+  return found;
+}
+
 /** Compares each peer with the one that has the most blocks. */
 async function compareValidations(channel: string, peers: readonly StoredNode[]): Promise<StatusFinding[]> {
   const [longest, ...others] = peers
     .flatMap(({ name, ledgers }): (PeerLedger & { last: number }) | [] => {
       const ledger = ledgers.get(channel);
       if (!ledger) return [];
-      return { name, last: ledger.height - 1, block: async (number) => (await ledger.block(number)).bytes() };
+      const block = async (number: number) => {
+        const own = await ledger.ownBlock(number);
+        if (!own) throw new Error(`block ${number} is damaged at ${name}`);
+        return own.bytes();
+      };
+      return { name, last: ledger.height - 1, block };
     })
     .sort((a, b) => b.last - a.last);
   if (!longest) return [];

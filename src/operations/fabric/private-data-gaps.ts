@@ -1,9 +1,22 @@
 import { asUser } from "../../actions/fabric/as-user.js";
+import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import { longestLedger, readAllNodes } from "../../actions/fabric/ledger/stored-configs.js";
+import type { Operations } from "../../actions/fabric/specs.js";
 import { targetsIn } from "../../actions/fabric/targets.js";
 import { missingPrivateData } from "../../protocols/fabric/blocks/private-data.js";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { logProgress } from "../../runtime/scope.js";
-import type { Gaps, StoredData } from "../../topology/fabric/health/quorums/unreplicated.js";
-import type { StackRef } from "../stack/stack-ref.js";
+import { withVolumes } from "../../runtime/volume.js";
+import { statusIn } from "../../state/status.js";
+import {
+  type Gaps,
+  lackedByAll,
+  type MissingWrite,
+  type StoredData,
+  storedCollections,
+} from "../../topology/fabric/health/quorums/unreplicated.js";
+import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
+import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { readOperations } from "./operations.js";
 
 /** Number of blocks between two lines of progress. */
@@ -15,19 +28,70 @@ export async function readGaps(
   peer: string,
   { channel, height }: StoredData,
 ): Promise<Gaps> {
-  const operations = await readOperations(stackRef);
+  const gaps = new Map<string, number>();
+  await readMissing(await readOperations(stackRef), { peer, channel, first: 0, height }, (write) =>
+    gaps.set(write.collection, write.block),
+  );
+  return gaps;
+}
+
+/** Names the valid transactions after these blocks whose private data no peer has, although one should. */
+export async function lostPrivateData(
+  stackRef: StackRef,
+  plan: PlanWithFabric,
+  blocks: readonly { readonly ledger: string; readonly number: number }[],
+): Promise<string[]> {
+  const { fabric } = plan.networks;
+  const [operations, state, { orderers, peers }] = await Promise.all([
+    readOperations(stackRef),
+    exportState(stackRef),
+    ConnectionPool.during((connections) =>
+      withVolumes(connections, "inspect", (open) => readAllNodes(ledgerVolumes(plan), open)),
+    ),
+  ]);
+  const status = statusIn(state);
+  const lines: string[] = [];
+  for (const { name: channel, peers: members } of fabric.channels) {
+    const saved = blocks.find(({ ledger }) => ledger === channel);
+    if (!saved) continue;
+    const height = longestLedger(channel, [...orderers, ...peers])?.height;
+    if (height === undefined) throw new Error(`no ledger of channel ${channel} can be read`);
+    const copies = members.map(async (peer) => {
+      const missing: MissingWrite[] = [];
+      const range = { peer, channel, first: saved.number + 1, height };
+      await readMissing(operations, range, (write) => missing.push(write));
+      return { missing, stored: storedCollections(fabric, status, range, { [peer]: { [channel]: height } }) };
+    });
+    for (const { block, id, collection } of lackedByAll(await Promise.all(copies)))
+      lines.push(`channel ${channel}, block ${block}: transaction ${id} (${collection})`);
+  }
+  return lines;
+}
+
+interface BlockRange {
+  readonly peer: string;
+  readonly channel: string;
+  readonly first: number;
+  readonly height: number;
+}
+
+/** Waits for the blocks that the peer lacks. @throws Error */
+async function readMissing(
+  operations: Operations,
+  { peer, channel, first, height }: BlockRange,
+  onMissing: (write: MissingWrite) => void,
+): Promise<void> {
+  if (first >= height) return;
   const owner = operations.organizations.find(({ peers }) => peers.some(({ name }) => name === peer));
   const organization = owner && { ...owner, peers: owner.peers.filter(({ name }) => name === peer) };
   const [target] = organization ? targetsIn(organization) : [];
   if (!organization || !target) throw new Error("the stack's outputs do not have that peer");
-  const gaps = new Map<string, number>();
   await asUser({ operations, deadlineSeconds: 60 }, organization, (client) =>
-    client.deliverWithPrivateData(target, channel, { first: 0, last: height - 1 }, (number, delivered) => {
-      if (number % progressBlocks === 0)
-        logProgress(`checking the private data of ${peer} in ${channel}: block ${number} of ${height}`);
-      for (const collection of missingPrivateData(delivered)) gaps.set(collection, number);
+    client.deliverWithPrivateData(target, channel, { first, last: height - 1 }, (block, delivered) => {
+      if (block % progressBlocks === 0)
+        logProgress(`checking the private data of ${peer} in ${channel}: block ${block} of ${height}`);
+      for (const write of missingPrivateData(delivered)) onMissing({ ...write, block });
       return "continue";
     }),
   );
-  return gaps;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { backup as backupSchema } from "../../config/backup-schema.js";
 import type { StackInput } from "../../config/schema.js";
-import { backupComplete, backupCredentials } from "../rules/backup.js";
+import { backupComplete, backupCredentials, backupRestDepth } from "../rules/backup.js";
 import { pathsOf } from "../rules/testing/stack.js";
 import { fabricPlanOf, referenceStack, withCouchdb } from "../testing/stack.js";
 import { planOf as wefePlanOf, wefeStack } from "../wefe/testing/stack.js";
@@ -34,6 +34,21 @@ test.each([
     expect(stages).toEqual([...peers, last]);
   },
 );
+
+test("one peer of each organisation is saved just before the ordering service", () => {
+  const plan = planOf("etcdraft");
+  const services = plan.services.flatMap((one) =>
+    one.name === "peer0.org1.example.com" ? [one, { ...one, name: "peer1.org1.example.com" }] : one,
+  );
+  const quorums = plan.quorums.map((quorum) => ({
+    ...quorum,
+    members: services.filter(({ name }) =>
+      quorum.members.some((one) => one.name === name.replace("peer1", "peer0")),
+    ),
+  }));
+  const owners = backupStages({ quorums, services }).map(({ services: [first] }) => first?.owner);
+  expect(owners.slice(0, 4)).toEqual(["Org5", "Org1", "Org5", "Org1"]);
+});
 
 test("each organisation's peers have their own repository", () => {
   const plan = planOf("etcdraft");
@@ -83,6 +98,14 @@ test.each([
 ])("$repository with $given has the errors $errors", ({ repository, given, cluster, errors }) => {
   const settings = { backup: { ...backupSchema.parse({ ...backup, repository }), ...given } };
   expect(pathsOf(backupCredentials, { ...settings, cluster: cluster as undefined })).toEqual(errors);
+});
+
+test.each([
+  { repository: "rest:https://backup.example.com:8000/ledger/prod", paths: ["backup.repository"] },
+  { repository: "rest:https://backup.example.com:8000/ledger-prod/", paths: [] },
+  { repository: "s3:https://backup.example.com/ledger/prod", paths: [] },
+])("the depth of $repository is reported at $paths", ({ repository, paths }) => {
+  expect(pathsOf(backupRestDepth, { backup: backupSchema.parse({ ...backup, repository }) })).toEqual(paths);
 });
 
 test("in a federation, the member is saved before the union, and the union before its chain", async () => {

@@ -7,6 +7,7 @@ import type { Plan } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { BackupMethod } from "./model/role-traits.js";
 import type { PlannedService, PlannedVolume } from "./model/service.js";
+import { groupedBy } from "./services-on.js";
 import { sidecarsOf } from "./sidecars.js";
 
 /** The image that runs restic on the servers. `restore --delete` needs restic 0.17. */
@@ -78,7 +79,25 @@ export function backupStages(plan: Pick<Plan, "quorums" | "services">): BackupSt
     const ofPhase = inStopOrder.findLastIndex(({ phase }) => phase === last.phase);
     return method === "with owner" && isNeeded ? ofPhase + 0.5 : inStopOrder.indexOf(last);
   };
-  return stages.toSorted((a, b) => rank(a) - rank(b)).map(({ method, services }) => ({ method, services }));
+  return withOwnersInTurn(
+    plan,
+    stages.toSorted((a, b) => rank(a) - rank(b)).map(({ method, services }) => ({ method, services })),
+  );
+}
+
+/**
+ * Reorders the nodes that fetch their blocks from another quorum, so that one of each owner comes last. Private data that
+ * an owner receives after its last node was saved is in no snapshot.
+ */
+function withOwnersInTurn(plan: Pick<Plan, "quorums">, stages: readonly BackupStage[]): BackupStage[] {
+  const followers = stages.filter(({ method, services: [first] }) => {
+    const quorum = first && quorumOfService(plan, first);
+    return method === "each member" && quorum && quorumRulesOf(quorum.kind).refillsExternally;
+  });
+  const owners = [...groupedBy(followers, ({ services }) => services[0]?.owner ?? "").values()];
+  const remaining = new Map(owners.flatMap((own) => own.map((one, at) => [one, own.length - at] as const)));
+  const queue = followers.toSorted((a, b) => (remaining.get(b) ?? 0) - (remaining.get(a) ?? 0));
+  return stages.map((stage) => (remaining.has(stage) && queue.shift()) || stage);
 }
 
 /** Whether a stage's services are stopped at the same time, which interrupts their clients. */

@@ -88,3 +88,22 @@ export const backupCredentials: Rule<Pick<LoadedSettings, "backup" | "cluster">>
     });
   },
 };
+
+/** It is valid for other servers of the protocol, and behind a proxy that removes a prefix. */
+export const backupRestDepth: Rule<Pick<LoadedSettings, "backup">> = {
+  id: "backup-rest-depth",
+  severity: "warning",
+  holds: "a `rest:` repository should have at most one directory, because the stack appends another",
+  source: "rest-server 0.14.0, handlers.go: MaxFolderDepth is 2",
+  check({ backup }, at) {
+    const [, server, path = ""] = /^(rest:\w+:\/\/[^/]+)(.*)/.exec(backup?.repository ?? "") ?? [];
+    const directories = path.split("/").filter(Boolean);
+    if (directories.length < 2) return [];
+    return at(["backup", "repository"], {
+      message: "rest-server answers 404 to a repository this deep",
+      found: `${server}${path}`,
+      allowed: "at most one directory",
+      remedy: `write ${server}/${directories.join("-")}`,
+    });
+  },
+};

@@ -16,7 +16,7 @@ import {
   bridgeSubnet,
   hostEntries,
 } from "./addresses.js";
-import { backupComplete, backupCredentials } from "./backup.js";
+import { backupComplete, backupCredentials, backupRestDepth } from "./backup.js";
 import { clusterRules, exposedService } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
 import {
@@ -47,6 +47,7 @@ const stackRules: readonly Rule<LoadedSettings>[] = [
   proxySecret,
   networkMissing,
   backupCredentials,
+  backupRestDepth,
   monitoringSettings,
   thresholdOrder,
 ];

@@ -84,6 +84,9 @@ export class FakeStack {
   /** The shared audit log. Undefined if no server can write it. */
   events: SharedEvent[] | undefined = [];
   quorumState: Partial<StoredQuorumState> = {};
+  /** How far each server's clock is ahead of the operator's. */
+  clocksAheadSeconds: number[] = [];
+  secretsProvider: object | undefined;
   /** Whether another operator holds the lease. */
   isLeased = false;
   /** What `status` finds. */
@@ -198,7 +201,13 @@ export class FakeStack {
     if (command === "config") return json({ objectValue: backup });
     if (subcommand === "output" && name in this.outputs) return json(this.outputs[name]);
     if (subcommand === "export")
-      return json({ deployment: { resources: this.resources, pending_operations: this.pendingOperations } });
+      return json({
+        deployment: {
+          resources: this.resources,
+          pending_operations: this.pendingOperations,
+          secrets_providers: this.secretsProvider,
+        },
+      });
     if (subcommand !== "import") return { code: 1, stdout: "", stderr: `no fake for ${args.join(" ")}` };
     const { resources } = JSON.parse(stdin).deployment;
     this.effects.record(`import ${readStoredJournal(resources).entries.at(-1)?.phase ?? "state"}`);
@@ -237,7 +246,10 @@ export class FakeStack {
         this.events.push(event);
       },
       signal: async () => {},
-      sampleClocks: () => [],
+      sampleClocks: () =>
+        this.clocksAheadSeconds.map(
+          async (aheadSeconds, at) => [`s${at}`, { aheadSeconds, uncertainSeconds: 0 }] as const,
+        ),
       readQuorumState: async () => ({
         kept: new Map(servers.map((server) => [server, { volumes: {}, accepted: [], ...this.quorumState }])),
         unreachable: new Map(),

@@ -36,6 +36,11 @@ export class FakeStorage {
   readonly previous = new Map<string, string>();
   /** The services whose snapshots have no blocks. */
   readonly junk = new Set<string>();
+  /** The services whose snapshots have a damaged old block. */
+  readonly brokenChains = new Set<string>();
+  /** The transactions whose private data the restored nodes lack. */
+  readonly lostWrites = vi.spyOn(fabricCommandHooks.backup, "lostWrites").mockResolvedValue([]);
+  resticVersion = "0.18.0";
   readonly staged = new Map<string, string>();
   /** Servers that ran the network, and that the stack file no longer has. */
   readonly formerServers: ProbedLocation[] = [];
@@ -83,6 +88,10 @@ export class FakeStorage {
       async ({ paths: [service = ""] }, ledger, number) =>
         this.junk.has(service) ? undefined : `hash-${ledger}-${number}`,
     );
+    vi.spyOn(fabricCommandHooks.backup, "verifySavedChains").mockImplementation(
+      async ({ paths: [service = ""] }) =>
+        this.brokenChains.has(service) ? ["channel trade: block 2 is missing or damaged"] : [],
+    );
     vi.spyOn(volumes, "withVolumes").mockImplementation((_connections, _access, work) =>
       work(
         async ({ name }) =>
@@ -101,6 +110,7 @@ export class FakeStorage {
   /** Runs restic on the operator's machine. */
   restic([command, ...args]: readonly string[], repository: string, cwd = ""): ProcessResult {
     const own = this.snapshots.filter((one) => one.repository === repository);
+    if (command === "version") return succeeded(`restic ${this.resticVersion} compiled with go1.24`);
     if (command === "snapshots") return succeeded(JSON.stringify(own));
     if (command === "ls")
       return succeeded(

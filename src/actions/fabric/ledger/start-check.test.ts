@@ -104,7 +104,7 @@ test("every block is found across several block files, even if blocks are large 
   const { write, shellOf } = storedNetwork([old], []);
   write("o0/chains/mychannel/blockfile_000001", blockFile(chain.slice(3, 8)));
   write("o0/chains/mychannel/blockfile_000002", blockFile(chain.slice(8)).subarray(0, -9));
-  const ledger = (await StoredLedger.openAll(shellOf("o0"), "chains")).get("mychannel");
+  const ledger = (await StoredLedger.openAll("o0", shellOf("o0"), "chains")).get("mychannel");
   expect(ledger?.height).toBe(15);
   for (const [number, block] of chain.slice(0, 15).entries())
     expect(Buffer.from((await ledger?.block(number))?.bytes() ?? []).equals(block.serializeBinary())).toBe(

@@ -1,64 +1,112 @@
 import { lastConfigIn, readBlock } from "../../../protocols/fabric/blocks/block.js";
 import {
-  blocksInFile,
   blocksInTail,
   firstNumberIn,
+  type ParsedBlocks,
+  parseBlockFile,
   type StoredBlock,
 } from "../../../protocols/fabric/blocks/block-file.js";
 import { limits } from "../../../runtime/limits.js";
+import { logWarning } from "../../../runtime/scope.js";
 import { quote } from "../../../runtime/ssh/quote.js";
 import type { VolumeShell } from "../../../runtime/volume.js";
 
 /** The sizes to try, in order, when reading the end of a block file. The last size covers a whole file. */
 const tailBytes = [64 * 1024, 2 * 1024 ** 2, 16 * 1024 ** 2, 128 * 1024 ** 2];
 
+/** Where a ledger is. */
+interface LedgerSource {
+  readonly node: string;
+  readonly channel: string;
+  readonly shell: VolumeShell;
+  readonly files: readonly string[];
+}
+
 /** One channel's blocks, read from a node's block files. Reading needs no identity and works on a stopped node. */
 export class StoredLedger {
-  readonly #shell: VolumeShell;
-  readonly #files: readonly string[];
-  readonly #newest: readonly StoredBlock[];
+  readonly #source: LedgerSource;
+  readonly #newest: ReadonlyMap<number, StoredBlock>;
+  /** The last read of older blocks, from a number to the end of its file. */
+  #older = { file: "", from: 0, blocks: new Map<number, StoredBlock>() };
   /** Number of blocks at the time of opening. */
   readonly height: number;
+  /** The other nodes' ledgers of the channel, which replace damaged blocks. */
+  copies: readonly StoredLedger[] = [];
+  /** The first damaged block that a read has met. Most blocks are never read. */
+  damagedBlock: number | undefined;
 
-  private constructor(shell: VolumeShell, files: readonly string[], newest: readonly StoredBlock[]) {
-    this.#shell = shell;
-    this.#files = files;
-    this.#newest = newest;
+  private constructor(source: LedgerSource, newest: readonly StoredBlock[]) {
+    this.#source = source;
+    this.#newest = this.#index(newest);
     this.height = (newest.at(-1)?.number ?? -1) + 1;
   }
 
-  /** Opens all non-empty ledgers, by channel. @param directory holds one directory per channel */
-  static async openAll(shell: VolumeShell, directory: string): Promise<Map<string, StoredLedger>> {
+  /** Opens a node's non-empty ledgers, by channel. @param directory holds one directory per channel */
+  static async openAll(
+    node: string,
+    shell: VolumeShell,
+    directory: string,
+  ): Promise<Map<string, StoredLedger>> {
     const listed = await shell(`[ ! -d ${directory} ] || find ${directory} -name 'blockfile_*' | sort`);
     const found = [...String(listed).matchAll(/^.*\/([a-z][a-z0-9.-]*)\/blockfile_\d+$/gm)];
     const ledgers = new Map<string, StoredLedger>();
     for (const channel of new Set(found.map(([, name = ""]) => name))) {
-      const files = found.flatMap(([file, name]) => (name === channel ? file : []));
+      const all = found.flatMap(([file, name]) => (name === channel ? file : []));
       // The last file may hold no complete block yet.
-      for (const file of files.slice(-2).reverse()) {
-        const newest = await readTail(shell, file, Number.POSITIVE_INFINITY);
+      for (const file of all.slice(-2).reverse()) {
+        const { blocks: newest, hasDamagedEnd } = await readTail(shell, file, Number.POSITIVE_INFINITY);
+        if (hasDamagedEnd) throw new Error(`the last blocks of channel ${channel} are damaged`);
         if (newest.length === 0) continue;
-        ledgers.set(channel, new StoredLedger(shell, files.slice(0, files.indexOf(file) + 1), newest));
+        const files = all.slice(0, all.indexOf(file) + 1);
+        ledgers.set(channel, new StoredLedger({ node, channel, shell, files }, newest));
         break;
       }
     }
     return ledgers;
   }
 
-  /** @throws Error when the files do not hold this block */
+  /** Returns a block with this node's own metadata, or undefined if it is missing or damaged. */
+  async ownBlock(number: number): Promise<StoredBlock | undefined> {
+    if (number >= this.height || this.#newest.has(number)) return this.#newest.get(number);
+    if (this.#older.blocks.has(number)) return this.#older.blocks.get(number);
+    const file = await this.#fileOf(number);
+    if (file !== this.#older.file || number < this.#older.from) {
+      const { blocks } = await readTail(this.#source.shell, file, number);
+      this.#older = { file, from: number, blocks: this.#index(blocks) };
+    }
+    if (!this.#older.blocks.has(number)) this.#reportDamage(number);
+    return this.#older.blocks.get(number);
+  }
+
+  /** Returns a block, from another node if it is damaged here. @throws Error if no node has it */
   async block(number: number): Promise<StoredBlock> {
-    const among = (blocks: readonly StoredBlock[]) => blocks.find((block) => block.number === number);
-    const found =
-      among(this.#newest) ?? among(await readTail(this.#shell, await this.#fileOf(number), number));
-    if (!found) throw new Error(`block ${number} is not in the block files`);
-    return found;
+    const { node, channel } = this.#source;
+    if (number >= this.height) throw new Error(`block ${number} is not in the block files`);
+    const own = await this.ownBlock(number);
+    if (own) return own;
+    for (const copy of this.copies) {
+      const found = await copy.ownBlock(number).catch(() => undefined);
+      // The other node may have another chain, or may lie.
+      if (found && found.hash() === (await this.block(number + 1)).previousHash) return found;
+    }
+    throw new Error(`block ${number} of channel ${channel} is damaged at ${node}, and no other node has it`);
   }
 
   /** Yields the blocks from this number on, and reads one file at a time. */
   async *blocksFrom(first: number): AsyncGenerator<StoredBlock> {
-    if (first >= this.height) return;
-    for (const file of this.#files.slice(this.#files.indexOf(await this.#fileOf(first))))
-      yield* (await readTail(this.#shell, file, first)).filter(({ number }) => number >= first);
+    for (let number = first; number < this.height; number += 1) yield await this.block(number);
+  }
+
+  #index(blocks: readonly StoredBlock[]): Map<number, StoredBlock> {
+    const beforeGap = blocks.find(({ number }, at) => (blocks[at + 1]?.number ?? number + 1) !== number + 1);
+    if (beforeGap) this.#reportDamage(beforeGap.number + 1);
+    return new Map(blocks.map((block) => [block.number, block]));
+  }
+
+  #reportDamage(number: number): void {
+    if (this.damagedBlock !== undefined) return;
+    this.damagedBlock = number;
+    logWarning(`${this.#source.node}: block ${number} of channel ${this.#source.channel} is damaged`);
   }
 
   /** Returns the hash of a block's header, in hex. */
@@ -72,22 +120,22 @@ export class StoredLedger {
   }
 
   async #fileOf(number: number): Promise<string> {
-    let files = this.#files;
+    let { files } = this.#source;
     while (files.length > 1) {
       const middle = files.length >> 1;
-      const first = firstNumberIn(await this.#shell(`head -c 20 ${quote(files[middle] ?? "")}`));
+      const first = firstNumberIn(await this.#source.shell(`head -c 20 ${quote(files[middle] ?? "")}`));
       files = first <= number ? files.slice(middle) : files.slice(0, middle);
     }
     return files[0] ?? "";
   }
 }
 
-async function readTail(shell: VolumeShell, file: string, from: number): Promise<StoredBlock[]> {
+async function readTail(shell: VolumeShell, file: string, from: number): Promise<ParsedBlocks> {
   for (const bytes of tailBytes) {
     const tail = await shell(`tail -c ${bytes} ${quote(file)}`);
-    if (tail.length < bytes) return blocksInFile(tail);
+    if (tail.length < bytes) return parseBlockFile(tail);
     const blocks = blocksInTail(tail);
-    if (blocks[0] && blocks[0].number <= from) return blocks;
+    if (blocks[0] && blocks[0].number <= from) return { blocks };
   }
   throw new Error(`${file} is too large for a block file`);
 }

@@ -22,13 +22,13 @@ const chainsDirectory = { orderer: "chains", peer: "ledgersData/chains/chains" }
  * Reads the nodes' ledgers in parallel. Never throws. Read the peers before the orderers: otherwise, blocks that are
  * committed between the two reads make the peers appear to be ahead.
  */
-export function readNodes(
+export async function readNodes(
   role: keyof typeof chainsDirectory,
   volumes: readonly ServiceVolume[],
   open: OpenVolume,
 ): Promise<StoredNode[]> {
-  return Promise.all(
-    volumes.map(async (volume) => {
+  const nodes = await Promise.all(
+    volumes.map(async (volume): Promise<StoredNode> => {
       const { name } = volume;
       let shell: VolumeShell | undefined;
       try {
@@ -36,13 +36,18 @@ export function readNodes(
         return {
           name,
           shell,
-          ledgers: shell ? await StoredLedger.openAll(shell, chainsDirectory[role]) : new Map(),
+          ledgers: shell ? await StoredLedger.openAll(name, shell, chainsDirectory[role]) : new Map(),
         };
       } catch (error) {
         return { name, shell, ledgers: new Map(), problem: shortReason(error) };
       }
     }),
   );
+  for (const [channel, ledger] of nodes.flatMap(({ ledgers }) => [...ledgers]))
+    ledger.copies = nodes
+      .flatMap(({ ledgers }) => ledgers.get(channel) ?? [])
+      .filter((one) => one !== ledger);
+  return nodes;
 }
 
 /** Checks whether a file or directory exists in a node's volume. */

@@ -95,6 +95,14 @@ export function blockFile(blocks: readonly common.Block[]): Buffer {
   return Buffer.concat(records.map((parts) => field(Buffer.concat(parts))));
 }
 
+/** Returns a block file in which 8 bytes of each of these blocks' transactions are overwritten. */
+export function damagedFile(blocks: readonly common.Block[], ...numbers: number[]): Buffer {
+  const file = blockFile(blocks);
+  for (const block of blocks.filter((one) => numbers.includes(one.getHeader()?.getNumber() ?? 0)))
+    file.write("damaged!", file.indexOf(block.getData()?.getDataList_asU8()[0] ?? "") + 50);
+  return file;
+}
+
 /** A node's blocks, or `lost` if the node has no volume, or `unreachable` if its server is down. */
 export type Stored = readonly common.Block[] | "lost" | "unreachable";
 

@@ -79,14 +79,24 @@ function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end:
   }
 }
 
-/** Parses a block file. Like Fabric, skips a partly written last block. @throws Error if the file is corrupt */
-export function blocksInFile(file: Buffer): StoredBlock[] {
+/** The sound blocks of a block file, or of its tail. */
+export interface ParsedBlocks {
+  readonly blocks: readonly StoredBlock[];
+  /** Set if damage follows the last of them, so that more blocks may have been written. */
+  readonly hasDamagedEnd?: boolean;
+}
+
+/**
+ * Parses a block file. Like Fabric, skips a partly written last block. Omits the blocks from the first damaged one to the
+ * last, because a record between them could be part of a transaction.
+ */
+export function parseBlockFile(file: Buffer): ParsedBlocks {
   const { blocks, end } = readRecords(file, 0);
+  const later = blocksInTail(file.subarray(end));
+  if ((later[0]?.number ?? -1) > (blocks.at(-1)?.number ?? -1)) return { blocks: [...blocks, ...later] };
   const rest = new Cursor(file, end);
   const length = rest.varint();
-  if (length > 0 && length + rest.offset < file.length)
-    throw new Error(`a block file is corrupt at byte ${end}`);
-  return blocks;
+  return { blocks, hasDamagedEnd: length > 0 && length + rest.offset < file.length };
 }
 
 /** Returns the complete blocks in the tail of a block file, or none if the file ends with a partial block. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { emptyStatus } from "../../../../state/status.js";
 import type { HeightsByService } from "../../../health/heights.js";
 import type { FabricPlan } from "../../plan/types.js";
-import { isComplete, storedData } from "./unreplicated.js";
+import { isComplete, lackedByAll, storedData } from "./unreplicated.js";
 
 const plan = (policy: string) =>
   ({
@@ -65,4 +65,19 @@ test.each([
 ])("at height 10, a peer that lacks $gap in block 5 has all of $collection: $complete", (row) => {
   const data = { description: "", channel: "ch", collection: row.collection, replicas: [], height: 10 };
   expect(isComplete(data, new Map([[row.gap, 5]]))).toBe(row.complete);
+});
+
+test.each([
+  { given: "no peer has it", collection: "cc/prices", lacking: 3, isLost: true },
+  { given: "one peer has it", collection: "cc/prices", lacking: 2, isLost: false },
+  { given: "it is in an implicit collection", collection: "cc/_implicit_org_B", lacking: 3, isLost: true },
+  { given: "it is a partner's", collection: "cc/_implicit_org_C", lacking: 3, isLost: false },
+  { given: "it is an approval", collection: "_lifecycle/_implicit_org_A", lacking: 3, isLost: false },
+])("if $given, a private write is lost: $isLost", ({ collection, lacking, isLost }) => {
+  const write = { block: 8, id: "5f3a", collection };
+  const peers = ["p0.a.com", "p0.b.com", "p1.a.com"].map((peer, index) => ({
+    stored: storedData(plan("OR('A.member')"), emptyStatus, peer, { orderer0: { ch: 10 } }),
+    missing: index < lacking ? [write] : [],
+  }));
+  expect(lackedByAll(peers)).toEqual(isLost ? [write] : []);
 });

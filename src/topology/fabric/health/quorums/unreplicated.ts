@@ -98,6 +98,30 @@ export function isComplete({ collection, height }: StoredData, gaps: Gaps): bool
   });
 }
 
+/** A valid transaction's write to a collection, which a peer has delivered without its data. */
+export interface MissingWrite {
+  readonly block: number;
+  /** The transaction's ID. */
+  readonly id: string;
+  /** `CHAINCODE/COLLECTION`. */
+  readonly collection: string;
+}
+
+/** Returns the writes that every peer lacks, although one of them stores that collection, and they have not expired. */
+export function lackedByAll(
+  peers: readonly { readonly stored: readonly StoredData[]; readonly missing: readonly MissingWrite[] }[],
+): MissingWrite[] {
+  const keyOf = ({ id, collection }: MissingWrite) => `${id} ${collection}`;
+  const lacked = peers.map(({ missing }) => new Set(missing.map(keyOf)));
+  // Without a collection, nothing is known of the peer's organisation.
+  const stored = peers.flatMap((one) => one.stored).filter(({ collection }) => collection);
+  return (peers[0]?.missing ?? []).filter(
+    (write) =>
+      lacked.every((keys) => keys.has(keyOf(write))) &&
+      stored.some((data) => !isComplete(data, new Map([[write.collection, write.block]]))),
+  );
+}
+
 /** Returns the data that a peer could get back only from other peers. Blocks come from an orderer. */
 export function storedData(
   fabric: FabricPlan,
