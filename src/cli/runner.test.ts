@@ -144,7 +144,13 @@ function writeStack(stack: StackInput): void {
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "runner-"));
   writeStack(referenceStack());
-  stubs.pulumi = { operations, export: {}, preview: {}, whoami: { url: "https://api.example.com" } };
+  stubs.pulumi = {
+    operations,
+    export: {},
+    preview: {},
+    version: {},
+    whoami: { url: "https://api.example.com" },
+  };
   stubs.volumes = ["dev-kafka1-data"];
   stubs.resources = [];
   stubs.healthy = false;

@@ -21,6 +21,7 @@ test("exactly these warnings can be accepted", () => {
   expect(warnings.sort()).toEqual([
     "accept-unused",
     "anchor-missing",
+    "backup-rest-depth",
     "batch-pair",
     "channel-redundancy",
     "collection-without-peer",
