@@ -273,3 +273,20 @@ test.each([
   const chaincodes = plan.networks.fabric.channels.flatMap((one) => one.chaincodes);
   expect(chaincodes.map((one) => spareOrganization(one, channelsOf(plan), plan.services))).toEqual([spare]);
 });
+
+test.each([
+  { frozen: "o0", state: "unavailable" },
+  { frozen: "o1", state: "available" },
+])("if o0 leads and the disk of $frozen is frozen, the channel is $state", ({ frozen, state }) => {
+  const names = ["o0", "o1", "o2"];
+  const responseOf = (name: string) => ({
+    ...(name === frozen ? states.frozen : up),
+    consents: { ch: { hasSeenLeader: true, size: 3, active: 3, leads: name === "o0" } },
+  });
+  const health = {
+    rules: raftRules,
+    members: Object.fromEntries(names.map((one) => [one, responseOf(one)])),
+  };
+  const quorums = [{ name: "orderers", quorum: { members: names.map((name) => ({ name })) }, health }];
+  expect(availabilityOf(channelOf("majority"), { quorums } as never).state).toBe(state);
+});

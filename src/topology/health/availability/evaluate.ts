@@ -124,7 +124,9 @@ function orderingProblems(channel: Channel, observed: ChannelObservation) {
       if (isUnconfirmed(quorum, health))
         return { isKnown: false, reason: `the quorum of ${name} cannot be confirmed` };
       const { failures = 0 } = health.rules.tolerance?.(quorum, health, channel.name) ?? {};
-      return failures >= 0 ? [] : { isKnown: true, reason: `the quorum of ${name} is lost` };
+      const reason =
+        failures < 0 ? `the quorum of ${name} is lost` : health.rules.orderingFault?.(channel.name, health);
+      return reason === undefined ? [] : { isKnown: true, reason };
     });
 }
 

@@ -163,6 +163,8 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
    * @param channel the only channel to consider. Default: all
    */
   tolerance?(quorum: Quorum, health: Health<A>, channel?: string): Tolerance;
+  /** Returns why a channel loses transactions although its quorum holds. */
+  orderingFault?(channel: string, health: Health<A>): string | undefined;
   /** Returns why a live member does not serve a channel. */
   channelFault?(member: Member, channel: string, health: Health<A>): Fault | undefined;
   /** Returns why a live member does not serve a smart contract. */

@@ -29,6 +29,7 @@ export function consenterRules<View extends ChannelView>(
     | "afterLoss"
     | "reconnectMs"
     | "lossWithout"
+    | "orderingFault"
     | "idle"
     | "degraded"
     | "recovery"

@@ -169,6 +169,14 @@ export const raftRules = consenterRules<ConsenterView>(
         ? { failures: 0, reason: "none of the stack's orderers reports a channel" }
         : planned;
     },
+    // It acknowledges transactions and never proposes them, also after another consenter has replaced it.
+    orderingFault(channel, { members }) {
+      const [name] =
+        Object.entries(members).find(([, one]) => one.writeFailure && one.consents?.[channel]?.leads) ?? [];
+      return (
+        name && `${name} acts as its leader and cannot write, so the transactions that it accepts are lost`
+      );
+    },
     lossWithout(unreachable, walk) {
       // The stack's own orderers need no majority among themselves if others vote too.
       if (walk.quorum.shared) {
