@@ -38,6 +38,7 @@ import {
   nameLength,
   nameReserved,
 } from "./names.js";
+import { peerServiceDisabled } from "./needed-services.js";
 import { bftQuorum, consensusVersion, consenterSurplus, ordererCount, ordererNames } from "./orderers.js";
 import { pairedOverrides } from "./paired-settings.js";
 import { invitationUsable, partnerRules } from "./partners.js";
@@ -130,6 +131,7 @@ export const fabricRules: NetworkRules = {
     signerWithoutRotation,
     sourcePrivateFile,
     chaincodeCheck,
+    peerServiceDisabled,
   ],
   settings(settings: LoadedSettings): Finding[] {
     const { fabric } = settings;
