@@ -83,6 +83,9 @@ export const callOf = (channel: string, chaincode: string, call: Call): Chaincod
   ...call,
 });
 
+/** Returns a chaincode's response as text. */
+export const textOf = ({ payload }: { readonly payload: Buffer }) => payload.toString().trimEnd();
+
 /** Queries a chaincode. Retries while the peer or the chaincode server is unavailable. */
 export function queryChaincodeWithRetry(
   client: OrganizationClient,
@@ -99,7 +102,7 @@ export function queryChaincodeWithRetry(
   const { name } = target.node;
   return pollUntil(client.deadline, `${call.chaincode} on ${name}`, async (): Promise<Attempt<string>> => {
     const response = await client.query(target, call);
-    if ("payload" in response) return { done: response.payload.toString().trimEnd() };
+    if ("payload" in response) return { done: textOf(response) };
     if (waitFor.includes(response.failure))
       return { observed: `${response.reason} (${client.logsHint(target.node)})` };
     throw client.error(`calling ${call.function} of ${call.chaincode} on ${name}`, response.reason);

@@ -15,6 +15,7 @@ test.each<{ other: PeerReading; status: number; message: string }>([
   { other: reading, status: 0, message: "all 2 peers agree" },
   { other: { ...reading, height: 9 }, status: 0, message: "all 2 peers agree" },
   { other: { ...reading, hash: "1e" }, status: 1, message: "agree: block 7 has different hashes." },
+  { other: { ...reading, responses: {}, denied: ["mycc"] }, status: 0, message: "not checked: mycc on b" },
   { other: behind, status: 1, message: "agree: block 7 is missing on b." },
   {
     other: { ...reading, responses: { mycc: "9" } },

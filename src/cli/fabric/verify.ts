@@ -138,12 +138,13 @@ function submitTest(caller: Caller, test: TestTransaction, seconds: number) {
 function differences({ block, readings, disagreement }: ChannelReport): string[] {
   const current = readings.filter(({ hash }) => hash !== undefined);
   const behind = readings.filter(({ hash }) => hash === undefined).map(({ peer }) => peer);
-  const differ = (read: (reading: PeerReading) => unknown) => new Set(current.map(read)).size > 1;
+  const differ = (read: (reading: PeerReading) => string | undefined) =>
+    new Set(current.flatMap((one) => read(one) ?? [])).size > 1;
   return [
     ...(differ(({ hash }) => hash) ? [`block ${block} has different hashes`] : []),
     ...(disagreement ? [disagreement] : []),
     ...(behind.length > 0 ? [`block ${block} is missing on ${behind.join(", ")}`] : []),
-    ...Object.keys(current[0]?.responses ?? {})
+    ...[...new Set(current.flatMap(({ responses }) => Object.keys(responses)))]
       .filter((name) => differ(({ responses }) => responses[name]))
       .map((name) => `the check of ${name} has different responses`),
   ];
@@ -170,6 +171,9 @@ export function channelsVerdict(stack: string, channels: readonly ChannelReport[
           ...checked.map((name) => shortened(responses[name])),
         ]),
       ]),
+      readings.flatMap(({ peer, denied = [] }) =>
+        denied.map((name) => `not checked: ${name} on ${peer}, because a policy or an ACL denies the call`),
+      ),
       problems.length === 0
         ? `all ${readings.length} peers agree`
         : `the peers do not agree: ${problems.join("; ")}. For details, run: npx consortium status --stack ${stack}`,

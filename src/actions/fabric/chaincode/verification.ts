@@ -2,8 +2,8 @@ import { readBlock } from "../../../protocols/fabric/blocks/index.js";
 import { firstDisagreement, type PeerLedger, validationOf } from "../../../protocols/fabric/validation.js";
 import { poll } from "../../../runtime/poll.js";
 import { asUser, type Session } from "../as-user.js";
-import type { OrganizationClient } from "../organization-client.js";
-import { callOf, payloadOf, queryChaincodeWithRetry, queryPeerHeight, systemCall } from "../peers.js";
+import { isDenied, type OrganizationClient } from "../organization-client.js";
+import { callOf, payloadOf, queryChaincodeWithRetry, queryPeerHeight, systemCall, textOf } from "../peers.js";
 import type { OperatedChannel, OperatedOrganization } from "../specs.js";
 import { type Target, targetsIn } from "../targets.js";
 
@@ -18,6 +18,8 @@ export interface PeerReading {
   readonly validation?: string;
   /** The response to each chaincode's `check`, by chaincode. */
   readonly responses: Readonly<Record<string, string>>;
+  /** The chaincodes whose `check` a policy or an ACL denies to the organisation's user. */
+  readonly denied?: readonly string[];
 }
 
 /** The state of a channel's peers. */
@@ -52,7 +54,9 @@ export function readChannel(
     const block = Math.max(...(await heights())) - 1;
     for (let attempt = 1; ; attempt += 1) {
       const readings = await Promise.all(peers.map((one) => readPeer(one, channel, block)));
-      const differ = new Set(readings.map(({ responses }) => JSON.stringify(responses))).size > 1;
+      const differ = channel.chaincodes.some(
+        ({ name }) => new Set(readings.flatMap(({ responses }) => responses[name] ?? [])).size > 1,
+      );
       // Responses are comparable only if all peers stayed at one height.
       const moved =
         differ && new Set([...readings.map(({ height }) => height), ...(await heights())]).size > 1;
@@ -93,11 +97,18 @@ async function readPeer(peer: Connected, channel: OperatedChannel, block: number
   const reading = { organization: client.adminContext.organization.name, peer: target.node.name, height };
   if (height <= block || height === 0) return { ...reading, responses: {} };
   const responses: Record<string, string> = {};
-  for (const { name, check } of channel.chaincodes)
-    if (check)
-      responses[name] = await queryChaincodeWithRetry(client, target, callOf(channel.name, name, check));
+  const denied: string[] = [];
+  for (const { name, check } of channel.chaincodes) {
+    if (!check) continue;
+    const call = callOf(channel.name, name, check);
+    const first = await client.query(target, call);
+    if (isDenied(first)) denied.push(name);
+    else
+      responses[name] =
+        "payload" in first ? textOf(first) : await queryChaincodeWithRetry(client, target, call);
+  }
   const bytes = await ledgerOf(peer, channel.name).block(block);
-  return { ...reading, hash: readBlock(bytes).hash, validation: validationOf(bytes), responses };
+  return { ...reading, hash: readBlock(bytes).hash, validation: validationOf(bytes), responses, denied };
 }
 
 function ledgerOf({ client, target }: Connected, channel: string): PeerLedger {
