@@ -59,7 +59,7 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
     const required = declared.requiresStackName === true;
     const help = `stack name${required ? " (required)" : " (default: the selected Pulumi stack)"}`;
     command
-      .addOption(new Option("--stack <name>", help).makeOptionMandatory(required))
+      .addOption(new Option("-s, --stack <name>", help).makeOptionMandatory(required))
       .option("--config-file <file>", "stack file, as for pulumi (default: Pulumi.<stack>.yaml)")
       .option("--cwd <dir>", "look for the Pulumi project here; other paths are not affected");
   }

@@ -153,7 +153,7 @@ export function readTeardown(state: State): TeardownSpec | undefined {
 
 /** Returns the namespace that the stack has claimed, if it runs on Kubernetes. */
 export function readNamespace(state: State) {
-  type Spec = Pick<TeardownSpec, "data"> & { readonly cluster: ClusterTarget };
+  type Spec = Pick<TeardownSpec, "stack" | "data"> & { readonly cluster: ClusterTarget };
   return readCommands<Spec>(state, "leave-namespace", z.object({ cluster: z.object({}) }))[0];
 }
 

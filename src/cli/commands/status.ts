@@ -1,9 +1,6 @@
-import { StateLockedError } from "../../operations/errors.js";
 import { collectStatus } from "../../operations/inspect/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../../operations/selection.js";
 import { loadDeployedPlan, withSharedState } from "../../operations/stack/stack-ref.js";
-import { logWarning } from "../../runtime/scope.js";
-import { hasPendingOperations } from "../../state/export.js";
 import { statusIn } from "../../state/status.js";
 import type { StatusReport } from "../../topology/health/status/report.js";
 import type { CliCommand } from "../command.js";
@@ -58,7 +55,6 @@ export const status: CliCommand = {
     const plan = await loadDeployedPlan(stackRef);
     const report = await collectStatus(stackRef, plan, selectServices(plan, patterns));
     const state = await stackRef.state?.catch(() => undefined);
-    if (state && hasPendingOperations(state)) logWarning(new StateLockedError().message);
     const isUndeployed =
       state && statusIn(state).resources.size === 0 && report.services.every((one) => one.state === "absent");
     const text = isUndeployed

@@ -149,3 +149,10 @@ dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: npx
   );
   expect([hibernated, worse, { ...hibernated, healthy: true }].map(exitStatusOf)).toEqual([3, 1, 0]);
 });
+
+test("during an update, the advice is to wait", () => {
+  const updating = { ...report, next: ["npx consortium recover update"], isUpdating: true } as const;
+  expect(statusText(updating)).toContain(
+    "Next: wait for the update that is running. Only if it was killed, run npx consortium recover update",
+  );
+});

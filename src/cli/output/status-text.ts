@@ -8,6 +8,9 @@ import { byName } from "../../topology/plan/names.js";
 
 /** Formats the report as text: services, quorums, ledgers, disks, certificates, then findings. */
 export function statusText(report: StatusReport, paint: Paint = plain): string {
+  const condition = report.isUpdating
+    ? "wait for the update that is running. Only if it was killed, run "
+    : "";
   const blocks = [
     services(report, paint),
     [...networkStatusRules.flatMap(({ lines }) => lines(report)), ...certificates(report.certificates)].map(
@@ -23,7 +26,9 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
       `  action: ${action}`,
     ]),
     report.skippedChecks.map((what) => sanitize(`not shown: ${what}`)),
-    (report.hibernated ? [] : (report.next ?? [])).slice(0, 1).map((command) => sanitize(`Next: ${command}`)),
+    (report.hibernated ? [] : (report.next ?? []))
+      .slice(0, 1)
+      .map((command) => sanitize(`Next: ${condition}${command}`)),
     [verdict(report, paint)],
   ];
   return `${blocks

@@ -10,7 +10,7 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { outputsOf, type StateExport } from "../../state/export.js";
+import { hasPendingOperations, outputsOf, type StateExport } from "../../state/export.js";
 import { isDeclarative } from "../../state/phases.js";
 import { emptyStatus, statusIn } from "../../state/status.js";
 import { channelsOf } from "../../topology/health/availability/channels.js";
@@ -112,7 +112,8 @@ export function collectStatus(
       report,
       unfinished,
     );
-    return { ...report, unfinished, next };
+    const isUpdating = await state.then((known) => known && hasPendingOperations(known));
+    return { ...report, unfinished, next, ...(isUpdating && { isUpdating }) };
   }, failFast);
 }
 

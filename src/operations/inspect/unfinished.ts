@@ -119,7 +119,7 @@ export async function recommendedCommands(
   // A backup repairs nothing, so it must not look like the next step during a fault.
   const isOnlyBackupDue =
     findings.some(({ alarm }) => alarm === "backup-overdue") &&
-    findings.every(({ alarm, level }) => alarm === "backup-overdue" || level !== "bad");
+    findings.every(({ alarm, level }) => alarm === "backup-overdue" || level === "warn");
   const isAccepting =
     findings.some(({ alarm }) => alarm === "revocation-not-in-force") &&
     rebuilds.length + missing.length === 0;

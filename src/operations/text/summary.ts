@@ -1,3 +1,4 @@
+import { isUnknownAddress } from "../../protocols/formats/ipv4.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { reservedMiB } from "../../topology/plan/needs.js";
 import { sizeText } from "./size.js";
@@ -18,7 +19,7 @@ export function serverSummary(plan: Plan): string {
     .filter(({ services }) => services.length > 0)
     .map(({ server, services }) => [
       server.name,
-      server.address,
+      isUnknownAddress(server.address) ? "unknown" : server.address,
       usage(String, server.needs.cpus, server.cpus),
       usage(mibText, server.needs.memoryMiB + reservedMiB(plan, server.name), server.memoryMiB),
       usage(mibText, server.needs.diskMiB, server.diskMiB),

@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import { loadStack } from "../../config/load.js";
 import { emptyStatus, type Status } from "../../state/status.js";
 import type { StoredResource } from "../../state/testing.js";
-import { storedAction, storedResource, storedStatus } from "../../state/testing.js";
+import { storedAction, storedCommand, storedResource, storedStatus } from "../../state/testing.js";
 import { fabricRefusals, plannedFacts } from "../fabric/changes/history/refusals.js";
 import { deployedFabric } from "../fabric/state/status.js";
 import { checkStack } from "../rules/check.js";
 import { bigServer, stackWith } from "../rules/testing/stack.js";
 import { fabricPlanOf } from "../testing/stack.js";
 import { fixturePackage, wefeStack } from "../wefe/testing/stack.js";
-import { deployedIdentities, plannedIdentities, servingBuilds } from "./deployed.js";
+import { checkChanges, deployedIdentities, plannedIdentities, servingBuilds } from "./deployed.js";
 import { identityChanges } from "./identities.js";
 
 const packages = { wefe: await fixturePackage() };
@@ -307,4 +307,15 @@ test("commands use the approved build, regardless of the archive", () => {
   ];
   expect(servingBuilds({ cc: "next" }, storedStatus(state))).toEqual({ cc: "good" });
   expect(servingBuilds({ cc: "next" }, emptyStatus)).toEqual({ cc: "next" });
+});
+
+test.each([
+  storedCommand("teardown", { stack: "prod", servers: [] }),
+  storedCommand("leave-namespace", { stack: "prod", cluster: {} }),
+])("a renamed stack gets one error, with its deployed name", (resource) => {
+  const { settings, plan } = edited(raft, "", "");
+  const { findings } = checkChanges(settings, plan, storedStatus([resource]), new Date());
+  expect(findings.map(({ remedy }) => remedy)).toEqual([
+    expect.stringContaining("pulumi stack rename prod."),
+  ]);
 });

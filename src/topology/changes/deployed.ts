@@ -19,6 +19,7 @@ import type { GenesisHistory } from "./genesis-settings.js";
 import { currentGenesisSettings } from "./genesis-settings.js";
 import {
   identityChanges,
+  identityRule,
   inRestore,
   memberTrait,
   type PlannedIdentity,
@@ -29,6 +30,21 @@ import {
 type ImageIds = Readonly<Record<string, string>>;
 
 const histories = networkTypes.flatMap(({ key, history }) => (history ? { key, ...history } : []));
+
+/** After `pulumi stack rename`, every other check would report its own symptom. */
+function renamedStack({ stack }: Plan, { teardown, namespace }: Status): Finding | undefined {
+  const deployed = (teardown ?? namespace)?.stack;
+  if (deployed === undefined || deployed === stack) return undefined;
+  return {
+    path: "stack",
+    rule: identityRule.id,
+    severity: identityRule.severity,
+    message: "a deployed stack cannot be renamed, because its containers and volumes have its name",
+    found: stack,
+    allowed: deployed,
+    remedy: `run pulumi stack rename ${deployed}. With Consortium.create, you can instead pass the option stack: "${deployed}"`,
+  };
+}
 
 /**
  * Validates a plan against the status before an update, and adds the networks' history to it. Stops after the first stage
@@ -41,6 +57,8 @@ export function checkChanges(
   status: Status,
   now: Date,
 ): CheckedUpdate {
+  const renamed = renamedStack(planned, status);
+  if (renamed) return { plan: planned, findings: [renamed] };
   const identities = plannedIdentities(settings, planned);
   const findings = identityChanges(
     deployedIdentities(status),

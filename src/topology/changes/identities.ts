@@ -28,7 +28,7 @@ export const identityRule = {
   id: "identity-changed",
   severity: "error",
   holds:
-    "deployed organisations, nodes, servers, ledgers and smart contracts must keep their names, and nodes that others know by address must keep it",
+    "deployed stacks, organisations, nodes, servers, ledgers and smart contracts must keep their names, and nodes that others know by address must keep it",
   source:
     "project rule: keys and volumes are stored by name, and other quorum members keep connecting to the old address",
 } as const satisfies RuleDescription;
