@@ -3,7 +3,7 @@ const replaced: Readonly<Record<string, RegExp>> = {
   "0.2.0/bft": /^orderer\d\./,
   "0.2.0/monitoring": /^(exporter-s\d|prometheus)$/,
   "0.2.0/wefe": /^(union|alpha)-/,
-  "0.3.0/monitoring": /^exporter-s\d$/,
+  "0.3.0/monitoring": /^(exporter-s\d|prometheus)$/,
   "0.3.0/wefe": /^(union|alpha)-/,
 };
 
