@@ -87,7 +87,15 @@ export const restore: Stage = {
     expect(Object.keys(await testEnv.containers()).filter((name) => /^(peer|orderer)/.test(name))).toEqual(
       [],
     );
-    await stack.consortium(...command(0), "--accept=unreachable-servers");
+    const resume = [...command(0), "--accept=unreachable-servers"];
+    const { code, stdout, stderr } = await stack.tryConsortium(...resume);
+    // Whether the client wrote private data between the last peer's snapshot and the orderer's depends on timing.
+    const { lostWrites } = JSON.parse(stdout) as { lostWrites?: string[] };
+    expect(lostWrites, stderr).toEqual(
+      lostWrites?.map(() => expect.stringContaining("(mycc/accounts)")) ?? [],
+    );
+    expect(code, stderr).toBe(lostWrites?.length ? 1 : 0);
+    if (code !== 0) await stack.consortium(...resume, "--accept=private-data-loss");
     // A restored network needs a new backup, and `status` says so.
     delete history.backup;
     await owner.run("consortium", "recover", "node", "peer0.insurer.example.com", "--yes");
