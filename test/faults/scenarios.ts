@@ -23,6 +23,7 @@ import { bftChanged } from "./scenarios/bft.js";
 import { chaincodeRedefined, sourceBroken } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
 import { couchdbChanged } from "./scenarios/couchdb.js";
+import { blockDamaged, privateDataRestored } from "./scenarios/damaged-data.js";
 import { collectionUpgraded, kafkaUpgraded } from "./scenarios/defaults-upgraded.js";
 import { diskFull } from "./scenarios/disk-full.js";
 import { brokerDisksLost, raftOrdererMoved } from "./scenarios/disk-lost.js";
@@ -49,6 +50,7 @@ import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
 import { podsRotated, rotated } from "./scenarios/rotated.js";
 import { signer } from "./scenarios/signer.js";
+import { silentFaults } from "./scenarios/silent-faults.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { totalLoss } from "./scenarios/total-loss.js";
 import { fabricUpgraded, podsUpgraded } from "./scenarios/upgraded.js";
@@ -72,6 +74,9 @@ export const scenarios: readonly Scenario[] = [
   raftRestored,
   diskLostInRotation,
   badDay,
+  silentFaults,
+  blockDamaged,
+  privateDataRestored,
   localRepairs,
   releaseFailed,
   networkDiffers,

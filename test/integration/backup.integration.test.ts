@@ -2,11 +2,12 @@
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { hasMicromamba } from "../../dev/tools/conda.js";
+import { damagedFile, extended, newChain } from "../../src/actions/fabric/testing/stored-network.js";
 import { backup } from "../../src/config/backup-schema.js";
 import {
   listBackups,
@@ -18,6 +19,7 @@ import {
   verifyBackup,
 } from "../../src/operations/backup/catalog.js";
 import { type BackupStore, storeOf } from "../../src/operations/backup/restic.js";
+import { soundCopy } from "../../src/operations/backup/sound-copy.js";
 import { type BackupServer, startBackupServer } from "../support/backup-server.js";
 
 describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, () => {
@@ -146,6 +148,33 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
     await create("4p");
     expect((await readBackup(store, "prod", "latest")).manifest.id).toBe("4");
     expect((await planPrune(store, "prod")).removed.map(({ id }) => id)).toEqual(["3p"]);
+  });
+
+  test("finds damage in a block file that has changed since the last verified snapshot", async () => {
+    const repository = store.repository("shared");
+    await repository.prepare();
+    const chain = extended(newChain("etcdraft"), 11);
+    const directory = join(folder, "0/chains/ch");
+    mkdirSync(directory, { recursive: true });
+    const isVerified = async (damaged: number[], earlier?: string) => {
+      for (const file of [0, 1, 2, 3])
+        writeFileSync(
+          join(directory, `blockfile_00000${file}`),
+          damagedFile(chain.slice(3 * file, 3 * file + 3), ...damaged),
+        );
+      const printed = await repository.run(["backup", "--json", "--quiet", "0"], { cwd: folder });
+      const snapshot = { repository: "shared", id: JSON.parse(printed).snapshot_id, bytes: 1, services: [] };
+      const previous = earlier && { snapshots: [{ ...snapshot, id: earlier, isVerified: true }] };
+      const stage = { method: "one member", services: [], stopping: [], fallbacks: [] } as const;
+      const evidence = { store, blocks: [], previous: (previous || undefined) as Manifest | undefined };
+      const [copy] = await soundCopy(evidence, stage, [snapshot], () => expect.unreachable());
+      return typeof copy === "object" && copy.isVerified ? copy.id : undefined;
+    };
+    const sound = await isVerified([]);
+    expect(sound).toBeDefined();
+    expect(await isVerified([4], sound)).toBeUndefined();
+    // The earlier snapshot may have been pruned.
+    expect(await isVerified([4], "0".repeat(64))).toBeUndefined();
   });
 
   test("removes the lock of a killed command", async () => {

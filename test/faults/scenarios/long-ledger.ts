@@ -20,7 +20,7 @@ const valueBytes = 105_000;
 const megabits = 26;
 
 /** Commits values of one size. Each gets its own block. The keys repeat, so the state is smaller than the ledger. */
-async function fill(testEnv: TestEnvironment, count: number, bytes: number): Promise<void> {
+export async function fill(testEnv: TestEnvironment, count: number, bytes: number): Promise<void> {
   const operations = await testEnv.operations();
   const node = operations.organizations.flatMap(peersOf).find(({ name }) => name === bar);
   if (!node) throw new Error(`no ${bar}`);
