@@ -31,12 +31,9 @@ function fail(message) {
  * @param {"index" | "public" | "cli/main" | "actions/main" | "provider/main"} program The source path, without `src/` and `.ts`.
  */
 export async function load(program) {
-  const [major, minor] = process.versions.node.split(".").map(Number);
   // As `engines` in package.json, which npm does not enforce.
-  if (!(major > 22 || (major === 22 && minor >= 2) || (major === 20 && minor >= 19)))
-    fail(
-      `Node.js ${process.versions.node} is not supported. Install 20.19+ or 22.2+ from https://nodejs.org`,
-    );
+  if (Number.parseInt(process.versions.node, 10) < 26)
+    fail(`Node.js ${process.versions.node} is not supported. Install 26 or later from https://nodejs.org`);
   // Connections need Unix sockets and bash.
   if (process.platform !== "linux" && process.platform !== "darwin")
     fail(

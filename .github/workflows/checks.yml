@@ -15,16 +15,11 @@ jobs:
   checks:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      matrix:
-        node: ["20", "22", "24"]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-        with:
-          node-version: ${{ matrix.node }}
       - name: lint, types and unit tests
         run: npm test
       - name: integration tests, some of which need root

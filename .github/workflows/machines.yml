@@ -23,7 +23,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: "24"
+          node-version: "26"
       - run: npm ci && npm run demo
       - name: inspect, change and remove the network
         run: |
@@ -48,7 +48,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: "24"
+          node-version: "26"
       - run: npm install --global @devcontainers/cli@0.93.0
       - run: devcontainer up --workspace-folder .
       - run: devcontainer exec --workspace-folder . sh -c 'npm ci && npm run demo'
@@ -64,7 +64,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: "24"
+          node-version: "26"
       - run: npm ci && npm run setup -- --only plugins
       - name: run the engine, the program and the CLI, with Apple's bash
         run: |

@@ -38,6 +38,6 @@ function configRequest(channel: string, reader: SigningIdentity<string>): string
     createPrivateKey(reader.privateKey).export({ format: "jwk" }).d ?? "",
     "base64url",
   );
-  const signature = p256.sign(payload, scalar, { prehash: true, lowS: true }).toBytes("der");
+  const signature = p256.sign(payload, scalar, { format: "der" });
   return Buffer.from(encode(discovery.SignedRequest, { payload, signature })).toString("base64");
 }

@@ -111,7 +111,7 @@ async function listen(network: string): Promise<Map<string, Check>> {
   const checks = new Map<string, Check>();
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     const chunks: Buffer[] = [];
-    socket.on("error", () => {}).on("data", (chunk) => chunks.push(chunk));
+    socket.on("error", () => {}).on("data", (chunk: Buffer) => chunks.push(chunk));
     socket.on("end", async () => {
       try {
         const { quorum, member } = JSON.parse(Buffer.concat(chunks).toString()) as DeletionSpec;

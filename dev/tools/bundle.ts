@@ -1,11 +1,11 @@
 import type { BuildOptions } from "esbuild";
 
-/** esbuild options for ES module bundles that run on Node 20. */
+/** esbuild options for ES module bundles that run on Node 26. */
 export const nodeBundle = {
   bundle: true,
   platform: "node",
   format: "esm",
-  target: "node20",
+  target: "node26",
   // Optional native parts of ssh2, which works without them.
   external: ["cpu-features", "*.node"],
   // Bundled CommonJS modules expect these variables.

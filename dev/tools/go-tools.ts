@@ -6,12 +6,12 @@ import { run } from "../../src/runtime/process.js";
 import { readCacheKey, writeCacheKey } from "./cache-key.js";
 import { computeChecksum } from "./checksum.js";
 
-/** The newest Pulumi CLI version whose Go module passes checksum verification and whose SDK runs on Node 20. */
-export const pulumiVersion = "3.245.0";
+/** The version of the Pulumi CLI. It equals that of `@pulumi/pulumi` in package.json. */
+export const pulumiVersion = "3.280.0";
 /** The version that the Fabric binaries report. They are built from a later commit on the release-2.5 branch. */
 export const fabricVersion = "2.5.0";
 /** CNCF distribution registry. */
-export const registryVersion = "3.0.0";
+export const registryVersion = "3.1.5";
 /** Linter for GitHub workflow files. */
 export const actionlintVersion = "1.7.12";
 

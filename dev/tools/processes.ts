@@ -82,7 +82,7 @@ export interface Process {
 /** Returns a process and all its descendants. */
 export function processTree(root: number, all: readonly Process[]): Process[] {
   const found = new Set([root]);
-  for (let before = 0; before !== found.size; ) {
+  for (let before = 0; before !== found.size;) {
     before = found.size;
     for (const { pid, parent } of all) if (found.has(parent)) found.add(pid);
   }

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ByteQueue } from "./bytes.js";
 import { Lines } from "./lines.js";
 
-test("the lines do not depend on how the text is split into chunks", () => {
+test("the lines do not depend on how the text is split into chunks", async () => {
   const pieces = fc.array(fc.string({ unit: fc.constantFrom("a", "b", "\n") }));
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, (all) => {
       const lines = new Lines();
       expect([...all.flatMap((piece) => lines.push(piece)), lines.rest()]).toEqual(all.join("").split("\n"));
@@ -19,9 +19,9 @@ test("an unterminated line is emitted in parts", () => {
   expect(parts.map((part) => part.length)).toEqual([17 * 64 * 1024, 17 * 64 * 1024]);
 });
 
-test("the bytes do not depend on how the input is split into chunks", () => {
+test("the bytes do not depend on how the input is split into chunks", async () => {
   const pieces = fc.array(fc.uint8Array({ maxLength: 9 }));
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, fc.array(fc.nat(12)), (all, counts) => {
       const bytes = new ByteQueue();
       for (const piece of all) bytes.push(Buffer.from(piece));

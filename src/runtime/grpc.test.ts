@@ -17,7 +17,7 @@ async function call(
   seconds = 5,
   name = "peer0",
 ): Promise<Uint8Array> {
-  const server = createSecureServer({ key: pem, cert: pem }).on("stream", (stream) =>
+  const server = createSecureServer({ key: pem, cert: pem }).on("stream", (stream: ServerHttp2Stream) =>
     serve(stream.on("error", () => {})),
   );
   onTestFinished(() => void server.close());

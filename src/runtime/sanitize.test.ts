@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { sanitize, sanitizeColouredLines, sanitizeLines } from "./sanitize.js";
 
@@ -46,8 +46,8 @@ const hostile = fc.string({
   ),
 });
 
-test("escaping removes all control characters and is idempotent", () => {
-  fc.assert(
+test("escaping removes all control characters and is idempotent", async () => {
+  await fc.assert(
     fc.property(hostile, (text) => {
       const once = sanitize(text);
       expect(once).not.toMatch(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u);
@@ -57,8 +57,8 @@ test("escaping removes all control characters and is idempotent", () => {
   );
 });
 
-test("sanitised JSON parses to the same value", () => {
-  fc.assert(
+test("sanitised JSON parses to the same value", async () => {
+  await fc.assert(
     fc.property(hostile, (text) => {
       expect(JSON.parse(sanitizeLines(JSON.stringify({ [text]: text }, null, 2)))).toEqual({ [text]: text });
     }),

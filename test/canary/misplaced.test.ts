@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -107,12 +107,12 @@ function renderStackFindings(raw: Readonly<Record<string, unknown>>): string {
   }
 }
 
-test("no error echoes a password, in any field or form", () => {
+test("no error echoes a password, in any field or form", async () => {
   // Policy errors quote the unparsed input, because a policy is an expression over public names.
   const places = examples.flatMap((stack) =>
     pathsIn(stack).flatMap((path) => (path.at(-1) === "policy" ? [] : [{ stack, path }])),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...places),
       fc.constantFrom(...forms),

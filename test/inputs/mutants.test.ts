@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { valueAt } from "../../src/config/errors/issues.js";
 import { hasErrors } from "../../src/config/findings.js";
@@ -44,8 +44,8 @@ const mutants = fc
 
 test("a mutated example is either fully planned or rejected with a path and a remedy", {
   timeout: 600_000,
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(mutants, (mutant) => {
       const { findings, valid } = validate(mutant);
       expect(valid === undefined).toBe(hasErrors(findings));
@@ -59,8 +59,10 @@ test("a mutated example is either fully planned or rejected with a path and a re
   );
 });
 
-test("a remedy resolves its finding also when the stack has several mistakes", { timeout: 600_000 }, () => {
-  fc.assert(
+test("a remedy resolves its finding also when the stack has several mistakes", {
+  timeout: 600_000,
+}, async () => {
+  await fc.assert(
     fc.property(mutants, (raw) => {
       for (const finding of validate(raw).findings.slice(0, 3)) {
         const corrected = applyRemedy(raw, finding);

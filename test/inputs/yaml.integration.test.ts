@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseYaml } from "../../src/config/yaml/yaml-file.js";
 
@@ -129,7 +129,7 @@ const written = [
     "a:b",
   ],
 ];
-const generated = fc.sample(
+const generated = await fc.sample(
   fc.oneof(
     fc.string({ unit: fc.constantFrom(..."00112789_.-+exob:"), minLength: 1, maxLength: 6 }),
     fc.string({ unit: fc.constantFrom(..."a1 :?-#,'\"!&*|>%@[]{}\\"), minLength: 1, maxLength: 4 }),

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { smTlsOver } from "../../src/actions/fisco/sm-tls.js";
 import type { TlsClient } from "../../src/actions/tls-over.js";
@@ -201,7 +201,7 @@ test("no altered byte from the server goes unnoticed", async () => {
     fc.nat(400).map((back) => socket.bytesRead - 8 - back),
   );
   await fc.assert(
-    fc.asyncProperty(offsets, fc.integer({ min: 1, max: 255 }), async (offset, bits) => {
+    fc.property(offsets, fc.integer({ min: 1, max: 255 }), async (offset, bits) => {
       const proxy = await corrupting(port, offset, bits);
       await expect(postTo(proxy.port, first.sdk)("x").finally(proxy.close)).rejects.toThrow(ownError);
     }),
@@ -222,7 +222,7 @@ test("any edit of a recorded handshake ends with an error of the client's own", 
     keepsLength: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(edit, { maxLength: 4 }), async (edits) => {
+    fc.property(fc.array(edit, { maxLength: 4 }), async (edits) => {
       let bytes = recorded;
       for (const { at, removed, inserted, keepsLength } of edits)
         bytes = Buffer.concat([

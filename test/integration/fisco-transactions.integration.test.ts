@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeTransaction as decodeRlp } from "../../dev/lab/stubs/fisco/rlp-transaction.js";
 import { decodeTransaction as decodeTars } from "../../dev/lab/stubs/fisco-air/tars-transaction.js";
@@ -106,7 +106,8 @@ test.each([
 ])(
   "transactions for $chain equal those of Java SDK $sdk byte for byte, and a stub decodes those with ECDSA",
   async ({ sdk, chains, decode, expected }) => {
-    const cases = fc.sample(fc.tuple<[ChainIdentity, Inputs]>(chains, inputs), 12).flatMap(([chain, given]) =>
+    const samples = await fc.sample(fc.tuple<[ChainIdentity, Inputs]>(chains, inputs), { numRuns: 12 });
+    const cases = samples.flatMap(([chain, given]) =>
       Object.entries(callsOf(chain, given)).flatMap(([kind, call]) => {
         const [method, ...values] = expected(given)[kind as keyof Expected] ?? [];
         if (method === undefined) return [];

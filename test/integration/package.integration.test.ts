@@ -97,7 +97,7 @@ describe("init", () => {
     expect(readFileSync(join(project, "grown/.github/workflows/up.yml"), "utf8")).toBe("edited");
   });
 
-  const sdk = { "@pulumi/pulumi": "3.245.0" };
+  const sdk = { "@pulumi/pulumi": "3.280.0" };
   test.each([
     { lock: "pnpm-lock.yaml", install: "pnpm install --ignore-scripts", manifest: { dependencies: sdk } },
     { lock: "yarn.lock", install: "yarn install", manifest: { dependencies: sdk, resolutions: sdk } },
@@ -152,7 +152,7 @@ describe("for a network that is a component of the user's program", () => {
 });
 
 test.each([
-  ['process.versions, "node", { value: "18.20.4" }', "Node.js 18.20.4 is not supported"],
+  ['process.versions, "node", { value: "24.23.0" }', "Node.js 24.23.0 is not supported"],
   ['process, "platform", { value: "win32" }', "Windows is not supported. Run consortium and Pulumi on macOS"],
   ['process.versions, "pnp", { value: "3" }', "yarn config set nodeLinker node-modules"],
 ])("an unsupported environment is named: %s", (property, message) => {

@@ -1,6 +1,6 @@
 /** Generators for the differential test. Org1 is the organisation whose group changes. */
 import { common, msp } from "@hyperledger/fabric-protos";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { LoopbackOrderers } from "../../src/actions/fabric/testing/loopback-orderers.js";
 import {
   creatorOf,
@@ -223,7 +223,7 @@ export function changesOf(network: LoopbackOrderers): fc.Arbitrary<Named<GroupEd
         "no CRL": inMsp((config) => config.clearRevocationListList()),
         "another's CRL": inMsp((config) => config.addRevocationList(otherCrl)),
         "a CRL with another algorithm": alteredCrl((der) => {
-          const at = der.lastIndexOf("2a8648ce3d040302", undefined, "hex") + 7;
+          const at = der.lastIndexOf("2a8648ce3d040302", "hex") + 7;
           return at < 7 ? der : der.fill(3, at, at + 1);
         }),
         "an anchor with a line break": setValue("AnchorPeers", () =>

@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
 import { common, msp } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { LoopbackOrderers } from "../../src/actions/fabric/testing/loopback-orderers.js";
 import { configDiff } from "../../src/protocols/fabric/blocks/changes/config-diff.js";
@@ -56,7 +56,7 @@ async function applyInFabric(config: Uint8Array, update: common.ConfigUpdateEnve
   oracle.stdin.write(
     `${JSON.stringify({ channel, config: base64(config), update: base64(envelope, Buffer.from(more, "hex")) })}\n`,
   );
-  const response: { config?: string; error?: string } = JSON.parse((await responses.next()).value);
+  const response: { config?: string; error?: string } = JSON.parse((await responses.next()).value ?? "");
   return { error: response.error, config: Buffer.from(response.config ?? "", "base64") };
 }
 
@@ -79,7 +79,7 @@ function signatureOf(update: common.ConfigUpdate, signer: SigningIdentity, pem: 
     signatureBy(Buffer.concat([signatureHeader, update.serializeBinary()]), signer),
     "der",
   );
-  const signature = (s === "low" ? low : new p256.Signature(low.r, p256.CURVE.n - low.s)).toBytes("der");
+  const signature = (s === "low" ? low : new p256.Signature(low.r, p256.Point.Fn.neg(low.s))).toBytes("der");
   return create(common.ConfigSignature, { signatureHeader, signature });
 }
 
@@ -106,7 +106,7 @@ test("a group's owner sees every change, its partners are blocked by none, and s
     { minLength: 1, maxLength: 3 },
   );
   const changes = fc.array(changesOf(network), { minLength: 1, maxLength: 2 });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     changes,
     encoding,
     fc.option(ignoredFields, { freq: 2 }),

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { byName } from "../../src/config/order.js";
 import { desiredFromState } from "../../src/operations/inspect/drift-desired.js";
@@ -79,11 +79,11 @@ function aboutServer(state: StateExport, plan: Plan, server: string) {
 
 test.each(["raft", "kafka", "fisco", "wefe", "monitoring", "rotation", "component"])(
   "in the %s fixture, forgetting any servers changes no refusal, drift comparison or move of another server",
-  (name) => {
+  async (name) => {
     const state = stateOf(name);
     const plan = planOf(state);
     const { servers } = statusIn(state);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(servers, { minLength: 1 }), (lost) => {
         const edited = forget(state, ...lost);
         expect(aboutNetwork(statusIn(edited), plan)).toEqual(aboutNetwork(statusIn(state), plan));

@@ -1,9 +1,5 @@
 name: setup
 description: Installs the dependencies and every program that the tests run. The lab also needs `npm run setup` as root.
-inputs:
-  node-version:
-    description: The major version of Node.js
-    default: "24"
 runs:
   using: composite
   steps:
@@ -17,7 +13,7 @@ runs:
         key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('dev/tools/**', 'dev/scripts/setup/**') }}
     - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
       with:
-        node-version: ${{ inputs.node-version }}
+        node-version: "26"
         cache: npm
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with:

@@ -60,7 +60,7 @@ export async function resolveDependencies(
   show: (names: readonly string[]) => Promise<readonly Package[]>,
 ): Promise<Package[]> {
   const found = new Map<string, Package>();
-  for (let next = [...desired]; next.length > 0; ) {
+  for (let next = [...desired]; next.length > 0;) {
     const packages = await show(next);
     for (const entry of packages) found.set(entry.name, entry);
     const missing = next.find((name) => !found.has(name));

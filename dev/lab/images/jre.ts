@@ -19,7 +19,6 @@ const commonModules = [
   "java.security.sasl",
   "java.sql",
   "java.xml",
-  "jdk.crypto.ec",
   "jdk.management",
   "jdk.management.agent",
   "jdk.naming.dns",
@@ -37,7 +36,7 @@ export async function jreEntries(
 ): Promise<Entry[]> {
   const modules = [...commonModules, ...more];
   const version = await tryRun(["jlink", "--version"]);
-  if (version.code !== 0) throw new Error("no jlink. Run: apt-get install openjdk-17-jdk-headless");
+  if (version.code !== 0) throw new Error("no jlink. Install JDK 25: https://adoptium.net/installation");
   const folder = cachePath(
     "images",
     "parts",

@@ -7,7 +7,7 @@ import { archOf } from "../inventory.js";
 import { debianParts } from "./debian.js";
 import { type Entry, fileEntry } from "./layer.js";
 
-/** The Node LTS version in the images, from the npm packages `node-linux-…`. */
+/** The oldest Node.js that stacks have pinned for the exporter and for chaincodes. From the npm packages `node-linux-…`. */
 const nodeVersion = "22.23.3";
 
 /** Package names and npm checksums by architecture. */

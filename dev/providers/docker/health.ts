@@ -148,7 +148,7 @@ export async function logs(engine: Engine, id: string, tail?: number): Promise<s
 /** Strips Docker's 8-byte stream headers. TTY logs have none. */
 function demultiplex(raw: Buffer): Buffer {
   const pieces: Buffer[] = [];
-  for (let at = 0; at + 8 <= raw.length; ) {
+  for (let at = 0; at + 8 <= raw.length;) {
     const stream = raw.readUInt8(at);
     if (stream > 2 || raw.readUIntBE(at + 1, 3) !== 0) return raw;
     const end = at + 8 + raw.readUInt32BE(at + 4);

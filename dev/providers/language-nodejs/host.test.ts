@@ -15,7 +15,7 @@ let client: InstanceType<typeof languageService.LanguageRuntimeClient>;
 let directory: string;
 
 beforeAll(async () => {
-  host = await serveLanguageHost("engine:1", "3.245.0");
+  host = await serveLanguageHost("engine:1", "3.280.0");
   client = new languageService.LanguageRuntimeClient(
     `127.0.0.1:${host.port}`,
     grpc.credentials.createInsecure(),
@@ -138,5 +138,5 @@ test("About reports the Node version, and GetPluginInfo reports the SDK version"
       error === null ? resolve(info.getVersion()) : reject(error),
     ),
   );
-  expect(version).toBe("3.245.0");
+  expect(version).toBe("3.280.0");
 });

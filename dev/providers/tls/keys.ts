@@ -29,7 +29,7 @@ export const curves: Readonly<Record<string, string>> = {
 export type Algorithm = "RSA" | "ECDSA" | "ED25519";
 
 /**
- * Generates a private key and round-trips it through PEM. Node 20 deadlocks if the key generation job is garbage
+ * Generates a private key and round-trips it through PEM. Node.js can deadlock if the key generation job is garbage
  * collected while that key is being exported as a JWK; a parsed key has no such job.
  */
 export function newPrivateKey(algorithm: Algorithm, curve: string, rsaBits: number): KeyObject {
@@ -155,7 +155,7 @@ function opensshPrivate(key: KeyObject, blob: Buffer): string {
   return `-----BEGIN OPENSSH PRIVATE KEY-----\n${lines.trimEnd()}\n-----END OPENSSH PRIVATE KEY-----\n`;
 }
 
-function privateFields(jwk: import("node:crypto").JsonWebKey, blob: Buffer): Buffer {
+function privateFields(jwk: import("node:crypto").webcrypto.JsonWebKey, blob: Buffer): Buffer {
   if (jwk.kty === "RSA")
     return Buffer.concat([field("ssh-rsa"), ...[jwk.n, jwk.e, jwk.d, jwk.qi, jwk.p, jwk.q].map(mpint)]);
   if (jwk.kty === "OKP") {

@@ -82,6 +82,8 @@ export async function bundlePrograms(
     absWorkingDir: root,
     entryPoints: ["src/actions/exporter/main.ts"],
     outfile: join(outdir, "exporter.mjs"),
+    // The oldest image that stacks have pinned for it.
+    target: "node22",
     minify: true,
     metafile: true,
   });

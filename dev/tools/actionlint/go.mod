@@ -1,6 +1,6 @@
 module consortium/tools/actionlint
 
-go 1.26
+go 1.27
 
 tool github.com/rhysd/actionlint/cmd/actionlint
 

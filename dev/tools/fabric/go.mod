@@ -1,6 +1,6 @@
 module consortium/tools/fabric
 
-go 1.26
+go 1.27
 
 tool (
 	github.com/hyperledger/fabric/cmd/configtxgen

@@ -2,8 +2,8 @@
 
 import { execFile } from "node:child_process";
 import { createHash, createPublicKey, verify } from "node:crypto";
-import { p256 } from "@noble/curves/nist.js";
 import { formatPath } from "../../config/findings.js";
+import { withLowS } from "../../protocols/fabric/blocks/policy/signature.js";
 import { certificateFor } from "../../protocols/fabric/pki/certificate.js";
 import { listsSerials } from "../../protocols/fabric/pki/crl.js";
 import type { ExternalKey } from "../../protocols/fabric/pki/private-key.js";
@@ -110,7 +110,7 @@ export async function signExternally(
   const printed = await call(key, "sign", createHash("sha256").update(content).digest());
   let signature: Uint8Array;
   try {
-    signature = p256.Signature.fromBytes(printed, "der").normalizeS().toBytes("der");
+    signature = withLowS(printed);
   } catch {
     throw new SignerError(
       key,

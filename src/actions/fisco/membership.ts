@@ -153,7 +153,7 @@ export async function applyMembership(
 ): Promise<readonly WaitingNode[]> {
   const quorum = withLeaving(spec);
   const applied: string[] = [];
-  for (let height = 0; ; ) {
+  for (let height = 0; ;) {
     let next: ReturnType<typeof nextChange> | undefined;
     const since = Date.now();
     await waitForHealth(

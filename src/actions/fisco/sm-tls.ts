@@ -202,7 +202,7 @@ function randomIn(hello: Buffer): Buffer {
 function certificateList(body: Buffer): X509Certificate[] {
   const certificates: X509Certificate[] = [];
   try {
-    for (let at = 3; at < body.length && certificates.length < maxCertificates; ) {
+    for (let at = 3; at < body.length && certificates.length < maxCertificates;) {
       const end = at + 3 + body.readUIntBE(at, 3);
       const certificate = new X509Certificate(body.subarray(at + 3, end));
       pointOf(certificate);

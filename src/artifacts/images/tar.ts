@@ -50,7 +50,7 @@ export async function readTarHeaders(file: FileHandle): Promise<TarHeader[]> {
   const { size: end } = await file.stat();
   const headers: TarHeader[] = [];
   let next: Record<string, string> = {};
-  for (let at = 0; at + blockBytes <= end; ) {
+  for (let at = 0; at + blockBytes <= end;) {
     const header = await readRange(file, at, blockBytes);
     if (header.every((byte) => byte === 0)) return headers;
     if (!hasValidChecksum(header)) throw new Error(`no tar header at byte ${at}`);
@@ -138,7 +138,7 @@ function ustarPath(header: Buffer): string {
 function paxRecords(text: string): Record<string, string> {
   const bytes = Buffer.from(text);
   const records: Record<string, string> = {};
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = Number.parseInt(bytes.toString("utf8", at, at + 20), 10);
     if (!(length > 0)) throw new Error("a pax header cannot be read");
     const record = bytes.toString("utf8", at, at + length - 1);

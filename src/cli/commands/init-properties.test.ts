@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { loadStack, readStackFile } from "../../config/load.js";
@@ -125,7 +125,7 @@ test(`an unusual answer gives a valid file or a refusal (${oddAnswers.length} ca
 
 test("a chain's file is valid and uses every listed server", { timeout: 120_000 }, () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       tier,
       names,
       fiscoVersion,
@@ -148,7 +148,7 @@ test(
   { timeout: 120_000 },
   () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         tier,
         names,
         fc.array(fc.constantFrom(..."abcde"), { minLength: 1, maxLength: 12, size: "max" }),
@@ -166,7 +166,7 @@ test(
   { timeout: 120_000 },
   () =>
     fc.assert(
-      fc.asyncProperty(tier, names, fc.nat(4), fc.boolean(), async (tier, members, spare, listed) => {
+      fc.property(tier, names, fc.nat(4), fc.boolean(), async (tier, members, spare, listed) => {
         const count = members.split(",").length + (tier === "trial" ? 1 : 4) + spare;
         const servers = listed ? String(count) : inventory(Array.from({ length: count }));
         const { plan } = await check({ network: "wefe", tier, members, servers });

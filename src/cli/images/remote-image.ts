@@ -203,7 +203,7 @@ export class RemoteImage {
     if (statusCode !== undefined) return `${host} returned status ${statusCode}. Run the command again later`;
     if (name === "AuthenticationError")
       return `${host} uses a token service in another domain, to which the login is not sent. Write the digest in images.references`;
-    // Node.js 24 appends advice about its own command line.
+    // Node.js appends advice about its own command line.
     const reason = sanitize(messageOf(error) || code).replace(/; if the root CA.*/, "");
     if (/^(UNABLE_TO|CERT_|SELF_SIGNED|DEPTH_ZERO|ERR_TLS_CERT)/.test(code))
       return `the certificate of ${host} is not trusted (${reason}). Set images.mirrorCaFile for a mirror, or NODE_EXTRA_CA_CERTS for another registry`;

@@ -50,7 +50,7 @@ function enforceFullWrites(output: Writable & { readonly fd: number }): void {
   if (output instanceof Socket) return;
   output._write = (bytes: Buffer, _encoding, done) => {
     try {
-      for (let at = 0; at < bytes.length; ) at += writeSync(output.fd, bytes, at);
+      for (let at = 0; at < bytes.length;) at += writeSync(output.fd, bytes, at);
       done();
     } catch (error) {
       done(error instanceof Error ? error : new Error(String(error)));

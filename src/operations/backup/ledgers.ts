@@ -99,7 +99,7 @@ export async function survivingLedgers(stackRef: StackRef, blocks: readonly Save
       const latest = await read(undefined);
       const configs: number[] = [];
       // The numbers must decrease, because they come from a server.
-      for (let at = latest.lastConfig ?? 0; at > saved.number && at < (configs[0] ?? latest.number + 1); ) {
+      for (let at = latest.lastConfig ?? 0; at > saved.number && at < (configs[0] ?? latest.number + 1);) {
         configs.unshift(at);
         at = (await read(at - 1)).lastConfig ?? 0;
       }

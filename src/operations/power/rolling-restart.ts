@@ -224,7 +224,7 @@ async function restartQuorum(
   restart: (member: string, back: () => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const quorum = quorumWithClient(planned, context);
-  for (let left = members; left.length > 0; ) {
+  for (let left = members; left.length > 0;) {
     const { order, health } = await nextOrder(quorum, left, context);
     const [member, ...after] = order;
     if (member === undefined) return;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { openssl } from "../../topology/fisco/testing/openssl.js";
 import { chainKey, keyPem, nodeId } from "./keys.js";
@@ -35,8 +35,8 @@ describe("the key derived from 32 random bytes", () => {
   });
 });
 
-test("a key always has 64 digits, even if the random input starts with zero bytes", () => {
-  fc.assert(
+test("a key always has 64 digits, even if the random input starts with zero bytes", async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 32 }),
       fc.uint8Array({ minLength: 32, maxLength: 32 }),

@@ -1,6 +1,5 @@
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
-import { sha256 } from "../formats/sha256.js";
 import { type ChainKey, keyPem } from "./keys.js";
 import { derSignature, sm2PublicKey, sm2Sign } from "./sm.js";
 
@@ -29,8 +28,7 @@ export function ecSigner(key: ChainKey): Signer {
   return {
     publicKey: publicKeyOf(keyPem(key)),
     algorithm: "ecdsa-with-sha256",
-    sign: (content) =>
-      secp256k1.sign(Buffer.from(sha256(content), "hex"), key.scalar, { prehash: false }).toBytes("der"),
+    sign: (content) => secp256k1.sign(content, key.scalar, { format: "der" }),
   };
 }
 

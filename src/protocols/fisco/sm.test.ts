@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { chainKey, keyPem } from "./keys.js";
 import { derSignature, isSm2Key, sm2Point, sm2ScalarIn, sm2Sign, sm2Verify, sm3 } from "./sm.js";
@@ -31,7 +31,7 @@ test("a signature never changes, because that would reissue every certificate", 
   );
 });
 
-test("a signature is valid only for its message, and a key survives its PEM", () => {
+test("a signature is valid only for its message, and a key survives its PEM", async () => {
   const random = fc.uint8Array({ minLength: 32, maxLength: 32 });
   const property = fc.property(random, fc.uint8Array(), (source, message) => {
     const key = chainKey(source, "sm2");
@@ -41,7 +41,7 @@ test("a signature is valid only for its message, and a key survives its PEM", ()
     expect(sm2ScalarIn(keyPem(key))).toEqual(Buffer.from(key.scalar));
     expect(sm2ScalarIn(keyPem(chainKey(source, "secp256k1")))).toBeUndefined();
   });
-  fc.assert(property, { numRuns: 10 });
+  await fc.assert(property, { numRuns: 10 });
 });
 
 test.each([

@@ -1,6 +1,6 @@
 /** SM2 (GB/T 32918) and SM3 (GB/T 32905), in the encodings of FISCO BCOS. Scalars have 32 bytes, and points are uncompressed. */
 import { createHash, createHmac, getHashes } from "node:crypto";
-import { DER } from "@noble/curves/abstract/weierstrass.js";
+import { DER } from "@noble/curves/abstract/der.js";
 import { sm2 } from "sm-crypto-v2";
 
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString("hex");

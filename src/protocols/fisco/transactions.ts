@@ -62,12 +62,15 @@ interface Suite {
   sign(hash: Uint8Array, key: ChainKey): Uint8Array;
 }
 
+/** Signs a hash as it is. The signature is the recovery bit, r and s. */
+const recoverable = { prehash: false, format: "recovered" } as const;
+
 const suites: Readonly<Record<Curve, Suite>> = {
   secp256k1: {
     hash: keccak_256,
     sign(hash, { scalar }) {
-      const signature = secp256k1.sign(hash, scalar);
-      return join(signature.toBytes("compact"), [signature.recovery]);
+      const signature = secp256k1.sign(hash, scalar, recoverable);
+      return join(signature.subarray(1), signature.subarray(0, 1));
     },
   },
   sm2: { hash: sm3, sign: (hash, { scalar, point }) => join(sm2Sign(scalar, hash), point.subarray(1)) },
@@ -207,7 +210,8 @@ function signRlp(
   key: ChainKey,
 ): SignedTransaction {
   const fields = [nonce, gas, gas, blockLimit, `0x${to}`, 0, input, Number(chainId), Number(groupId), ""];
-  const { r, s, recovery } = secp256k1.sign(keccak_256(RLP.encode(fields)), key.scalar);
+  const signature = secp256k1.sign(keccak_256(RLP.encode(fields)), key.scalar, recoverable);
+  const { r, s, recovery = 0 } = secp256k1.Signature.fromBytes(signature, "recovered");
   const data = RLP.encode([...fields, 27 + recovery, r, s]);
   return { data: hex(data), hash: hex(keccak_256(data)) };
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decimalCpus, nanoseconds } from "../../../dev/providers/docker/units.js";
 import { tier as tiers } from "../../config/enums.js";
@@ -29,8 +29,8 @@ describe("CPUs", () => {
     return Number(text);
   };
 
-  test("every value round-trips and is never less than requested", () => {
-    fc.assert(
+  test("every value round-trips and is never less than requested", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (thousandths) => {
         const written = readsBack(thousandths / 1000);
         expect(written * 1000).toBeGreaterThanOrEqual(thousandths - 1e-6);
@@ -40,8 +40,8 @@ describe("CPUs", () => {
     );
   });
 
-  test("a value of any precision round-trips", () => {
-    fc.assert(
+  test("a value of any precision round-trips", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-9, max: 1024, noNaN: true }), (cpus) => {
         readsBack(cpus);
       }),
@@ -80,8 +80,8 @@ describe("durations", () => {
     expect(goDuration(seconds * 1000)).toBe(text);
   });
 
-  test("every duration round-trips", () => {
-    fc.assert(
+  test("every duration round-trips", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 1_000_000 }), (seconds) => {
         expect(nanoseconds(goDuration(seconds * 1000))).toBe(seconds * 1e9);
       }),

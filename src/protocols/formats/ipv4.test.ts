@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { addressText, type Network, overlaps, parseNetwork } from "./ipv4.js";
 
@@ -23,16 +23,16 @@ const networks = fc
     return { first: Math.floor(address / size) * size, bits };
   });
 
-test("a formatted network round-trips", () => {
-  fc.assert(
+test("a formatted network round-trips", async () => {
+  await fc.assert(
     fc.property(networks, (network) => {
       expect(parseNetwork(`${addressText(network.first)}/${network.bits}`)).toEqual(network);
     }),
   );
 });
 
-test("networks overlap exactly when one contains the other", () => {
-  fc.assert(
+test("networks overlap exactly when one contains the other", async () => {
+  await fc.assert(
     fc.property(networks, networks, (one, other) => {
       const [wide, narrow] = one.bits <= other.bits ? [one, other] : [other, one];
       const size = 2 ** (32 - wide.bits);

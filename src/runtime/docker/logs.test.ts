@@ -83,7 +83,7 @@ test.each([
 describe("a server that misbehaves", () => {
   useLimits({ lookSeconds: 0.2, logBytes: 1024 * 1024 });
   const read = async (from: Readable) => {
-    const socket = Duplex.from({ readable: from, writable: new PassThrough().resume() });
+    const socket = Duplex.from({ readable: Readable.toWeb(from), writable: new WritableStream() });
     for await (const _ of dockerLogs({ connectUnix: async () => socket }, "x", {}, "read"));
   };
 

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { dial } from "./dial.js";
 import { loginCommand, MarkedOutput } from "./login-shell.js";
@@ -10,9 +10,9 @@ import { haveSshd, startSshd } from "./test-sshd.js";
 
 const shells = ["sh", "bash", "tcsh", "fish"].map((name) => `/usr/bin/${name}`).filter(existsSync);
 
-test.each(shells)("%s passes any command to sh unchanged", (shell) => {
+test.each(shells)("%s passes any command to sh unchanged", async (shell) => {
   const word = fc.string({ unit: fc.constantFrom(..."'\"\\!\n\t $`*%#~{}();|&0c7é漢") });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: 20, maxLength: 20 }), (words) => {
       const line = loginCommand(`printf '<%s>' ${words.map(quote).join(" ")}`);
       const { stdout } = spawnSync(shell, ["-c", line]);

@@ -50,7 +50,7 @@ type After = Readonly<Record<string, readonly string[]>>;
 /** Sorts services into layers in dependency order. Indirect dependencies through unselected services count too. */
 function layersOf(services: readonly PlannedService[], after: After): PlannedService[][] {
   const layers: PlannedService[][] = [];
-  for (let left = [...services]; left.length > 0; ) {
+  for (let left = [...services]; left.length > 0;) {
     const names = left.map(({ name }) => name);
     const free = left.filter(({ name }) => {
       const before = allBefore(name, after);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../../config/load.js";
 import { checkStack } from "../rules/check.js";
@@ -72,7 +72,7 @@ describe("resources", () => {
     ]);
   });
 
-  test("an override of one service changes that container and no other", () => {
+  test("an override of one service changes that container and no other", async () => {
     const before = planWith({});
     const override = fc.oneof(
       fc.record({ cpus: fc.integer({ min: 4, max: 64 }) }),
@@ -82,7 +82,7 @@ describe("resources", () => {
         env: fc.record({ GOGC: fc.constantFrom("", "200", "[secret]") }, { noNullPrototype: true }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...before.services.map(({ name }) => name)), override, (name, one) => {
         const changed = planWith({ overrides: { [name]: one } }).services.filter(
           (service) => containerSpecV1(service) !== containerSpecV1(serviceIn(before, service.name)),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { StackInput } from "../../config/schema.js";
 import type { Plan } from "../plan/model/plan.js";
@@ -11,15 +11,15 @@ import { type ReferenceStack, settingsOf } from "../testing/stack.js";
 const planOf = (stack: StackInput): Plan => planNetwork(settingsOf(stack), { stack: "prod" });
 
 /** Runs a property over valid stacks; the seed is printed when it fails. */
-function forAnyStack(property: (stack: ReferenceStack, plan: Plan) => void): void {
-  fc.assert(
+async function forAnyStack(property: (stack: ReferenceStack, plan: Plan) => void): Promise<void> {
+  await fc.assert(
     fc.property(stacks, (stack) => property(stack, planOf(stack))),
     { numRuns: 30 },
   );
 }
 
-test("no address and port of a server is bound twice", () => {
-  forAnyStack((_, { services }) => {
+test("no address and port of a server is bound twice", async () => {
+  await forAnyStack((_, { services }) => {
     const bound = services.flatMap(({ server, ports }) =>
       ports.map(({ address, port }) => `${server} ${address}:${port}`),
     );
@@ -27,8 +27,8 @@ test("no address and port of a server is bound twice", () => {
   });
 });
 
-test("a broker gets its explicit port", () => {
-  forAnyStack((stack, { services }) => {
+test("a broker gets its explicit port", async () => {
+  await forAnyStack((stack, { services }) => {
     for (const [name, { port }] of Object.entries(stack.fabric.ordering.kafka ?? {}))
       if (port !== undefined)
         expect(services.find((service) => service.name === name)?.ports.map((one) => one.port)).toEqual([
@@ -61,8 +61,8 @@ function placements({ fabric, images }: ReferenceStack): string[] {
   ];
 }
 
-test("exactly the defined services are planned, each on its configured server", () => {
-  forAnyStack((stack, { services, servers }) => {
+test("exactly the defined services are planned, each on its configured server", async () => {
+  await forAnyStack((stack, { services, servers }) => {
     // A chaincode's name contains its port, which is derived from its definition.
     const planned = services.map(({ server, name }) => `${server} ${name.replace(/^mycc-\d+-/, "mycc-")}`);
     expect(planned.sort()).toEqual(placements(stack).sort());
@@ -72,8 +72,8 @@ test("exactly the defined services are planned, each on its configured server", 
   });
 });
 
-test("the key order of the stack does not matter", () => {
-  fc.assert(
+test("the key order of the stack does not matter", async () => {
+  await fc.assert(
     fc.property(stacks, fc.integer({ min: 1, max: 1000 }), (stack, seed) => {
       expect(planOf(shuffled(stack, seed))).toEqual(planOf(stack));
     }),
@@ -81,15 +81,15 @@ test("the key order of the stack does not matter", () => {
   );
 });
 
-test("generated plans pass the planner's consistency rules", () => {
-  forAnyStack((stack, plan) => {
+test("generated plans pass the planner's consistency rules", async () => {
+  await forAnyStack((stack, plan) => {
     const found = checkPlan(plan, { ...settingsOf(stack), servers: {} });
     expect(found.map(({ rule, found: what }) => `${rule}: ${what}`)).toEqual([]);
   });
 });
 
-test("a firewall allows only ports bound to the server's address, and never lists the server itself", () => {
-  forAnyStack((_, { flows, services, servers }) => {
+test("a firewall allows only ports bound to the server's address, and never lists the server itself", async () => {
+  await forAnyStack((_, { flows, services, servers }) => {
     for (const { to, from, port } of flows) {
       const address = servers.find(({ name }) => name === to)?.address;
       const ports = services.filter(({ server }) => server === to).flatMap((service) => service.ports);
@@ -120,16 +120,16 @@ function withPeer(stack: ReferenceStack, organization: string, peer: string, ent
   return changed;
 }
 
-test("changing a peer's log level affects only that peer", () => {
-  forAnyStack((stack, plan) => {
+test("changing a peer's log level affects only that peer", async () => {
+  await forAnyStack((stack, plan) => {
     const server = stack.fabric.organizations.Org2?.peers?.peer0;
     const changed = withPeer(stack, "Org2", "peer0", { server, logLevel: "debug" });
     expect(touched(plan, planOf(changed))).toEqual(["peer0.org2.example.com"]);
   });
 });
 
-test("a new peer on a new server changes no existing service", () => {
-  forAnyStack((stack, plan) => {
+test("a new peer on a new server changes no existing service", async () => {
+  await forAnyStack((stack, plan) => {
     const name = "s8";
     const roomier = structuredClone(stack);
     Object.assign(roomier.servers ?? {}, {
@@ -156,8 +156,8 @@ function withPorts(stack: ReferenceStack): ReferenceStack {
   return written;
 }
 
-test("with explicit peer ports, a new peer changes only services on its own server", () => {
-  forAnyStack((stack) => {
+test("with explicit peer ports, a new peer changes only services on its own server", async () => {
+  await forAnyStack((stack) => {
     const written = withPorts(stack);
     const before = planOf(written);
     // Its name sorts first.
@@ -167,8 +167,8 @@ test("with explicit peer ports, a new peer changes only services on its own serv
   });
 });
 
-test("a spare server in the inventory changes nothing", () => {
-  forAnyStack((stack, plan) => {
+test("a spare server in the inventory changes nothing", async () => {
+  await forAnyStack((stack, plan) => {
     const roomier = structuredClone(stack);
     Object.assign(roomier.servers ?? {}, {
       spare: { ...Object.values(stack.servers ?? {})[0], address: "10.0.1.99" },
@@ -179,8 +179,8 @@ test("a spare server in the inventory changes nothing", () => {
   });
 });
 
-test("changing a broker property affects only the brokers", () => {
-  forAnyStack((stack, plan) => {
+test("changing a broker property affects only the brokers", async () => {
+  await forAnyStack((stack, plan) => {
     const changed = structuredClone(stack);
     changed.fabric.ordering.kafkaProperties = { "num.io.threads": 4 };
     const brokers = plan.services.filter(({ role }) => role === "kafka").map(({ name }) => name);

@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { PortPlan } from "../plan/ports.js";
 
 const servers = fc.constantFrom("a", "b", "c");
 const preferred = fc.constantFrom(2181, 7050, 7051, 7053, 8443, 9092, 9443);
 
-test("allocated ports are unique per server and never collide with claimed ports", () => {
-  fc.assert(
+test("allocated ports are unique per server and never collide with claimed ports", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(servers, fc.integer({ min: 1, max: 20_000 })), { maxLength: 20 }),
       fc.array(fc.tuple(servers, preferred), { maxLength: 40 }),
@@ -21,8 +21,8 @@ test("allocated ports are unique per server and never collide with claimed ports
   );
 });
 
-test("the first instance gets the default port, and each further instance gets a port that is 1000 higher", () => {
-  fc.assert(
+test("the first instance gets the default port, and each further instance gets a port that is 1000 higher", async () => {
+  await fc.assert(
     fc.property(preferred, fc.integer({ min: 1, max: 10 }), (port, count) => {
       const ports = new PortPlan();
       const given = Array.from({ length: count }, () => ports.allocate("a", port));
@@ -31,8 +31,8 @@ test("the first instance gets the default port, and each further instance gets a
   );
 });
 
-test("allocating ports on one server does not affect other servers", () => {
-  fc.assert(
+test("allocating ports on one server does not affect other servers", async () => {
+  await fc.assert(
     fc.property(fc.array(preferred, { maxLength: 20 }), (wishes) => {
       const alone = new PortPlan();
       const shared = new PortPlan();

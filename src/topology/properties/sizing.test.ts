@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { limitsFor, reserveFor, roles } from "../../config/tiers.js";
 import { formatSize, parseSize } from "../../config/units.js";
@@ -15,8 +15,8 @@ const plans: fc.Arbitrary<Plan> = stacks.map((stack) => planNetwork(settingsOf(s
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
 
-test("the total requirements of the servers equal those of the services", () => {
-  fc.assert(
+test("the total requirements of the servers equal those of the services", async () => {
+  await fc.assert(
     fc.property(plans, ({ tier, servers, services }) => {
       for (const figure of ["cpus", "memoryMiB", "diskMiB"] as const) {
         const ofServers = sum(servers.map(({ needs }) => needs[figure]));
@@ -32,8 +32,8 @@ test("the total requirements of the servers equal those of the services", () => 
   );
 });
 
-test("the limits of a server's services add up to the server's requirements", () => {
-  fc.assert(
+test("the limits of a server's services add up to the server's requirements", async () => {
+  await fc.assert(
     fc.property(plans, ({ servers, services }) => {
       for (const { name, needs } of servers) {
         const own = services.filter(({ server }) => server === name);
@@ -45,8 +45,8 @@ test("the limits of a server's services add up to the server's requirements", ()
   );
 });
 
-test("a JVM container's memory limit is at least twice its heap", () => {
-  fc.assert(
+test("a JVM container's memory limit is at least twice its heap", async () => {
+  await fc.assert(
     fc.property(plans, ({ services }) => {
       for (const { limits } of services)
         if (limits.heapMiB !== undefined) expect(limits.memoryMiB).toBeGreaterThanOrEqual(2 * limits.heapMiB);
@@ -55,8 +55,8 @@ test("a JVM container's memory limit is at least twice its heap", () => {
   );
 });
 
-test("a server of exactly the required size fits, and one with 1 MiB or 1 CPU less does not", () => {
-  fc.assert(
+test("a server of exactly the required size fits, and one with 1 MiB or 1 CPU less does not", async () => {
+  await fc.assert(
     fc.property(plans, fc.nat(), (plan, pick) => {
       const server = plan.servers[pick % plan.servers.length];
       if (!server) return;
@@ -81,8 +81,8 @@ test("a server of exactly the required size fits, and one with 1 MiB or 1 CPU le
   );
 });
 
-test("a formatted size round-trips", () => {
-  fc.assert(
+test("a formatted size round-trips", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 8 * 1024 * 1024 }), (mebibytes) => {
       expect(parseSize(formatSize(mebibytes * MiB))).toBe(mebibytes * MiB);
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { StackInput } from "../../config/schema.js";
 import type { ReferenceStack } from "./stack.js";
 

@@ -32,7 +32,3 @@ afterAll(async () => {
     await down(currentLab(), () => {});
   }
 });
-
-// In CI, one network is deployed with the oldest supported Node.js.
-if (expect.getState().testPath?.endsWith("/fisco3.test.ts"))
-  process.env.PATH = process.env.CONSORTIUM_INSTALLED_NODE_PATH ?? process.env.PATH;

@@ -69,7 +69,7 @@ export class ProcessWatch {
 /** Reads the parent PIDs of a process and its ancestors. Stops at a process that has exited. */
 function readAncestors(pid: number): ReadonlyMap<number, number> {
   const parents = new Map<number, number>();
-  for (let at = pid; at > 0 && !parents.has(at); ) {
+  for (let at = pid; at > 0 && !parents.has(at);) {
     const process = parseStat(readIfPresent(`/proc/${at}/stat`));
     if (!process) break;
     parents.set(at, process.parent);

@@ -1,3 +1,3 @@
 module consortium/test/listener
 
-go 1.23
+go 1.27

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { seededRandom } from "../seeded-random.js";
 import { drawFiscoSteps, operationNames } from "./fisco-schedule.js";
@@ -11,8 +11,8 @@ const choices = {
   mistakes: ["typo"],
 };
 
-test("the same seed produces the same steps, even in a shorter run, and every run ends with a heal step", () => {
-  fc.assert(
+test("the same seed produces the same steps, even in a shorter run, and every run ends with a heal step", async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const long = drawSteps(seededRandom(seed), 30, choices);
       expect(drawSteps(seededRandom(seed), 10, choices)).toEqual([...long.slice(0, 9), { op: "heal" }]);
@@ -20,8 +20,8 @@ test("the same seed produces the same steps, even in a shorter run, and every ru
   );
 });
 
-test("no quorum gets a second fault before it is healed", () => {
-  fc.assert(
+test("no quorum gets a second fault before it is healed", async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const faulty = new Set<string>();
       for (const step of drawSteps(seededRandom(seed), 40, choices)) {
@@ -78,8 +78,8 @@ test.each([
   expect(duplicateMembers([{ member: "a", host: "s1" }], history)).toHaveLength(duplicates);
 });
 
-test("on FISCO BCOS, a shorter run is a prefix of a longer one, and a long run applies every operation", () => {
-  fc.assert(
+test("on FISCO BCOS, a shorter run is a prefix of a longer one, and a long run applies every operation", async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const long = drawFiscoSteps(seededRandom(seed), 80);
       expect(drawFiscoSteps(seededRandom(seed), 10)).toEqual([...long.slice(0, 9), { op: "heal" }]);

@@ -60,7 +60,7 @@ export async function requireOneChain(
   const block = Math.max(...(await query(async (node) => (await node.state()).height)));
   const hashes = await query(async (node) => {
     let { height } = await node.state();
-    for (let before = -1; before < height && height < block; ) {
+    for (let before = -1; before < height && height < block;) {
       await pause(syncMs);
       [before, height] = [height, (await node.state()).height];
     }

@@ -8,7 +8,7 @@ const folder = checkoutPath("dev", "lab", "images", "registry");
 /** See README.md in this directory. */
 export const registry: LabImage = {
   name: "registry",
-  version: "3.0.0",
+  version: "3.1.5",
   inputs: [folder, checkoutPath("dev", "tools", "registry"), checkoutPath("dev", "lab", "images", "base.ts")],
   async content() {
     return {
@@ -18,7 +18,7 @@ export const registry: LabImage = {
         command: ["serve", "/etc/distribution/config.yml"],
         volumes: ["/var/lib/registry"],
         ports: ["5000/tcp"],
-        labels: originLabels("registry", "3.0.0", "Go module github.com/distribution/distribution/v3"),
+        labels: originLabels("registry", "3.1.5", "Go module github.com/distribution/distribution/v3"),
       },
       layers: [
         await baseEntries(),

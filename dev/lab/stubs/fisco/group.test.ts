@@ -1,7 +1,7 @@
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { encodeCall, precompiled } from "./abi.js";
 import type { Message } from "./group.js";
@@ -186,8 +186,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.tuple(fc.constant("reorder")) },
 );
 
-test("no crashes, partitions, delays and membership changes cause a fork, and the chain then continues", () => {
-  fc.assert(
+test("no crashes, partitions, delays and membership changes cause a fork, and the chain then continues", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 40, maxLength: 80 }), (steps) => {
       const network = new Network();
       for (const one of steps) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { dispatch, encodeCall, encodeValues, Values } from "./abi.js";
 import { cnsMethods } from "./cns.js";
@@ -39,11 +39,11 @@ test.each([
   },
 );
 
-test("strings are ABI-encoded as solc encodes them", () => {
+test("strings are ABI-encoded as solc encodes them", async () => {
   expect(encodeValues("ab")).toBe(
     `0x${"20".padStart(64, "0")}${"2".padStart(64, "0")}${"6162".padEnd(64, "0")}`,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.string(), { minLength: 1, maxLength: 5 }), (texts) => {
       const values = new Values(encodeValues(...texts));
       expect(texts.map((_, position) => values.text(position))).toEqual(texts);
@@ -63,7 +63,7 @@ test("a call reaches the method that its selector names", () => {
   ]);
 });
 
-test("frames are reassembled from chunks of any size", () => {
+test("frames are reassembled from chunks of any size", async () => {
   const frames = ["{}", "", "Ä".repeat(100)].map((content) => ({
     kind: 0x12,
     sequence: "s".repeat(32),
@@ -71,7 +71,7 @@ test("frames are reassembled from chunks of any size", () => {
     content,
   }));
   const bytes = Buffer.concat(frames.map(encodeFrame));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: bytes.length }), (size) => {
       const read = frameReader();
       const got = [];

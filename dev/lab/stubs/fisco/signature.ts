@@ -8,8 +8,8 @@ export function accountOf(privateKey: Uint8Array): string {
 
 /** Signs a hash. Returns 65 bytes: r, s and the recovery bit. */
 export function sign(hash: string, privateKey: Uint8Array): Buffer {
-  const signature = secp256k1.sign(bytesOf(hash), privateKey);
-  return Buffer.concat([signature.toBytes("compact"), Buffer.of(signature.recovery)]);
+  const signature = secp256k1.sign(bytesOf(hash), privateKey, { prehash: false, format: "recovered" });
+  return Buffer.concat([signature.subarray(1), signature.subarray(0, 1)]);
 }
 
 /** Recovers the address that signed a hash. Returns undefined for an invalid signature. */

@@ -80,7 +80,7 @@ function newKey(kind: "rsa" | "ec"): KeyObject {
     return rsaKey;
   }
   for (;;) {
-    // Round-trip through PEM: Node 20 can deadlock when it exports a key that it has just generated.
+    // Round-trip through PEM: Node.js can deadlock when it exports a key that it has just generated.
     const created = generateKeyPairSync("ec", {
       namedCurve: "secp256k1",
       privateKeyEncoding: { type: "pkcs8", format: "pem" },

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer } from "node:http2";
+import { createServer, type ServerHttp2Stream } from "node:http2";
 import { type AddressInfo, connect, createServer as createTcpServer, type Server } from "node:net";
 import { peer } from "@hyperledger/fabric-protos";
 import { expect, onTestFinished, test } from "vitest";
@@ -15,7 +15,7 @@ function registering(name: string): Server {
     type: peer.ChaincodeMessage.Type.REGISTER,
     payload,
   }).serializeBinary();
-  return createServer().on("stream", (stream) => {
+  return createServer().on("stream", (stream: ServerHttp2Stream) => {
     stream.on("error", () => {}).respond({ "content-type": "application/grpc" });
     stream.write(Buffer.concat([Buffer.from([0, 0, 0, 0, message.length]), message]));
   });

@@ -170,7 +170,7 @@ export class ChannelReader {
         throw new Error(newest.status);
       }
       const found = [];
-      for (let below = readBlock(newest).number + 1; below > 0; ) {
+      for (let below = readBlock(newest).number + 1; below > 0;) {
         const before = await this.#configBefore(client, below);
         found.push(mspsOf(configOf(before.block).root).get(mspId));
         below = before.number;

@@ -36,7 +36,7 @@ export async function queryTrust(socket: Duplex, request: Uint8Array): Promise<O
 /** Returns the length-delimited fields with this number. The messages that are read have no other kind. */
 function fieldsOf(message: Buffer, number: number): Buffer[] {
   const found: Buffer[] = [];
-  for (let offset = 0; offset < message.length; ) {
+  for (let offset = 0; offset < message.length;) {
     const tag = message[offset++];
     let length = 0;
     for (let weight = 1, byte = 128; byte >= 128; weight *= 128) {
@@ -52,7 +52,7 @@ function fieldsOf(message: Buffer, number: number): Buffer[] {
 /** Splits DER content into its elements. */
 function elementsOf(der: Buffer): { readonly tag: number; readonly content: Buffer }[] {
   const elements = [];
-  for (let offset = 0; offset + 1 < der.length; ) {
+  for (let offset = 0; offset + 1 < der.length;) {
     const first = der.readUInt8(offset + 1);
     const size = first < 128 ? 0 : first - 128;
     const start = offset + 2 + size;

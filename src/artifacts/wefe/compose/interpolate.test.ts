@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { interpolate } from "./interpolate.js";
 
@@ -38,8 +38,8 @@ test.each([
   expect(interpolate(text, lookup).problems).toEqual(problems);
 });
 
-test("doubling the dollar signs escapes any text", () => {
-  fc.assert(
+test("doubling the dollar signs escapes any text", async () => {
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       expect(interpolate(text.replaceAll("$", "$$$$"), lookup)).toEqual({ text, problems: [] });
     }),

@@ -47,8 +47,7 @@ export function readHealthcheck(cursor: Cursor): Healthcheck | "disabled" | unde
 
 /** The words of a command, or the reason why it cannot be split. */
 type ShellWords =
-  | { readonly ok: true; readonly words: readonly string[] }
-  | { readonly ok: false; readonly problem: string };
+  { readonly ok: true; readonly words: readonly string[] } | { readonly ok: false; readonly problem: string };
 
 /**
  * Splits a command string into words. Only shell quoting and backslashes are interpreted. Input is rejected if Compose

@@ -55,7 +55,7 @@ class Cursor {
  */
 function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end: number } {
   const blocks: StoredBlock[] = [];
-  for (const cursor = new Cursor(file, start); ; ) {
+  for (const cursor = new Cursor(file, start); ;) {
     const end = cursor.offset;
     const next = cursor.varint() + cursor.offset;
     const number = cursor.varint();

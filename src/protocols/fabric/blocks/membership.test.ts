@@ -1,5 +1,5 @@
 import { common } from "@hyperledger/fabric-protos";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { genesisBlock } from "./genesis.js";
 import { channelRoot, type Genesis, nextChange, readChannelConfig } from "./index.js";
@@ -29,7 +29,7 @@ function consenterTransitions(from: readonly number[], to: readonly number[]) {
 
 function changesTo(desired: common.ConfigGroup, from: common.ConfigGroup) {
   const observed: { readonly what: string; readonly root: common.ConfigGroup }[] = [];
-  for (let present = from; observed.length <= 20; ) {
+  for (let present = from; observed.length <= 20;) {
     const change = nextChange(present, desired, () => true);
     if (!change) return observed;
     present = change.to;
@@ -68,9 +68,9 @@ test("a BFT consenter keeps its id, and a new one gets an unused id", () => {
   expect(consenters.at(-1)).toEqual(["2 10.0.0.2", "3 10.0.0.3", "4 10.0.0.4", "5 10.0.0.5"]);
 });
 
-test("a BFT consenter set never shrinks below the smaller of its initial and final size", () => {
+test("a BFT consenter set never shrinks below the smaller of its initial and final size", async () => {
   const hosts = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 4, maxLength: 7 });
-  fc.assert(
+  await fc.assert(
     fc.property(hosts, hosts, (from, to) => {
       const counts = consenterTransitions(from, to).map(({ root }) => {
         const ids = consentersIn(root).map((one) => one.split(" ")[0]);

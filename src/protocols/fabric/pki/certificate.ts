@@ -20,7 +20,8 @@ const attributesId = "1.2.3.4.5.6.7.8.1";
 /** Signs a certificate or a CRL. The same input gives the same bytes (RFC 6979). @param key P-256, PEM */
 export function signWithKey({ content, withSignature }: Unsigned<string>, key: string): string {
   const scalar = Buffer.from(createPrivateKey(key).export({ format: "jwk" }).d ?? "", "base64url");
-  return withSignature(p256.sign(content, scalar, { prehash: true }).toBytes("der"));
+  // A normalised S would change half of the certificates that nodes already have.
+  return withSignature(p256.sign(content, scalar, { format: "der", lowS: false }));
 }
 
 /** Returns a non-critical extension. */

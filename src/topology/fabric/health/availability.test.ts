@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { storedAction, storedStatus } from "../../../state/testing.js";
 import { summaryText } from "../../changes/summary/text.js";
@@ -185,10 +185,10 @@ test("a refusal names the policy, the repair and the override", () => {
   ]);
 });
 
-test("a stop is reported exactly if it ends the availability, and an unavailable channel never blocks a repair", () => {
+test("a stop is reported exactly if it ends the availability, and an unavailable channel never blocks a repair", async () => {
   const names = (Object.keys(plans) as (keyof typeof plans)[]).filter((name) => name !== "partner");
   const state = fc.constantFrom("up", "down", "no-chaincode", "not-joined");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...names), state, state, state, (name, a, b, c) => {
       const channel = channelOf(name);
       const [before, after] = [a, "down"].map(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { StoredResource } from "../../../state/testing.js";
 import {
@@ -164,13 +164,13 @@ describe("a change gets one error, whose remedy is accepted:", () => {
   });
 });
 
-test("after any updates, one node of each pair dials the other, and a new node changes no other node", () => {
+test("after any updates, one node of each pair dials the other, and a new node changes no other node", async () => {
   const edit = fc.record({
     index: fc.nat(7),
     removes: fc.boolean(),
     outcome: fc.constantFrom("done", "done", "failed"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom("2.9.1", "3.7.3"), fc.array(edit, { maxLength: 8 }), (version, edits) => {
       // Each node has two servers of its own, between which it moves.
       const homes = "abcdefgh";

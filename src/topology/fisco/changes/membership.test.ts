@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { chainOf, desiredOf } from "../testing/health.js";
 import { changeText, planChanges, quorumObstacle } from "./membership.js";
@@ -58,14 +58,14 @@ test("a node that the stack file has not changed keeps the role that it was give
   expect(planChanges(chainOf("1 f 1"), desired, new Set("123")).map(({ name }) => name)).toEqual(["3"]);
 });
 
-test("the planned order keeps a quorum if and only if any order does", () => {
+test("the planned order keeps a quorum if and only if any order does", async () => {
   const standing = fc.constantFrom("f", "o", "1", "1", "2", "3", "7");
   const node = fc
     .record({ from: standing, to: standing, active: fc.constantFrom(true, true, false) })
     // A node must be running to join or to be promoted, in any order.
     .filter(({ from, to, active }) => active || Number(from) > 0 || to === "f");
   const outcomes = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(node, { minLength: 1, maxLength: 6 }), (nodes) => {
       const indices = nodes.flatMap(({ from, to }, index) => (from === to ? [] : index));
       fc.pre(indices.length > 0);

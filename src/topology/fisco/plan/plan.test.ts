@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { PlannedService } from "../../plan/model/service.js";
 import {
@@ -295,15 +295,15 @@ const forAnyChain = (property: (plan: ReturnType<typeof planOf>, input: FiscoInp
   );
 
 describe("for any placement of 4 to 13 nodes", () => {
-  test("no port of a server is assigned twice", () => {
-    forAnyChain(({ services }) => {
+  test("no port of a server is assigned twice", async () => {
+    await forAnyChain(({ services }) => {
       const given = services.flatMap(({ server, ports }) => ports.map(({ port }) => `${server} ${port}`));
       expect(new Set(given).size).toBe(given.length);
     });
   });
 
-  test("exactly one node of each pair dials the other, at its listen address", () => {
-    forAnyChain((plan) => {
+  test("exactly one node of each pair dials the other, at its listen address", async () => {
+    await forAnyChain((plan) => {
       const dialled = (name: string) =>
         [...fileOf(plan, name, "/data/config.ini").matchAll(/^node\.\d+=(.+)$/gm)].map(([, to]) => to ?? "");
       const listens = (name: string) => {
@@ -321,8 +321,8 @@ describe("for any placement of 4 to 13 nodes", () => {
     });
   });
 
-  test("every node has the same genesis block and group settings", () => {
-    forAnyChain(({ services, fisco }) => {
+  test("every node has the same genesis block and group settings", async () => {
+    await forAnyChain(({ services, fisco }) => {
       const nodes = services.filter(({ role }) => role === "fisco-node");
       expect(nodes.length).toBe(fisco.tolerance.sealers);
       for (const path of ["/data/conf/group.1.genesis", "/data/conf/group.1.ini"]) {
@@ -334,8 +334,8 @@ describe("for any placement of 4 to 13 nodes", () => {
     });
   });
 
-  test("each node has its own key and the certificate of its own agency", () => {
-    forAnyChain(({ services, fisco }) => {
+  test("each node has its own key and the certificate of its own agency", async () => {
+    await forAnyChain(({ services, fisco }) => {
       const keys = services.flatMap(({ files }) =>
         files.filter(({ path }) => path === "/data/conf/node.key"),
       );
@@ -345,8 +345,8 @@ describe("for any placement of 4 to 13 nodes", () => {
     });
   });
 
-  test("the order of entries in the stack file does not matter", () => {
-    fc.assert(
+  test("the order of entries in the stack file does not matter", async () => {
+    await fc.assert(
       fc.property(chains, (input) => {
         const reversed = Object.fromEntries(
           Object.entries(input.agencies)

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { faultTolerance } from "../../../protocols/fisco/fault-tolerance.js";
 import { runRules } from "../../rules/rule.js";
@@ -156,8 +156,8 @@ function survives(on: readonly number[], lost: (server: number) => boolean): boo
   return left >= on.length - mayFail;
 }
 
-test("a server without a zone is reported if and only if its loss stops the chain", () => {
-  fc.assert(
+test("a server without a zone is reported if and only if its loss stops the chain", async () => {
+  await fc.assert(
     fc.property(placements, ({ on, zones }) => {
       const complained = runRules([serverFaults], stackOf({ on, zones: zones.map(() => undefined) })).length;
       const stopping = [...new Set(on)].filter((lost) => !survives(on, (one) => one === lost));
@@ -167,8 +167,8 @@ test("a server without a zone is reported if and only if its loss stops the chai
   );
 });
 
-test("each zone, or server without a zone, is reported once if its loss stops the chain, and otherwise not", () => {
-  fc.assert(
+test("each zone, or server without a zone, is reported once if its loss stops the chain, and otherwise not", async () => {
+  await fc.assert(
     fc.property(placements, (placement) => {
       const { on, zones } = placement;
       const complained = runRules([serverFaults, zoneFaults], stackOf(placement)).length;
@@ -182,8 +182,8 @@ test("each zone, or server without a zone, is reported once if its loss stops th
   );
 });
 
-test("acceptNoFaultTolerance is reported as unnecessary exactly when it suppresses nothing", () => {
-  fc.assert(
+test("acceptNoFaultTolerance is reported as unnecessary exactly when it suppresses nothing", async () => {
+  await fc.assert(
     fc.property(placements, (placement) => {
       const stack = stackOf(placement);
       const complained = runRules([serverFaults, zoneFaults], stack).length > 0;

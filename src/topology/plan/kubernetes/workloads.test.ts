@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { usesOperationsTls } from "../../../runtime/kubernetes/operations-port.js";
 import { helperMetadata } from "../../../runtime/kubernetes/pods.js";
@@ -187,8 +187,8 @@ test.each([
   expect(podName(service)).toBe(name);
 });
 
-test("long names that differ only at their end get different valid pod names", () => {
-  fc.assert(
+test("long names that differ only at their end get different valid pod names", async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[a-z0-9][a-z0-9.-]{49,60}$/), (start) => {
       expect(podName(`${start}.aa`)).toMatch(/^[a-z][a-z0-9-]{0,50}[a-z0-9]$/);
       expect(podName(`${start}.aa`)).not.toBe(podName(`${start}.ab`));
@@ -230,8 +230,8 @@ test.each([
   expect(readQuantity(text)).toBe(figure);
 });
 
-test("quantities round-trip", () => {
-  fc.assert(
+test("quantities round-trip", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 9000 }), fc.constantFrom(1, 1024, 1024 ** 2), (count, unit) => {
       expect(readQuantity(sizeQuantity(count * unit))).toBe(count * unit * 1024 ** 2);
       expect(readQuantity(cpuQuantity(count / 1000))).toBe(count / 1000);

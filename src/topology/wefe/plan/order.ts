@@ -71,7 +71,7 @@ export function cycleFindings(
 /** Returns the names in a dependency cycle, each waiting for the next. Empty if there is no cycle. */
 function findCycle(after: Readonly<Record<string, readonly string[]>>): readonly string[] {
   const waiting = new Map(Object.entries(after));
-  for (let size = -1; size !== waiting.size; ) {
+  for (let size = -1; size !== waiting.size;) {
     size = waiting.size;
     for (const [name, before] of waiting)
       if (!before.some((other) => waiting.has(other))) waiting.delete(name);

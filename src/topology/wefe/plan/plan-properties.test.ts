@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { serversOf } from "../../fisco/testing/chain.js";
 import type { Plan } from "../../plan/model/plan.js";
@@ -44,7 +44,7 @@ describe("properties", () => {
 
   test("every service is planned once, and no host entry is a loopback address", async () => {
     await fc.assert(
-      fc.asyncProperty(federations, async (shape) => {
+      fc.property(federations, async (shape) => {
         const { plan, findings } = await planOf(wefeStack(inputOf(shape)));
         expect(findings).toEqual([]);
         const services = plan.services.filter(({ role }) => role.startsWith("wefe-"));
@@ -96,7 +96,7 @@ describe("properties", () => {
 
   test("changing the union's address changes only the services that use it", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.integer({ min: 1, max: 3 }),
         fc.integer({ min: 20, max: 250 }),
         async (members, last) => {

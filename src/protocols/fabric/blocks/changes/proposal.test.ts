@@ -1,5 +1,5 @@
 import { common } from "@hyperledger/fabric-protos";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { configEnvelope } from "../envelope.js";
 import { configValue } from "../group.js";
@@ -114,8 +114,8 @@ function elementsOf(group: common.ConfigGroup): (common.ConfigValue | common.Pol
   ];
 }
 
-test("a change of any byte of any value or policy is shown", () => {
-  fc.assert(
+test("a change of any byte of any value or policy is shown", async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(root, channelRoot(bftChannel)),
       fc.nat(),

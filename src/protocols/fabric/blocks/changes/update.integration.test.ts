@@ -1,5 +1,5 @@
 import { common } from "@hyperledger/fabric-protos";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { configOf } from "../block.js";
 import { genesisBlock } from "../index.js";
@@ -63,12 +63,12 @@ function assignVersions(group: common.ConfigGroup, versions: () => number): comm
   return group;
 }
 
-const versions = fc.infiniteStream(fc.integer({ min: 0, max: 9 }));
+const versions = fc.iterator(fc.integer({ min: 0, max: 9 }));
 
-test("differences in versions alone produce no update", () => {
-  fc.assert(
+test("differences in versions alone produce no update", async () => {
+  await fc.assert(
     fc.property(edited, versions, (group, stream) => {
-      const older = assignVersions(group.cloneMessage(), () => stream.next().value);
+      const older = assignVersions(group.cloneMessage(), () => stream.next().value ?? 0);
       expect(configUpdate("mychannel", group, older)).toBeUndefined();
     }),
     { numRuns: 20 },
@@ -76,10 +76,10 @@ test("differences in versions alone produce no update", () => {
 });
 
 describe("compared with Fabric's tools", () => {
-  test("configtxlator computes the same update for any change", () => {
-    fc.assert(
+  test("configtxlator computes the same update for any change", async () => {
+    await fc.assert(
       fc.property(edited, edited, versions, (before, after, stream) => {
-        const from = assignVersions(before, () => stream.next().value);
+        const from = assignVersions(before, () => stream.next().value ?? 0);
         const ours = configUpdate("mychannel", from, after);
         expect(ours && decoded(ours.serializeBinary())).toEqual(configtxlatorUpdate(from, after));
       }),

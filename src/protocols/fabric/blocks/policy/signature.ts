@@ -67,9 +67,14 @@ export function creatorOf({ mspId, certificate }: Identity): Uint8Array {
  */
 export function signContent(content: Uint8Array, identity: SigningIdentity<string>): Uint8Array {
   // Sign with node:crypto, because the curve library would rebuild its precomputed tables in every action process.
-  return p256.Signature.fromBytes(sign("sha256", content, keyOf(identity)), "der")
-    .normalizeS()
-    .toBytes("der");
+  return withLowS(sign("sha256", content, keyOf(identity)));
+}
+
+/** Returns the form of a P-256 signature that has the lower S. Both are DER. @throws Error if it is malformed */
+export function withLowS(der: Uint8Array): Uint8Array {
+  const signature = p256.Signature.fromBytes(der, "der");
+  const s = signature.hasHighS() ? p256.Point.Fn.neg(signature.s) : signature.s;
+  return new p256.Signature(signature.r, s).toBytes("der");
 }
 
 /** Combines an update and its signatures for submission to an orderer. */

@@ -2,7 +2,6 @@
 
 import { createHash, X509Certificate } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
-import { p256 } from "@noble/curves/nist.js";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import { Certificate } from "@peculiar/asn1-x509";
 import protobuf from "google-protobuf";
@@ -11,6 +10,7 @@ import type { SigningIdentity } from "../index.js";
 import { create, encode } from "../message.js";
 import { readMsp, wrapMsp } from "../msp.js";
 import { signatureEnvelope, signaturePolicy } from "../policy/policies.js";
+import { withLowS } from "../policy/signature.js";
 import { signatureBy } from "./signed.js";
 
 /** Changes an organisation's group in place. */
@@ -62,8 +62,8 @@ export function nestedPolicy(mspId: string, depth: number): common.Policy {
 /** Returns a policy for the OU `admin` of a root CA. Fabric hashes the CA's certificate with a low S. */
 export function unitPolicy(mspIdentifier: string, ca: string): common.Policy {
   const certificate = AsnConvert.parse(new X509Certificate(ca).raw, Certificate);
-  const signature = p256.Signature.fromBytes(new Uint8Array(certificate.signatureValue), "der").normalizeS();
-  certificate.signatureValue = new Uint8Array(signature.toBytes("der")).buffer;
+  const signature = withLowS(new Uint8Array(certificate.signatureValue));
+  certificate.signatureValue = new Uint8Array(signature).buffer;
   const certifiersIdentifier = createHash("sha256")
     .update(Buffer.from(AsnConvert.serialize(certificate)))
     .digest();

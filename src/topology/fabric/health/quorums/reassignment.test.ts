@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { nextReassignment } from "./reassignment.js";
 
@@ -41,10 +41,10 @@ test.each([
   expect(next && `${next.topic} ${next.replicas.join("")}`).toBe(move);
 });
 
-test("repeated moves balance the brokers and keep three replicas per partition", () => {
+test("repeated moves balance the brokers and keep three replicas per partition", async () => {
   const copies = fc.shuffledSubarray([1, 2, 3, 4], { minLength: 3, maxLength: 3 });
   const brokers = brokersIn("abcdef");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(copies, { maxLength: 12 }), (placed) => {
       let partitions = partitionsOn(placed);
       for (let moves = 0; moves < placed.length * 3; moves += 1) {

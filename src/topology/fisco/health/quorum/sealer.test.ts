@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { notInSync } from "../../../health/quorum/in-sync.js";
 import { mayRestart, obstaclesToStopping } from "../../../health/quorum/may-restart.js";
@@ -77,12 +77,12 @@ test.each([
   expect(verdict(now, stopping)).toBe(message);
 });
 
-test("a running sealer restarts without a warning if and only if more than two thirds of the weight remain", () => {
+test("a running sealer restarts without a warning if and only if more than two thirds of the weight remain", async () => {
   const node = fc.tuple(
     fc.constantFrom("o", "f", "1", "1", "2", "5"),
     fc.constantFrom("", "", "", "", ..."xzuab"),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 3 }), fc.array(node, { maxLength: 8 }), (own, others) => {
       const weightOf = (nodes: typeof others) =>
         nodes.reduce((sum, [weight]) => sum + (Number(weight) || 0), 0);

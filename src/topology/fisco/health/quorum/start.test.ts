@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareLedgers, foreignNodes, nodeToCompare, planStart, type StoredHeight } from "./start.js";
 
@@ -92,13 +92,13 @@ test.each([
   expect(plan.refused).toEqual(refused && expect.stringContaining(refused));
 });
 
-test("nodes without the newest block are never a quorum of any node's list, during or after synchronisation", () => {
+test("nodes without the newest block are never a quorum of any node's list, during or after synchronisation", async () => {
   const chains = fc.integer({ min: 2, max: 7 }).chain((size) => {
     const each = <T>(one: fc.Arbitrary<T>) => fc.array(one, { minLength: size, maxLength: size });
     const list = fc.oneof(each(fc.constant(1)), each(fc.constantFrom(0, 1, 1, 2, 3)));
     return fc.tuple(each(fc.constantFrom("-", "1", "2", "3", "r1", "r2", "r3")), list, list);
   });
-  fc.assert(
+  await fc.assert(
     fc.property(chains, ([states, before, after]) => {
       const all = nodes(states.join(" "), (height) => (height < 2 ? before : after).join(" "));
       const isQuorum = (group: readonly StoredHeight[]) =>

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { overlayProperties, readProperties } from "./properties.js";
 
@@ -120,8 +120,8 @@ const line = fc.oneof(
 const fileText = fc.array(line, { maxLength: 8 }).map((lines) => lines.map((one) => `${one}\n`).join(""));
 
 describe("for any file and value", () => {
-  test("a value that is set can be read back, and other keys are unchanged", () => {
-    fc.assert(
+  test("a value that is set can be read back, and other keys are unchanged", async () => {
+    await fc.assert(
       fc.property(fileText, key, anyText, (text, name, value) => {
         const before = readProperties(text);
         const result = set(text, { [name]: value });
@@ -134,8 +134,8 @@ describe("for any file and value", () => {
     );
   });
 
-  test("keys with whitespace and special characters can be read back", () => {
-    fc.assert(
+  test("keys with whitespace and special characters can be read back", async () => {
+    await fc.assert(
       fc.property(fileText, anyText, anyText, (text, name, value) => {
         fc.pre(name !== "");
         expect(readProperties(set(text, { [name]: value }).text).get(name)).toBe(value);
@@ -143,8 +143,8 @@ describe("for any file and value", () => {
     );
   });
 
-  test("lines of other keys stay as they are", () => {
-    fc.assert(
+  test("lines of other keys stay as they are", async () => {
+    await fc.assert(
       fc.property(fileText, key, anyText, (text, name, value) => {
         const result = set(text, { "zz.own": "1", [name]: value }).text;
         const others = text.split("\n").filter((one) => /^[#!]/.test(one));
@@ -157,8 +157,8 @@ describe("for any file and value", () => {
     );
   });
 
-  test("setting a value is idempotent", () => {
-    fc.assert(
+  test("setting a value is idempotent", async () => {
+    await fc.assert(
       fc.property(fileText, key, anyText, (text, name, value) => {
         const once = set(text, { [name]: value }).text;
         expect(set(once, { [name]: value })).toMatchObject({ text: once, changes: [] });
