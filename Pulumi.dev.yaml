@@ -9,17 +9,17 @@ config:
   consortium:inventory: .cache/lab/inventory.yaml
   consortium:images:
     archives: .cache/images
-    registry: { server: s1 }
+    registry: {server: s1}
   consortium:fabric:
     version: "2.5"
     ordering:
       # Raft needs a majority, so one of the three orderers may be down.
       type: etcdraft
-      organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      orderers: { orderer0: s1, orderer1: s2, orderer2: s3 }
+      organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
+      orderers: {orderer0: s1, orderer1: s2, orderer2: s3}
     organizations:
-      Org1: { domain: org1.example.com, peers: { peer0: s2 } }
-      Org5: { domain: org5.example.com, peers: { foo27: s3, bar: s4 }, anchors: [bar] }
+      Org1: {domain: org1.example.com, peers: {peer0: s2}}
+      Org5: {domain: org5.example.com, peers: {foo27: s3, bar: s4}, anchors: [bar]}
     channels:
       mychannel:
         organizations: [Org1, Org5]
@@ -29,5 +29,5 @@ config:
             version: "1.0"
             sequence: 1
             policy: OR('Org1MSP.peer','Org5MSP.peer')
-            init: { function: init, args: [A, "10", B, "20"] }
-            check: { function: query, args: [A] }
+            init: {function: init, args: [A, "10", B, "20"]}
+            check: {function: query, args: [A]}

@@ -73,6 +73,8 @@ class SlowestFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     maxWorkers: "100%",
+    // Tests read what the mocks recorded in `beforeAll`.
+    clearMocks: false,
     tags: [{ name: "full", description: "Too slow for every CI run. `npm run test:full` includes it." }],
     sequence: { sequencer: SlowestFirst },
     projects: [

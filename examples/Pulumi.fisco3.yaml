@@ -8,9 +8,9 @@ config:
   consortium:images:
     # Built by: npm run lab -- images fisco3
     archives: ../.cache/images
-    registry: { server: a1 }
+    registry: {server: a1}
   consortium:fisco:
     version: "3.16.4"
     agencies:
-      bank: { nodes: { node0: a1, node1: a2 } }
-      insurer: { nodes: { node2: a3, node3: a4, node4: { server: a4, role: observer } } }
+      bank: {nodes: {node0: a1, node1: a2}}
+      insurer: {nodes: {node2: a3, node3: a4, node4: {server: a4, role: observer}}}

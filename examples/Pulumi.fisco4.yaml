@@ -8,10 +8,10 @@ config:
   consortium:images:
     # Stubs, built by: npm run lab -- images fisco
     archives: ../.cache/images
-    registry: { server: f1 }
+    registry: {server: f1}
   consortium:fisco:
     version: "2.9.1"
     agencies:
-      union: { nodes: { node0: f1, node1: f2 } }
-      bank: { nodes: { node2: f3, node3: f4 } }
-    console: { server: f1, agency: union }
+      union: {nodes: {node0: f1, node1: f2}}
+      bank: {nodes: {node2: f3, node3: f4}}
+    console: {server: f1, agency: union}

@@ -9,25 +9,25 @@ config:
   consortium:inventory: ../.cache/lab/inventory.yaml
   consortium:images:
     archives: ../.cache/images
-    registry: { server: b1 }
+    registry: {server: b1}
   consortium:fabric:
     version: "2.5"
     ordering:
       type: kafka
-      organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
+      organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
       zookeeper:
-        zookeeper1: { server: b1, id: 1 }
-        zookeeper2: { server: b2, id: 2 }
-        zookeeper3: { server: b3, id: 3 }
+        zookeeper1: {server: b1, id: 1}
+        zookeeper2: {server: b2, id: 2}
+        zookeeper3: {server: b3, id: 3}
       kafka:
-        kafka1: { server: b1, id: 1 }
-        kafka2: { server: b2, id: 2 }
-        kafka3: { server: b3, id: 3 }
-        kafka4: { server: b4, id: 4 }
-      orderers: { orderer0: b1, orderer1: b2, orderer2: b3 }
+        kafka1: {server: b1, id: 1}
+        kafka2: {server: b2, id: 2}
+        kafka3: {server: b3, id: 3}
+        kafka4: {server: b4, id: 4}
+      orderers: {orderer0: b1, orderer1: b2, orderer2: b3}
     organizations:
-      Org1: { domain: org1.example.com, peers: { peer0: b2 } }
-      Org5: { domain: org5.example.com, peers: { foo27: b3, bar: b4 }, anchors: [bar] }
+      Org1: {domain: org1.example.com, peers: {peer0: b2}}
+      Org5: {domain: org5.example.com, peers: {foo27: b3, bar: b4}, anchors: [bar]}
     channels:
       mychannel:
         organizations: [Org1, Org5]
@@ -37,5 +37,5 @@ config:
             version: "1.0"
             sequence: 1
             policy: OR('Org1MSP.peer','Org5MSP.peer')
-            init: { function: init, args: [A, "10", B, "20"] }
-            check: { function: query, args: [A] }
+            init: {function: init, args: [A, "10", B, "20"]}
+            check: {function: query, args: [A]}

@@ -11,7 +11,7 @@ config:
     namespace: fabric
     createNamespace: true
     # The load balancers accept only clients with these addresses, which include the lab's.
-    outside: { type: LoadBalancer, sourceRanges: [10.0.0.0/8] }
+    outside: {type: LoadBalancer, sourceRanges: [10.0.0.0/8]}
   consortium:images:
     # The lab imports these image archives on every node.
     archives: ../.cache/images
@@ -20,11 +20,11 @@ config:
     ordering:
       # Raft needs a majority, so one of the three orderers may be down.
       type: etcdraft
-      organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      orderers: { orderer0: cluster, orderer1: cluster, orderer2: cluster }
+      organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
+      orderers: {orderer0: cluster, orderer1: cluster, orderer2: cluster}
     organizations:
-      Org1: { domain: org1.example.com, peers: { peer0: cluster } }
-      Org5: { domain: org5.example.com, peers: { foo27: cluster, bar: cluster }, anchors: [bar] }
+      Org1: {domain: org1.example.com, peers: {peer0: cluster}}
+      Org5: {domain: org5.example.com, peers: {foo27: cluster, bar: cluster}, anchors: [bar]}
     channels:
       mychannel:
         organizations: [Org1, Org5]
@@ -34,5 +34,5 @@ config:
             version: "1.0"
             sequence: 1
             policy: OR('Org1MSP.peer','Org5MSP.peer')
-            init: { function: init, args: [A, "10", B, "20"] }
-            check: { function: query, args: [A] }
+            init: {function: init, args: [A, "10", B, "20"]}
+            check: {function: query, args: [A]}

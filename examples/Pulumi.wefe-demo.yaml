@@ -10,14 +10,14 @@ config:
   consortium:images:
     archives: ../.cache/images
     # The registry must not run on a member's server, because wefe-flow uses port 5000 there.
-    registry: { server: u1 }
+    registry: {server: u1}
   # Only hides the warning. The portal and the manager keep their public passwords, so they stay closed to other hosts.
   consortium:accept: [wefe-default-credentials]
   consortium:fisco:
     version: "2.9.1"
     agencies:
-      union: { nodes: { node0: u1, node1: { server: u1, p2pPort: 30301 } } }
-    console: { server: u1, agency: union }
+      union: {nodes: {node0: u1, node1: {server: u1, p2pPort: 30301}}}
+    console: {server: u1, agency: union}
     # The vendor's default layout: the chain halts while either node is down.
     acceptNoFaultTolerance: true
   consortium:wefe:
@@ -28,6 +28,6 @@ config:
       images:
         amd64:
           - path: ../.cache/wefe-package/x86_64/allImages.tar
-    union: { server: u1 }
+    union: {server: u1}
     members:
-      alpha: { server: m1, optional: [serving] }
+      alpha: {server: m1, optional: [serving]}

@@ -5,4 +5,4 @@ config:
   consortium:fabric:
     version: "2.5"
     organizations:
-      Insurer: { domain: insurer.example.com, peers: { peer0: n2 }, anchors: [peer0] }
+      Insurer: {domain: insurer.example.com, peers: {peer0: n2}, anchors: [peer0]}

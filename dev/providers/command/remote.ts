@@ -2,7 +2,6 @@ import { limits } from "../../../src/runtime/limits.js";
 import { outputSinks } from "../../../src/runtime/ssh/output.js";
 import type { SshPool } from "../../../src/runtime/ssh/pool.js";
 import { describeTarget } from "../../../src/runtime/ssh/target.js";
-import type { Connection } from "../../../src/runtime/ssh/types.js";
 import { Fields } from "../rpc/fields.js";
 import type { Kind } from "../rpc/kind.js";
 import { checkConnection, getPooledConnection } from "./connection.js";
@@ -12,16 +11,7 @@ import { type CommandOutcome, commandKind, type Run } from "./run.js";
 export function remoteKind(pool: SshPool): Kind {
   return {
     required: ["connection"],
-    optional: [
-      "addPreviousOutputInEnv",
-      "create",
-      "delete",
-      "environment",
-      "logging",
-      "stdin",
-      "triggers",
-      "update",
-    ],
+    optional: ["addPreviousOutputInEnv", "create", "delete", "logging", "stdin", "triggers", "update"],
     check: (inputs) => checkConnection(inputs.object("connection")),
     ...commandKind((run) => runRemotely(pool, run)),
   };
@@ -30,12 +20,9 @@ export function remoteKind(pool: SshPool): Kind {
 async function runRemotely(pool: SshPool, run: Run): Promise<CommandOutcome> {
   const connection = run.inputs.object("connection") ?? new Fields({});
   const conn = getPooledConnection(pool, connection);
-  const environment = run.inputs.textMap("environment") ?? {};
-  await checkEnvironment(conn, server(connection), environment);
   const stdin = run.inputs.text("stdin");
   const collected = outputSinks({}, server(connection));
   const { code } = await conn.exec(run.command, {
-    env: { ...run.previous, ...environment },
     signal: run.operation.signal,
     timeoutSeconds: limits.installSeconds,
     onStdout: (chunk) => {
@@ -51,24 +38,6 @@ async function runRemotely(pool: SshPool, run: Run): Promise<CommandOutcome> {
   const outcome = { code, ...collected.text() };
   if (code !== 0) outcome.stdout = `${outcome.stdout.trimEnd()}\n(on ${server(connection)})`.trimStart();
   return outcome;
-}
-
-/** Fails, like the official provider, if sshd silently dropped variables that its AcceptEnv does not list. */
-async function checkEnvironment(
-  connection: Connection,
-  at: string,
-  environment: Readonly<Record<string, string>>,
-): Promise<void> {
-  const names = Object.keys(environment);
-  if (names.length === 0) return;
-  const probe = names.map((name) => `[ "\${${name}+x}" ] || echo ${name}`).join("; ");
-  const { stdout } = await connection.exec(probe, { env: environment });
-  const missing = stdout.split("\n").filter((line) => line !== "");
-  if (missing.length > 0)
-    throw new Error(
-      `${at}: the server does not accept the environment variables ${missing.join(", ")}. ` +
-        `Add them to AcceptEnv in the server's sshd_config, or pass the values on standard input`,
-    );
 }
 
 function server(connection: Fields): string {

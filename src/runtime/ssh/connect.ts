@@ -52,6 +52,8 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
       ...login,
       ...(sock === undefined ? { host: target.host, port: target.port } : { sock }),
       username: target.user,
+      // Otherwise ssh2 guesses from the server's version whether it forwards Unix sockets.
+      strictVendor: false,
       readyTimeout: timeoutSeconds * 1000,
       algorithms: { serverHostKey: algorithmsFor(expected) as never },
       hostVerifier: (key: Buffer) => {

@@ -135,7 +135,7 @@ export class SshConnection {
       const timer = setTimeout(silent, limits.openSeconds * 1000);
       watches.push(() => clearTimeout(timer));
       const line = loginCommand(command, mark);
-      const starting = this.#session(line, options.env ?? {}, stop.signal, (opened) => {
+      const starting = this.#session(line, stop.signal, (opened) => {
         clearTimeout(timer);
         channel = opened;
         opened.once("close", end);
@@ -162,17 +162,12 @@ export class SshConnection {
   }
 
   /** Starts a command. `started` runs in the same tick, because output and exit may arrive in the same packet. */
-  async #session<T>(
-    command: string,
-    env: Readonly<Record<string, string>>,
-    stop: AbortSignal,
-    started: (channel: ClientChannel) => T,
-  ): Promise<T> {
+  async #session<T>(command: string, stop: AbortSignal, started: (channel: ClientChannel) => T): Promise<T> {
     const deadline = Date.now() + limits.refusedSeconds * 1000;
     for (let waitMs = 25; ; waitMs = Math.min(waitMs * 1.6, 1000)) {
       stop.throwIfAborted();
       try {
-        return await this.#openWith((done) => this.#client.exec(command, { env: { ...env } }, done), started);
+        return await this.#openWith((done) => this.#client.exec(command, done), started);
       } catch (error) {
         if (error instanceof SshError) throw error;
         const text = messageOf(error);
@@ -252,7 +247,7 @@ export class SshConnection {
     try {
       await new Promise<void>((resolve, reject) => {
         onAbort(this.#lost.signal, resolve);
-        this.#session(loginCommand(command), {}, this.#lost.signal, (channel) => {
+        this.#session(loginCommand(command), this.#lost.signal, (channel) => {
           channel.once("close", resolve);
           attach(channel, {}, new AbortController(), this.server);
         }).catch(reject);

@@ -29,12 +29,9 @@ export interface TestAgent {
   close(): Promise<void>;
 }
 
-/** Generates an Ed25519 key pair in OpenSSH format. Retries, because ssh2 1.17 cannot parse 1 in 256 of its keys. */
+/** Generates an Ed25519 key pair in OpenSSH format. */
 export function newKey(): { readonly private: string; readonly public: string } {
-  for (;;) {
-    const pair = ssh2.utils.generateKeyPairSync("ed25519");
-    if (!(ssh2.utils.parseKey(pair.private) instanceof Error)) return pair;
-  }
+  return ssh2.utils.generateKeyPairSync("ed25519");
 }
 
 function parse(key: string): ParsedKey {

@@ -16,10 +16,6 @@ export interface ExecOptions {
   /** Standard input. If omitted, the command reads end-of-file immediately. */
   readonly stdin?: string | Uint8Array | Readable;
   /**
-   * Environment variables, sent as SSH requests. The server silently drops variables not listed in its `AcceptEnv`.
-   */
-  readonly env?: Readonly<Record<string, string>>;
-  /**
    * Time after which the call fails and the command is killed (TERM, then KILL). It includes the wait for a free
    * session. Default: `limits.commandSeconds`. Use `noLimit` to disable the timeout.
    */

@@ -4,34 +4,34 @@ config:
   consortium:tier: trial
   consortium:data: delete
   consortium:overrides:
-    peer0.org3.example.com: { cpus: 0.25, cpuLimit: 1.5, env: { GOGC: "200" } }
-  consortium:monitoring: { server: s4, caFile: receiver-ca.pem }
+    peer0.org3.example.com: {cpus: 0.25, cpuLimit: 1.5, env: {GOGC: "200"}}
+  consortium:monitoring: {server: s4, caFile: receiver-ca.pem}
   consortium:fabric:
     version: "2.5"
     ordering:
       type: etcdraft
-      organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
-      orderers: { orderer0: s2, orderer1: s3, orderer2: s4 }
-      batch: { timeout: 200ms }
+      organization: {name: OrdererOrg, mspId: OrdererMSP, domain: example.com}
+      orderers: {orderer0: s2, orderer1: s3, orderer2: s4}
+      batch: {timeout: 200ms}
     organizations:
       Org1:
         domain: org1.example.com
-        peers: { peer0: s2 }
-        users: [User1, { name: Writer, attributes: { role: writer } }]
-      Org3: { domain: org3.example.com, peers: { peer0: s1 } }
+        peers: {peer0: s2}
+        users: [User1, {name: Writer, attributes: {role: writer}}]
+      Org3: {domain: org3.example.com, peers: {peer0: s1}}
       Org5:
         domain: org5.example.com
-        peers: { peer0: s3 }
+        peers: {peer0: s3}
         users: [User1, Eve]
-        signer: { command: [./vault.sh, transit, org5], timeout: 1m }
+        signer: {command: [./vault.sh, transit, org5], timeout: 1m}
     channels:
       mychannel:
         organizations: [Org1, Org3, Org5]
         chaincodes:
           mycc:
             image: mycc
-            init: { function: init, args: [A, "10", B, "20"] }
-            check: { function: query, args: [A] }
+            init: {function: init, args: [A, "10", B, "20"]}
+            check: {function: query, args: [A]}
             collections:
               - name: accounts
                 policy: OR('Org1MSP.member','Org3MSP.member','Org5MSP.member')
@@ -45,5 +45,5 @@ config:
             image: mycc
             version: "1.0"
             sequence: 1
-            init: { function: init, args: [A, "10", B, "20"] }
-            check: { function: query, args: [A] }
+            init: {function: init, args: [A, "10", B, "20"]}
+            check: {function: query, args: [A]}

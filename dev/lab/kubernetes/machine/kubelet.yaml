@@ -12,12 +12,5 @@ resolvConf: ""
 authentication: { anonymous: { enabled: true }, webhook: { enabled: false } }
 authorization: { mode: AlwaysAllow }
 # The disk is shared with this machine. Disk pressure must not evict pods or delete images, which cannot be pulled.
-evictionHard:
-  {
-    memory.available: 100Mi,
-    nodefs.available: 0%,
-    nodefs.inodesFree: 0%,
-    imagefs.available: 0%,
-    imagefs.inodesFree: 0%,
-  }
+evictionHard: { memory.available: 100Mi, nodefs.available: 0%, nodefs.inodesFree: 0%, imagefs.available: 0%, imagefs.inodesFree: 0% }
 imageGCHighThresholdPercent: 100

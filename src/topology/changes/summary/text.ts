@@ -72,13 +72,6 @@ function shortened(items: readonly string[], most: number): readonly string[] {
 
 const list = (items: Iterable<string>, most = mostNames) => shortened([...new Set(items)], most).join(", ");
 
-/** Groups the items by a key, in the order of their first occurrence. */
-function grouped<T>(items: Iterable<T>, keyOf: (item: T) => string): [string, T[]][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return [...groups];
-}
-
 /** Renders the summary of an update. Returns undefined if nothing changes that it would name. */
 export function summaryText(plan: Plan, changes: Changes): string | undefined {
   const rows = summaryRows(plan, changes);
@@ -135,9 +128,7 @@ function knownRows(plan: Plan, changes: Changes): SummaryRows | undefined {
     return {
       ...(changes.newMachines?.length && { machine: machineLines(changes) }),
       create: [
-        grouped(added, ({ role }) => role)
-          .map(([role, all]) => `${all.length} ${role}`)
-          .join(", "),
+        [...Map.groupBy(added, ({ role }) => role)].map(([role, all]) => `${all.length} ${role}`).join(", "),
       ],
     };
   const lines = {
@@ -194,7 +185,7 @@ function restartLines(plan: Plan, restarted: Changes["restarted"]): string[] {
     return `${list(services.map(({ name }) => name))}${order}${reasons && ` (${reasons})`}`;
   };
   const changing = plan.quorums.filter(({ members }) => members.some(restarts));
-  const ofQuorums = grouped(changing, ({ kind }) => kind).map(([kind, quorums]) => {
+  const ofQuorums = [...Map.groupBy(changing, ({ kind }) => kind)].map(([kind, quorums]) => {
     const members = quorums.flatMap((quorum) => quorum.members.filter(restarts));
     const leader = quorumRulesOf(kind).leaderLast ? ", the leader last" : "";
     return line(members, members.length > 1 ? `: one at a time${leader}` : "");
@@ -205,13 +196,13 @@ function restartLines(plan: Plan, restarted: Changes["restarted"]): string[] {
 
 /** Lists a change that several subjects share only once. */
 function ledgerLines(transactions: readonly Transaction[]): string[] {
-  const subjects = grouped(transactions, ({ subject }) => subject).sort(([one], [other]) =>
+  const subjects = [...Map.groupBy(transactions, ({ subject }) => subject)].sort(([one], [other]) =>
     one < other ? -1 : 1,
   );
   const changes = subjects.flatMap(([subject, all]) =>
     shortened([...new Set(all.flatMap(({ lines }) => lines))], mostLines).map((line) => ({ subject, line })),
   );
-  return grouped(changes, ({ line }) => line).map(
+  return [...Map.groupBy(changes, ({ line }) => line)].map(
     ([line, all]) =>
       `${list(
         all.map(({ subject }) => subject),
@@ -245,7 +236,7 @@ function outageLines(plan: Plan, changes: Changes): readonly string[] {
     return reason === undefined ? [] : [{ name: quorum.name, reason }];
   });
   const elects = quorums.some(({ quorum }) => quorum && quorumRulesOf(quorum.kind).leaderLast);
-  const named = grouped(outages, ({ reason }) => reason).map(
+  const named = [...Map.groupBy(outages, ({ reason }) => reason)].map(
     ([reason, all]) => `${list(all.map(({ name }) => name))}: ${reason}`,
   );
   const ofChannels = channelsOf(plan, previous).flatMap((channel) => {

@@ -8,12 +8,7 @@ services:
     cap_add: [SYS_NICE]
     env_file:
       - ./mysql.env
-    command:
-      [
-        "--max_allowed_packet=64M",
-        "--default-time-zone=+08:00",
-        "--max_connections=${MYSQL_MAX_CONNECTIONS:-500}",
-      ]
+    command: ["--max_allowed_packet=64M", "--default-time-zone=+08:00", "--max_connections=${MYSQL_MAX_CONNECTIONS:-500}"]
     ports:
       - "${MYSQL_PORT:-3306}:3306"
     volumes:
