@@ -189,11 +189,8 @@ describe("remote.Command", () => {
   });
 
   test("environment variables are refused", async () => {
-    await expect(
-      engine.create(remote, { connection, create: "true", environment: { COLOUR: "red" } }),
-    ).rejects.toMatchObject({
-      message: expect.stringMatching(/environment.*not supported|support.*environment/),
-    });
+    const inputs = { connection, create: "true", environment: { COLOUR: "red" } };
+    expect((await engine.check(remote, inputs)).failures[0]).toContain("environment is not supported");
   });
 
   test.each([

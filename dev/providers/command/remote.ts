@@ -12,6 +12,7 @@ export function remoteKind(pool: SshPool): Kind {
   return {
     required: ["connection"],
     optional: ["addPreviousOutputInEnv", "create", "delete", "logging", "stdin", "triggers", "update"],
+    refused: { environment: "pass the values on standard input" },
     check: (inputs) => checkConnection(inputs.object("connection")),
     ...commandKind((run) => runRemotely(pool, run)),
   };
