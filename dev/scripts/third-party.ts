@@ -17,7 +17,7 @@ export interface BundledPackage {
 const suppliedTexts: Partial<Record<string, string>> = {
   "@bomb.sh/tab@0.0.23": "dev/scripts/licenses/bombsh-tab.txt",
   "@hyperledger/fabric-protos@0.3.7": "LICENSE",
-  "@npmcli/agent@4.0.2": "dev/scripts/licenses/npmcli-agent.txt",
+  "@npmcli/agent@5.0.2": "dev/scripts/licenses/npmcli-agent.txt",
   "tr46@0.0.3": "dev/scripts/licenses/tr46.txt",
 };
 
