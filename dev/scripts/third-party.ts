@@ -13,12 +13,11 @@ export interface BundledPackage {
   readonly license: string;
 }
 
-/** The licence texts of packages that are published without one. That of tr46 is from a later version. */
+/** The licence texts of packages that are published without one. */
 const suppliedTexts: Partial<Record<string, string>> = {
   "@bomb.sh/tab@0.0.23": "dev/scripts/licenses/bombsh-tab.txt",
   "@hyperledger/fabric-protos@0.3.7": "LICENSE",
   "@npmcli/agent@5.0.2": "dev/scripts/licenses/npmcli-agent.txt",
-  "tr46@0.0.3": "dev/scripts/licenses/tr46.txt",
 };
 
 const manifestIn = (folder: string) => JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
