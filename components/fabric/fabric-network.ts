@@ -156,7 +156,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const orderers = this.#orderers(deployment, rotation);
     const ordering = this.#orderingService(orderers, target);
     const rollout = peerRollout(this.#of(organizations), deployment, this.#databases);
-    const after = orderers ? [this.#crls.afterOrderers(orderers.healthGate)] : [];
+    const after = orderers ? [this.#crls.afterOrderers(orderers.healthGate, target)] : [];
     const peers = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
       .map((one) => new Peers(one, deployment, { after, rollout }));

@@ -25,6 +25,7 @@ import type { PlanWithFabric } from "../../src/topology/fabric/plan/types.js";
 import { issuedIn } from "../../src/topology/fabric/state/pki.js";
 import { channelBeingDeleted } from "../../src/topology/fabric/state/status.js";
 import { ActionResource, requireCurrentState, runAction, runCheck } from "../action.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { currentMode, skipsNodes } from "../journal.js";
 import { defined, withoutDependency } from "../outputs.js";
 import { failRun } from "../run-error.js";
@@ -75,20 +76,23 @@ export class CrlPublisher {
    * Returns the orderers' health gate, delayed until their channels have the revocations. Only then may peers start,
    * because this update may have started the orderers on older ledgers.
    */
-  afterOrderers(healthGate: ActionResource<"gate:Healthy">): pulumi.Input<pulumi.Resource> {
+  afterOrderers(
+    healthGate: ActionResource<"gate:Healthy">,
+    target: DeploymentTarget,
+  ): pulumi.Input<pulumi.Resource> {
     if (!this.#hasWork() || skipsNodes()) return healthGate;
     const published = withoutDependency(healthGate.result).then(async (result) => {
-      if (result !== undefined) await this.#requireKeysKeptOut().catch(failRun);
+      if (result !== undefined) await this.#requireKeysKeptOut(target).catch(failRun);
       return healthGate;
     });
     return pulumi.output(published);
   }
 
-  async #requireKeysKeptOut(): Promise<void> {
+  async #requireKeysKeptOut(target: DeploymentTarget): Promise<void> {
     if (!this.#isVerified) await this.#requirePublished();
-    const { stack, orderers } = ledgerVolumes(this.#plan);
+    const { stack, orderers, peers } = ledgerVolumes(this.#plan, (one) => target.templateOf?.(one));
     const revoked = this.#revoked(this.#publication.signed);
-    await runCheck({ action: "exposure-check", spec: { stack, orderers, revoked } });
+    await runCheck({ action: "exposure-check", spec: { stack, orderers, peers, revoked } });
   }
 
   async #requirePublished(): Promise<void> {

@@ -11,13 +11,13 @@ const timing = { ...defaultTiming, lanes: 1, restMs: 200, laneWaitMs: 500, statu
 
 /**
  * Submits transactions with a key through every peer while `work` runs.
- * @returns how many were tried, and how many the ledger has. A revoked key cannot read its own commit status
+ * @returns how many were tried, how many a peer has endorsed, and how many the ledger has. A revoked key cannot read its own commit status
  */
 export async function submittingWith(
   user: UserCredentials,
   testEnv: TestEnvironment,
   work: () => Promise<unknown>,
-): Promise<Readonly<Record<"tried" | "committed", number>>> {
+): Promise<Readonly<Record<"tried" | "endorsed" | "committed", number>>> {
   const nodes = (await testEnv.operations()).organizations.flatMap(peersOf);
   const prefix = `stolen-${Date.now().toString(36)}`;
   const peers = nodes.map((node) => new GatewayPeer(node, user));
@@ -32,7 +32,7 @@ export async function submittingWith(
   }
   const sent = (await Promise.all(clients.map((client) => client.settled()))).flat();
   const endorsed = sent.filter(({ id }) => id !== undefined).map(({ account }) => account);
-  return { tried: sent.length, committed: await countAccounts(testEnv, endorsed) };
+  return { tried: sent.length, endorsed: endorsed.length, committed: await countAccounts(testEnv, endorsed) };
 }
 
 /** A transaction that was endorsed while its key was valid, and that its holder has kept. */

@@ -42,8 +42,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
   orderers-healthy: bdf61e4ce141eacd
-  peers-Org1-healthy: 96d34a7398805f4e
-  peers-Org5-healthy: 8c56e4967c9fe92e
+  peers-Org1-healthy: 959834ef1065cffc
+  peers-Org5-healthy: b486b87fb6240d32
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 59b7cad628f11a38
   foo27.org5.example.com-in-sync: 37df4c771bc9f60c
@@ -53,11 +53,11 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: def6847596f4a27e
+  preflight: e35ac3f20591ea8e
 consortium:gate:Ready:
   orderers-ready: a44a82c9e991eea9
-  peers-Org1-ready: 9955174ebed18651
-  peers-Org5-ready: 05f667127fa91668
+  peers-Org1-ready: 84af49919289d7ae
+  peers-Org5-ready: d1bf2bbec3085423
 consortium:gate:Registry:
   images-registry-ready: 8daf8f7e6acac977
 consortium:gate:Service:
@@ -80,8 +80,8 @@ consortium:server:HostsFile:
   s3-hosts: f930ed465a4869a7
   s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: 42baad80a731aea5 spec 045d29c21072e88f
-  bft-foo27.org5.example.com: 9d23c0c4c4ea6ec6 spec a9a2e5b61e1f376a
+  bft-bar.org5.example.com: c6649e48fc3abfbb spec 41409c3db6208352
+  bft-foo27.org5.example.com: bb16d7e3262ca630 spec f5083c5f8a641d76
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
@@ -89,7 +89,7 @@ docker:index/container:Container:
   bft-orderer1.example.com: fd15661f4a60ac93 spec 065088342e37ed52
   bft-orderer2.example.com: 0dcc6ffe1e5a929e spec 56195640e350e493
   bft-orderer3.example.com: ded4b79d505f5c97 spec c3298d3455bad4cd
-  bft-peer0.org1.example.com: efb1737471fc4ae6 spec a72d36889ff9473c
+  bft-peer0.org1.example.com: f10156d76a12e2e3 spec 114b9c261aa82277
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461

@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 41f429d2c23194db
+  preflight: 4432556285f15b8a
 consortium:gate:Healthy:
   orderers-healthy: b6ca936a99167856
-  peers-Org1-healthy: c5b244d073136886
-  peers-Org5-healthy: 2ac42da405bae2d4
+  peers-Org1-healthy: dab0ff8101ff32a8
+  peers-Org5-healthy: 44ddbd65b030d16f
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -50,8 +50,8 @@ consortium:gate:InSync:
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
   orderers-ready: 8ef5915c81727021
-  peers-Org1-ready: 0e4ca5f9e8ea6d6f
-  peers-Org5-ready: c281150b87e37261
+  peers-Org1-ready: 492768038c35ffbb
+  peers-Org5-ready: 7d7ac6f396461670
 consortium:gate:Service:
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
@@ -63,23 +63,23 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 4aea911d66a47280
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 580d6b34c1ff40c3
-  foo27.org5.example.com-pod: 48b588121a3bd63e
+  bar.org5.example.com-pod: 1b487c3aca4ec144
+  foo27.org5.example.com-pod: 37bc622591b38066
   orderer0.example.com-pod: 7ee9bd3a66dc836b
   orderer1.example.com-pod: 228c00fe86629641
   orderer2.example.com-pod: 019a09ccfba36fca
-  peer0.org1.example.com-pod: 8b9363aaddd47179
+  peer0.org1.example.com-pod: 6a0b5f7c28cbca91
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 5329dd07017cf408
-  foo27-org5-example-com: 1c706f1c3303f3b9
+  bar-org5-example-com: bd398c7b867220d9
+  foo27-org5-example-com: 0083b8963bb44d08
   orderer0-example-com: 9c1e7f38415f92f5
   orderer1-example-com: c6dcf8117e349b60
   orderer2-example-com: dcd610b52f5994cf
-  peer0-org1-example-com: 7b21b300ee435fc4
+  peer0-org1-example-com: de83378ace593e56
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -140,13 +140,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 8685d55b7fd2c1a2
+  bar-org5-example-com-revision: ed0dc4b7bf5f10ae
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: d8f6f2c3f023f070
+  foo27-org5-example-com-revision: 2aa193e17c1c327a
   orderer0-example-com-revision: eced3ab2844207e5
   orderer1-example-com-revision: 4fdf15abf1487596
   orderer2-example-com-revision: 5fe4bf5e3dcbca6c
-  peer0-org1-example-com-revision: 738421d7b7e08b2d
+  peer0-org1-example-com-revision: 11cf18e53e6a0949
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

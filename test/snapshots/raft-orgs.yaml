@@ -41,8 +41,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 231ee4ba80b4ebb7
 consortium:gate:Healthy:
   orderers-healthy: 1a536abc0eefe12c
-  peers-Org1-healthy: 62758d7a8b8dc689
-  peers-Org5-healthy: 75270ca016614376
+  peers-Org1-healthy: 0a9d9d001ea9cfd1
+  peers-Org5-healthy: 512a4368c00400dc
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 77c1e3950a200662
   foo27.org5.example.com-in-sync: ed87cda3f038742e
@@ -51,11 +51,11 @@ consortium:gate:InSync:
   orderer1.example.com-in-sync: 500af7dad54f7a28
   peer0.org1.example.com-in-sync: 0298d7504dba449a
 consortium:gate:Preflight:
-  preflight: 804804addf42819a
+  preflight: 495c038c8e1a3eee
 consortium:gate:Ready:
   orderers-ready: 6c0367f159652fff
-  peers-Org1-ready: 661892805b40a74b
-  peers-Org5-ready: 8656e5ccec8d7ca1
+  peers-Org1-ready: 7599af7bad962a99
+  peers-Org5-ready: aac809734b89edb9
 consortium:gate:Registry:
   images-registry-ready: 246b73195ecbd004
 consortium:gate:Service:
@@ -73,15 +73,15 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 50a971d3d5b3478c
 docker:index/container:Container:
-  raft-orgs-bar.org5.example.com: 509ed205e7700ea0 spec 0bc43712df5bf770
-  raft-orgs-foo27.org5.example.com: af4fb20ac03647bb spec c944e787bd5f315e
+  raft-orgs-bar.org5.example.com: 9b2225df4f055e71 spec 339fb7df9fe25f41
+  raft-orgs-foo27.org5.example.com: ec6a9ab79f3d2039 spec a88726a8bb400a15
   raft-orgs-mycc-23664-mychannel-bar.org5.example.com: aae7464ae3a4f8ae spec 4b716f4d5de4e55b
   raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: c2893aca6cb01bbe spec b9ee9076b537b5ee
   raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 8864d1b02b56ec6b spec bd0795b22afaf151
   raft-orgs-orderer0.example.com: 697c786c998835a1 spec 984316a3c86f9ae4
   raft-orgs-orderer0.org1.example.com: 330163b946f83ca2 spec 42ec01be3831d5e6
   raft-orgs-orderer1.example.com: 7a231aa3dbabe1a6 spec 9b71df49740d9fbe
-  raft-orgs-peer0.org1.example.com: 8ae4d56d56410138 spec 4ac7131dbfa665d4
+  raft-orgs-peer0.org1.example.com: d163ba1f86eeffc8 spec 006c9efa2441a9d0
   raft-orgs-registry: beb76c172177d668 spec 87ef9df8ef6ad143
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976

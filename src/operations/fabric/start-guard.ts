@@ -1,6 +1,7 @@
 /** Publishes the revocations that ledgers have lost, between the start of the orderers and that of the peers. */
 
 import { publishCrlsFirst } from "../../actions/fabric/channel/publish-crls.js";
+import { holdPeers } from "../../actions/fabric/ledger/hold-peers.js";
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import {
   type AcceptedKeys,
@@ -76,6 +77,15 @@ class RevocationGuard implements StartGuard {
 
   /** @throws Error if these services would let a revoked key commit */
   async before(starting: readonly PlannedService[]): Promise<void> {
+    await this.#requirePublished(starting);
+    const { plan, connections } = this.#context;
+    const volumes = ledgerVolumes(plan);
+    const peers = volumes.peers.filter(({ name }) => starting.some((one) => one.name === name));
+    if (peers.length > 0)
+      await holdPeers({ ...volumes, peers }, (access, work) => withVolumes(connections, access, work));
+  }
+
+  async #requirePublished(starting: readonly PlannedService[]): Promise<void> {
     const isOrdering = starting.some(({ role }) => orderingRoles.includes(role));
     if (!isOrdering && starting.every(({ role }) => role !== "peer")) return;
     const { plan, runtime, connections } = this.#context;

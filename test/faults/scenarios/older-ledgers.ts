@@ -28,9 +28,11 @@ async function expectNoCommit(
   key: UserCredentials,
   work: () => Promise<unknown>,
 ) {
-  const { tried, committed } = await submittingWith(key, testEnv, work);
-  findings.note(`the revoked key has committed ${committed} of ${tried} transactions`);
-  findings.expect(tried > 0 && committed === 0, "the revoked key was not kept out");
+  const { tried, endorsed, committed } = await submittingWith(key, testEnv, work);
+  findings.note(
+    `of ${tried} transactions of the revoked key, ${endorsed} were endorsed and ${committed} committed`,
+  );
+  findings.expect(tried > 0 && endorsed === 0, "the revoked key was not kept out");
   await requireRevoked(await testEnv.operations(), [key]);
 }
 
@@ -51,7 +53,7 @@ export const ledgersReturned: Scenario = {
   title:
     "all ledgers return to a snapshot from before a revocation; Docker starts the nodes, and the second time service start does",
   holds:
-    "status, certs list and an alert report it, and an update repairs it; with service start, the key never commits, not even what it had endorsed before",
+    "status, certs list and an alert report it, and an update repairs it; with service start, no peer endorses for the key, and it commits nothing that was endorsed before",
   starts: "network",
   testEnv: "drills",
   run: (stage) =>
@@ -128,7 +130,7 @@ export const restoreRevoked: Scenario = {
   title:
     "a backup is made from an outdated checkout, and another during an update; a user is revoked, and that backup is restored",
   holds:
-    "the first backup is partial; the update writes nothing, and voids no backup; the revoked key never commits",
+    "the first backup is partial; the update writes nothing, and voids no backup; no peer endorses for the revoked key",
   starts: "network",
   testEnv: "drills",
   run: (stage) =>

@@ -20,6 +20,7 @@ import {
 } from "../../../topology/fabric/changes/pki/trust.js";
 import type { Action } from "../../action.js";
 import { acceptance, acceptedIn } from "../../risks.js";
+import { holdPeers } from "./hold-peers.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { longestLedger, newestConfig, readAllNodes } from "./stored-configs.js";
 import type { StoredLedger } from "./stored-ledger.js";
@@ -135,13 +136,13 @@ async function writeRecord(orderers: readonly StoredNode[], lines: readonly stri
   });
 }
 
-/** {@link closeExposure} as an action. */
-export const exposureCheck: Action<ExposureSpec> = {
+/** {@link closeExposure} and {@link holdPeers} as an action. */
+export const exposureCheck: Action<ExposureSpec & Pick<LedgerVolumes, "peers">> = {
   run: (spec) =>
-    withRuntime(
-      (_, connections) => withVolumes(connections, "inspect", (open) => closeExposure(spec, open)),
-      failFast,
-    ),
+    withRuntime(async (_, connections) => {
+      await withVolumes(connections, "inspect", (open) => closeExposure(spec, open));
+      await holdPeers(spec, (access, work) => withVolumes(connections, access, work));
+    }, failFast),
 };
 
 /** Ends {@link recordExposure}, after the publication. @throws Error, and keeps the record, as {@link acceptedAtStart} does */

@@ -7,6 +7,7 @@ import {
   type PeerResponse,
   peerRules,
 } from "../../../topology/fabric/health/quorums/ledgers.js";
+import { peerDataPath, progressFile } from "../../../topology/fabric/plan/peer-start.js";
 import type { ObservedTrust } from "../../../topology/plan/monitoring/trust.js";
 import { tlsCertificate } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
@@ -43,13 +44,20 @@ export async function queryPeer(
     isListening = true;
     await probeTls(socket, "h2");
   } catch (error) {
-    const replay =
-      isListening && !member.quiet && (await queryReplay(service, member).catch(() => undefined));
+    const queryProgress = async () =>
+      (await queryAwaited(service)) || (isListening && (await queryReplay(service, member)));
+    const replay = !member.quiet && (await queryProgress().catch(() => undefined));
     return { ...unreachableResponse, problem: shortReason(error), ...(replay && { replay }) };
   }
   return queryFabricNode(service, member, (metrics) => ({
     peersKnown: byLabel(metrics, "gossip_membership_total_peers_known", "channel"),
   }));
+}
+
+/** Returns the progress of a peer that fetches blocks before it serves clients. Empty for any other peer. */
+async function queryAwaited(service: ServiceHandle): Promise<string> {
+  const { stdout } = await service.run(["cat", `${peerDataPath}/${progressFile}`]);
+  return /^serves no client [\w .:-]{1,400}$/m.exec(stdout)?.[0] ?? "";
 }
 
 /** A peer has no metric for a replay. It logs every 1,000th block at the level info, so its reads are the finer measure. */

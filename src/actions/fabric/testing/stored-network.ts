@@ -7,6 +7,7 @@ import { common } from "@hyperledger/fabric-protos";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
 import { headerBytes } from "../../../protocols/fabric/blocks/block.js";
 import { type Genesis, genesisBlock } from "../../../protocols/fabric/blocks/index.js";
+import { create, encode } from "../../../protocols/fabric/blocks/message.js";
 import { headerOf, ordererEnvelope, signContent } from "../../../protocols/fabric/blocks/policy/signature.js";
 import {
   bftChannel,
@@ -45,11 +46,18 @@ export function newChain(type: keyof typeof templates): common.Block[] {
   return [common.Block.deserializeBinary(genesisBlock(content, origin))];
 }
 
+interface BlockOptions {
+  readonly signer?: keyof typeof signers;
+  readonly bytes?: number;
+  /** The number that the blocks report for the latest configuration block. Default: 0. */
+  readonly lastConfig?: number;
+}
+
 /** Appends blocks with one random transaction each. */
 export function extended(
   chain: readonly common.Block[],
   count: number,
-  { signer = "orderer", bytes = 100 }: { signer?: keyof typeof signers; bytes?: number } = {},
+  { signer = "orderer", bytes = 100, lastConfig = 0 }: BlockOptions = {},
 ): common.Block[] {
   if (count === 0) return [...chain];
   const content = { serializeBinary: () => randomBytes(bytes) };
@@ -69,13 +77,20 @@ export function extended(
   const signature = new common.MetadataSignature();
   const signerHeader = headerOf(signers[signer], origin.nonce).serializeBinary();
   signature.setSignatureHeader(signerHeader);
-  signature.setSignature(signContent(Buffer.concat([signerHeader, headerBytes(header)]), signers[signer]));
+  const value = encode(
+    common.OrdererBlockMetadata,
+    lastConfig > 0 ? { lastConfig: create(common.LastConfig, { index: lastConfig }) } : {},
+  );
+  entry.setValue(value);
+  signature.setSignature(
+    signContent(Buffer.concat([value, signerHeader, headerBytes(header)]), signers[signer]),
+  );
   entry.addSignatures(signature);
   metadata.addMetadata(entry.serializeBinary());
   block.setHeader(header);
   block.setData(data);
   block.setMetadata(metadata);
-  return extended([...chain, block], count - 1, { signer, bytes });
+  return extended([...chain, block], count - 1, { signer, bytes, lastConfig });
 }
 
 const varint = (n: number): Buffer => Buffer.from(n < 128 ? [n] : [(n & 127) | 128, ...varint(n >> 7)]);

@@ -9,6 +9,7 @@ import { endpointText, externalEndpointOf, hostOf, nameResolution } from "./endp
 import { gatewayLimit } from "./gateway-limit.js";
 import { material, nodeFiles, publicFile, secretFile, textFile } from "./material.js";
 import { type OrdererMember, ordererQuorum } from "./ordering/orderer.js";
+import { peerDataPath } from "./peer-start.js";
 import { rolePorts } from "./roles.js";
 import type { PeerOnServer } from "./types.js";
 import { isFabric3 } from "./versions.js";
@@ -23,7 +24,6 @@ export interface PeerMember extends PlannedService {
 }
 
 const directory = "/etc/hyperledger/peer";
-const dataPath = "/var/hyperledger/production";
 const passwordPath = `${directory}/couchdb-password`;
 
 /**
@@ -37,25 +37,6 @@ export function peerCommand(
   return withCouchdb
     ? ["sh", "-c", `CORE_LEDGER_STATE_COUCHDBCONFIG_PASSWORD=$(cat ${passwordPath}) exec peer node ${action}`]
     : ["peer", "node", ...action.split(" ")];
-}
-
-/**
- * Returns a start command that first pauses these channels, and resumes those that an earlier start has paused. Fabric can do
- * neither while the peer runs. A channel is paused only once, because that would cancel an interrupted unjoin.
- */
-export function withPaused(
-  command: readonly string[],
-  channels: readonly string[],
-  data = `${dataPath}/ledgersData`,
-): string[] {
-  const script = [
-    `set -e; d=${data}; paused=' ${channels.join(" ")} '`,
-    "change() { [ ! -d $d/chains/chains/$c ] || peer node $1 -c $c; }",
-    'for c in $(ls $d/paused 2>/dev/null); do case $paused in *" $c "*) ;; *) rm -f $d/paused/$c/done; change resume; rmdir $d/paused/$c ;; esac; done',
-    "for c in $paused; do [ -e $d/paused/$c/done ] || { mkdir -p $d/paused/$c; change pause; touch $d/paused/$c/done; }; done",
-    'exec "$@"',
-  ];
-  return ["sh", "-c", script.join("; "), "sh", ...command];
 }
 
 /** Assigns addresses and ports to all peers, sorted by organisation, then name. */
@@ -205,7 +186,7 @@ export function planPeer(
     ...nameResolution(context, [peer, ...orderers.dialled]),
     volumes: [
       inDirectory(
-        dataVolume(context, peer.name, "ledger", dataPath, {
+        dataVolume(context, peer.name, "ledger", peerDataPath, {
           mspId,
           stateDatabase: organization.stateDatabase,
         }),

@@ -21,7 +21,8 @@ import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
 import { everyOrganization, monitorUser } from "./organizations.js";
 import { planPartners } from "./partners.js";
-import { type PeerMember, placePeers, planPeer, withPaused } from "./peer.js";
+import { type PeerMember, placePeers, planPeer } from "./peer.js";
+import { withStartScript } from "./peer-start.js";
 import { placementsOf } from "./placements.js";
 import type { PeerOnServer, PlannedChannel, PlannedOrganization } from "./types.js";
 import { minorVersion } from "./versions.js";
@@ -95,7 +96,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     const planned = planPeer(context, peer, placed, ordering, couchdbs.get(peer.name));
     const paused = [...known].flatMap(([name, one]) => (one.paused?.includes(peer.name) ? name : []));
     // A restored peer must not serve a deleted channel, which lacks all later revocations.
-    return { ...planned, command: withPaused(planned.command, [...paused, ...deletedChannels].sort()) };
+    return { ...planned, command: withStartScript(planned.command, [...paused, ...deletedChannels].sort()) };
   });
   const inheritsAddresses =
     !usesBrokers(fabric.ordering) &&

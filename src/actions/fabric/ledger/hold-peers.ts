@@ -1,0 +1,66 @@
+/** Keeps clients from a peer whose ledgers lack a revocation. Otherwise it would run chaincode for the revoked key. */
+
+import { lastConfigIn } from "../../../protocols/fabric/blocks/block.js";
+import { shortReason } from "../../../runtime/exchange.js";
+import { logWarning } from "../../../runtime/scope.js";
+import { quote } from "../../../runtime/ssh/quote.js";
+import type { OpenVolume } from "../../../runtime/volume.js";
+import { awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
+import { acceptedIn } from "../../risks.js";
+import type { LedgerVolumes } from "./ledger-volumes.js";
+import { longestLedger, readAllNodes } from "./stored-configs.js";
+import type { StoredNode } from "./stored-nodes.js";
+
+/** `withVolumes`, bound to connections. */
+export type UseVolumes = <T>(access: "read" | "write", work: (open: OpenVolume) => Promise<T>) => Promise<T>;
+
+/**
+ * Records in each peer's volume the configuration blocks that it lacks, which its next start awaits. Call it after the
+ * CRLs are published. Any missing configuration counts, because an organisation and its revocation may both be ahead.
+ * A volume that cannot be written gets a warning: its peer cannot start either, and must not block the others.
+ */
+export async function holdPeers(
+  { stack, orderers, peers }: Pick<LedgerVolumes, "stack" | "orderers" | "peers">,
+  useVolumes: UseVolumes,
+): Promise<void> {
+  const isAccepted = acceptedIn(stack).includes("revoked-keys");
+  const changed = new Map<string, string>();
+  await useVolumes("read", async (open) => {
+    const stored = await readAllNodes({ orderers, peers }, open);
+    const goals = isAccepted ? new Map() : await configuredHeights(stored.orderers);
+    const compare = async ({ name, ledgers, problem, shell }: StoredNode) => {
+      // Ledgers that cannot be read may be behind. The start script skips the channels that the peer does not have.
+      const heightOf = (channel: string) => (problem ? 0 : (ledgers.get(channel)?.height ?? Infinity));
+      const lacking = [...goals].filter(([channel, goal]) => heightOf(channel) < goal);
+      const text = lacking.map(([channel, goal]) => `${channel} ${goal}\n`).join("");
+      const recorded = await shell?.(`[ ! -e ${awaitedFile} ] || cat ${awaitedFile}`).catch(warnAbout(name));
+      if (recorded && recorded.toString() !== text) changed.set(name, text);
+    };
+    await Promise.all(stored.peers.map(compare));
+  });
+  if (changed.size === 0) return;
+  await useVolumes("write", async (open) => {
+    const write = async (peer: (typeof peers)[number]) => {
+      const text = quote(changed.get(peer.name) ?? "");
+      // An empty volume must stay empty, or it would count as data.
+      const script = `[ -d ledgersData ] || exit 0; umask 022; printf %s ${text} >${awaitedFile}; sync -f .`;
+      await open(peer)
+        .then((shell) => shell?.(script))
+        .catch(warnAbout(peer.name));
+    };
+    await Promise.all(peers.filter(({ name }) => changed.has(name)).map(write));
+  });
+}
+
+const warnAbout = (peer: string) => (error: unknown) =>
+  logWarning(`${peer} may serve revoked keys until it has caught up: ${shortReason(error)}`);
+
+/** Returns the height at which a peer has each channel's latest configuration. */
+async function configuredHeights(orderers: readonly StoredNode[]): Promise<Map<string, number>> {
+  const heights = new Map<string, number>();
+  for (const channel of new Set(orderers.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
+    const ledger = longestLedger(channel, orderers);
+    if (ledger) heights.set(channel, lastConfigIn((await ledger.block(ledger.height - 1)).bytes()) + 1);
+  }
+  return heights;
+}
