@@ -114,11 +114,10 @@ async function pythonVersion(): Promise<string> {
   return version;
 }
 
-/** @throws Error unless the pinned ansible-core supports this Python version (3.11 to 3.13) */
+/** @throws Error unless the pinned ansible-core supports this Python version (3.15) */
 export function checkPython(version: string): void {
-  const minor = Number(/^3\.(\d+)\./.exec(version)?.[1] ?? Number.NaN);
-  if (minor >= 11 && minor <= 13) return;
+  if (version.startsWith("3.15.")) return;
   throw new Error(
-    `python3 is version ${version}, but the pinned packages require 3.11 to 3.13. Put a supported version first on the PATH, or skip Ansible and pyinfra with --contenders consortium,shell`,
+    `python3 is version ${version}, but the pinned packages require 3.15. Put a supported version first on the PATH, or skip Ansible and pyinfra with --contenders consortium,shell`,
   );
 }
