@@ -39,7 +39,7 @@ import { kafkaMigrated } from "./scenarios/migrated.js";
 import { monitoringScenarios } from "./scenarios/monitoring.js";
 import { kubernetesMonitored } from "./scenarios/monitoring-kubernetes.js";
 import { networkDiffers } from "./scenarios/network-differs.js";
-import { ledgersReturned, restoreRevoked } from "./scenarios/older-ledgers.js";
+import { ledgersReturned, peerReturned, restoreRevoked } from "./scenarios/older-ledgers.js";
 import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
@@ -81,6 +81,7 @@ export const scenarios: readonly Scenario[] = [
   releaseFailed,
   networkDiffers,
   ledgersReturned,
+  peerReturned,
   restoreRevoked,
   longLedger,
   totalLoss,

@@ -169,7 +169,6 @@ test.each<[string, Record<string, string>, unknown, string?]>([
   ["default in another project", yaml("consortium:data: {default: delete}"), "rejected"],
   ["a type in another project", yaml("consortium:data: {type: string, value: delete}"), "rejected"],
   ["value and default", yaml("data: {value: a, default: b}", tier, "consortium"), "rejected"],
-  ["a required key", yaml("data: {type: string}", tier, "consortium"), "rejected"],
   ["a number as the project's name", yaml("", tier, "2026"), "rejected"],
   ["an empty key", yaml("consortium:data:"), "rejected"],
   ["a path through a text", yaml("consortium:overrides.peer.cpus.a: 1", peer), "rejected"],
@@ -185,6 +184,12 @@ test.each<[string, Record<string, string>, unknown, string?]>([
     pulumi: expected,
     us: expected,
   });
+});
+
+test("a missing required key is rejected, as by a preview: pulumi config does not check it", () => {
+  const folder = project(yaml("data: {type: string}", tier, "consortium"));
+  expect(shell(folder, "pulumi preview --stack dev").stderr).toContain("missing configuration value 'data'");
+  expect(byUs(folder)).toBe("rejected");
 });
 
 test("after a command has written a setting, Pulumi still reads the shared ones", () => {

@@ -181,6 +181,6 @@ test("the notices and the SBOM list the same bundled packages, and the SBOM also
     new Set(notices.match(/(?<=^===== )\S+/gm)),
   );
   const names = components.map(({ name }) => name);
-  expect(names).toEqual(expect.arrayContaining(["ssh2", "preact", "@pulumi/docker", "@npmcli/arborist"]));
+  expect(names).toEqual(expect.arrayContaining(["ssh2", "preact", "@pulumi/docker", "require-from-string"]));
   expect(names).not.toContain("vitest");
 });

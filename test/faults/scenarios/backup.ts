@@ -12,6 +12,7 @@ import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
 import { disks, initialNodes, useNodes } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
 import { interruptCommand } from "../interrupt.js";
+import { userOf } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
@@ -25,6 +26,7 @@ import {
   loseAndRestoreService,
   withBackups,
 } from "./backup-steps.js";
+import { expectKeptOut } from "./older-ledgers.js";
 import { expectAccess, steal } from "./revoked.js";
 
 /** What a network type adds to the scenario. */
@@ -322,7 +324,8 @@ const restoredWithoutState: Scenario = {
 const restoredInNamespace: Scenario = {
   name: "kubernetes-restored-in-place",
   title: "a running network is returned to a backup in its own namespace",
-  holds: "the hashes match; a later block is gone; the user's own Secret stays",
+  holds:
+    "the hashes match; a later block is gone; no peer endorses for a key that was revoked since; the user's own Secret stays",
   starts: "network",
   testEnv: "kubernetesSmall",
   run: (stage) =>
@@ -333,7 +336,10 @@ const restoredInNamespace: Scenario = {
       const write = ["chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--org", "Org1"];
       const { transactionId } = await stack.consortium<{ transactionId: string }>(...write);
       await kubectlInNamespace("create secret generic own");
-      await stack.consortium(...restoreInPlace("latest"));
+      const stolen = userOf(await testEnv.operations(), "Org5", "User1");
+      await stack.consortium("certs", "revoke", "User1@org5.example.com", "--yes");
+      await testEnv.up();
+      await expectKeptOut(stage, stolen, () => stack.consortium(...restoreInPlace("latest")));
       findings.expectOutput(
         (await stack.tryConsortium("ledger", "tx", transactionId)).stderr,
         "is not in the ledger",

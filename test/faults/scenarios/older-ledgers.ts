@@ -1,10 +1,12 @@
 /** A revocation survives every return to older ledgers. */
 
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { UserCredentials } from "../../support/load/gateway-peer.js";
-import { changeOrdererLogLevel } from "../edits.js";
+import { changeOrdererLogLevel, redefineChaincode } from "../edits.js";
 import { interruptCommand } from "../interrupt.js";
 import { requireRevoked, userOf } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
@@ -23,7 +25,8 @@ async function expectReported({ testEnv: { stack }, findings }: ScenarioContext)
   findings.expectOutput(report.next?.[0] ?? "", "pulumi up");
 }
 
-async function expectNoCommit(
+/** Expects that no peer endorses for a revoked key while `work` runs. */
+export async function expectKeptOut(
   { testEnv, findings }: ScenarioContext,
   key: UserCredentials,
   work: () => Promise<unknown>,
@@ -113,7 +116,7 @@ export const ledgersReturned: Scenario = {
         `signed by ${eve}`,
       );
       await stopAndReturn();
-      await expectNoCommit(stage, stolen, async () => {
+      await expectKeptOut(stage, stolen, async () => {
         await stack.consortium("service", "start", "--yes");
         await underLoad("ledgers-returned", stage, () => sleep(10_000));
       });
@@ -123,6 +126,57 @@ export const ledgersReturned: Scenario = {
       await testEnv.up();
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
     }),
+};
+
+export const peerReturned: Scenario = {
+  name: "peer-returned",
+  title:
+    "one peer returns to a snapshot from before a private write and a revocation, and starts while it reaches no orderer",
+  holds:
+    "it endorses nothing for the revoked key, status shows why it waits, and it fetches the private data before it serves clients",
+  starts: "network",
+  testEnv: "drills",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const { stack } = testEnv;
+    const collections = [{ name: "notes", policy: "OR('Org5MSP.member')" }];
+    await testEnv.configurePermanently((config) => redefineChaincode(config, { collections }));
+    await testEnv.up();
+    const peer = await testEnv.service("foo27.org5.example.com");
+    const stolen = userOf(await testEnv.operations(), "Org5", "Eve");
+    await takeSnapshot([peer]);
+    const transient = join(stack.temporary, "transient.json");
+    await writeFile(transient, JSON.stringify({ value: "confidential" }));
+    const call = ["mycc", "private", "notes", "n1", "--org", "Org5", "--user", "User1"];
+    await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
+    await stack.consortium("certs", "revoke", eve, "--yes");
+    await testEnv.up();
+
+    await returnToSnapshot([peer]);
+    const since = Math.floor(Date.now() / 1000);
+    const orderers = (await testEnv.plan()).services.filter(({ role }) => role === "orderer");
+    const ports = new Set(
+      orderers.flatMap(({ ports }) => ports.find(({ name }) => name === "grpc")?.port ?? []),
+    );
+    const block = (flag: string) =>
+      onHost(peer.server, `iptables ${flag} OUTPUT -p tcp -m multiport --dports ${[...ports]} -j REJECT`);
+    await expectKeptOut(stage, stolen, async () => {
+      await block("-I");
+      const starting = stack.tryConsortium("service", "start", peer.name, "--yes");
+      await sleep(25_000);
+      const { stdout } = await stack.tryConsortium("status");
+      findings.expectOutput(stdout, "serves no client until it has the revocations of mychannel");
+      await block("-D");
+      const { code, stderr } = await starting;
+      findings.expect(code === 0, stderr);
+    });
+    const log = await onHost(peer.server, `docker logs --since ${since} ${peer.container} 2>&1`);
+    const [, whileClosed = "", afterwards] = log.split("Starting peer:");
+    findings.expect(afterwards !== undefined, "the peer has not started twice");
+    findings.expectOutput(whileClosed, "1 from other peers");
+    await stack.consortium("status");
+    findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+  },
 };
 
 export const restoreRevoked: Scenario = {
@@ -184,7 +238,7 @@ export const restoreRevoked: Scenario = {
       await stack.consortium("certs", "revoke", eve, "--yes");
       await testEnv.up();
       const restore = ["backup", "restore", "latest", "--discard-data"];
-      await expectNoCommit(stage, stolen, async () => {
+      await expectKeptOut(stage, stolen, async () => {
         await kept.broadcastDuring(() => expectNoPeerStarted(stage, ...restore));
         await stack.consortium(...restore, "--yes");
         await sleep(5000);
