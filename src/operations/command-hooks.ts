@@ -154,6 +154,26 @@ export interface Inspectable {
   ): Promise<CallResults> | undefined;
 }
 
+/** The isolated copy of a node, whose volumes are restored from a backup. */
+export interface RehearsedNode {
+  readonly copy: PlannedService;
+  /** Connects to the copy. */
+  readonly runtime: Runtime;
+  /** The blocks that the backup has recorded for it. */
+  readonly blocks: readonly { readonly ledger: string; readonly number: number; readonly hash: string }[];
+  /** Starts it with its sidecars. */
+  start(): Promise<void>;
+}
+
+/** The checks of one rehearsal. Each returns a line for each fault of the backup. */
+export interface Rehearsal {
+  /** The roles that it can check. */
+  readonly roles: readonly string[];
+  check(node: RehearsedNode): Promise<string[]>;
+  /** Compares the nodes, after the last one is checked. */
+  conclude(): Promise<string[]>;
+}
+
 /** For `backup`. */
 export interface Backupable {
   /** Returns a block of a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
@@ -181,6 +201,11 @@ export interface Backupable {
     plan: Plan,
     blocks: readonly { readonly ledger: string; readonly number: number }[],
   ): Promise<string[]>;
+  /** Returns the checks for one run of `backup rehearse`, or undefined if the plan has no node that they apply to. */
+  rehearsal?(
+    stackRef: StackRef,
+    context: Pick<StartContext, "plan" | "connections">,
+  ): Promise<Rehearsal | undefined>;
   /** Names the CAs that a backup trusts, and that were removed or rotated afterwards. */
   removedCas(saved: StateExport, current: StateExport): string[];
   /** Returns a refusal for each rotation in the current status that a restore with this plan would undo. */

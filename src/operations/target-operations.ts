@@ -1,6 +1,7 @@
 import type { PreflightReport } from "../actions/preflight/report.js";
 import type { StackSettings } from "../config/schema.js";
 import type { ConnectionPool } from "../runtime/connection-pool.js";
+import type { Runtime } from "../runtime/runtime.js";
 import type { ExecOptions, ExecResult } from "../runtime/ssh/index.js";
 import type { StateExport } from "../state/export.js";
 import type { Observation } from "../topology/health/status/observed.js";
@@ -82,6 +83,12 @@ export interface BackupOperations {
     context: CommandContext,
     work: (context: CommandContext) => Promise<void>,
   ): Promise<void>;
+  /** Runs `work` with a {@link Sandbox}, and removes that afterwards. Absent if the target cannot isolate a node. */
+  readonly withSandbox?: <T>(
+    spec: SandboxSpec,
+    site: { readonly state: StateExport; readonly connections: ConnectionPool },
+    work: (sandbox: Sandbox) => Promise<T>,
+  ) => Promise<T>;
   /** Absent if the target cannot keep data beside the volumes. */
   readonly previousData?: PreviousData;
   /** Deletes the network's workloads, volumes and records where the plan runs it, and leaves the state as it is. */
@@ -174,4 +181,21 @@ export interface MemberReset extends Pick<RebuildDecision, "strategy"> {
   readonly quorum: string;
   /** The Docker volumes to delete if `strategy` is `delete and begin`. */
   readonly volumes: readonly string[];
+}
+
+/** The deployed services of one server that a rehearsal copies. */
+export interface SandboxSpec {
+  readonly stack: string;
+  readonly network: string;
+  readonly services: Services;
+}
+
+/** Copies of services that have their keys, but reach only each other. */
+export interface Sandbox {
+  /** The services in the order of the spec, with their own containers and empty volumes. */
+  readonly copies: Services;
+  /** Starts the copy of a deployed service. @throws Error */
+  start(service: PlannedService): Promise<void>;
+  /** Its connections end inside the sandbox. */
+  readonly runtime: Runtime;
 }

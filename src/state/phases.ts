@@ -17,6 +17,7 @@ export type OperationKind =
   | "wake"
   | "backup create"
   | "backup prune"
+  | "backup rehearse"
   | "restore"
   | "restore-service"
   | "restore-state"
@@ -117,6 +118,7 @@ const operations = {
   wake: { phases: { start: {} } },
   "backup create": { phases: { "start-stopped": {}, save: {} } },
   "backup prune": { phases: { prune: {} } },
+  "backup rehearse": { phases: { rehearse: {} } },
   restore: {
     runsDuringAny: true,
     phases: {

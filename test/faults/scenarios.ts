@@ -45,6 +45,7 @@ import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
+import { backupRehearsed } from "./scenarios/rehearsal.js";
 import { releaseUpgraded } from "./scenarios/release-upgraded.js";
 import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
@@ -82,6 +83,7 @@ export const scenarios: readonly Scenario[] = [
   networkDiffers,
   ledgersReturned,
   peerReturned,
+  backupRehearsed,
   restoreRevoked,
   longLedger,
   totalLoss,

@@ -24,7 +24,7 @@ import { shortReason } from "../../runtime/exchange.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
 import { scaled } from "../../runtime/limits.js";
 import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
-import type { Runtime } from "../../runtime/runtime.js";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import type { AdminContext, FabricNode } from "../../topology/fabric/state/specs.js";
 import type { Action } from "../action.js";
 import { recordSignature } from "../records/audit.js";
@@ -274,7 +274,11 @@ export class OrganizationClient {
   async deliverWithPrivateData(
     { node, tlsCaCertificate }: Target,
     channel: string,
-    { first, last }: { readonly first: number; readonly last: number },
+    {
+      first,
+      last,
+      dial,
+    }: { readonly first: number; readonly last: number; readonly dial?: ServiceHandle["dial"] | undefined },
     onBlock: (number: number, delivered: peer.BlockAndPrivateData) => "continue" | "stop",
   ): Promise<void> {
     const at = (number: number) =>
@@ -291,7 +295,10 @@ export class OrganizationClient {
         throw new Error(`block ${next} was not delivered (status ${response.getStatus()})`);
       return onBlock(next, delivered) === "stop" || next++ === last;
     };
-    const stream = await (await this.#runtime.to(this.#located(node))).dial(node.address, node.port);
+    const stream = await (dial ?? (await this.#runtime.to(this.#located(node))).dial)(
+      node.address,
+      node.port,
+    );
     const server = { name: node.name, ca: tlsCaCertificate };
     await grpcCall(stream, server, "/protos.Deliver/DeliverWithPrivateData", request, callSeconds, isLast);
   }

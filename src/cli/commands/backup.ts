@@ -1,6 +1,7 @@
 import { brokenChains, listBackups, readBackup, verifyBackup } from "../../operations/backup/catalog.js";
 import { backupOperation } from "../../operations/backup/create.js";
 import { backupTable, pruneOperation } from "../../operations/backup/prune.js";
+import { rehearseOperation } from "../../operations/backup/rehearse.js";
 import { openStore } from "../../operations/backup/restic.js";
 import { planOperation } from "../../operations/runner.js";
 import { joinLines, listText } from "../../operations/text/lines.js";
@@ -51,7 +52,7 @@ Exit status:
   0  success
 ${repositoryExits}`,
   needs: "stack",
-  json: "print the backups as JSON [{id, network, bytes, isPartial, snapshot}]",
+  json: "print the backups as JSON [{id, network, bytes, isPartial, snapshot, rehearsal}]",
   async run({ stackRef }) {
     const report = await listBackups(await openStore(stackRef), stackRef.label);
     return {
@@ -109,6 +110,31 @@ ${repositoryExits}`,
   },
 };
 
+const rehearse: CliCommand = {
+  name: "rehearse",
+  summary: "Start isolated copies of the nodes from a backup, and check them",
+  details: `
+Restores each saved orderer and peer into scratch volumes on its own server, one at a time, and starts it without a network.
+Checks that it opens its ledgers and has the recorded blocks, and that a peer has the private data of each valid transaction.
+The running network is not changed. The server removes the copy afterwards, also if this command is killed.
+
+It supports Fabric on servers. Brokers and ZooKeeper are not started, and are listed as not checked.
+
+Examples:
+  npx consortium backup rehearse --stack prod --dry-run
+  npx consortium backup rehearse 20261227T020000Z --stack prod --yes
+
+Exit status:
+  0  the backup passed
+  1  the backup failed, or a server could not test it
+  2  the repository or the state could not be queried`,
+  needs: "deployed plan",
+  configure: (command) => command.argument("[backup]", "backup ID", "latest"),
+  dryRun: "list the nodes without restoring them",
+  json: "print the result as JSON {stack, backup, unchecked, problems, refused, failed}; progress goes to stderr",
+  run: (invocation, id: string) => planOperation(rehearseOperation, { id }, invocation),
+};
+
 const pruneCommand: CliCommand = {
   name: "prune",
   summary: "Delete the backups that backup.retention does not keep",
@@ -131,7 +157,7 @@ ${repositoryExits} or written`,
 
 export const backup: ParentCommand = {
   name: "backup",
-  summary: "Create, list, verify, prune and restore backups",
+  summary: "Create, list, verify, rehearse, prune and restore backups",
   details: `
 Backups need consortium:backup in the stack file, and restic 0.17 or later on this machine. See docs/guides/backup.md.
 
@@ -140,5 +166,5 @@ Examples:
   npx consortium backup list --stack prod
 
 Exit status: see each subcommand.`,
-  subcommands: [create, list, verify, pruneCommand, restore],
+  subcommands: [create, list, verify, rehearse, pruneCommand, restore],
 };

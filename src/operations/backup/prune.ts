@@ -8,12 +8,13 @@ import { openStore, storeOf } from "./restic.js";
 /** Formats backups as a table. */
 export function backupTable(backups: readonly ListedBackup[]): readonly string[] {
   return table([
-    ["BACKUP", "NETWORK", "SIZE", ""],
-    ...backups.map(({ id, network, bytes, isPartial }) => [
+    ["BACKUP", "NETWORK", "SIZE", "", "REHEARSAL"],
+    ...backups.map(({ id, network, bytes, isPartial, rehearsal }) => [
       id,
       network,
       sizeText(bytes),
       isPartial ? "partial" : "complete",
+      rehearsal ? `${rehearsal.hasPassed ? "passed" : "failed"} on ${rehearsal.time.slice(0, 10)}` : "none",
     ]),
   ]);
 }

@@ -103,6 +103,10 @@ const backup: Backupable = {
     if (!hasFabric(plan)) return [];
     return (await import("./private-data-gaps.js")).lostPrivateData(stackRef, plan, blocks);
   },
+  async rehearsal(stackRef, { plan, connections }) {
+    if (!hasFabric(plan)) return undefined;
+    return (await import("./rehearsal.js")).fabricRehearsal(stackRef, { plan, connections });
+  },
   removedCas,
   revocations: {
     list(status) {

@@ -5,6 +5,7 @@ import type { Operations } from "../../actions/fabric/specs.js";
 import { targetsIn } from "../../actions/fabric/targets.js";
 import { missingPrivateData } from "../../protocols/fabric/blocks/private-data.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
+import type { ServiceHandle } from "../../runtime/runtime.js";
 import { logProgress } from "../../runtime/scope.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { statusIn } from "../../state/status.js";
@@ -62,23 +63,28 @@ export async function lostPrivateData(
       await readMissing(operations, range, (write) => missing.push(write));
       return { missing, stored: storedCollections(fabric, status, range, { [peer]: { [channel]: height } }) };
     });
-    for (const { block, id, collection } of lackedByAll(await Promise.all(copies)))
-      lines.push(`channel ${channel}, block ${block}: transaction ${id} (${collection})`);
+    for (const write of lackedByAll(await Promise.all(copies))) lines.push(writeText(channel, write));
   }
   return lines;
 }
+
+/** Names a private write. */
+export const writeText = (channel: string, { block, id, collection }: MissingWrite) =>
+  `channel ${channel}, block ${block}: transaction ${id} (${collection})`;
 
 interface BlockRange {
   readonly peer: string;
   readonly channel: string;
   readonly first: number;
   readonly height: number;
+  /** Connects to a copy of the peer instead. */
+  readonly dial?: ServiceHandle["dial"];
 }
 
 /** Waits for the blocks that the peer lacks. @throws Error */
-async function readMissing(
+export async function readMissing(
   operations: Operations,
-  { peer, channel, first, height }: BlockRange,
+  { peer, channel, first, height, dial }: BlockRange,
   onMissing: (write: MissingWrite) => void,
 ): Promise<void> {
   if (first >= height) return;
@@ -87,7 +93,7 @@ async function readMissing(
   const [target] = organization ? targetsIn(organization) : [];
   if (!organization || !target) throw new Error("the stack's outputs do not have that peer");
   await asUser({ operations, deadlineSeconds: 60 }, organization, (client) =>
-    client.deliverWithPrivateData(target, channel, { first, last: height - 1 }, (block, delivered) => {
+    client.deliverWithPrivateData(target, channel, { first, last: height - 1, dial }, (block, delivered) => {
       if (block % progressBlocks === 0)
         logProgress(`checking the private data of ${peer} in ${channel}: block ${block} of ${height}`);
       for (const write of missingPrivateData(delivered)) onMissing({ ...write, block });

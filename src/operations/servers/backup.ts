@@ -14,16 +14,13 @@ import { UsageError } from "../errors.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { firstLine } from "../text/lines.js";
 import { restoreInPlace } from "./previous-data.js";
+import { withSandbox } from "./sandbox.js";
 
 /** Returns the backup operations for a stack on servers. */
 export function serverBackup(plan: Plan): BackupOperations {
   return {
     async openJob(service, pass, state, connections) {
-      const stored = statusIn(state).resticImages.find(({ server }) => server.name === service.server);
-      if (!stored) throw new UsageError(`${service.server} has no restic image yet; run pulumi up`);
-      const { image } = stored;
-      // The state of a backup may have an earlier address or host key.
-      const server = plan.servers.find(({ name }) => name === service.server) ?? stored.server;
+      const { server, image } = resticOn(plan, state, service.server);
       const shell = rootShell(server.ssh.user);
       return {
         isRoot: true,
@@ -48,6 +45,8 @@ export function serverBackup(plan: Plan): BackupOperations {
       for (const server of plan.servers.filter(({ name }) => name === service.server))
         await connections.runAsRoot(server, "removing restic's container", removal(service));
     },
+    withSandbox: (spec, { state, connections }, work) =>
+      withSandbox({ ...spec, ...resticOn(plan, state, spec.services[0]?.server) }, connections, work),
     probe: (states) => probeServers(plan, states),
     async withSelfRestart(services, context, work) {
       const record = quote(storedPaths(plan.stack).record("backup-stopped"));
@@ -70,6 +69,14 @@ export function serverBackup(plan: Plan): BackupOperations {
     ...restoreInPlace(plan),
     forgetAll: forgetAllServers,
   };
+}
+
+/** Returns a server with its restic image. @throws UsageError if it has none */
+function resticOn(plan: Plan, state: StateExport, name: string | undefined) {
+  const stored = statusIn(state).resticImages.find(({ server }) => server.name === name);
+  if (!stored) throw new UsageError(`${name} has no restic image yet; run pulumi up`);
+  // The state of a backup may have an earlier address or host key.
+  return { image: stored.image, server: plan.servers.find((one) => one.name === name) ?? stored.server };
 }
 
 const heartbeatSeconds = scaled(10);

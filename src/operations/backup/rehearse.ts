@@ -1,0 +1,125 @@
+/** Restores a backup beside the running network, one node at a time, and checks the started copies. */
+
+import { logProgress } from "../../runtime/scope.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import { sidecarsOf } from "../../topology/plan/sidecars.js";
+import type { Rehearsal, RehearsedNode } from "../command-hooks.js";
+import { commandHooks } from "../networks.js";
+import { type OperationRequest, operation, Refused } from "../operation.js";
+import { operationsOf } from "../target.js";
+import type { BackupOperations, Sandbox } from "../target-operations.js";
+import { joinLines, listText } from "../text/lines.js";
+import { sizeText } from "../text/size.js";
+import { table } from "../text/table.js";
+import { type Manifest, recordRehearsal } from "./catalog.js";
+import { type JobSite, VolumeJob } from "./restic.js";
+import { lackingSpace, openRestore, type Restore } from "./restore-volumes.js";
+
+/** A snapshot, and the deployed service whose copy opens it. */
+interface Step {
+  readonly snapshot: Manifest["snapshots"][number];
+  readonly service: PlannedService;
+  readonly rehearsal: Rehearsal;
+}
+
+/** The running nodes share the disk, and a starting copy may rebuild its indexes. */
+const withReserve = (bytes: number) => 1.25 * bytes + 1024 ** 3;
+
+/** Tests a backup. It fails if the backup's data does not pass, and records that too. */
+export const rehearseOperation = operation("backup rehearse", {
+  async observe(request: OperationRequest, { id }: { readonly id: string }) {
+    const { stackRef, context } = request;
+    const { withSandbox } = await operationsOf(context.plan).backup();
+    const hooks = await Promise.all(commandHooks.map(({ backup }) => backup.rehearsal?.(stackRef, context)));
+    const rehearsals = hooks.filter((one) => one !== undefined);
+    if (!withSandbox || rehearsals.length === 0)
+      throw new Refused("only Fabric on servers can be rehearsed. Run npx consortium backup verify --chain");
+    const run = await openRestore(request, id);
+    const steps: Step[] = [];
+    const unchecked: string[] = [];
+    for (const snapshot of run.manifest.snapshots.filter(({ imageOf }) => !imageOf)) {
+      const names = snapshot.services.map(({ name }) => name);
+      const service = run.plan.services.find(({ name }) => names.includes(name));
+      const rehearsal = rehearsals.find(({ roles }) => service && roles.includes(service.role));
+      if (service && rehearsal) steps.push({ snapshot, service, rehearsal });
+      else unchecked.push(...names);
+    }
+    return { run, withSandbox, rehearsals, steps, unchecked };
+  },
+  refusals: ({ steps }) =>
+    steps.length > 0 ? [] : ["no node of this backup is deployed. Select a later backup"],
+  procedure({ run, withSandbox, rehearsals, steps, unchecked }, { stackRef, context }) {
+    const { manifest } = run;
+    const report = { backup: manifest.id, unchecked, problems: [] as string[] };
+    const site = { plan: run.plan, connections: context.connections, state: run.current, store: run.store };
+    const rehearse = async () => {
+      for (const step of steps) report.problems.push(...(await rehearseNode(run, site, withSandbox, step)));
+      for (const rehearsal of rehearsals) report.problems.push(...(await rehearsal.conclude()));
+      await recordRehearsal(run.store, manifest, report.problems);
+      if (report.problems.length > 0)
+        throw new Error(listText(`backup ${manifest.id} failed its rehearsal`, report.problems));
+    };
+    const rows = steps.map(({ service, snapshot }) => [
+      service.name,
+      service.server,
+      sizeText(snapshot.bytes),
+    ]);
+    return {
+      report,
+      intent: [
+        `stack ${stackRef.stack}: restore backup ${manifest.id} into scratch volumes, and start isolated copies of these nodes`,
+        ...table([["SERVICE", "SERVER", "SIZE"], ...rows], { indent: "  " }),
+      ],
+      audit: { backup: manifest.id },
+      lease: { services: [], others: "none" },
+      phases: [{ name: "rehearse", run: rehearse }],
+      finish: async () => ({
+        text: joinLines(
+          listText(`backup ${manifest.id} passed its rehearsal`, [
+            ...manifest.blocks.map(({ ledger, number }) => `${ledger}: blocks 0 to ${number}`),
+            ...(unchecked.length > 0 ? [`not checked: ${unchecked.join(", ")}`] : []),
+          ]),
+        ),
+      }),
+    };
+  },
+});
+
+/** Returns what is wrong with a snapshot. @throws Error if the server cannot test it, which says nothing about the backup */
+function rehearseNode(
+  { plan, manifest }: Restore,
+  site: JobSite,
+  withSandbox: NonNullable<BackupOperations["withSandbox"]>,
+  { snapshot, service, rehearsal }: Step,
+): Promise<string[]> {
+  const services = [...sidecarsOf(service, plan.services), service];
+  const spec = { stack: plan.stack, network: manifest.network, services };
+  return withSandbox(spec, site, async ({ copies, start, runtime }: Sandbox) => {
+    const copy = copies.at(-1) ?? service;
+    const scratch = { ...site, plan: { ...plan, services: copies } };
+    const failure = await VolumeJob.during([copy], "restore", scratch, async ([job]) => {
+      if (!job) return undefined;
+      await job.probe();
+      const [full] = lackingSpace([
+        { ...copy, ...(await job.measure()), bytes: withReserve(snapshot.bytes) },
+      ]);
+      if (full) throw new Error(`${full}, including a reserve for the running nodes. Free some space`);
+      logProgress(`${service.name} on ${service.server}: restoring ${sizeText(snapshot.bytes)}`);
+      return job
+        .restore(snapshot)
+        .then(() => job.complete())
+        .catch(messageOf);
+    });
+    const node: RehearsedNode = {
+      copy,
+      runtime,
+      blocks: manifest.blocks.filter(({ ledger }) => snapshot.ledgers?.includes(ledger)),
+      async start() {
+        for (const one of services) await start(one);
+      },
+    };
+    const problems = failure === undefined ? await rehearsal.check(node) : [failure];
+    return problems.map((problem) => `${service.name}: ${problem}`);
+  });
+}

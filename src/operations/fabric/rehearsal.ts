@@ -1,0 +1,129 @@
+/** Checks the isolated copies of orderers and peers that `backup rehearse` starts. */
+
+import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
+import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
+import { queryPeer } from "../../actions/fabric/probes/ledger.js";
+import { deadlineSeconds, gateMember, serverOf } from "../../actions/gates/member.js";
+import { WaitError, waitUntil } from "../../actions/gates/wait.js";
+import { shortReason } from "../../runtime/exchange.js";
+import { lastLines } from "../../runtime/process.js";
+import { logProgress } from "../../runtime/scope.js";
+import { withVolumes } from "../../runtime/volume.js";
+import { statusIn } from "../../state/status.js";
+import {
+  lackedByAll,
+  type MissingWrite,
+  storedCollections,
+} from "../../topology/fabric/health/quorums/unreplicated.js";
+import { awaitedFile } from "../../topology/fabric/plan/peer-start.js";
+import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
+import type { Heights } from "../../topology/health/quorum/rules.js";
+import type { CommandContext } from "../command-context.js";
+import type { Rehearsal, RehearsedNode } from "../command-hooks.js";
+import { exportState, type StackRef } from "../stack/stack-ref.js";
+import { readOperations } from "./operations.js";
+import { readMissing, writeText } from "./private-data-gaps.js";
+
+type Context = Pick<CommandContext, "connections"> & { readonly plan: PlanWithFabric };
+
+/** The private writes up to a backup's block that one peer's copy lacks. */
+interface PeerGaps {
+  readonly peer: string;
+  readonly channel: string;
+  readonly height: number;
+  readonly missing: MissingWrite[];
+}
+
+/** Returns the checks of one rehearsal. */
+export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal {
+  const gaps: PeerGaps[] = [];
+  return {
+    roles: ["orderer", "peer"],
+    async check(node) {
+      const problems = await checkHashes(context, node);
+      if (problems.length > 0) return problems;
+      await node.start();
+      const heights = await waitUntilOpen(context.plan, node);
+      if (typeof heights === "string") return [heights];
+      for (const { ledger: channel, number } of node.blocks) {
+        const found = heights[channel] ?? 0;
+        if (found <= number) problems.push(`${channel} has the height ${found}, and lacks block ${number}`);
+        else if (node.copy.role === "peer") {
+          const own: PeerGaps = { peer: node.copy.name, channel, height: number + 1, missing: [] };
+          const range = { ...own, first: 0, dial: await dialOf(context.plan, node) };
+          await readMissing(await readOperations(stackRef), range, (write) => own.missing.push(write)).then(
+            () => gaps.push(own),
+            (error: unknown) => problems.push(`${channel} cannot be read: ${shortReason(error)}`),
+          );
+        }
+      }
+      return problems;
+    },
+    async conclude() {
+      const status = statusIn(await exportState(stackRef));
+      return [...Map.groupBy(gaps, ({ channel }) => channel)].flatMap(([channel, peers]) => {
+        const copies = peers.map(({ peer, height, missing }) => ({
+          missing,
+          stored: storedCollections(
+            context.plan.networks.fabric,
+            status,
+            { peer, channel },
+            { [peer]: { [channel]: height } },
+          ),
+        }));
+        return lackedByAll(copies).map((one) => `no peer has the private data of ${writeText(channel, one)}`);
+      });
+    },
+  };
+}
+
+async function dialOf(plan: PlanWithFabric, { copy, runtime }: RehearsedNode) {
+  return (await runtime.to({ container: copy.container, server: serverOf(plan, copy) })).dial;
+}
+
+/** Reads the hashes from the volume, because an orderer without a quorum delivers no block. */
+function checkHashes({ plan, connections }: Context, { copy, blocks }: RehearsedNode): Promise<string[]> {
+  const { orderers, peers } = ledgerVolumes({ ...plan, services: [copy] });
+  return withVolumes(connections, "write", async (open) => {
+    const [node] = await readNodes(peers.length > 0 ? "peer" : "orderer", [...orderers, ...peers], open);
+    if (!node?.shell || node.problem) return [`its ledgers cannot be read: ${node?.problem}`];
+    // The copy can fetch no block.
+    await node.shell(`rm -f ${awaitedFile}`);
+    const problems: string[] = [];
+    for (const { ledger, number, hash } of blocks) {
+      const found = await node.ledgers.get(ledger)?.hashAt(number).catch(shortReason);
+      if (found !== hash)
+        problems.push(`block ${number} of ${ledger} must have hash ${hash}, found: ${found ?? "no ledger"}`);
+    }
+    return problems;
+  });
+}
+
+/** Returns the heights that the copy reports, or why it does not start. */
+async function waitUntilOpen(
+  plan: PlanWithFabric,
+  { copy, runtime }: RehearsedNode,
+): Promise<Heights | string> {
+  const member = gateMember(copy, serverOf(plan, copy));
+  const service = await runtime.to(member);
+  let heights: Heights = {};
+  try {
+    await waitUntil({
+      deadlineSeconds,
+      logProgress: (line) => logProgress(`waiting ${line}`),
+      async probe() {
+        const unmet = (condition: string) => [{ member: copy.name, condition }];
+        if ((await service.state()).status !== "running")
+          throw new WaitError("its copy has exited", unmet("has exited"));
+        // An orderer too completes a TLS handshake only after it has opened its ledgers.
+        const response = await queryPeer(service, member);
+        heights = response.heights;
+        return { unmet: response.serves ? [] : unmet(response.replay ?? "is starting"), restarts: {} };
+      },
+    });
+    return heights;
+  } catch (error) {
+    if (!(error instanceof WaitError)) throw error;
+    return `${error.message}. Its log ends with:\n${lastLines(await service.lastLines(), 20)}`;
+  }
+}

@@ -1,0 +1,184 @@
+/** Runs copies of a server's containers in a network namespace that has only a loopback interface. */
+
+import { isIP } from "node:net";
+import { Duplex, PassThrough } from "node:stream";
+import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import type { Host } from "../../runtime/host.js";
+import { noLimit, scaled } from "../../runtime/limits.js";
+import { asRoot, outputOf } from "../../runtime/shell.js";
+import { type Connection, commandLine, quote } from "../../runtime/ssh/index.js";
+import { labelKey } from "../../runtime/stored-names.js";
+import { createCopyVolume, removeVolume } from "../../runtime/volume-directory.js";
+import type { PlannedService } from "../../topology/plan/model/service.js";
+import type { Sandbox, SandboxSpec } from "../target-operations.js";
+
+const suffix = "-rehearsal";
+const heartbeatSeconds = scaled(10);
+
+/** Selects everything that a rehearsal of this stack has created. Names could also match the stack's own. */
+const ownLabel = (stack: string) => quote(`consortium.rehearsal=${stack}`);
+
+/** `status` and `drift` ignore containers with the role `admin`. */
+const containerOptions = (stack: string) =>
+  `--label ${ownLabel(stack)} --label ${quote(`${labelKey.stack}=${stack}`)} --label ${labelKey.role}=admin --security-opt no-new-privileges --oom-score-adj 1000`;
+
+/** Returns a service with its own container and volumes, on the same disks. */
+function copyOf(service: PlannedService): PlannedService {
+  const volumes = service.volumes.map(({ name, directory, ...volume }) => ({
+    ...volume,
+    name: name + suffix,
+    ...(directory && { directory: directory + suffix }),
+  }));
+  return { ...service, container: service.container + suffix, volumes };
+}
+
+/**
+ * Runs `work` with empty volumes for these services. The server removes the sandbox when `work` ends, when the connection
+ * closes, or after six missed heartbeats.
+ * @throws Error if the server lacks the memory, or cannot remove the sandbox
+ */
+export async function withSandbox<T>(
+  spec: SandboxSpec & { readonly server: Host; readonly image: string },
+  connections: ConnectionPool,
+  work: (sandbox: Sandbox) => Promise<T>,
+): Promise<T> {
+  const { stack, server, services } = spec;
+  const connection = await connections.to(server);
+  const holder = `${stack}${suffix}`;
+  const heartbeats = new PassThrough();
+  const ready = Promise.withResolvers<void>();
+  const held = connection
+    .exec(asRoot(server.ssh.user, `exec bash -c ${quote(holderScript(spec, holder))}`), {
+      stdin: heartbeats,
+      timeoutSeconds: noLimit,
+      onStdout: () => ready.resolve(),
+    })
+    .then((result) => outputOf(server.name, "running the rehearsal's sandbox", result));
+  held.catch(ready.reject);
+  const heartbeat = setInterval(() => heartbeats.write("\n"), heartbeatSeconds * 1000);
+  const runtime = createRuntime(connections);
+  try {
+    await ready.promise;
+    return await work({
+      copies: services.map(copyOf),
+      start: async (service) =>
+        void (await connections.runAsRoot(
+          server,
+          `starting a copy of ${service.name}`,
+          startScript(stack, service, holder),
+        )),
+      runtime: {
+        to: async ({ container }) => ({
+          ...(await runtime.to({ container, server })),
+          dial: async (host, port) => dialInside(connection, server, holder, host, port),
+        }),
+      },
+    });
+  } finally {
+    clearInterval(heartbeat);
+    heartbeats.end();
+    await held;
+  }
+}
+
+/** The namespace gets the server's addresses, so that the copies start with their own configuration. */
+function holderScript(
+  {
+    stack,
+    network,
+    server,
+    image,
+    services,
+  }: SandboxSpec & { readonly server: Host; readonly image: string },
+  holder: string,
+): string {
+  const bound = services.flatMap(({ ports }) => ports.map((one) => one.listenAddress ?? one.address));
+  const addresses = [...new Set([server.address, ...bound])].filter(
+    (one) => isIP(one) && !/^(127\.|0\.0\.0\.0$|::1?$)/.test(one),
+  );
+  const memoryMiB = services.reduce((sum, { limits }) => sum + limits.memoryMiB, 0);
+  const volumes = services.flatMap((one) => copyOf(one).volumes);
+  return `set -eu
+exec 9>${quote(`/run/consortium-${holder}.lock`)}
+flock -w ${8 * heartbeatSeconds} 9 || { echo "another rehearsal is running; wait for it" >&2; exit 1; }
+clean() {
+  docker ps -aq --filter label=${ownLabel(stack)} | xargs -r docker rm -fv
+  for v in $(docker volume ls -q --filter label=${ownLabel(stack)}); do
+    docker ps -aq --filter "volume=$v" | xargs -r docker rm -fv || :
+    ${removeVolume("")}
+  done
+} >/dev/null
+trap '' PIPE HUP
+trap clean EXIT
+clean
+free=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
+[ "$free" -ge ${memoryMiB} ] || { echo "$free MiB of memory are available, but the copy needs ${memoryMiB}. Add memory to the server" >&2; exit 1; }
+{
+${volumes
+  .map(({ name, directory }) => {
+    const bind = directory ? `-o type=none -o o=bind -o ${quote(`device=${directory}`)} ` : "";
+    return `${createCopyVolume(stack, network)} --label ${ownLabel(stack)} ${bind}${quote(name)}`;
+  })
+  .join("\n")}
+docker run --detach --name ${quote(holder)} ${containerOptions(stack)} --network none --cap-drop ALL --entrypoint sleep ${quote(image)} ${2 ** 31 - 1}
+pid=$(docker inspect --format '{{.State.Pid}}' ${quote(holder)})
+for address in ${commandLine(addresses)}; do nsenter --target "$pid" --net ip address add "$address" dev lo; done
+} >/dev/null
+echo ready
+while read -r -t ${6 * heartbeatSeconds} _; do :; done`;
+}
+
+/** The copy gets the image, the environment and the files of the deployed container. Its keys never leave the server. */
+function startScript(stack: string, service: PlannedService, holder: string): string {
+  const copy = copyOf(service);
+  const [from, to] = [service.container, copy.container].map(quote);
+  const mounts = copy.volumes.map(({ name, path }) => `--volume=${name}:${path}`);
+  const { memoryMiB, cpuLimit } = service.limits;
+  const limits = [`--memory=${memoryMiB}m`, ...(cpuLimit === undefined ? [] : [`--cpus=${cpuLimit}`])];
+  // `docker cp` creates no parent directory. The images have the first two levels.
+  const directories = new Set(service.files.map(({ path }) => path.split("/").slice(0, 4).join("/")));
+  return `set -eu
+image=$(docker inspect --format '{{.Image}}' ${from})
+docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' ${from} |
+  docker create --name ${to} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 \\
+    --env-file /dev/stdin ${commandLine([...limits, ...mounts])} "$image" ${commandLine(service.command)}
+for path in ${commandLine([...directories])}; do docker cp ${from}:"$path" - | docker cp - ${to}:"\${path%/*}/"; done
+docker start ${to}`;
+}
+
+/** sshd cannot forward into another namespace, so a command relays the connection. A refusal is an error of the stream. */
+function dialInside(
+  connection: Connection,
+  server: Host,
+  holder: string,
+  host: string,
+  port: number,
+): Duplex {
+  const relay =
+    'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & cat <&3 & wait -n; kill $(jobs -p) 2>/dev/null; :';
+  const pid = `"$(docker inspect --format '{{.State.Pid}}' ${quote(holder)})"`;
+  const command = `exec nsenter --target ${pid} --net ${commandLine(["bash", "-c", relay, "relay", host, String(port)])}`;
+  const stdin = new PassThrough();
+  let wanted = () => {};
+  const stream = new Duplex({
+    read: () => wanted(),
+    write: (chunk, _, done) => void stdin.write(chunk, done),
+    destroy(error, done) {
+      stdin.end();
+      wanted();
+      done(error);
+    },
+  });
+  const onStdout = (chunk: Buffer) =>
+    stream.destroyed ||
+    stream.push(chunk) ||
+    new Promise<void>((resolve) => {
+      wanted = resolve;
+    });
+  connection
+    .exec(asRoot(server.ssh.user, command), { stdin, onStdout, timeoutSeconds: noLimit })
+    .then(({ code }) => (code === 0 ? stream.push(null) : stream.destroy(new Error("connection refused"))))
+    .catch((error: Error) => stream.destroy(error));
+  return stream.on("error", () => {});
+}

@@ -1,0 +1,117 @@
+/** A rehearsal judges a backup, and leaves the running network alone. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import type { ListedBackup } from "../../../src/operations/backup/catalog.js";
+import { poll } from "../../../src/runtime/poll.js";
+import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
+import { onHost, onHosts } from "../../e2e/support/hosts.js";
+import { documented } from "../../support/guides.js";
+import { redefineChaincode } from "../edits.js";
+import { interruptCommand } from "../interrupt.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
+import { underLoad } from "../under-load.js";
+import { withBackups } from "./backup-steps.js";
+
+async function expectNothingLeft({ testEnv, findings }: ScenarioContext, seconds: number): Promise<void> {
+  const list = "docker ps -aq -f name=-rehearsal; docker volume ls -q -f name=-rehearsal";
+  const left = await poll(
+    { pauseMs: 1000 },
+    async () =>
+      Object.values(await onHosts(list, testEnv.hosts))
+        .join("")
+        .trim(),
+    (found, elapsedMs) => found === "" || elapsedMs > seconds * 1000,
+  );
+  findings.expect(left === "", `the rehearsal has left ${left}`);
+}
+
+async function expectListed({ testEnv, findings }: ScenarioContext, hasPassed: boolean): Promise<void> {
+  const { stdout } = await testEnv.stack.tryConsortium("backup", "list");
+  const latest = (JSON.parse(stdout) as ListedBackup[]).at(-1);
+  findings.expect(latest?.rehearsal?.hasPassed === hasPassed, `backup list shows ${JSON.stringify(latest)}`);
+}
+
+/** Kills the command while a peer's copy runs, and reads that copy's interfaces just before. */
+async function killDuringCopy(stage: ScenarioContext): Promise<void> {
+  const { testEnv, findings } = stage;
+  const { name, server, container } = await testEnv.service("bar.org5.example.com");
+  const interfaces = poll(
+    { pauseMs: 200 },
+    () => onHost(server, `docker exec ${container}-rehearsal ls /sys/class/net 2>/dev/null || :`),
+    (found, elapsedMs) => found.trim() !== "" || elapsedMs > 240_000,
+  );
+  const when = (line: string) => line.startsWith("waiting") && line.includes(name);
+  const options = { when, delayMs: 1000, how: "kill" } as const;
+  const { at } = await interruptCommand(testEnv.stack, options, "backup", "rehearse", "--yes");
+  findings.expect(at !== undefined, "the rehearsal was not killed");
+  findings.expect((await interfaces).trim() === "lo", `the copy has the interfaces ${await interfaces}`);
+  await expectNothingLeft(stage, 90);
+}
+
+export const backupRehearsed: Scenario = {
+  name: "backup-rehearsed",
+  title:
+    "a backup is rehearsed under load; a rehearsal is killed; a copy cannot start; a backup is rehearsed after all peers have lost their private data",
+  holds:
+    "the first passes, and changes no container; a copy has only a loopback interface; nothing is left; the others fail with the cause",
+  starts: "network",
+  testEnv: "couchdb",
+  run: (stage) =>
+    withBackups(stage, async () => {
+      const { testEnv, findings } = stage;
+      const { stack } = testEnv;
+      const collections = [{ name: "notes", policy: "OR('Org5MSP.member')" }];
+      await testEnv.configurePermanently((config) => redefineChaincode(config, { collections }));
+      await testEnv.up();
+      const transient = join(stack.temporary, "transient.json");
+      await writeFile(transient, JSON.stringify({ value: "confidential" }));
+      const call = ["mycc", "private", "notes", "n1", "--org", "Org5", "--user", "User1"];
+      const { transactionId } = await stack.consortium<{ transactionId: string }>(
+        ...["chaincode", "invoke", ...call, "--transient", transient],
+      );
+      await underLoad("backup-rehearsed", stage, async () => {
+        await stack.consortium("backup", "create", "--yes");
+        const before = await testEnv.containers();
+        const begun = Date.now();
+        await stack.consortium(...documented("backup.md", /^backup rehearse/));
+        findings.note(`the rehearsal took ${Math.round((Date.now() - begun) / 1000)} s`);
+        await expectNothingLeft(stage, 0);
+        await killDuringCopy(stage);
+        findings.expect(isDeepStrictEqual(await testEnv.containers(), before), "containers have changed");
+      });
+      await expectListed(stage, true);
+      findings.expectOutput((await stack.tryConsortium("audit")).stdout, "backup rehearse");
+
+      const { services } = await testEnv.plan();
+      const peers = services.filter(({ role, owner }) => role === "peer" && owner === "Org5");
+      await stack.consortium("service", "stop", ...peers.map(({ name }) => name), "--accept=outage", "--yes");
+      for (const { server, volumes } of peers)
+        await onHost(
+          server,
+          `rm -r "$(${volumeDirectory(volumes[0]?.name ?? "")})"/ledgersData/pvtdataStore`,
+        );
+      await stack.consortium("service", "start", "--yes");
+      await stack.consortium("backup", "create", "--yes");
+      const orderers = services.filter(({ role }) => role === "orderer");
+      const rename = (from: string, to: string) =>
+        Promise.all(
+          orderers.map(({ server, container }) =>
+            onHost(
+              server,
+              `docker exec ${container} sh -c 'cd /etc/hyperledger/orderer && mv ${from} ${to}'`,
+            ),
+          ),
+        );
+      await rename("msp", "away");
+      const { code, stdout } = await stack.tryConsortium("backup", "rehearse", "--yes");
+      await rename("away", "msp");
+      findings.expect(code === 1, `the rehearsal has exit status ${code}`);
+      findings.expectOutput(stdout, `transaction ${transactionId} (mycc/notes)`);
+      findings.expectOutput(stdout, "its copy has exited");
+      await expectListed(stage, false);
+      await expectNothingLeft(stage, 0);
+      await stack.consortium("backup", "prune", "--yes");
+    }),
+};
