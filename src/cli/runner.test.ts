@@ -332,7 +332,7 @@ function pausePeer(): void {
 }
 
 /** Adds backup settings, and a repository with one backup. */
-function enableBackups(): void {
+function enableBackups(services: readonly object[] = []): void {
   const backup = { repository: "s3:https://s3.example.com/ledger", password: "0123456789abcdef" };
   const stack = referenceStack();
   writeStack({ ...stack, backup });
@@ -342,7 +342,16 @@ function enableBackups(): void {
     "consortium:backup": { objectValue: backup },
     cat: {},
     snapshots: [{ id: "a".repeat(64), tags }],
-    dump: { ...manifest, snapshots: [], blocks: [] },
+    dump: {
+      ...manifest,
+      snapshots: services.map((one) => ({
+        repository: "shared",
+        id: "b".repeat(64),
+        bytes: 1,
+        services: [one],
+      })),
+      blocks: [],
+    },
     "--dry-run": [],
   });
 }
@@ -499,6 +508,12 @@ const mutating: Record<string, Example> = {
     },
   },
   "backup prune": { args: "", shows: "keep 1 of 1 backups", prompts: true, given: enableBackups },
+  "backup rehearse": {
+    args: "",
+    shows: "start isolated copies",
+    prompts: true,
+    given: () => enableBackups([{ name: "peer0.org1.example.com", server: "p1" }]),
+  },
   "backup restore": {
     args: "latest --state",
     shows: "import the state of backup 20260102T000000Z",

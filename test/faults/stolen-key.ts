@@ -42,17 +42,23 @@ export interface KeptTransaction {
   isCommitted(): Promise<boolean>;
 }
 
+/** @param privateValue if given, it is written to the collection `notes`, and `isCommitted` does not apply */
 export async function endorseAndKeep(
   user: UserCredentials,
   testEnv: TestEnvironment,
+  privateValue?: string,
 ): Promise<KeptTransaction> {
-  const [node] = (await testEnv.operations()).organizations.flatMap(peersOf);
+  const { organizations } = await testEnv.operations();
+  // The gateway passes transient data only to peers that may hold it.
+  const [node] = organizations.filter(({ mspId }) => !privateValue || mspId === user.mspId).flatMap(peersOf);
   if (!node) throw new Error("the network has no peer");
   const account = `kept-${Date.now().toString(36)}`;
   const peer = new GatewayPeer(node, user);
-  const envelope = await peer
-    .envelopeOf(destination.channel, destination.chaincode, ["init", account, "1"])
-    .finally(() => peer.close());
+  const { channel, chaincode } = destination;
+  const envelope = await (privateValue === undefined
+    ? peer.envelopeOf(channel, chaincode, ["init", account, "1"])
+    : peer.envelopeOf(channel, chaincode, ["private", "notes", account], { value: privateValue })
+  ).finally(() => peer.close());
   return {
     async broadcastDuring(work) {
       let isAccepted = false;

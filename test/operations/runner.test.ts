@@ -27,7 +27,7 @@ describe.each(examples)("$line", { timeout: 120_000 }, (example) => {
       spy.mockRestore();
     }
     stack.isLeased = true;
-    if (line !== "backup prune") await stack.expectRefusal(line, "ann@laptop");
+    if (!["backup prune", "backup rehearse"].includes(line)) await stack.expectRefusal(line, "ann@laptop");
     expect(worldOf(stack)).toEqual(before);
   });
 

@@ -114,11 +114,11 @@ const rehearse: CliCommand = {
   name: "rehearse",
   summary: "Start isolated copies of the nodes from a backup, and check them",
   details: `
-Restores each saved orderer and peer into scratch volumes on its own server, one at a time, and starts it without a network.
-Checks that it opens its ledgers and has the recorded blocks, and that a peer has the private data of each valid transaction.
+Restores each saved node into scratch volumes on its own server, one at a time, and starts it without a network.
+Checks that it opens its ledgers and has the recorded blocks, and that the private data of each valid transaction is saved.
 The running network is not changed. The server removes the copy afterwards, also if this command is killed.
 
-It supports Fabric on servers. Brokers and ZooKeeper are not started, and are listed as not checked.
+docs/guides/backup.md names the networks that it supports. Nodes without a ledger are listed as not checked.
 
 Examples:
   npx consortium backup rehearse --stack prod --dry-run

@@ -34,7 +34,9 @@ export const rehearseOperation = operation("backup rehearse", {
     const hooks = await Promise.all(commandHooks.map(({ backup }) => backup.rehearsal?.(stackRef, context)));
     const rehearsals = hooks.filter((one) => one !== undefined);
     if (!withSandbox || rehearsals.length === 0)
-      throw new Refused("only Fabric on servers can be rehearsed. Run npx consortium backup verify --chain");
+      throw new Refused(
+        "this stack cannot be rehearsed; see docs/guides/backup.md. Run npx consortium backup verify --chain",
+      );
     const run = await openRestore(request, id);
     const steps: Step[] = [];
     const unchecked: string[] = [];

@@ -6,7 +6,6 @@ import { queryPeer } from "../../actions/fabric/probes/ledger.js";
 import { deadlineSeconds, gateMember, serverOf } from "../../actions/gates/member.js";
 import { WaitError, waitUntil } from "../../actions/gates/wait.js";
 import { shortReason } from "../../runtime/exchange.js";
-import { lastLines } from "../../runtime/process.js";
 import { logProgress } from "../../runtime/scope.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { statusIn } from "../../state/status.js";
@@ -124,6 +123,6 @@ async function waitUntilOpen(
     return heights;
   } catch (error) {
     if (!(error instanceof WaitError)) throw error;
-    return `${error.message}. Its log ends with:\n${lastLines(await service.lastLines(), 20)}`;
+    return `${error.message}. Its log ends with:\n${await service.lastLines()}`;
   }
 }

@@ -121,7 +121,7 @@ ${volumes
     return `${createCopyVolume(stack, network)} --label ${ownLabel(stack)} ${bind}${quote(name)}`;
   })
   .join("\n")}
-docker run --detach --name ${quote(holder)} ${containerOptions(stack)} --network none --cap-drop ALL --entrypoint sleep ${quote(image)} ${2 ** 31 - 1}
+docker run --detach --name ${quote(holder)} ${containerOptions(stack)} --network none --log-driver none --cap-drop ALL --entrypoint sleep ${quote(image)} ${2 ** 31 - 1}
 pid=$(docker inspect --format '{{.State.Pid}}' ${quote(holder)})
 for address in ${commandLine(addresses)}; do nsenter --target "$pid" --net ip address add "$address" dev lo; done
 } >/dev/null
@@ -141,7 +141,7 @@ function startScript(stack: string, service: PlannedService, holder: string): st
   return `set -eu
 image=$(docker inspect --format '{{.Image}}' ${from})
 docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' ${from} |
-  docker create --name ${to} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 \\
+  docker create --name ${to} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 --log-driver local \\
     --env-file /dev/stdin ${commandLine([...limits, ...mounts])} "$image" ${commandLine(service.command)}
 for path in ${commandLine([...directories])}; do docker cp ${from}:"$path" - | docker cp - ${to}:"\${path%/*}/"; done
 docker start ${to}`;

@@ -232,7 +232,7 @@ export const restoreRevoked: Scenario = {
       });
       const verified = await stack.tryConsortium("backup", "verify", "latest", "--chain");
       findings.expect(verified.code === 0, verified.stderr);
-      findings.expectOutput(verified.stderr, "blocks are verified");
+      findings.expectOutput(verified.stderr, "is verified");
 
       const kept = await endorseAndKeep(stolen, testEnv);
       await stack.consortium("certs", "revoke", eve, "--yes");

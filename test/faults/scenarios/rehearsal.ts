@@ -1,7 +1,8 @@
-/** A rehearsal judges a backup, and leaves the running network alone. */
+/** A rehearsal evaluates a backup, and leaves the running network alone. */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { ListedBackup } from "../../../src/operations/backup/catalog.js";
 import { poll } from "../../../src/runtime/poll.js";
@@ -10,7 +11,9 @@ import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import { documented } from "../../support/guides.js";
 import { redefineChaincode } from "../edits.js";
 import { interruptCommand } from "../interrupt.js";
+import { userOf } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
+import { endorseAndKeep } from "../stolen-key.js";
 import { underLoad } from "../under-load.js";
 import { withBackups } from "./backup-steps.js";
 
@@ -53,7 +56,7 @@ async function killDuringCopy(stage: ScenarioContext): Promise<void> {
 export const backupRehearsed: Scenario = {
   name: "backup-rehearsed",
   title:
-    "a backup is rehearsed under load; a rehearsal is killed; a copy cannot start; a backup is rehearsed after all peers have lost their private data",
+    "a backup is rehearsed under load; a rehearsal is killed; a copy cannot start; a backup is rehearsed after a transaction has committed without its private data",
   holds:
     "the first passes, and changes no container; a copy has only a loopback interface; nothing is left; the others fail with the cause",
   starts: "network",
@@ -68,9 +71,7 @@ export const backupRehearsed: Scenario = {
       const transient = join(stack.temporary, "transient.json");
       await writeFile(transient, JSON.stringify({ value: "confidential" }));
       const call = ["mycc", "private", "notes", "n1", "--org", "Org5", "--user", "User1"];
-      const { transactionId } = await stack.consortium<{ transactionId: string }>(
-        ...["chaincode", "invoke", ...call, "--transient", transient],
-      );
+      await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
       await underLoad("backup-rehearsed", stage, async () => {
         await stack.consortium("backup", "create", "--yes");
         const before = await testEnv.containers();
@@ -85,14 +86,13 @@ export const backupRehearsed: Scenario = {
       findings.expectOutput((await stack.tryConsortium("audit")).stdout, "backup rehearse");
 
       const { services } = await testEnv.plan();
-      const peers = services.filter(({ role, owner }) => role === "peer" && owner === "Org5");
+      const peers = services.filter(({ role }) => role === "peer");
+      const kept = await endorseAndKeep(userOf(await testEnv.operations(), "Org5", "User1"), testEnv, "lost");
       await stack.consortium("service", "stop", ...peers.map(({ name }) => name), "--accept=outage", "--yes");
       for (const { server, volumes } of peers)
-        await onHost(
-          server,
-          `rm -r "$(${volumeDirectory(volumes[0]?.name ?? "")})"/ledgersData/pvtdataStore`,
-        );
+        await onHost(server, `rm -r "$(${volumeDirectory(volumes[0]?.name ?? "")})"/transientstore`);
       await stack.consortium("service", "start", "--yes");
+      await kept.broadcastDuring(() => sleep(15_000));
       await stack.consortium("backup", "create", "--yes");
       const orderers = services.filter(({ role }) => role === "orderer");
       const rename = (from: string, to: string) =>
@@ -108,7 +108,7 @@ export const backupRehearsed: Scenario = {
       const { code, stdout } = await stack.tryConsortium("backup", "rehearse", "--yes");
       await rename("away", "msp");
       findings.expect(code === 1, `the rehearsal has exit status ${code}`);
-      findings.expectOutput(stdout, `transaction ${transactionId} (mycc/notes)`);
+      findings.expectOutput(stdout, "no peer has the private data of channel mychannel");
       findings.expectOutput(stdout, "its copy has exited");
       await expectListed(stage, false);
       await expectNothingLeft(stage, 0);

@@ -8,6 +8,7 @@ import * as storedNodes from "../../../src/actions/fabric/ledger/stored-nodes.js
 import type { StackInput } from "../../../src/config/schema.js";
 import { backupOperation } from "../../../src/operations/backup/create.js";
 import { pruneOperation } from "../../../src/operations/backup/prune.js";
+import { rehearseOperation } from "../../../src/operations/backup/rehearse.js";
 import { restoreOperation } from "../../../src/operations/backup/restore.js";
 import { restoreServiceOperation } from "../../../src/operations/backup/restore-service.js";
 import { restoreStateOperation } from "../../../src/operations/backup/restore-state.js";
@@ -178,6 +179,7 @@ export const examples: readonly Example[] = [
   },
   { line: "backup create", operation: backupOperation },
   { line: "backup prune", operation: pruneOperation, given: backUp },
+  { line: "backup rehearse", operation: rehearseOperation, given: backUp },
   { line: "backup restore latest --discard-data", operation: restoreOperation, given: backUp },
   {
     line: "backup restore latest --abandon",

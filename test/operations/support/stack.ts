@@ -150,14 +150,17 @@ export class FakeStack {
     this.store(step, type, outputs);
   }
 
-  /** Runs a command with `--yes`. Afterwards, {@link effects} has only the changes of this command. */
+  /** Runs a command with `--yes`, unless it lists. Afterwards, {@link effects} has only the changes of this command. */
   async run(line: string) {
     this.effects.clear();
     let status = 2;
     const error = await createProgram((code) => {
       status = code;
     })
-      .parseAsync([...line.split(" "), ...selecting(this.file), "--yes"], { from: "user" })
+      .parseAsync(
+        [...line.split(" "), ...selecting(this.file), ...(line.endsWith(" list") ? [] : ["--yes"])],
+        { from: "user" },
+      )
       .then(() => "", messageOf);
     const output = `${this.#output()}${error}`;
     const report: OperationReport & Record<string, unknown> = JSON.parse(

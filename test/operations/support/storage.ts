@@ -29,7 +29,7 @@ export class FakeStorage {
   damage: "structure" | "data" | undefined;
   /** Whether the servers can open the repositories. */
   isReachable = true;
-  freeKiB = 1_000_000;
+  freeKiB = 2_000_000;
   /** The content of each service's volumes: `live`, or the source of a restored snapshot. Empty ones have no entry. */
   readonly contents = new Map<string, string>();
   /** The data that a restore has set aside. */
@@ -54,7 +54,16 @@ export class FakeStorage {
     const hasData = (server: string) =>
       plan.services.some((one) => one.server === server && this.contents.has(shortName(one.name)));
     vi.spyOn(servers, "serverBackup").mockReturnValue({
-      openJob: async ({ name }, pass) => this.#job(shortName(name), pass),
+      openJob: async ({ name, container }, pass) =>
+        this.#job(container === "copy" ? `copy of ${shortName(name)}` : shortName(name), pass),
+      withSandbox: ({ services }, _site, work) =>
+        work({
+          copies: services.map((one) => ({ ...one, container: "copy" })),
+          start: async ({ name }) => effects.record(`start copy of ${shortName(name)}`),
+          runtime: { to: () => Promise.reject(new Error("a fake copy has no connection")) },
+        }).finally(() => {
+          for (const { name } of services) this.contents.delete(`copy of ${shortName(name)}`);
+        }),
       removeJob: async ({ name }) => effects.record(`end job ${shortName(name)}`),
       probe: async () => [
         ...this.formerServers,
@@ -83,6 +92,15 @@ export class FakeStorage {
         deployment: { resources: deployment?.resources?.filter(({ type }) => !/^docker:/.test(type)) ?? [] },
       }),
     });
+    vi.spyOn(fabricCommandHooks.backup, "rehearsal").mockImplementation(
+      async (_, { plan }) =>
+        plan.networks.fabric && {
+          roles: ["orderer", "peer"],
+          check: ({ copy, start }) =>
+            start().then(() => (this.junk.has(shortName(copy.name)) ? ["has no blocks"] : [])),
+          conclude: async () => [],
+        },
+    );
     vi.spyOn(volumes, "volumeExists").mockResolvedValue(true);
     vi.spyOn(fabricCommandHooks.backup, "savedBlockHash").mockImplementation(
       async ({ paths: [service = ""] }, ledger, number) =>
@@ -120,7 +138,8 @@ export class FakeStorage {
     if (command === "dump") return succeeded(own.find(({ id }) => id === args[1])?.files?.[args[2] ?? ""]);
     const isDamaged = this.damage === "structure" || (this.damage === "data" && args.includes("--read-data"));
     if (command === "check" && isDamaged) return { code: 1, stdout: "", stderr: "a pack is damaged" };
-    if (command === "backup") {
+    if (args.includes("--stdin")) this.#save({ repository, source: "rehearsal" }, args.join(" "));
+    else if (command === "backup") {
       const read = (path: string) => [path, readFileSync(join(cwd, path), "utf8")];
       const files = Object.fromEntries(["/manifest.json", "/state.json"].map(read));
       this.#save({ repository, source: "manifest", files }, args.join(" "));
@@ -131,7 +150,11 @@ export class FakeStorage {
   #save(snapshot: Omit<Snapshot, "id" | "tags">, command: string): string {
     this.#effects.record(`save ${snapshot.source}`);
     const id = sha256(`${snapshot.source} ${this.snapshots.length}`);
-    this.snapshots.push({ ...snapshot, id, tags: command.match(/(network|backup):\w+|partial/g) ?? [] });
+    this.snapshots.push({
+      ...snapshot,
+      id,
+      tags: command.match(/(network|backup|rehearsal):\w+|partial|passed/g) ?? [],
+    });
     return id;
   }
 

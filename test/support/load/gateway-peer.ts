@@ -86,10 +86,11 @@ export class GatewayPeer {
     channel: string,
     chaincode: string,
     call: readonly [string, ...string[]],
+    transientData: Readonly<Record<string, string>> = {},
   ): Promise<Uint8Array> {
     const [name, ...args] = call;
     const contract = this.#gateway.getNetwork(channel).getContract(chaincode);
-    const transaction = await contract.newProposal(name, { arguments: args }).endorse();
+    const transaction = await contract.newProposal(name, { arguments: args, transientData }).endorse();
     const envelope = gatewayProto.PreparedTransaction.deserializeBinary(transaction.getBytes()).getEnvelope();
     if (!envelope) throw new Error("the transaction is empty");
     envelope.setSignature(await this.#signer(transaction.getDigest()));

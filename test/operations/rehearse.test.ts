@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { stackWithBackup } from "./support/stack.js";
+import { stacks } from "./support/stacks.js";
+
+const rehearse = "backup rehearse";
+
+test("a rehearsal restores and starts one copy at a time, touches no node, and is listed", async () => {
+  const stack = await stackWithBackup();
+  expect(await stack.expectSuccess("backup list")).toMatch(/complete +none/);
+  await stack.expectSuccess(rehearse);
+  expect(stack.effects.all).toEqual([
+    ...["peer0", "peer1", "orderer0"].flatMap((name) =>
+      ["download", "move", "start"].map((step) => `${step} copy of ${name}`),
+    ),
+    "save rehearsal",
+  ]);
+  expect(await stack.expectSuccess("backup list")).toMatch(/complete +passed/);
+});
+
+test("a failed rehearsal names each faulty snapshot, and replaces the earlier result", async () => {
+  const stack = await stackWithBackup();
+  await stack.expectSuccess(rehearse);
+  for (const name of ["peer0", "orderer0"]) stack.storage.junk.add(name);
+  const { status, output } = await stack.run(rehearse);
+  expect(status).toBe(1);
+  expect(output).toMatch(/peer0\S*: has no blocks\n.*orderer\d\S*: has no blocks/);
+  expect(await stack.expectSuccess("backup list")).toMatch(/complete +failed/);
+});
+
+test("a disk without a reserve for the running nodes gets no data, and the backup no result", async () => {
+  const stack = await stackWithBackup();
+  stack.storage.freeKiB = 1000;
+  expect(await stack.run(rehearse)).toMatchObject({ status: 1, output: expect.stringContaining("reserve") });
+  expect(stack.effects.matching(/copy of|rehearsal/)).toEqual([]);
+});
+
+test("the nodes that are not started are listed", async () => {
+  const stack = await stackWithBackup(stacks.kafka);
+  expect(await stack.expectSuccess(rehearse)).toMatch(/not checked: .*kafka1/);
+});
+
+test("a network whose nodes cannot be checked is refused", async () => {
+  await (await stackWithBackup(stacks.fisco)).expectRefusal(rehearse, "cannot be rehearsed");
+});
