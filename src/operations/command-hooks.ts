@@ -1,7 +1,8 @@
+import type { GateMember } from "../actions/specs.js";
 import type { TlsClient } from "../actions/tls-over.js";
 import type { DescribedBlock } from "../protocols/ledger.js";
 import type { ConnectionPool } from "../runtime/connection-pool.js";
-import type { Runtime } from "../runtime/runtime.js";
+import type { Runtime, ServiceHandle } from "../runtime/runtime.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import type { StateExport } from "../state/export.js";
 import type { Status } from "../state/status.js";
@@ -157,8 +158,9 @@ export interface Inspectable {
 /** The isolated copy of a node, whose volumes are restored from a backup. */
 export interface RehearsedNode {
   readonly copy: PlannedService;
-  /** Connects to the copy. */
-  readonly runtime: Runtime;
+  readonly member: GateMember;
+  /** Its connections end inside the sandbox. */
+  readonly service: ServiceHandle;
   /** The blocks that the backup has recorded for it. */
   readonly blocks: readonly { readonly ledger: string; readonly number: number; readonly hash: string }[];
   /** Starts it with its sidecars. */

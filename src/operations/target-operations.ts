@@ -1,7 +1,7 @@
 import type { PreflightReport } from "../actions/preflight/report.js";
 import type { StackSettings } from "../config/schema.js";
 import type { ConnectionPool } from "../runtime/connection-pool.js";
-import type { Runtime } from "../runtime/runtime.js";
+import type { ServiceHandle } from "../runtime/runtime.js";
 import type { ExecOptions, ExecResult } from "../runtime/ssh/index.js";
 import type { StateExport } from "../state/export.js";
 import type { Observation } from "../topology/health/status/observed.js";
@@ -196,6 +196,6 @@ export interface Sandbox {
   readonly copies: Services;
   /** Starts the copy of a deployed service. @throws Error */
   start(service: PlannedService): Promise<void>;
-  /** Its connections end inside the sandbox. */
-  readonly runtime: Runtime;
+  /** Returns the handle of a copy. Its connections end inside the sandbox. */
+  to(copy: PlannedService): Promise<ServiceHandle>;
 }

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js";
 import { stackWithBackup } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 
@@ -39,6 +40,8 @@ test("the nodes that are not started are listed", async () => {
   expect(await stack.expectSuccess(rehearse)).toMatch(/not checked: .*kafka1/);
 });
 
-test("a network whose nodes cannot be checked is refused", async () => {
-  await (await stackWithBackup(stacks.fisco)).expectRefusal(rehearse, "cannot be rehearsed");
+test("a stack without nodes that can be checked is refused", async () => {
+  const stack = await stackWithBackup();
+  vi.spyOn(fabricCommandHooks.backup, "rehearsal").mockResolvedValue(undefined);
+  await stack.expectRefusal(rehearse, "cannot be rehearsed");
 });

@@ -1,5 +1,6 @@
 /** Restores a backup beside the running network, one node at a time, and checks the started copies. */
 
+import { gateMember, serverOf } from "../../actions/gates/member.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
@@ -97,7 +98,7 @@ function rehearseNode(
 ): Promise<string[]> {
   const services = [...sidecarsOf(service, plan.services), service];
   const spec = { stack: plan.stack, network: manifest.network, services };
-  return withSandbox(spec, site, async ({ copies, start, runtime }: Sandbox) => {
+  return withSandbox(spec, site, async ({ copies, start, to }: Sandbox) => {
     const copy = copies.at(-1) ?? service;
     const scratch = { ...site, plan: { ...plan, services: copies } };
     const failure = await VolumeJob.during([copy], "restore", scratch, async ([job]) => {
@@ -115,7 +116,8 @@ function rehearseNode(
     });
     const node: RehearsedNode = {
       copy,
-      runtime,
+      member: gateMember(copy, serverOf(plan, copy)),
+      service: await to(copy),
       blocks: manifest.blocks.filter(({ ledger }) => snapshot.ledgers?.includes(ledger)),
       async start() {
         for (const one of services) await start(one);

@@ -3,10 +3,7 @@
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
 import { queryPeer } from "../../actions/fabric/probes/ledger.js";
-import { deadlineSeconds, gateMember, serverOf } from "../../actions/gates/member.js";
-import { WaitError, waitUntil } from "../../actions/gates/wait.js";
 import { shortReason } from "../../runtime/exchange.js";
-import { logProgress } from "../../runtime/scope.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { statusIn } from "../../state/status.js";
 import {
@@ -17,6 +14,7 @@ import {
 import { awaitedFile } from "../../topology/fabric/plan/peer-start.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
 import type { Heights } from "../../topology/health/quorum/rules.js";
+import { startCopy } from "../backup/start-copy.js";
 import type { CommandContext } from "../command-context.js";
 import type { Rehearsal, RehearsedNode } from "../command-hooks.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
@@ -41,15 +39,20 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
     async check(node) {
       const problems = await checkHashes(context, node);
       if (problems.length > 0) return problems;
-      await node.start();
-      const heights = await waitUntilOpen(context.plan, node);
-      if (typeof heights === "string") return [heights];
+      let heights: Heights = {};
+      const failure = await startCopy(node, async () => {
+        // An orderer too completes a TLS handshake only after it has opened its ledgers.
+        const response = await queryPeer(node.service, node.member);
+        heights = response.heights;
+        return response.serves ? undefined : (response.replay ?? "is starting");
+      });
+      if (failure !== undefined) return [failure];
       for (const { ledger: channel, number } of node.blocks) {
         const found = heights[channel] ?? 0;
         if (found <= number) problems.push(`${channel} has the height ${found}, and lacks block ${number}`);
         else if (node.copy.role === "peer") {
           const own: PeerGaps = { peer: node.copy.name, channel, height: number + 1, missing: [] };
-          const range = { ...own, first: 0, dial: await dialOf(context.plan, node) };
+          const range = { ...own, first: 0, dial: node.service.dial };
           await readMissing(await readOperations(stackRef), range, (write) => own.missing.push(write)).then(
             () => gaps.push(own),
             (error: unknown) => problems.push(`${channel} cannot be read: ${shortReason(error)}`),
@@ -76,10 +79,6 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
   };
 }
 
-async function dialOf(plan: PlanWithFabric, { copy, runtime }: RehearsedNode) {
-  return (await runtime.to({ container: copy.container, server: serverOf(plan, copy) })).dial;
-}
-
 /** Reads the hashes from the volume, because an orderer without a quorum delivers no block. */
 function checkHashes({ plan, connections }: Context, { copy, blocks }: RehearsedNode): Promise<string[]> {
   const { orderers, peers } = ledgerVolumes({ ...plan, services: [copy] });
@@ -96,33 +95,4 @@ function checkHashes({ plan, connections }: Context, { copy, blocks }: Rehearsed
     }
     return problems;
   });
-}
-
-/** Returns the heights that the copy reports, or why it does not start. */
-async function waitUntilOpen(
-  plan: PlanWithFabric,
-  { copy, runtime }: RehearsedNode,
-): Promise<Heights | string> {
-  const member = gateMember(copy, serverOf(plan, copy));
-  const service = await runtime.to(member);
-  let heights: Heights = {};
-  try {
-    await waitUntil({
-      deadlineSeconds,
-      logProgress: (line) => logProgress(`waiting ${line}`),
-      async probe() {
-        const unmet = (condition: string) => [{ member: copy.name, condition }];
-        if ((await service.state()).status !== "running")
-          throw new WaitError("its copy has exited", unmet("has exited"));
-        // An orderer too completes a TLS handshake only after it has opened its ledgers.
-        const response = await queryPeer(service, member);
-        heights = response.heights;
-        return { unmet: response.serves ? [] : unmet(response.replay ?? "is starting"), restarts: {} };
-      },
-    });
-    return heights;
-  } catch (error) {
-    if (!(error instanceof WaitError)) throw error;
-    return `${error.message}. Its log ends with:\n${await service.lastLines()}`;
-  }
 }

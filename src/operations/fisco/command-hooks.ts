@@ -32,6 +32,7 @@ import type {
 import { findForks, type Replica } from "../inspect/forks.js";
 import { readChainBlock } from "./blocks.js";
 import { replaceCommand, returnedCas, returnedMembers } from "./examine-trust.js";
+import { fiscoRehearsal } from "./rehearsal.js";
 
 declare module "../../topology/health/drift/types.js" {
   interface DriftKinds {
@@ -77,6 +78,7 @@ const inspection: Inspectable = {
 
 const backup: Backupable = {
   blockIn: (stackRef, _ledger, number) => readChainBlock(stackRef, number, headerOnly),
+  rehearsal: async (_, { plan }) => plan.networks.fisco && fiscoRehearsal(plan.networks.fisco),
   removedCas(saved, current) {
     const then = deployedChain(statusIn(saved)).completed?.caRotation;
     const now = deployedChain(statusIn(current)).completed?.caRotation;

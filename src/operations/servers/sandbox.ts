@@ -68,12 +68,10 @@ export async function withSandbox<T>(
           `starting a copy of ${service.name}`,
           startScript(stack, service, holder),
         )),
-      runtime: {
-        to: async ({ container }) => ({
-          ...(await runtime.to({ container, server })),
-          dial: async (host, port) => dialInside(connection, server, holder, host, port),
-        }),
-      },
+      to: async ({ container }) => ({
+        ...(await runtime.to({ container, server })),
+        dial: async (host, port) => dialInside(connection, server, holder, host, port),
+      }),
     });
   } finally {
     clearInterval(heartbeat);
@@ -136,13 +134,19 @@ function startScript(stack: string, service: PlannedService, holder: string): st
   const mounts = copy.volumes.map(({ name, path }) => `--volume=${name}:${path}`);
   const { memoryMiB, cpuLimit } = service.limits;
   const limits = [`--memory=${memoryMiB}m`, ...(cpuLimit === undefined ? [] : [`--cpus=${cpuLimit}`])];
-  // `docker cp` creates no parent directory. The images have the first two levels.
-  const directories = new Set(service.files.map(({ path }) => path.split("/").slice(0, 4).join("/")));
+  const { entrypoint: [program, ...words] = [], workingDir } = service.options ?? {};
+  const options = [
+    ...(program ? [`--entrypoint=${program}`] : []),
+    ...(workingDir ? [`--workdir=${workingDir}`] : []),
+  ];
+  // `docker cp` creates no parent directory. A container has its working directory, and the first two levels of others.
+  const depth = workingDir ? workingDir.split("/").length + 1 : 4;
+  const directories = new Set(service.files.map(({ path }) => path.split("/").slice(0, depth).join("/")));
   return `set -eu
 image=$(docker inspect --format '{{.Image}}' ${from})
 docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' ${from} |
   docker create --name ${to} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 --log-driver local \\
-    --env-file /dev/stdin ${commandLine([...limits, ...mounts])} "$image" ${commandLine(service.command)}
+    --env-file /dev/stdin ${commandLine([...options, ...limits, ...mounts])} "$image" ${commandLine([...words, ...service.command])}
 for path in ${commandLine([...directories])}; do docker cp ${from}:"$path" - | docker cp - ${to}:"\${path%/*}/"; done
 docker start ${to}`;
 }

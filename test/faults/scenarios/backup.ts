@@ -72,8 +72,7 @@ export function backUpAndRestore(
     if (!created) return;
     const { begun, manifest } = created;
     findings.expect(manifest.blocks.length > 0, "the manifest has no block hash");
-    if (!testEnv.onCluster && manifest.blocks.every(({ type }) => type === "fabric"))
-      await testEnv.stack.consortium("backup", "rehearse", "--yes");
+    if (!testEnv.onCluster) await testEnv.stack.consortium("backup", "rehearse", "--yes");
     await checkProjectFiles(stage, backend, manifest);
     await checkDamage(stage, backend, manifest);
     const left = await onHosts("docker ps --all --quiet --filter name=-restic", testEnv.hosts);

@@ -6,6 +6,7 @@ import * as servers from "../../../src/operations/servers/backup.js";
 import type { Job, JobPass, ProbedLocation } from "../../../src/operations/target-operations.js";
 import { sha256 } from "../../../src/protocols/formats/sha256.js";
 import type { ProcessResult } from "../../../src/runtime/process.js";
+import type { ServiceHandle } from "../../../src/runtime/runtime.js";
 import * as volumes from "../../../src/runtime/volume.js";
 import type { Plan } from "../../../src/topology/plan/model/plan.js";
 import { type Effects, shortName } from "./effects.js";
@@ -60,7 +61,7 @@ export class FakeStorage {
         work({
           copies: services.map((one) => ({ ...one, container: "copy" })),
           start: async ({ name }) => effects.record(`start copy of ${shortName(name)}`),
-          runtime: { to: () => Promise.reject(new Error("a fake copy has no connection")) },
+          to: async () => ({}) as ServiceHandle,
         }).finally(() => {
           for (const { name } of services) this.contents.delete(`copy of ${shortName(name)}`);
         }),
