@@ -138,6 +138,10 @@ test("without its stack file and the first check, even destroy --continue-on-err
   await rename(`${stack.file}.moved`, stack.file);
   expect(stdout).toContain("Restore the file");
   await expect(up()).rejects.toThrow("is partly destroyed");
+  expect(await stack.tryConsortium("status")).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("CONSORTIUM_ACCEPT=destroyed:stale-state pulumi preview"),
+  });
   await withAccepted(stack.name, ["stale-state"], async () => {
     const preview = await stack.pulumi("preview", "--stack", stack.name);
     expect(preview.stdout).toMatch(/Container \S+ create/);

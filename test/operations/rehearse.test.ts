@@ -5,16 +5,15 @@ import { stacks } from "./support/stacks.js";
 
 const rehearse = "backup rehearse";
 
-test("a rehearsal restores and starts one copy at a time, touches no node, and is listed", async () => {
+test("a rehearsal restores and starts a copy of each saved node, touches no node, and is listed", async () => {
   const stack = await stackWithBackup();
   expect(await stack.expectSuccess("backup list")).toMatch(/complete +none/);
   await stack.expectSuccess(rehearse);
-  expect(stack.effects.all).toEqual([
-    ...["peer0", "peer1", "orderer0"].flatMap((name) =>
+  for (const name of ["peer0", "peer1", "orderer0"])
+    expect(stack.effects.matching(new RegExp(name))).toEqual(
       ["download", "move", "start"].map((step) => `${step} copy of ${name}`),
-    ),
-    "save rehearsal",
-  ]);
+    );
+  expect(stack.effects.all.filter((one) => !one.includes("copy of"))).toEqual(["save rehearsal"]);
   expect(await stack.expectSuccess("backup list")).toMatch(/complete +passed/);
 });
 

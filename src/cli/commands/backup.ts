@@ -114,7 +114,7 @@ const rehearse: CliCommand = {
   name: "rehearse",
   summary: "Start isolated copies of the nodes from a backup, and check them",
   details: `
-Restores each saved node into scratch volumes on its own server, one at a time, and starts it without a network.
+Restores each saved node into scratch volumes on its own server, and starts it without a network.
 Checks that it opens its ledgers and has the recorded blocks, and that the private data of each valid transaction is saved.
 The running network is not changed. The server removes the copy afterwards, also if this command is killed.
 

@@ -1,6 +1,7 @@
-/** Restores a backup beside the running network, one node at a time, and checks the started copies. */
+/** Restores a backup beside the running network, one node of each server at a time, and checks the started copies. */
 
 import { gateMember, serverOf } from "../../actions/gates/member.js";
+import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
@@ -16,6 +17,7 @@ import { table } from "../text/table.js";
 import { type Manifest, recordRehearsal } from "./catalog.js";
 import { type JobSite, VolumeJob } from "./restic.js";
 import { lackingSpace, openRestore, type Restore } from "./restore-volumes.js";
+import { concurrentJobs } from "./save-volumes.js";
 
 /** A snapshot, and the deployed service whose copy opens it. */
 interface Step {
@@ -57,7 +59,13 @@ export const rehearseOperation = operation("backup rehearse", {
     const report = { backup: manifest.id, unchecked, problems: [] as string[] };
     const site = { plan: run.plan, connections: context.connections, state: run.current, store: run.store };
     const rehearse = async () => {
-      for (const step of steps) report.problems.push(...(await rehearseNode(run, site, withSandbox, step)));
+      const byServer = [...Map.groupBy(steps, ({ service }) => service.server).values()];
+      const found = await inParallel(concurrentJobs, byServer, async (own) => {
+        const problems: string[] = [];
+        for (const step of own) problems.push(...(await rehearseNode(run, site, withSandbox, step)));
+        return problems;
+      });
+      report.problems.push(...found.flat());
       for (const rehearsal of rehearsals) report.problems.push(...(await rehearsal.conclude()));
       await recordRehearsal(run.store, manifest, report.problems);
       if (report.problems.length > 0)

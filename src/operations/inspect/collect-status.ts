@@ -29,7 +29,7 @@ import { commandHooks, readQuorumClients } from "../networks.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
 import { notificationFindings } from "./notifications.js";
-import { recommendedCommands, unfinishedWork } from "./unfinished.js";
+import { destroyFindings, recommendedCommands, unfinishedWork } from "./unfinished.js";
 
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
@@ -75,6 +75,7 @@ export function collectStatus(
           state.then((known) => backupFindings(plan, stackRef, known, connections)),
           running.then((known) => notificationFindings(plan, known, runtime)),
           state.then(waitingFindings),
+          status.then((known) => destroyFindings(plan, known)),
           published.then(async (known) => externalAccessFindings(await running, known?.outside)),
         ]),
       ]);

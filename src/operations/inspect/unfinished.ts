@@ -1,14 +1,16 @@
 /** What is in progress, and the commands that continue it. */
 
+import { acceptance } from "../../actions/risks.js";
 import type { StateExport } from "../../state/export.js";
 import { hasPendingOperations } from "../../state/export.js";
+import { restoreIn } from "../../state/in-progress.js";
 import type { Journal } from "../../state/journal.js";
 import { unfinishedIn, unfinishedText } from "../../state/journal.js";
 import { isDeclarative, type OperationKind, type PhaseName } from "../../state/phases.js";
 import { networkOf, type Status, statusIn } from "../../state/status.js";
 import { isUpdateUnfinished } from "../../topology/changes/deployed.js";
 import { ledgerMoves, staysOnServer } from "../../topology/changes/ledger-moves.js";
-import type { StatusReport, UnfinishedWork } from "../../topology/health/status/report.js";
+import type { StatusFinding, StatusReport, UnfinishedWork } from "../../topology/health/status/report.js";
 import { quorumRulesOf } from "../../topology/networks.js";
 import { type Plan, workloadName } from "../../topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../../topology/plan/model/quorum.js";
@@ -49,6 +51,16 @@ export function unfinishedWork(
       const next = `${command} --stack ${stackRef.stack}`;
       return { kind: "rotation" satisfies OperationKind, phase, message: `${message}. Next: ${next}`, next };
     }),
+  ];
+}
+
+/** Reports a state that `pulumi up` refuses after an interrupted destroy, although every service may still run. */
+export function destroyFindings({ stack }: Plan, status: Status): StatusFinding[] {
+  if (!status.isPartlyDestroyed || restoreIn(status)) return [];
+  const message =
+    'a destroy has not finished, and the state may lack keys. Run pulumi destroy again, or see "Keep a partly destroyed network" in docs/guides/teardown.md';
+  return [
+    { level: "bad", subject: "state", message, next: `${acceptance(stack, "stale-state")} pulumi preview` },
   ];
 }
 

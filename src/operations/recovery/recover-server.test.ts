@@ -29,7 +29,9 @@ describe("forget refusal", () => {
     {
       title: "forget refuses a server that is not in the state",
       question: { known: undefined },
-      reasons: ["server k4 is not in the state"],
+      reasons: [
+        "server k4 is not in the state. If its machine has never booted, remove it from the stack file",
+      ],
     },
     {
       title: "forget refuses a reachable server",

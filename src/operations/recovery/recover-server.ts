@@ -247,7 +247,10 @@ export interface RecoverServerRequest {
 /** Returns all reasons why a server may not be forgotten, each with a remedy. */
 export function recoverServerRefusals(request: RecoverServerRequest): Refusal[] {
   const { server, known, named, machine, answering, protectedNames, unreplicated } = request;
-  if (!known) return [`server ${server} is not in the state`];
+  if (!known)
+    return [
+      `server ${server} is not in the state. If its machine has never booted, remove it from the stack file`,
+    ];
   const reasons: Refusal[] = [];
   if (answering.kind === "the server")
     reasons.push(

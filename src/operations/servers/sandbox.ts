@@ -124,7 +124,12 @@ pid=$(docker inspect --format '{{.State.Pid}}' ${quote(holder)})
 for address in ${commandLine(addresses)}; do nsenter --target "$pid" --net ip address add "$address" dev lo; done
 } >/dev/null
 echo ready
-while read -r -t ${6 * heartbeatSeconds} _; do :; done`;
+while :; do
+  read -r -t ${6 * heartbeatSeconds} _ && continue
+  [ $? -gt 128 ] || exit 0
+  echo "the command stopped responding, so the sandbox was removed. Run it again" >&2
+  exit 1
+done`;
 }
 
 /** The copy gets the image, the environment and the files of the deployed container. Its keys never leave the server. */
