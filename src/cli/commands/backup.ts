@@ -1,6 +1,7 @@
 import { brokenChains, listBackups, readBackup, verifyBackup } from "../../operations/backup/catalog.js";
 import { backupOperation } from "../../operations/backup/create.js";
 import { backupTable, pruneOperation } from "../../operations/backup/prune.js";
+import { withRehearsals } from "../../operations/backup/rehearsal-results.js";
 import { rehearseOperation } from "../../operations/backup/rehearse.js";
 import { openStore } from "../../operations/backup/restic.js";
 import { planOperation } from "../../operations/runner.js";
@@ -54,7 +55,8 @@ ${repositoryExits}`,
   needs: "stack",
   json: "print the backups as JSON [{id, network, bytes, isPartial, snapshot, rehearsal}]",
   async run({ stackRef }) {
-    const report = await listBackups(await openStore(stackRef), stackRef.label);
+    const store = await openStore(stackRef);
+    const report = await withRehearsals(store, stackRef.label, await listBackups(store, stackRef.label));
     return {
       report,
       text: joinLines(report.length > 0 ? backupTable(report) : `stack ${stackRef.stack} has no backup`),

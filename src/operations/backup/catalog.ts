@@ -64,8 +64,6 @@ export interface ListedBackup {
   readonly isPartial: boolean;
   /** The snapshot that holds the manifest. */
   readonly snapshot: string;
-  /** Its latest rehearsal, with the time in ISO 8601. Absent if it has had none. */
-  readonly rehearsal?: { readonly hasPassed: boolean; readonly time: string };
 }
 
 /**
@@ -89,49 +87,19 @@ export function snapshotOptions({
   return ["--host", stack, "--tag", `network:${network}`, "--tag", `backup:${id}`];
 }
 
-const listed = z.array(
-  z.object({ id: snapshotId, time: z.string().default(""), tags: z.array(z.string()).default([]) }),
-);
-
-/** Returns a stack's snapshots, oldest first, each with a function that reads a tag of the form `NAME:VALUE`. */
-async function taggedSnapshots(repository: Repository, stack: string) {
-  const printed = await repository.runIfExists(["snapshots", "--json", "--no-lock", "--host", stack]);
-  return listed.parse(JSON.parse(printed ?? "[]")).map((one) => ({
-    ...one,
-    tag: (name: string) => one.tags.find((tag) => tag.startsWith(`${name}:`))?.slice(name.length + 1),
-  }));
-}
+const listed = z.array(z.object({ id: snapshotId, tags: z.array(z.string()).default([]) }));
 
 /** Returns the snapshots that backups of a stack created. Other snapshots are never listed or deleted. */
 async function snapshotsIn(repository: Repository, stack: string): Promise<ListedBackup[]> {
-  const all = await taggedSnapshots(repository, stack);
-  return all.flatMap(({ id: snapshot, tags, tag }) => {
+  const printed = await repository.runIfExists(["snapshots", "--json", "--no-lock", "--host", stack]);
+  return listed.parse(JSON.parse(printed ?? "[]")).flatMap(({ id: snapshot, tags }) => {
+    const tag = (name: string) => tags.find((one) => one.startsWith(`${name}:`))?.slice(name.length + 1);
     const id = tag("backup");
     const network = tag("network");
-    if (!id || !network) return [];
-    const last = all.findLast((one) => one.tag("rehearsal") === id);
-    const rehearsal = last && { hasPassed: last.tags.includes("passed"), time: last.time };
-    const bytes = Number(tag("bytes") ?? 0);
-    return {
-      id,
-      network,
-      bytes,
-      isPartial: tags.includes("partial"),
-      snapshot,
-      ...(rehearsal && { rehearsal }),
-    };
+    return id && network
+      ? { id, network, bytes: Number(tag("bytes") ?? 0), isPartial: tags.includes("partial"), snapshot }
+      : [];
   });
-}
-
-/** Stores a rehearsal's result as a snapshot of its own, because an append-only repository cannot change a tag. */
-export async function recordRehearsal(
-  store: BackupStore,
-  { stack, id }: Manifest,
-  problems: readonly string[],
-) {
-  const tags = `rehearsal:${id},${problems.length === 0 ? "passed" : "failed"}`;
-  const args = ["backup", "--host", stack, "--tag", tags, "--stdin", "--stdin-filename", "rehearsal.json"];
-  await store.repository(stackRepository).run(args, { stdin: JSON.stringify({ backup: id, problems }) });
 }
 
 /** Returns a stack's backups, oldest first. @throws UsageError */
@@ -344,17 +312,11 @@ export async function prune(
   for (const name of [stackRepository, ...repositoriesOf(manifests)]) {
     const repository = store.repository(name);
     const unused =
-      name === stackRepository
-        ? (await taggedSnapshots(repository, stack))
-            .filter((one) =>
-              removed.some(({ id, snapshot }) => one.id === snapshot || one.tag("rehearsal") === id),
-            )
-            .map(({ id }) => id)
-        : (await snapshotsIn(repository, stack)).filter(isUnused).map(({ snapshot }) => snapshot);
+      name === stackRepository ? removed : (await snapshotsIn(repository, stack)).filter(isUnused);
     logProgress(`pruning the repository ${name}`);
     // Removes only stale locks.
     await repository.run(["unlock"]);
-    if (unused.length > 0) await repository.run(["forget", ...unused]);
+    if (unused.length > 0) await repository.run(["forget", ...unused.map(({ snapshot }) => snapshot)]);
     await repository.run(["prune"]);
   }
 }

@@ -1,12 +1,12 @@
 import { type OperationRequest, operation } from "../operation.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
-import type { ListedBackup } from "./catalog.js";
 import { planPrune, prune } from "./catalog.js";
+import { type RehearsedBackup, withRehearsals } from "./rehearsal-results.js";
 import { openStore, storeOf } from "./restic.js";
 
 /** Formats backups as a table. */
-export function backupTable(backups: readonly ListedBackup[]): readonly string[] {
+export function backupTable(backups: readonly RehearsedBackup[]): readonly string[] {
   return table([
     ["BACKUP", "NETWORK", "SIZE", "", "REHEARSAL"],
     ...backups.map(({ id, network, bytes, isPartial, rehearsal }) => [
@@ -31,13 +31,15 @@ export const pruneOperation = operation("backup prune", {
         env: { ...settings.env, ...own?.env },
       });
     });
-    return { store, report: await once("backups", () => planPrune(store, stackRef.label)) };
+    const report = await once("backups", () => planPrune(store, stackRef.label));
+    const shown = await once("rehearsals", () => withRehearsals(store, stackRef.label, report.removed));
+    return { store, report, shown };
   },
-  procedure({ store, report }, { stackRef }) {
+  procedure({ store, report, shown }, { stackRef }) {
     const { kept, removed } = report;
     const intent = [
       `stack ${stackRef.stack}: keep ${kept.length} of ${kept.length + removed.length} backups`,
-      ...(removed.length > 0 ? ["delete these:", ...backupTable(removed)] : []),
+      ...(removed.length > 0 ? ["delete these:", ...backupTable(shown)] : []),
     ];
     if (kept.length === 0) return { report, intent };
     return {

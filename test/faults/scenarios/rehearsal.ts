@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import type { ListedBackup } from "../../../src/operations/backup/catalog.js";
+import type { RehearsedBackup } from "../../../src/operations/backup/rehearsal-results.js";
 import { poll } from "../../../src/runtime/poll.js";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
@@ -32,7 +32,7 @@ async function expectNothingLeft({ testEnv, findings }: ScenarioContext, seconds
 
 async function expectListed({ testEnv, findings }: ScenarioContext, hasPassed: boolean): Promise<void> {
   const { stdout } = await testEnv.stack.tryConsortium("backup", "list");
-  const latest = (JSON.parse(stdout) as ListedBackup[]).at(-1);
+  const latest = (JSON.parse(stdout) as RehearsedBackup[]).at(-1);
   findings.expect(latest?.rehearsal?.hasPassed === hasPassed, `backup list shows ${JSON.stringify(latest)}`);
 }
 
