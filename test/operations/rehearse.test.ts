@@ -14,7 +14,7 @@ test("a rehearsal restores and starts a copy of each saved node, touches no node
       ["download", "move", "start"].map((step) => `${step} copy of ${name}`),
     );
   expect(stack.effects.all.filter((one) => !one.includes("copy of"))).toEqual(["save rehearsal"]);
-  // The guide recovers the project with `restic restore latest`.
+  // Operators recover the project files with `restic restore latest`.
   const ofStack = stack.storage.snapshots.filter(({ repository }) => repository.endsWith("/stack"));
   expect(ofStack.at(-1)?.source).toBe("manifest");
   expect(await stack.expectSuccess("backup list")).toMatch(/complete +passed/);

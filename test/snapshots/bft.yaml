@@ -42,8 +42,8 @@ consortium:fabric:ManagedSettings:
   mychannel-managed: 564ba0ffe9d34f7a
 consortium:gate:Healthy:
   orderers-healthy: bdf61e4ce141eacd
-  peers-Org1-healthy: 959834ef1065cffc
-  peers-Org5-healthy: b486b87fb6240d32
+  peers-Org1-healthy: f50b73c1ed38b024
+  peers-Org5-healthy: 0b71541953cb5045
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 59b7cad628f11a38
   foo27.org5.example.com-in-sync: 37df4c771bc9f60c
@@ -53,11 +53,11 @@ consortium:gate:InSync:
   orderer3.example.com-in-sync: e3bf40d831ebd6cb
   peer0.org1.example.com-in-sync: 2605a76e7e1f44d6
 consortium:gate:Preflight:
-  preflight: e35ac3f20591ea8e
+  preflight: c7f94622958940eb
 consortium:gate:Ready:
   orderers-ready: a44a82c9e991eea9
-  peers-Org1-ready: 84af49919289d7ae
-  peers-Org5-ready: d1bf2bbec3085423
+  peers-Org1-ready: 0d33657e533887fa
+  peers-Org5-ready: a656ebabe5b76400
 consortium:gate:Registry:
   images-registry-ready: 8daf8f7e6acac977
 consortium:gate:Service:
@@ -80,8 +80,8 @@ consortium:server:HostsFile:
   s3-hosts: f930ed465a4869a7
   s4-hosts: c6b88f1b595b6b47
 docker:index/container:Container:
-  bft-bar.org5.example.com: c6649e48fc3abfbb spec 41409c3db6208352
-  bft-foo27.org5.example.com: bb16d7e3262ca630 spec f5083c5f8a641d76
+  bft-bar.org5.example.com: da8ecad2ebb06c76 spec 385d5cc811a98429
+  bft-foo27.org5.example.com: 35a0f3969e9c2bba spec f717a8a82b6f8729
   bft-mycc-23664-mychannel-bar.org5.example.com: 949c044381074ab8 spec becc927847a9ebf3
   bft-mycc-23664-mychannel-foo27.org5.example.com: 9c5a56459109b832 spec 4067054ee0c61771
   bft-mycc-23664-mychannel-peer0.org1.example.com: d19db404402915e1 spec abecdd1e30a1f491
@@ -89,7 +89,7 @@ docker:index/container:Container:
   bft-orderer1.example.com: fd15661f4a60ac93 spec 065088342e37ed52
   bft-orderer2.example.com: 0dcc6ffe1e5a929e spec 56195640e350e493
   bft-orderer3.example.com: ded4b79d505f5c97 spec c3298d3455bad4cd
-  bft-peer0.org1.example.com: f10156d76a12e2e3 spec 114b9c261aa82277
+  bft-peer0.org1.example.com: b4ea7c92ce60562d spec 92332ac9abb19d10
   bft-registry: a83f058e8682faf0 spec aceaeac6a8b09303
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461

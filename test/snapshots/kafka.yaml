@@ -54,8 +54,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 7495ca8cf5b7b042
   orderers-healthy: 620ee877083c242e
-  peers-Org1-healthy: 116052f7ce602fb8
-  peers-Org5-healthy: 85bb63c8fc9a1e92
+  peers-Org1-healthy: 4007a3d6d920d215
+  peers-Org5-healthy: 77827f6c51fc582e
   zookeeper-healthy: a20d309236536eff
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 2b5a17e54f5b573b
@@ -72,12 +72,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 622d611c44884bee
   zookeeper3-in-sync: 2a681581ceb5e16e
 consortium:gate:Preflight:
-  preflight: 119d6f1511bcd2f2
+  preflight: 0459566562a78dd0
 consortium:gate:Ready:
   kafka-ready: 1402bbddeaf0712a
   orderers-ready: 074d1c9c8edefb3c
-  peers-Org1-ready: 133bd9be7802c2e9
-  peers-Org5-ready: 6371ad8c7fca530a
+  peers-Org1-ready: c862d622b8fa917c
+  peers-Org5-ready: ee7d05b6de7cf5d0
   zookeeper-ready: 2b80eb7c1b63a7c4
 consortium:gate:Registry:
   images-registry-ready: 43395c14326b600b
@@ -96,8 +96,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 14f1294acff7a3ce
 docker:index/container:Container:
-  kafka-bar.org5.example.com: 2dcde24b05ce7ce0 spec c2694c2e35ddc7f9
-  kafka-foo27.org5.example.com: 5632496982cbb3d0 spec a07752b24118c4a8
+  kafka-bar.org5.example.com: 6f401ef67c3b9558 spec f00ff49d6bfce0fd
+  kafka-foo27.org5.example.com: 0012a95d68370b6b spec 61b5574bdb6c6f29
   kafka-kafka1: 1686f347712dc208 spec 8181e5a6b25a9685
   kafka-kafka2: 8cb7c9fc19d6db07 spec 57c73665c9619ee7
   kafka-kafka3: 3e258f8c038ecafd spec dd7c5047e4233caa
@@ -108,7 +108,7 @@ docker:index/container:Container:
   kafka-orderer0.example.com: e183d688f5445fc9 spec b23e10c0404dc485
   kafka-orderer1.example.com: 04f2233986fb8e55 spec 9e1a4f6bc4e6577a
   kafka-orderer2.example.com: 2a27241e0c419d93 spec c9c152d527b11af6
-  kafka-peer0.org1.example.com: 58c6afb48e782c3b spec 7dffff119ff4bf19
+  kafka-peer0.org1.example.com: 23d010646beeffe0 spec 6eb1b77413730d25
   kafka-registry: c63c02b51afed428 spec 9c66c1b50ddbb18e
   kafka-zookeeper1: dc7e2ce1e7daffc3 spec a29cfea3305f7321
   kafka-zookeeper2: 74e6c83a05a39916 spec 457798d61bc74e3c

@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 4432556285f15b8a
+  preflight: 3079f230f2ae6b16
 consortium:gate:Healthy:
   orderers-healthy: b6ca936a99167856
-  peers-Org1-healthy: dab0ff8101ff32a8
-  peers-Org5-healthy: 44ddbd65b030d16f
+  peers-Org1-healthy: 4dd40e0d641bd54c
+  peers-Org5-healthy: aadfc9a366617a68
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -50,8 +50,8 @@ consortium:gate:InSync:
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
   orderers-ready: 8ef5915c81727021
-  peers-Org1-ready: 492768038c35ffbb
-  peers-Org5-ready: 7d7ac6f396461670
+  peers-Org1-ready: 5648b056e5c88b12
+  peers-Org5-ready: 3e66c7ab2cc8ed0c
 consortium:gate:Service:
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
@@ -63,23 +63,23 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 4aea911d66a47280
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: 1b487c3aca4ec144
-  foo27.org5.example.com-pod: 37bc622591b38066
+  bar.org5.example.com-pod: e515e2e461d73e61
+  foo27.org5.example.com-pod: 782b6f48d61aaf72
   orderer0.example.com-pod: 7ee9bd3a66dc836b
   orderer1.example.com-pod: 228c00fe86629641
   orderer2.example.com-pod: 019a09ccfba36fca
-  peer0.org1.example.com-pod: 6a0b5f7c28cbca91
+  peer0.org1.example.com-pod: 11d9f777a9ae3beb
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: bd398c7b867220d9
-  foo27-org5-example-com: 0083b8963bb44d08
+  bar-org5-example-com: 9fd08600a90f5fc3
+  foo27-org5-example-com: f938cbee7faa2875
   orderer0-example-com: 9c1e7f38415f92f5
   orderer1-example-com: c6dcf8117e349b60
   orderer2-example-com: dcd610b52f5994cf
-  peer0-org1-example-com: de83378ace593e56
+  peer0-org1-example-com: a25d81b04d54a47c
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -140,13 +140,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: ed0dc4b7bf5f10ae
+  bar-org5-example-com-revision: c6e9a74690a6c524
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 2aa193e17c1c327a
+  foo27-org5-example-com-revision: c298011779b85204
   orderer0-example-com-revision: eced3ab2844207e5
   orderer1-example-com-revision: 4fdf15abf1487596
   orderer2-example-com-revision: 5fe4bf5e3dcbca6c
-  peer0-org1-example-com-revision: 11cf18e53e6a0949
+  peer0-org1-example-com-revision: ce8939c9d6312b4b
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

@@ -63,8 +63,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 2ceddf9a5d630608
   orderers-healthy: 8fcdb866436f0118
-  peers-Org1-healthy: 1bff546cc74304d3
-  peers-Org5-healthy: 64d31b146cd0a058
+  peers-Org1-healthy: a22f8b4ecbd332ef
+  peers-Org5-healthy: ec61313e822dac92
   zookeeper-healthy: 04d65f9df4444cab
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 7c654a23834baa68
@@ -81,12 +81,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 148332c5ddaa590d
   zookeeper3-in-sync: 844e85ee90e3e7b9
 consortium:gate:Preflight:
-  preflight: d980775c737a5cb6
+  preflight: bfb485f0b234fcbb
 consortium:gate:Ready:
   kafka-ready: 07b0fdba70ee7d6e
   orderers-ready: da7fdc914961704a
-  peers-Org1-ready: ce3792670d3bc2bb
-  peers-Org5-ready: 1ff50035e8c8a154
+  peers-Org1-ready: e86b0f0293d06761
+  peers-Org5-ready: c55b719a587cdc33
   zookeeper-ready: 064d477060d11310
 consortium:gate:Registry:
   images-registry-ready: 491bcb5c3088a686
@@ -105,8 +105,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: 879c789858352df1
 docker:index/container:Container:
-  lab13-bar.org5.example.com: b5373187a18256f3 spec a7b28cb572627ce0
-  lab13-foo27.org5.example.com: 340e9f72b7e1068a spec f0cd51d96ba2f600
+  lab13-bar.org5.example.com: 0cceb9b194b069f8 spec 209e1217c0eb0cfb
+  lab13-foo27.org5.example.com: e35c0cbf52747bee spec 0114416ec5d9fdcd
   lab13-kafka1: 5e7bed27c41eeed7 spec 26d83e72ec81acec
   lab13-kafka2: 07a1de83960f4cd9 spec b772ede7935bba5c
   lab13-kafka3: 4f5fd3c5f2d0094b spec eac3b3d195f66d53
@@ -117,7 +117,7 @@ docker:index/container:Container:
   lab13-orderer0.example.com: ef03e0a898c06209 spec 92a2396fe99042ae
   lab13-orderer1.example.com: 7c1592c4ef89d44e spec 010266ef76089382
   lab13-orderer2.example.com: 86e5a6ace5dcf73b spec 5fffbcc6d63b3a86
-  lab13-peer0.org1.example.com: 04c2bec3228416db spec 9140b261b8d5954f
+  lab13-peer0.org1.example.com: a70433daa2afa55a spec e1c19dfa04ee78ec
   lab13-registry: 2926da7b89259407 spec caeb5f15b73db7fa
   lab13-zookeeper1: 953e3560d6822041 spec e058ab880b857063
   lab13-zookeeper2: 279ad294c641d7f7 spec c0d756a6ec1938d9

@@ -61,8 +61,8 @@ consortium:fabric:ManagedSettings:
 consortium:gate:Healthy:
   kafka-healthy: 0e2a81c559022fa0
   orderers-healthy: 4124ffb35479374a
-  peers-Org1-healthy: a6d8c1bbb7b187d5
-  peers-Org5-healthy: 65acd3a847622613
+  peers-Org1-healthy: 779eb429087c37ab
+  peers-Org5-healthy: c4c56a7abbc830a1
   zookeeper-healthy: bb790f7c08389771
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: 6a9e36bb4d1fe373
@@ -79,12 +79,12 @@ consortium:gate:InSync:
   zookeeper2-in-sync: 05903ab80e18bc8e
   zookeeper3-in-sync: fed90a8e2316a1d6
 consortium:gate:Preflight:
-  preflight: 7466e187f15f90f4
+  preflight: 4ab4a6dd474cd62d
 consortium:gate:Ready:
   kafka-ready: 45adef91cfb0ffec
   orderers-ready: c2b1499a87c32755
-  peers-Org1-ready: 6e5f3e0515ae66b5
-  peers-Org5-ready: d98f2b2515613572
+  peers-Org1-ready: 70f3650f796e65c4
+  peers-Org5-ready: d4d338f8c54c00d1
   zookeeper-ready: 851b30523e3fecbe
 consortium:gate:Service:
   mycc-29140-mychannel-bar.org5.example.com-ready: 53deedd2ccbe7c2f
@@ -101,8 +101,8 @@ consortium:index:PublishedRevision:
 consortium:index:Revision:
   revision: ef6803d8d7f293ac
 docker:index/container:Container:
-  prod-bar.org5.example.com: 9a3cb53ec8167ab6 spec 59581abd16222526
-  prod-foo27.org5.example.com: 3d821197f3068794 spec 9e2d78612ca14d17
+  prod-bar.org5.example.com: e5722eb5e42cd00f spec 6ceb62fa28ef1d7a
+  prod-foo27.org5.example.com: 5c98ab0b65231fd5 spec 27d2cd55dc679572
   prod-kafka1: 365ab3a20bc2d55b spec a9e05dfdb58f61e5
   prod-kafka2: 145510806a63843a spec b26ff997c4dc0347
   prod-kafka3: 3d11bdd05e2ce66b spec 8ae13f3110155de0
@@ -113,7 +113,7 @@ docker:index/container:Container:
   prod-orderer0.example.com: c13c079c083f3427 spec 72d4f6949fbecf94
   prod-orderer1.example.com: 50b9b50282f5f8e0 spec 1394df903f52e58e
   prod-orderer2.example.com: a6bc70103af8eb7a spec 37ffc096d09e0924
-  prod-peer0.org1.example.com: 533d2eda090f24db spec c4390603bad204bc
+  prod-peer0.org1.example.com: 8c718d9a1ae4c909 spec 6e12d7791839a71a
   prod-zookeeper1: 2785bae4ca26fec6 spec b2931b39a21c9838
   prod-zookeeper2: a02f0fef3c114265 spec 64fa91115ccb5d32
   prod-zookeeper3: ed13de238173ffd2 spec 006273f755d7ae3b

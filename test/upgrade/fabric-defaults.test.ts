@@ -16,6 +16,7 @@ import { journalWith } from "../../src/state/testing.js";
 import { genesisRefusals, networkHistory } from "../../src/topology/changes/deployed.js";
 import { fingerprintsOf } from "../../src/topology/changes/summary/compare.js";
 import { plainUpdate } from "../../src/topology/changes/update-conditions.js";
+import { awaitedFile } from "../../src/topology/fabric/plan/peer-start.js";
 import { containerSpecV1 } from "../../src/topology/plan/container-spec.js";
 import { appliedPlan, type Plan } from "../../src/topology/plan/model/plan.js";
 import { checkStack } from "../../src/topology/rules/check.js";
@@ -59,13 +60,21 @@ describe.each(["0.2.0/raft", "0.3.0/raft"])("the gateway's limit in %s", (name) 
   test.each([
     { repair: "recover node", edited: during(state, "recover node", "rebuild") },
     { repair: "recover quorum", edited: during(state, "recover quorum", "start") },
-    { repair: "backup restore", edited: during(forgetAllServers(state), "restore", "start") },
     { repair: "recover server", edited: forgetServer(state, "s0").state },
   ])("the update of $repair restarts no peer for it", ({ edited }) => {
     expect(restartedPeers(update(name, edited).plan, state)).toEqual([]);
   });
 
-  test("neither does a repair after an update that failed before it reached the peer", () => {
+  test("a restore creates the peer as it was, except that it awaits the revocations", () => {
+    const peerOf = (plan: Plan | undefined) =>
+      plan?.services.find(({ role }) => role === "peer") ?? expect.unreachable();
+    const planned = peerOf(update(name, during(forgetAllServers(state), "restore", "start")).plan);
+    const deployed = peerOf(appliedPlan(statusIn(state)));
+    expect(planned.command.join()).toContain(awaitedFile);
+    expect(containerSpecV1({ ...planned, command: deployed.command })).toEqual(containerSpecV1(deployed));
+  });
+
+  test("a repair restarts no peer after an update that failed before it reached the peer", () => {
     const { plan, status: previous } = update(name, state);
     const conditions = plainUpdate(new Date(), () => false);
     const fingerprints = fingerprintsOf({

@@ -25,7 +25,13 @@ function otherStack(): readonly PlannedService[] {
         organizations: Object.fromEntries(withCouchDB),
       },
     }),
-    { stack: "prod", packages: { withFabricGatewayLimit: ["bar.org5.example.com"] } },
+    {
+      stack: "prod",
+      packages: {
+        withFabricGatewayLimit: ["bar.org5.example.com"],
+        withoutAwaited: ["bar.org5.example.com"],
+      },
+    },
   ).services;
 }
 

@@ -9,18 +9,18 @@ import { referenceStack, settingsOf } from "../../testing/stack.js";
 import type { ChannelPeers } from "../changes/history/records.js";
 import { fabricRefusals, plannedFacts } from "../changes/history/refusals.js";
 import { deployedFabric } from "../state/status.js";
-import { withStartScript } from "./peer-start.js";
+import { withPaused } from "./peer-start.js";
 
 test("a start pauses each channel once, resumes it when it is listed again, and fails if it cannot pause", () => {
   const data = mkdtempSync(join(tmpdir(), "paused-"));
   onTestFinished(() => rmSync(data, { recursive: true }));
   for (const channel of ["trade", "trade2", "locked"])
-    mkdirSync(join(data, "ledgersData/chains/chains", channel), { recursive: true });
+    mkdirSync(join(data, "chains/chains", channel), { recursive: true });
   writeFileSync(join(data, "peer"), '#!/bin/sh\necho $2 $4; [ "$4" != locked ]', { mode: 0o755 });
   const start = (...paused: string[]) =>
     spawnSync(
       "env",
-      [`PATH=${data}:${process.env.PATH}`, ...withStartScript(["peer", "node", "start"], paused, data)],
+      [`PATH=${data}:${process.env.PATH}`, ...withPaused(["peer", "node", "start"], paused, data)],
       { encoding: "utf8" },
     )
       .stdout.trim()

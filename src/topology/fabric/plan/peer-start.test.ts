@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { awaitedFile, progressFile, withStartScript } from "./peer-start.js";
+import { awaitedFile, progressFile, withAwaited } from "./peer-start.js";
 
 /** Records where it listens. On the loopback address, it runs until it is stopped. */
 const peer = `#!/bin/sh
@@ -23,7 +23,7 @@ function start(awaited: string, { paused = [] as string[], crashes = false } = {
   writeFileSync(at(awaitedFile), awaited);
   if (crashes) writeFileSync(at("crash"), "");
   const env = { PATH: `${volume}:${process.env.PATH}`, CORE_PEER_LISTENADDRESS: "10.0.0.1:7051" };
-  const child = spawn("env", withStartScript(["peer", "node", "start"], paused, volume), { env });
+  const child = spawn("env", withAwaited(["peer", "node", "start"], paused, volume), { env });
   onTestFinished(() => {
     child.kill();
     rmSync(volume, { recursive: true });

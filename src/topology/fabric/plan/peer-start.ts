@@ -1,4 +1,11 @@
-/** The script that runs in a peer's container before the peer serves clients. */
+/** The scripts that run in a peer's container before the peer serves clients. */
+
+declare module "../../plan/context.js" {
+  interface Packages {
+    /** The peers that run without {@link withAwaited}, and that an unfinished repair must not restart for it. */
+    readonly withoutAwaited?: readonly string[];
+  }
+}
 
 /** The mount path of a peer's volume. */
 export const peerDataPath = "/var/hyperledger/production";
@@ -11,13 +18,6 @@ export const progressFile = ".consortium-progress";
 
 /** Not 127.0.0.1, to which Kubernetes forwards ports, and on which a stack's only server may have clients. */
 const closedAddress = "127.255.0.1";
-
-/** Fabric can neither pause nor resume while the peer runs. A second pause would cancel an interrupted unjoin. */
-const pauseChannels = [
-  "change() { [ ! -d $d/chains/chains/$c ] || peer node $1 -c $c; }",
-  'for c in $(ls $d/paused 2>/dev/null); do case $paused in *" $c "*) ;; *) rm -f $d/paused/$c/done; change resume; rmdir $d/paused/$c ;; esac; done',
-  "for c in $paused; do [ -e $d/paused/$c/done ] || { mkdir -p $d/paused/$c; change pause; touch $d/paused/$c/done; }; done",
-];
 
 /**
  * Runs the peer on a loopback address until it has the awaited blocks. It still fetches blocks and private data, because
@@ -50,16 +50,31 @@ done <$v/${awaitedFile}
 [ -z "$pid" ] || { kill $pid; wait $pid || :; }
 rm -f $v/${awaitedFile} $v/${progressFile}`;
 
-/**
- * Returns a start command that first pauses these channels, resumes those that an earlier start has paused, and fetches
- * the blocks that {@link awaitedFile} lists.
- */
-export function withStartScript(
+/** Returns a start command that first fetches the blocks that {@link awaitedFile} lists, except those of paused channels. */
+export function withAwaited(
   command: readonly string[],
   paused: readonly string[],
   volume = peerDataPath,
 ): string[] {
   const variables = `set -e; v=${volume}; d=$v/ledgersData; paused=' ${paused.join(" ")} '`;
-  const script = [variables, ...pauseChannels, awaitBlocks.trim(), 'exec "$@"'];
-  return ["sh", "-c", script.join("\n"), "sh", ...command];
+  return ["sh", "-c", [variables, awaitBlocks.trim(), 'exec "$@"'].join("\n"), "sh", ...command];
+}
+
+/**
+ * Returns a start command that first pauses these channels, and resumes those that an earlier start has paused. Fabric can do
+ * neither while the peer runs. A channel is paused only once, because that would cancel an interrupted unjoin.
+ */
+export function withPaused(
+  command: readonly string[],
+  channels: readonly string[],
+  data = `${peerDataPath}/ledgersData`,
+): string[] {
+  const script = [
+    `set -e; d=${data}; paused=' ${channels.join(" ")} '`,
+    "change() { [ ! -d $d/chains/chains/$c ] || peer node $1 -c $c; }",
+    'for c in $(ls $d/paused 2>/dev/null); do case $paused in *" $c "*) ;; *) rm -f $d/paused/$c/done; change resume; rmdir $d/paused/$c ;; esac; done',
+    "for c in $paused; do [ -e $d/paused/$c/done ] || { mkdir -p $d/paused/$c; change pause; touch $d/paused/$c/done; }; done",
+    'exec "$@"',
+  ];
+  return ["sh", "-c", script.join("; "), "sh", ...command];
 }

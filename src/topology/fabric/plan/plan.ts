@@ -22,7 +22,7 @@ import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } fro
 import { everyOrganization, monitorUser } from "./organizations.js";
 import { planPartners } from "./partners.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
-import { withStartScript } from "./peer-start.js";
+import { withAwaited, withPaused } from "./peer-start.js";
 import { placementsOf } from "./placements.js";
 import type { PeerOnServer, PlannedChannel, PlannedOrganization } from "./types.js";
 import { minorVersion } from "./versions.js";
@@ -96,7 +96,11 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     const planned = planPeer(context, peer, placed, ordering, couchdbs.get(peer.name));
     const paused = [...known].flatMap(([name, one]) => (one.paused?.includes(peer.name) ? name : []));
     // A restored peer must not serve a deleted channel, which lacks all later revocations.
-    return { ...planned, command: withStartScript(planned.command, [...paused, ...deletedChannels].sort()) };
+    const unserved = [...paused, ...deletedChannels].sort();
+    const command = context.packages.withoutAwaited?.includes(peer.name)
+      ? planned.command
+      : withAwaited(planned.command, unserved);
+    return { ...planned, command: withPaused(command, unserved) };
   });
   const inheritsAddresses =
     !usesBrokers(fabric.ordering) &&

@@ -74,7 +74,7 @@ test.each([
   if (!servers.valid || !cluster.valid) throw new Error(JSON.stringify([servers.findings, cluster.findings]));
   expect(networkOf(cluster.valid.plan)).toEqual(networkOf(servers.valid.plan));
   expect(new Set(JSON.stringify(cluster.valid.plan.services).match(/\d+\.\d+\.\d+\.\d+/g))).toEqual(
-    new Set(["0.0.0.0", "127.0.0.1"]),
+    new Set(["0.0.0.0", "127.0.0.1", "127.255.0.1"]),
   );
 });
 

@@ -6,6 +6,7 @@ import type { Status } from "../../../../state/status.js";
 import type { Packages } from "../../../plan/context.js";
 import { appliedPlan, workloadName } from "../../../plan/model/plan.js";
 import { gatewayLimitVariable } from "../../plan/gateway-limit.js";
+import { awaitedFile } from "../../plan/peer-start.js";
 import { deployedFabric } from "../../state/status.js";
 import type { FabricGenesisSettings } from "./genesis-record.js";
 
@@ -15,6 +16,7 @@ export function deployedValues(status: Status): Packages {
   const records = [...deployedFabric(status).chaincodes];
   return {
     withFabricGatewayLimit: isRepair ? peersWithoutLimit(status) : [],
+    withoutAwaited: isRepair ? peersWithoutAwaited(status) : [],
     messagingTls: deployedMessagingTls(status),
     definitions: {
       committed: new Map(records.map(([subject, { applied }]) => [subject, applied])),
@@ -44,5 +46,20 @@ function peersWithoutLimit(status: Status): string[] {
         ? `variable ${gatewayLimitVariable}` in running.parts
         : gatewayLimitVariable in service.env;
     return service.role === "peer" && !hasLimit ? service.name : [];
+  });
+}
+
+/** A peer without a container, as in a restore, is never among them: its start needs the script, and restarts nothing. */
+function peersWithoutAwaited(status: Status): string[] {
+  const plan = appliedPlan(status);
+  if (!plan) return [];
+  const withoutLimit = peersWithoutLimit(status);
+  return plan.services.flatMap((service) => {
+    const workload = status.workloads.get(workloadName(plan, service));
+    if (service.role !== "peer" || !workload) return [];
+    const isOutdated = status.settings?.fingerprints?.services[service.name]?.running?.spec === workload.spec;
+    // One release has added both the script and the limit.
+    const lacksScript = isOutdated && withoutLimit.includes(service.name);
+    return lacksScript || !service.command.join().includes(awaitedFile) ? service.name : [];
   });
 }
