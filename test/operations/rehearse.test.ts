@@ -47,3 +47,15 @@ test("a stack without nodes that can be checked is refused", async () => {
   vi.spyOn(fabricCommandHooks.backup, "rehearsal").mockResolvedValue(undefined);
   await stack.expectRefusal(rehearse, "cannot be rehearsed");
 });
+
+test("a result claims neither a ledger that no copy has opened, nor what a partial backup lacks", async () => {
+  const stack = await stackWithBackup();
+  const files = stack.storage.snapshots.at(-1)?.files ?? expect.unreachable();
+  const manifest = JSON.parse(files["/manifest.json"] ?? "");
+  manifest.blocks.push({ type: "fabric", ledger: "other", number: 7, hash: "x" });
+  manifest.gaps.push({ name: "peer9", server: "p9", reason: "it is down" });
+  Object.assign(files, { "/manifest.json": JSON.stringify(manifest) });
+  expect(await stack.expectSuccess(rehearse)).toMatch(
+    /: blocks 0 to \d+\n +other: not checked\n +not in this partial backup: peer9/,
+  );
+});

@@ -14,7 +14,7 @@ import type { BackupOperations, Sandbox } from "../target-operations.js";
 import { joinLines, listText } from "../text/lines.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
-import type { Manifest } from "./catalog.js";
+import { type Manifest, omissionsOf } from "./catalog.js";
 import { recordRehearsal } from "./rehearsal-results.js";
 import { type JobSite, VolumeJob } from "./restic.js";
 import { lackingSpace, openRestore, type Restore } from "./restore-volumes.js";
@@ -89,7 +89,12 @@ export const rehearseOperation = operation("backup rehearse", {
       finish: async () => ({
         text: joinLines(
           listText(`backup ${manifest.id} passed its rehearsal`, [
-            ...manifest.blocks.map(({ ledger, number }) => `${ledger}: blocks 0 to ${number}`),
+            ...manifest.blocks.map(({ ledger, number }) =>
+              steps.some(({ snapshot }) => snapshot.ledgers?.includes(ledger))
+                ? `${ledger}: blocks 0 to ${number}`
+                : `${ledger}: not checked`,
+            ),
+            ...omissionsOf(manifest).map(({ name }) => `not in this partial backup: ${name}`),
             ...(unchecked.length > 0 ? [`not checked: ${unchecked.join(", ")}`] : []),
           ]),
         ),

@@ -135,7 +135,8 @@ done`;
 /** The copy gets the image, the environment and the files of the deployed container. Its keys never leave the server. */
 function startScript(stack: string, service: PlannedService, holder: string): string {
   const copy = copyOf(service);
-  const [from, to] = [service.container, copy.container].map(quote);
+  const from = quote(service.container);
+  const to = quote(copy.container);
   const mounts = copy.volumes.map(({ name, path }) => `--volume=${name}:${path}`);
   const { memoryMiB, cpuLimit } = service.limits;
   const limits = [`--memory=${memoryMiB}m`, ...(cpuLimit === undefined ? [] : [`--cpus=${cpuLimit}`])];
