@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
 import { identityFile } from "../../../dev/lab/lab.js";
-import { buildPlugins, installPlugins } from "../../../dev/providers/build.js";
+import { type BuiltPlugins, buildPlugins, installPlugins } from "../../../dev/providers/build.js";
 import { ensureBackupTools } from "../../../dev/tools/backup.js";
 import { toolEnvironment } from "../../../dev/tools/environment.js";
 import { root } from "../../../src/runtime/checkout.js";
@@ -21,6 +21,18 @@ const programs = [
   ...["cut", "id", "mkdir", "mv", "rm", "setsid"],
   ...["cp", "jq", "openssl"],
 ];
+
+/** The provider versions that 0.2.0 and 0.3.0 request, where they differ from this checkout's. */
+const releasedVersions: Readonly<Partial<Record<string, string>>> = { random: "4.21.2" };
+
+/** Pulumi downloads a provider unless it finds the exact version, and the upgrade tests run earlier releases. */
+function withReleasedVersions(built: BuiltPlugins): BuiltPlugins {
+  const released = built.providers.flatMap((provider) => {
+    const version = releasedVersions[provider.name];
+    return version ? { ...provider, version } : [];
+  });
+  return { ...built, providers: [...built.providers, ...released] };
+}
 
 /** The user `nobody`. Its home directory has `first.tgz`, and `second.tgz`, which differs only in its version. */
 export class PackageUser {
@@ -52,7 +64,7 @@ export class PackageUser {
     // Without the fallback providers, Pulumi downloads the official ones.
     if (usesPublished) await copyFile(await locate(languageHost), join(bin, languageHost));
     else
-      await installPlugins(await buildPlugins(join(home, "plugins")), {
+      await installPlugins(withReleasedVersions(await buildPlugins(join(home, "plugins"))), {
         pulumiHome: join(home, ".pulumi"),
         pulumiDirectory: bin,
       });
