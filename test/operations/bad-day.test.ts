@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { nodesInUse } from "../../src/actions/fabric/channel/publish-crls.js";
+import * as holds from "../../src/actions/fabric/ledger/hold-peers.js";
 import * as startChecks from "../../src/actions/fabric/ledger/start-check.js";
 import { watchedQuorum } from "../../src/actions/gates/member.js";
 import type { Manifest } from "../../src/operations/backup/catalog.js";
@@ -175,6 +176,18 @@ test("while the revocation of a peer is pending, a peer stops only if the operat
   expect(names(await partialBackup(stack))).toEqual(["peer0", "peer1"]);
   await stack.expectRefusal("service restart peer0.org1.example.com", "may not discover the other peers");
   await stack.expectSuccess("backup create --accept outage");
+});
+
+test("once a key is revoked, a start holds the peers that it starts before they run", async () => {
+  const stack = new FakeStack();
+  const revoked = [{ identity: "Eve@org1.example.com", key: "sha256:1", serials: ["0a"] }];
+  stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { certificates: [], revoked } });
+  stack.nodes.get("peer1").status = "exited";
+  vi.spyOn(holds, "holdPeers").mockImplementation(async ({ peers }) =>
+    stack.effects.record(`hold ${peers.map(({ name }) => shortName(name))}`),
+  );
+  await stack.expectSuccess("service start");
+  expect(stack.effects.matching(/peer/)).toEqual(["hold peer1", "start peer1"]);
 });
 
 test("a rollback returns the operation that the restore has superseded", async () => {

@@ -40,6 +40,7 @@ test("a disk without a reserve for the running nodes gets no data, and the backu
 test("the nodes that are not started are listed", async () => {
   const stack = await stackWithBackup(stacks.kafka);
   expect(await stack.expectSuccess(rehearse)).toMatch(/not checked: .*kafka1/);
+  expect(await stack.expectSuccess("backup list")).toMatch(/complete +partly passed/);
 });
 
 test("a stack without nodes that can be checked is refused", async () => {
@@ -58,4 +59,14 @@ test("a result claims neither a ledger that no copy has opened, nor what a parti
   expect(await stack.expectSuccess(rehearse)).toMatch(
     /: blocks 0 to \d+\n +other: not checked\n +not in this partial backup: peer9/,
   );
+});
+
+test.each([
+  { damage: undefined, listed: "none" },
+  { damage: "data", listed: "failed" },
+] as const)("a failed download with the damage $damage is listed as $listed", async ({ damage, listed }) => {
+  const stack = await stackWithBackup();
+  Object.assign(stack.storage, { failsDownloads: true, damage });
+  expect(await stack.run(rehearse)).toMatchObject({ status: 1 });
+  expect(await stack.expectSuccess("backup list")).toMatch(new RegExp(`complete +${listed}`));
 });

@@ -14,7 +14,7 @@ export function backupTable(backups: readonly RehearsedBackup[]): readonly strin
       network,
       sizeText(bytes),
       isPartial ? "partial" : "complete",
-      rehearsal ? `${rehearsal.hasPassed ? "passed" : "failed"} on ${rehearsal.time.slice(0, 10)}` : "none",
+      rehearsal ? `${rehearsal.result} on ${rehearsal.time.slice(0, 10)}` : "none",
     ]),
   ]);
 }

@@ -3,7 +3,6 @@
 import { gateMember, serverOf } from "../../actions/gates/member.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress } from "../../runtime/scope.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { sidecarsOf } from "../../topology/plan/sidecars.js";
 import type { Rehearsal, RehearsedNode } from "../command-hooks.js";
@@ -14,9 +13,9 @@ import type { BackupOperations, Sandbox } from "../target-operations.js";
 import { joinLines, listText } from "../text/lines.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
-import { type Manifest, omissionsOf } from "./catalog.js";
+import { checkRepositories, type Manifest, missingSnapshots, omissionsOf } from "./catalog.js";
 import { recordRehearsal } from "./rehearsal-results.js";
-import { type JobSite, VolumeJob } from "./restic.js";
+import { type BackupStore, type JobSite, VolumeJob } from "./restic.js";
 import { lackingSpace, openRestore, type Restore } from "./restore-volumes.js";
 import { concurrentJobs } from "./save-volumes.js";
 
@@ -68,7 +67,7 @@ export const rehearseOperation = operation("backup rehearse", {
       });
       report.problems.push(...found.flat());
       for (const rehearsal of rehearsals) report.problems.push(...(await rehearsal.conclude()));
-      await recordRehearsal(run.store, manifest, report.problems);
+      await recordRehearsal(run.store, manifest, report);
       if (report.problems.length > 0)
         throw new Error(listText(`backup ${manifest.id} failed its rehearsal`, report.problems));
     };
@@ -126,7 +125,9 @@ function rehearseNode(
       return job
         .restore(snapshot)
         .then(() => job.complete())
-        .catch(messageOf);
+        .catch((error: unknown) =>
+          damageOf(site.store, manifest, snapshot).then((found) => found ?? Promise.reject(error)),
+        );
     });
     const node: RehearsedNode = {
       copy,
@@ -140,4 +141,14 @@ function rehearseNode(
     const problems = failure === undefined ? await rehearsal.check(node) : [failure];
     return problems.map((problem) => `${service.name}: ${problem}`);
   });
+}
+
+/** Tells a damaged backup from a failed connection, for which restic has the same exit status. */
+async function damageOf(
+  store: BackupStore,
+  manifest: Manifest,
+  snapshot: Step["snapshot"],
+): Promise<string | undefined> {
+  const [missing] = await missingSnapshots(store, { ...manifest, snapshots: [snapshot] });
+  return missing ?? (await checkRepositories(store, [snapshot.repository], "data"))[0];
 }

@@ -13,6 +13,9 @@ import { createCopyVolume, removeVolume } from "../../runtime/volume-directory.j
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { Sandbox, SandboxSpec } from "../target-operations.js";
 
+/** A sandbox's services, their server, and an image there that has `sleep`. */
+type SandboxSite = SandboxSpec & { readonly server: Host; readonly image: string };
+
 const suffix = "-rehearsal";
 const heartbeatSeconds = scaled(10);
 
@@ -39,7 +42,7 @@ function copyOf(service: PlannedService): PlannedService {
  * @throws Error if the server lacks the memory, or cannot remove the sandbox
  */
 export async function withSandbox<T>(
-  spec: SandboxSpec & { readonly server: Host; readonly image: string },
+  spec: SandboxSite,
   connections: ConnectionPool,
   work: (sandbox: Sandbox) => Promise<T>,
 ): Promise<T> {
@@ -80,56 +83,54 @@ export async function withSandbox<T>(
   }
 }
 
-/** The namespace gets the server's addresses, so that the copies start with their own configuration. */
-function holderScript(
-  {
-    stack,
-    network,
-    server,
-    image,
-    services,
-  }: SandboxSpec & { readonly server: Host; readonly image: string },
-  holder: string,
-): string {
-  const bound = services.flatMap(({ ports }) => ports.map((one) => one.listenAddress ?? one.address));
-  const addresses = [...new Set([server.address, ...bound])].filter(
-    (one) => isIP(one) && !/^(127\.|0\.0\.0\.0$|::1?$)/.test(one),
-  );
-  const memoryMiB = services.reduce((sum, { limits }) => sum + limits.memoryMiB, 0);
-  const volumes = services.flatMap((one) => copyOf(one).volumes);
+/** Creates the sandbox, prints a line, and removes the sandbox when its standard input ends or falls silent. */
+function holderScript(site: SandboxSite, holder: string): string {
+  const memoryMiB = site.services.reduce((sum, { limits }) => sum + limits.memoryMiB, 0);
+  const fail = (message: string) => `{ echo "${message}" >&2; exit 1; }`;
   return `set -eu
+command -v ip >/dev/null || ${fail("ip is missing. Install the package iproute2 or iproute")}
 exec 9>${quote(`/run/consortium-${holder}.lock`)}
-flock -w ${8 * heartbeatSeconds} 9 || { echo "another rehearsal is running; wait for it" >&2; exit 1; }
-clean() {
-  docker ps -aq --filter label=${ownLabel(stack)} | xargs -r docker rm -fv
-  for v in $(docker volume ls -q --filter label=${ownLabel(stack)}); do
-    docker ps -aq --filter "volume=$v" | xargs -r docker rm -fv || :
-    ${removeVolume("")}
-  done
-} >/dev/null
+flock -w ${8 * heartbeatSeconds} 9 || ${fail("another rehearsal is running; wait for it")}
+clean() { ${cleanScript(site.stack)}; } >/dev/null
 trap '' PIPE HUP
 trap clean EXIT
 clean
 free=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
-[ "$free" -ge ${memoryMiB} ] || { echo "$free MiB of memory are available, but the copy needs ${memoryMiB}. Add memory to the server" >&2; exit 1; }
-{
-${volumes
-  .map(({ name, directory }) => {
-    const bind = directory ? `-o type=none -o o=bind -o ${quote(`device=${directory}`)} ` : "";
-    return `${createCopyVolume(stack, network)} --label ${ownLabel(stack)} ${bind}${quote(name)}`;
-  })
-  .join("\n")}
-docker run --detach --name ${quote(holder)} ${containerOptions(stack)} --network none --log-driver none --cap-drop ALL --entrypoint sleep ${quote(image)} ${2 ** 31 - 1}
-pid=$(docker inspect --format '{{.State.Pid}}' ${quote(holder)})
-for address in ${commandLine(addresses)}; do nsenter --target "$pid" --net ip address add "$address" dev lo; done
-} >/dev/null
+[ "$free" -ge ${memoryMiB} ] || ${fail(`$free MiB of memory are available, but the copy needs ${memoryMiB}. Add memory to the server`)}
+{ ${createScript(site, holder)}; } >/dev/null
 echo ready
 while :; do
   read -r -t ${6 * heartbeatSeconds} _ && continue
   [ $? -gt 128 ] || exit 0
-  echo "the command stopped responding, so the sandbox was removed. Run it again" >&2
-  exit 1
+  ${fail("the command stopped responding, so the sandbox was removed. Run it again")}
 done`;
+}
+
+/** Removes what any rehearsal of the stack has left, including restic's containers on its volumes. */
+function cleanScript(stack: string): string {
+  return `docker ps -aq --filter label=${ownLabel(stack)} | xargs -r docker rm -fv
+for v in $(docker volume ls -q --filter label=${ownLabel(stack)}); do
+  docker ps -aq --filter "volume=$v" | xargs -r docker rm -fv || :
+  ${removeVolume("")}
+done`;
+}
+
+/** Creates the volumes and the namespace. That gets the server's addresses, so that the copies keep their configuration. */
+function createScript({ stack, network, server, image, services }: SandboxSite, holder: string): string {
+  const bound = services.flatMap(({ ports }) => ports.map((one) => one.listenAddress ?? one.address));
+  const addresses = [...new Set([server.address, ...bound])].filter(
+    (one) => isIP(one) && !/^(127\.|0\.0\.0\.0$|::1?$)/.test(one),
+  );
+  const volumes = services
+    .flatMap((one) => copyOf(one).volumes)
+    .map(({ name, directory }) => {
+      const bind = directory ? `-o type=none -o o=bind -o ${quote(`device=${directory}`)} ` : "";
+      return `${createCopyVolume(stack, network)} --label ${ownLabel(stack)} ${bind}${quote(name)}`;
+    });
+  return `${volumes.join("\n")}
+docker run --detach --name ${quote(holder)} ${containerOptions(stack)} --network none --log-driver none --cap-drop ALL --entrypoint sleep ${quote(image)} ${2 ** 31 - 1}
+pid=$(docker inspect --format '{{.State.Pid}}' ${quote(holder)})
+for address in ${commandLine(addresses)}; do nsenter --target "$pid" --net ip address add "$address" dev lo; done`;
 }
 
 /** The copy gets the image, the environment and the files of the deployed container. Its keys never leave the server. */

@@ -30,10 +30,10 @@ async function expectNothingLeft({ testEnv, findings }: ScenarioContext, seconds
   findings.expect(left === "", `the rehearsal has left ${left}`);
 }
 
-async function expectListed({ testEnv, findings }: ScenarioContext, hasPassed: boolean): Promise<void> {
+async function expectListed({ testEnv, findings }: ScenarioContext, result: string): Promise<void> {
   const { stdout } = await testEnv.stack.tryConsortium("backup", "list");
   const latest = (JSON.parse(stdout) as RehearsedBackup[]).at(-1);
-  findings.expect(latest?.rehearsal?.hasPassed === hasPassed, `backup list shows ${JSON.stringify(latest)}`);
+  findings.expect(latest?.rehearsal?.result === result, `backup list shows ${JSON.stringify(latest)}`);
 }
 
 /** Kills the command while a peer's copy runs, and reads that copy's interfaces just before. */
@@ -82,7 +82,7 @@ export const backupRehearsed: Scenario = {
         await killDuringCopy(stage);
         findings.expect(isDeepStrictEqual(await testEnv.containers(), before), "containers have changed");
       });
-      await expectListed(stage, true);
+      await expectListed(stage, "passed");
       findings.expectOutput((await stack.tryConsortium("audit")).stdout, "backup rehearse");
 
       const { services } = await testEnv.plan();
@@ -110,7 +110,7 @@ export const backupRehearsed: Scenario = {
       findings.expect(code === 1, `the rehearsal has exit status ${code}`);
       findings.expectOutput(stdout, "no peer has the private data of channel mychannel");
       findings.expectOutput(stdout, "its copy has exited");
-      await expectListed(stage, false);
+      await expectListed(stage, "failed");
       await expectNothingLeft(stage, 0);
       await stack.consortium("backup", "prune", "--yes");
     }),

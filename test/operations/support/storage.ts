@@ -30,6 +30,7 @@ export class FakeStorage {
   damage: "structure" | "data" | undefined;
   /** Whether the servers can open the repositories. */
   isReachable = true;
+  failsDownloads = false;
   freeKiB = 2_000_000;
   /** The content of each service's volumes: `live`, or the source of a restored snapshot. Empty ones have no entry. */
   readonly contents = new Map<string, string>();
@@ -154,7 +155,7 @@ export class FakeStorage {
     this.snapshots.push({
       ...snapshot,
       id,
-      tags: command.match(/(network|backup|rehearsal):\w+|partial|passed/g) ?? [],
+      tags: command.match(/(network|backup|rehearsal):\w+|partial|(partly-)?passed|failed/g) ?? [],
     });
     return id;
   }
@@ -175,6 +176,7 @@ export class FakeStorage {
         };
         onStdout?.(Buffer.from(`${JSON.stringify(summary)}\n`));
       } else if (command === "restore") {
+        if (this.failsDownloads) return { code: 1, stdout: "", stderr: "the download has failed" };
         this.#effects.record(`download ${name}`);
         this.staged.set(name, this.snapshots.find(({ id }) => id === argument)?.source ?? "");
       }

@@ -1,8 +1,10 @@
-import { expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import * as volumes from "../../../runtime/volume.js";
 import { awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
 import { withAccepted } from "../../risks.js";
 import { extended, newChain, storedNetwork } from "../testing/stored-network.js";
 import { holdPeers } from "./hold-peers.js";
+import { exposureCheck } from "./revocation-check.js";
 
 const before = extended(newChain("etcdraft"), 2);
 const revoked = extended(before, 1, { lastConfig: 3 });
@@ -36,4 +38,29 @@ test("accepting the risk releases a waiting peer", async () => {
   await hold();
   await withAccepted("prod", ["revoked-keys"], hold);
   expect(await awaited("p0")).toBe("");
+});
+
+describe("if a volume that needs the record cannot be written,", () => {
+  const readOnly = async () => () => Promise.reject(new Error("read-only file system"));
+  const holdReadOnly = (running: string[]) => {
+    const { spec, open } = network(before);
+    return holdPeers(spec, (access, work) => work(access === "write" ? readOnly : open), running);
+  };
+
+  test("its peer is not started, unless the risk is accepted", async () => {
+    await expect(holdReadOnly([])).rejects.toThrow(
+      /p0 was not started.*CONSORTIUM_ACCEPT=prod:revoked-keys/s,
+    );
+    await withAccepted("prod", ["revoked-keys"], () => holdReadOnly([]));
+  });
+
+  test("a running peer blocks nothing", () => expect(holdReadOnly(["p0"])).resolves.toBeUndefined());
+});
+
+test("an update holds the peers before it starts them", async () => {
+  const { spec, open, awaited } = network(before);
+  vi.spyOn(volumes, "withVolumes").mockImplementation((_connections, _access, work) => work(open));
+  onTestFinished(() => void vi.restoreAllMocks());
+  await exposureCheck.run({ ...spec, revoked: [] }, {});
+  expect(await awaited("p0")).toBe("mychannel 4\n");
 });

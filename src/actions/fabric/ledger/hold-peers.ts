@@ -6,7 +6,7 @@ import { logWarning } from "../../../runtime/scope.js";
 import { quote } from "../../../runtime/ssh/quote.js";
 import type { OpenVolume } from "../../../runtime/volume.js";
 import { awaitedFile } from "../../../topology/fabric/plan/peer-start.js";
-import { acceptedIn } from "../../risks.js";
+import { acceptance, acceptedIn } from "../../risks.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { longestLedger, readAllNodes } from "./stored-configs.js";
 import type { StoredNode } from "./stored-nodes.js";
@@ -17,11 +17,13 @@ export type UseVolumes = <T>(access: "read" | "write", work: (open: OpenVolume) 
 /**
  * Records in each peer's volume the configuration blocks that it lacks, which its next start awaits. Call it after the
  * CRLs are published. Any missing configuration counts, because an organisation and its revocation may both be ahead.
- * A volume that cannot be written gets a warning: its peer cannot start either, and must not block the others.
+ * @param running the peers that serve already. One whose volume cannot be written gets a warning, and blocks nothing
+ * @throws Error if another peer must wait, and its volume cannot be written
  */
 export async function holdPeers(
   { stack, orderers, peers }: Pick<LedgerVolumes, "stack" | "orderers" | "peers">,
   useVolumes: UseVolumes,
+  running: readonly string[] = [],
 ): Promise<void> {
   const isAccepted = acceptedIn(stack).includes("revoked-keys");
   const changed = new Map<string, string>();
@@ -33,27 +35,34 @@ export async function holdPeers(
       const heightOf = (channel: string) => (problem ? 0 : (ledgers.get(channel)?.height ?? Infinity));
       const lacking = [...goals].filter(([channel, goal]) => heightOf(channel) < goal);
       const text = lacking.map(([channel, goal]) => `${channel} ${goal}\n`).join("");
-      const recorded = await shell?.(`[ ! -e ${awaitedFile} ] || cat ${awaitedFile}`).catch(warnAbout(name));
-      if (recorded && recorded.toString() !== text) changed.set(name, text);
+      if (!shell) return problem && text && warn(name, problem);
+      const recorded = await shell(`[ ! -e ${awaitedFile} ] || cat ${awaitedFile}`).catch(() => undefined);
+      if (recorded?.toString() !== text) changed.set(name, text);
     };
     await Promise.all(stored.peers.map(compare));
   });
   if (changed.size === 0) return;
   await useVolumes("write", async (open) => {
     const write = async (peer: (typeof peers)[number]) => {
-      const text = quote(changed.get(peer.name) ?? "");
+      const text = changed.get(peer.name) ?? "";
       // An empty volume must stay empty, or it would count as data.
-      const script = `[ -d ledgersData ] || exit 0; umask 022; printf %s ${text} >${awaitedFile}; sync -f .`;
+      const script = `[ -d ledgersData ] || exit 0; umask 022; printf %s ${quote(text)} >${awaitedFile}; sync -f .`;
       await open(peer)
         .then((shell) => shell?.(script))
-        .catch(warnAbout(peer.name));
+        .catch((error: unknown) => {
+          if (text === "") return;
+          if (running.includes(peer.name)) return warn(peer.name, shortReason(error));
+          throw new Error(
+            `${peer.name} was not started: it lacks revocations, and its volume cannot be written (${shortReason(error)})\nRepair its disk. To start it although it serves revoked keys at first, set ${acceptance(stack, "revoked-keys")}`,
+          );
+        });
     };
     await Promise.all(peers.filter(({ name }) => changed.has(name)).map(write));
   });
 }
 
-const warnAbout = (peer: string) => (error: unknown) =>
-  logWarning(`${peer} may serve revoked keys until it has caught up: ${shortReason(error)}`);
+const warn = (peer: string, reason: string) =>
+  logWarning(`${peer} may serve revoked keys until it has caught up: ${reason}`);
 
 /** Returns the height at which a peer has each channel's latest configuration. */
 async function configuredHeights(orderers: readonly StoredNode[]): Promise<Map<string, number>> {

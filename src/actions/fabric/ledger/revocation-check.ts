@@ -139,9 +139,10 @@ async function writeRecord(orderers: readonly StoredNode[], lines: readonly stri
 /** {@link closeExposure} and {@link holdPeers} as an action. */
 export const exposureCheck: Action<ExposureSpec & Pick<LedgerVolumes, "peers">> = {
   run: (spec) =>
-    withRuntime(async (_, connections) => {
+    withRuntime(async (runtime, connections) => {
       await withVolumes(connections, "inspect", (open) => closeExposure(spec, open));
-      await holdPeers(spec, (access, work) => withVolumes(connections, access, work));
+      const running = await runningPeers(spec.peers, runtime);
+      await holdPeers(spec, (access, work) => withVolumes(connections, access, work), running);
     }, failFast),
 };
 
