@@ -8,10 +8,11 @@ import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import { documented } from "../../support/guides.js";
 import { kubectlInNamespace } from "../cluster.js";
-import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
+import { mychannelOf, organizationOf } from "../edits.js";
 import { disks, initialNodes, useNodes } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
 import { interruptCommand } from "../interrupt.js";
+import { addNotes, noteCall, writeNote } from "../private-notes.js";
 import { userOf } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
@@ -141,13 +142,8 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
 /** Writes a private value before the backup, and changes the channel's configuration after it. */
 async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContext) {
   const { stack } = testEnv;
-  const collections = [{ name: "notes", policy: "OR('Org5MSP.member')" }];
-  await testEnv.configurePermanently((config) => redefineChaincode(config, { collections }));
-  await testEnv.up();
-  const transient = join(stack.temporary, "transient.json");
-  await writeFile(transient, JSON.stringify({ value: "confidential" }));
-  const call = ["mycc", "private", "notes", "n1", "--org", "Org5", "--user", "User1"];
-  await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
+  await addNotes(testEnv);
+  await writeNote(testEnv);
   return async (restoreNode: () => Promise<unknown>) => {
     const { batch } = parse(await readFile(stack.file, "utf8")).config["consortium:fabric"].ordering;
     await testEnv.configurePermanently((config) =>
@@ -162,7 +158,7 @@ async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContex
       Object.assign(config["consortium:fabric"].ordering, { batch }),
     );
     return async () => {
-      const { result } = await stack.consortium<{ result: string }>("chaincode", "query", ...call);
+      const { result } = await stack.consortium<{ result: string }>("chaincode", "query", ...noteCall);
       findings.expect(result === "confidential", `the private value is ${result}`);
     };
   };

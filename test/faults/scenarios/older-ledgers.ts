@@ -1,13 +1,12 @@
 /** A revocation survives every return to older ledgers. */
 
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { UserCredentials } from "../../support/load/gateway-peer.js";
-import { changeOrdererLogLevel, redefineChaincode } from "../edits.js";
+import { changeOrdererLogLevel } from "../edits.js";
 import { interruptCommand } from "../interrupt.js";
+import { addNotes, writeNote } from "../private-notes.js";
 import { requireRevoked, userOf } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { returnToSnapshot, startWithDocker, takeSnapshot } from "../snapshots.js";
@@ -139,16 +138,11 @@ export const peerReturned: Scenario = {
   async run(stage) {
     const { testEnv, findings } = stage;
     const { stack } = testEnv;
-    const collections = [{ name: "notes", policy: "OR('Org5MSP.member')" }];
-    await testEnv.configurePermanently((config) => redefineChaincode(config, { collections }));
-    await testEnv.up();
+    await addNotes(testEnv);
     const peer = await testEnv.service("foo27.org5.example.com");
     const stolen = userOf(await testEnv.operations(), "Org5", "Eve");
     await takeSnapshot([peer]);
-    const transient = join(stack.temporary, "transient.json");
-    await writeFile(transient, JSON.stringify({ value: "confidential" }));
-    const call = ["mycc", "private", "notes", "n1", "--org", "Org5", "--user", "User1"];
-    await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
+    await writeNote(testEnv);
     await stack.consortium("certs", "revoke", eve, "--yes");
     await testEnv.up();
 

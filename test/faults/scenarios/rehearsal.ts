@@ -1,7 +1,5 @@
 /** A rehearsal evaluates a backup, and leaves the running network alone. */
 
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { RehearsedBackup } from "../../../src/operations/backup/rehearsal-results.js";
@@ -9,8 +7,8 @@ import { poll } from "../../../src/runtime/poll.js";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import { documented } from "../../support/guides.js";
-import { redefineChaincode } from "../edits.js";
 import { interruptCommand } from "../interrupt.js";
+import { addNotes, writeNote } from "../private-notes.js";
 import { userOf } from "../random/invariants.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { endorseAndKeep } from "../stolen-key.js";
@@ -65,13 +63,8 @@ export const backupRehearsed: Scenario = {
     withBackups(stage, async () => {
       const { testEnv, findings } = stage;
       const { stack } = testEnv;
-      const collections = [{ name: "notes", policy: "OR('Org5MSP.member')" }];
-      await testEnv.configurePermanently((config) => redefineChaincode(config, { collections }));
-      await testEnv.up();
-      const transient = join(stack.temporary, "transient.json");
-      await writeFile(transient, JSON.stringify({ value: "confidential" }));
-      const call = ["mycc", "private", "notes", "n1", "--org", "Org5", "--user", "User1"];
-      await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
+      await addNotes(testEnv);
+      await writeNote(testEnv);
       await underLoad("backup-rehearsed", stage, async () => {
         await stack.consortium("backup", "create", "--yes");
         const before = await testEnv.containers();
