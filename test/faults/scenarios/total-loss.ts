@@ -20,6 +20,7 @@ export async function provideImagesAndInventory(
   furtherImages: readonly string[] = [],
 ): Promise<void> {
   const project = join(home, folder);
+  await ensureImages("backup", console.log);
   await mkdir(join(project, "archives"));
   for (const name of ["fabric-orderer", "fabric-peer", "mycc", "restic", ...furtherImages])
     await copyFile(cachePath("images", `${name}.tar`), join(project, "archives", `${name}.tar`));
@@ -41,7 +42,6 @@ export const totalLoss: Scenario = {
   starts: "nothing",
   testEnv: "onePeer",
   async run({ testEnv, findings }) {
-    await ensureImages("backup", findings.logProgress);
     const backend = await startBackupServer("restic", await ownAddress(testEnv));
     const first = await PackageUser.create();
     const second = await PackageUser.create();
