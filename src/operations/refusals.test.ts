@@ -60,28 +60,24 @@ decides("backup restore SERVICE --abandon", abandonServices, { moving: [] }, [
   ],
 ]);
 
-decides(
-  "recover node",
-  recoverNodeOperation,
-  {
-    service: node,
-    quorum: { members: [] },
-    health: { members: {} },
-    found: { refused: [], joining: [] },
-    isVoter: true,
-    unplanned: [],
-    lastCopies: [],
-    missing: [],
-    pending: [],
-  },
-  [
-    [{ found: { refused: ["last copy"], joining: [] } }, "last copy"],
-    [{ unplanned: ["node1 would be deleted"] }, "node1 would be deleted", "outage"],
-    [{ lastCopies }, "last copy of prices", "data-loss"],
-    [{ missing: ["no image"] }, "no image"],
-    [{ pending: [{ message: "edited", accept: "pending-changes" }] }, "edited", "pending-changes"],
-  ],
-);
+const member = {
+  service: node,
+  quorum: { members: [] },
+  health: { members: {} },
+  found: { refused: [], joining: [] },
+  isVoter: true,
+  unplanned: [],
+  lastCopies: [],
+  missing: [],
+};
+
+decides("recover node", recoverNodeOperation, { members: [member], pending: [] }, [
+  [{ members: [member, { ...member, found: { refused: ["last copy"], joining: [] } }] }, "last copy"],
+  [{ members: [{ ...member, unplanned: ["node1 would be deleted"] }] }, "node1 would be deleted", "outage"],
+  [{ members: [{ ...member, lastCopies }] }, "last copy of prices", "data-loss"],
+  [{ members: [{ ...member, missing: ["no image"] }] }, "no image"],
+  [{ pending: [{ message: "edited", accept: "pending-changes" }] }, "edited", "pending-changes"],
+]);
 
 decides("recover quorum", recoverQuorumOperation, { sharedChannels: [], heights: { ch: 5 }, pending: [] }, [
   [{ sharedChannels: ["ch"] }, "other owners may have later blocks of ch"],

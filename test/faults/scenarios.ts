@@ -26,7 +26,7 @@ import { couchdbChanged } from "./scenarios/couchdb.js";
 import { blockDamaged, privateDataRestored } from "./scenarios/damaged-data.js";
 import { collectionUpgraded, kafkaUpgraded } from "./scenarios/defaults-upgraded.js";
 import { diskFull } from "./scenarios/disk-full.js";
-import { brokerDisksLost, raftOrdererMoved } from "./scenarios/disk-lost.js";
+import { brokerDisksLost, raftOrdererMoved, serverReplaced } from "./scenarios/disk-lost.js";
 import { localRepairs, releaseFailed } from "./scenarios/drills.js";
 import { expiredWithLostDisk, kafkaExpired, podsExpired } from "./scenarios/expired.js";
 import { killFirstUp } from "./scenarios/kill-first-up.js";
@@ -67,6 +67,7 @@ export const scenarios: readonly Scenario[] = [
   quorumCheck,
   peerRemoved,
   raftOrdererMoved,
+  serverReplaced,
   raftChanged,
   addressChanged,
   ...randomFabric,

@@ -15,6 +15,8 @@ replicates its data from the other members. This command does the following:
   6. Waits until the member is in sync.
   7. If the member got new keys, revokes its earlier identity, which restarts its organisation's members one at a time.
 
+With server:NAME, it rebuilds all members on that server in one update, as after npx consortium recover server.
+
 The servers of the member's quorum must be reachable. If others are not, only that quorum is updated; run pulumi up when they
 are back.
 
@@ -26,7 +28,7 @@ If the command is interrupted, run it again. If it was killed, run npx consortiu
 Examples:
   npx consortium recover node node1.example.com --stack prod --dry-run
   npx consortium recover node node1.example.com --stack prod
-  npx consortium recover node node2 --stack prod --yes --json
+  npx consortium recover node server:s3 --stack prod --yes --json
 
 Exit status:
   0  the member was rebuilt
@@ -41,7 +43,7 @@ export const replace: CliCommand<Omit<RecoverNodeArgs, "pattern">> = {
   needs: "connections",
   configure: (command) =>
     command
-      .argument("<service>", "service name")
+      .argument("<service>", "service name, or server:NAME")
       .option("--with-data", "delete the member's existing data, e.g. if it is corrupt")
       .option("--abandon", "give up an unfinished rebuild, so that pulumi up can run again"),
   dryRun: "show the planned changes without applying them",

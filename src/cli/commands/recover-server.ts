@@ -20,8 +20,8 @@ The command fails if:
   - none of the servers that are connected to it responds, which can mean that your workstation is offline
   - the server has protected volumes or data without a replica, and --accept data-loss is missing
 
-Afterwards, run pulumi up. If a service would start with an empty data volume, the update fails, and says how to
-rebuild it, restore it or accept the loss. See docs/guides/recovery.md.
+Afterwards, run the command that it prints. On a replacement machine, that is npx consortium recover node server:NAME,
+which rebuilds its nodes from the others. See docs/guides/recovery.md.
 
 Examples:
   npx consortium recover server k4 --stack prod --dry-run

@@ -1,13 +1,9 @@
-import { observe, observeBeforeStop } from "../../actions/gates/observe.js";
-import { joiningMembers, membersWithDataLoss, refuseDataLoss } from "../../actions/gates/ready.js";
-import { bootstrapMarkersIn, readStoredState } from "../../actions/records/stored-state.js";
-import { poll } from "../../runtime/poll.js";
-import { logProgress } from "../../runtime/scope.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
+import { observe } from "../../actions/gates/observe.js";
 import { statusIn } from "../../state/status.js";
 import { isBroken } from "../../topology/health/quorum/health.js";
 import { quorumRulesOf } from "../../topology/networks.js";
-import { backupMethodOf } from "../../topology/plan/backup.js";
+import { backupMethodOf, quorumOfService } from "../../topology/plan/backup.js";
+import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedQuorum } from "../../topology/plan/model/quorum.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import type { CommandContext } from "../command-context.js";
@@ -28,25 +24,12 @@ import { selectService } from "../selection.js";
 import { readDeployedState } from "../stack/current-state.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
+import { assessMember } from "./assess-member.js";
 import { lastCopyRefusals } from "./last-copies.js";
-import type { RebuildDecision } from "./rebuild-decision.js";
-import { decideRebuild, failedAdditions } from "./rebuild-decision.js";
+import { failedAdditions, rebuildableOn } from "./rebuild-decision.js";
 import { prepareRebuild, unplannedLedgers, waitUntilRebuilt } from "./rebuild-member.js";
 import type { RepairUpdate } from "./update.js";
 import { inMode, pendingChanges, runUpdate, stackToRepair } from "./update.js";
-
-/** The result of `recover node`. */
-export interface RecoverNodeReport extends RebuildDecision {
-  readonly service: string;
-  readonly server: string;
-  readonly volumes: readonly string[];
-  /** A description of how the member recovers its data. */
-  readonly refill: string;
-  /** Other members that have lost their data. `pulumi up` continues only when all losses are accepted. */
-  readonly alsoLost: readonly string[];
-  /** Members that an unfinished update is adding. */
-  readonly joining: readonly string[];
-}
 
 export interface RecoverNodeArgs {
   readonly pattern: string;
@@ -56,71 +39,126 @@ export interface RecoverNodeArgs {
 /** The facts are the members that the next update rebuilds together. */
 type RecoverNodeRequest = OperationRequest<readonly string[]>;
 
-/** Rebuilds a member from the others. */
+/** Rebuilds members from the others, in one update. */
 export const recoverNodeOperation = abandonable(
   operation("recover node", {
-    observe: observeMember,
-    refusals: ({ service, quorum, found, health, isVoter, unplanned, lastCopies, missing, pending }) => [
-      ...found.refused,
-      ...lastCopies,
-      ...(isVoter ? unplanned : []).map((message): Refusal => ({ message, accept: "outage" })),
-      ...missing,
-      ...failedAdditions(
-        found.joining.filter((name) => name !== service.name),
-        quorum,
-        health,
-      ),
-      ...pending,
-    ],
-    procedure(member, { stackRef, context }) {
-      const { service, quorum, found, rebuilt, updated, withData } = member;
-      const command = `recover node ${service.name}`;
-      const isPrepared = found.strategy === "continue";
-      const [next] = found.alsoLost;
+    observe: observeMembers,
+    refusals: ({ members, pending }) => [...members.flatMap(memberRefusals), ...pending],
+    procedure(observed, { stackRef, context }) {
+      const { members, first, selector, rebuilt, updated, withData } = observed;
+      const command = `recover node ${selector}`;
+      const names = members.map(({ service }) => service.name);
+      const unprepared = members.filter(({ found }) => found.strategy !== "continue");
+      const next = members.flatMap(({ found }) => found.alsoLost).find((name) => !names.includes(name));
       const holdsVoters = rebuilt.some(
         (one) => quorumRulesOf(quorumOf(one, context).kind).afterLoss === "rejoin",
       );
       const prepare: OperationPhase<"prepare"> = {
         name: "prepare",
         command: withData ? `${command} --with-data` : command,
-        run: () => prepareRebuild(service, quorum, found, { context, stackRef }),
+        async run() {
+          for (const { service, quorum, found } of unprepared)
+            await prepareRebuild(service, quorum, found, { context, stackRef });
+        },
       };
       const updates = [
-        rebuildPhase(member, stackRef, context),
+        rebuildPhase(observed, stackRef, context),
         ...(holdsVoters ? [releasePhase(updated)] : []),
       ];
+      const voter = members.find(({ isVoter }) => isVoter) ?? first;
       return {
-        report: found,
-        intent: found.refused.length > 0 ? [] : describeRebuild(member, stackRef, context),
-        audit: { service: service.name, strategy: found.strategy },
-        lease: { services: [service], others: "all" },
+        report: { ...first.found, services: names },
+        intent: members.some(({ found }) => found.refused.length > 0)
+          ? []
+          : members.flatMap((member) => describeRebuild(member, stackRef, context)),
+        audit: { service: names.join(" "), strategy: members.map(({ found }) => found.strategy).join(", ") },
+        lease: { services: members.map(({ service }) => service), others: "all" },
         // A member that has left its quorum returns only with new keys.
-        alternative: holdsVoters && isPrepared ? cliCommand(stackRef, `${command} --with-data`) : undefined,
+        alternative:
+          holdsVoters && unprepared.length === 0
+            ? cliCommand(stackRef, `recover node ${voter.service.name} --with-data`)
+            : undefined,
         journal: {
           command,
           facts: rebuilt.map(({ name }) => name),
           remains: next ? { name: "waiting", command: `recover node ${next}` } : undefined,
         },
-        phases: [...(isPrepared ? [] : [prepare]), ...(next ? [] : updates)],
+        phases: [...(unprepared.length > 0 ? [prepare] : []), ...(next ? [] : updates)],
         finish: async () => ({
           notice: next
-            ? `${service.name} will be rebuilt together with ${next}, which has also lost its data.\nNext: ${cliCommand(stackRef, `recover node ${next}`)}\n`
-            : `${service.name} is rebuilt\n`,
+            ? `${names.join(", ")} will be rebuilt together with ${next}, which has also lost its data.\nNext: ${cliCommand(stackRef, `recover node ${next}`)}\n`
+            : names.map((name) => `${name} is rebuilt\n`).join(""),
         }),
       };
     },
   }),
 );
 
-async function observeMember(request: RecoverNodeRequest, { pattern, withData }: RecoverNodeArgs) {
+function memberRefusals({
+  service,
+  quorum,
+  found,
+  health,
+  isVoter,
+  unplanned,
+  lastCopies,
+  missing,
+}: Member): Refusal[] {
+  const joining = found.joining.filter((name) => name !== service.name);
+  return [
+    ...found.refused,
+    ...lastCopies,
+    ...(isVoter ? unplanned : []).map((message): Refusal => ({ message, accept: "outage" })),
+    ...missing,
+    ...failedAdditions(joining, quorum, health),
+  ];
+}
+
+/** Returns a server's members for `server:NAME`, or else one service. Data is deleted for one member at a time. */
+function selectMembers(
+  plan: Plan,
+  { pattern, withData }: RecoverNodeArgs,
+): [PlannedService, ...PlannedService[]] {
+  const server = withData ? undefined : /^server:(.+)/.exec(pattern)?.[1];
+  const names = server === undefined ? [] : rebuildableOn(plan, server).map(({ name }) => name);
+  const [first = selectService(plan, pattern), ...more] = plan.services.filter(({ name }) =>
+    names.includes(name),
+  );
+  return [first, ...more];
+}
+
+async function observeMembers(request: RecoverNodeRequest, args: RecoverNodeArgs) {
   const { stackRef, observed, context, earlier } = request;
   const { plan } = context;
-  const service = selectService(plan, pattern);
-  const quorum = quorumOf(service, context);
-  await operationsOf(plan).requireDurableVolumes([service]);
-  const rebuilt = plan.services.filter((one) => one === service || earlier?.facts.includes(one.name));
+  const services = selectMembers(plan, args);
+  const [main, ...others] = services;
+  quorumOf(main, context);
+  await operationsOf(plan).requireDurableVolumes(services);
+  const rebuilt = plan.services.filter((one) => services.includes(one) || earlier?.facts.includes(one.name));
   const updated = await stackToRepair(request, rebuilt);
-  const { state, network } = await readDeployedState(observed, plan);
+  const deployed = await readDeployedState(observed, plan);
+  const observeOne = (service: PlannedService) => observeMember(request, service, deployed, args);
+  const members = await Promise.all([observeOne(main), ...others.map(observeOne)]);
+  return {
+    members,
+    first: members[0],
+    selector: others.length > 0 ? `server:${main.server}` : main.name,
+    updated,
+    withData: args.withData,
+    rebuilt,
+    pending: pendingChanges(stackRef, plan, deployed.state),
+  };
+}
+
+async function observeMember(
+  request: RecoverNodeRequest,
+  service: PlannedService,
+  { state, network }: ObservedBy<typeof readDeployedState>,
+  { withData }: RecoverNodeArgs,
+) {
+  const { context, earlier } = request;
+  const { plan } = context;
+  const quorum = quorumOf(service, context);
   const isResumed = !withData && earlier?.facts.includes(service.name) === true;
   const found = await assessMember(service, quorum, context, {
     network,
@@ -141,10 +179,7 @@ async function observeMember(request: RecoverNodeRequest, { pattern, withData }:
     quorum,
     found,
     health,
-    updated,
-    withData,
     isVoter: health.rules.afterLoss === "rejoin",
-    rebuilt,
     unplanned: unplannedLedgers(plan, health, service.name).map(
       (ledger) =>
         `${service.name} would not rejoin ${ledger}, which is not in the stack file. Delete that channel first, or add it back and pass --accept pending-changes`,
@@ -158,7 +193,6 @@ async function observeMember(request: RecoverNodeRequest, { pattern, withData }:
           )
         : [],
     missing: earlier && found.refused.length > 0 ? await missingContainers(request, service) : [],
-    pending: pendingChanges(stackRef, plan, state),
   };
 }
 
@@ -190,7 +224,7 @@ function describeRebuild(
 
 /** Starts the members with empty volumes, while the other voters stay as they are. */
 function rebuildPhase(
-  { rebuilt, updated }: Member,
+  { rebuilt, updated }: ObservedBy<typeof observeMembers>,
   stackRef: StackRef,
   context: CommandContext,
 ): OperationPhase<"rebuild"> {
@@ -243,88 +277,6 @@ async function missingContainers(
   }));
 }
 
-/** How long to wait for a starting pod before its volumes are assessed. */
-const podStartSeconds = 60;
-
-/** Inspects a member's volumes and its quorum. @throws UsageError if its server is down */
-async function assessMember(
-  service: PlannedService,
-  planned: PlannedQuorum,
-  context: CommandContext,
-  {
-    network,
-    withData,
-    isResumed,
-  }: { readonly network: string; readonly withData: boolean; readonly isResumed: boolean },
-): Promise<RecoverNodeReport> {
-  const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
-  let announced = false;
-  // A recreated PVC is assumed to hold data until the member's pod has inspected it, so wait for the pod to start.
-  const [health, kept] = await poll(
-    { pauseMs: 2000 },
-    () =>
-      Promise.all([
-        observeBeforeStop(quorum, [service.name], () => observe(quorum, context.runtime)),
-        readStoredState(quorum, context.connections),
-      ]),
-    ([observed, stored], elapsedMs) => {
-      const isStarting =
-        stored.provisional &&
-        !withData &&
-        observed.members[service.name]?.container.status === "waiting" &&
-        !membersWithDataLoss(quorum, stored).includes(service.name);
-      if (!isStarting || elapsedMs > podStartSeconds * 1000) return true;
-      if (!announced)
-        logProgress(`waiting up to ${podStartSeconds} s for the pod of ${service.name} to start`);
-      announced = true;
-      return false;
-    },
-  );
-  const own = kept.kept.get(service.server);
-  if (!own)
-    throw new UsageError(
-      `${service.server} does not respond, so the state of ${service.name} is unknown; run npx consortium check`,
-    );
-  const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
-  const hasData = volumes.every((volume) => own.volumes[volume] === "data");
-  const joining = joiningMembers(quorum, kept);
-  const replacement = decideRebuild({
-    name: service.name,
-    quorum,
-    health,
-    data: hasData ? "there" : "gone",
-    accepted: own.accepted.includes(service.name) || (isResumed && hasData),
-    withData,
-    lost: membersWithDataLoss(quorum, kept),
-    joining,
-  });
-  // Evaluate the gates as if every loss were already accepted.
-  const othersOnServer = Object.entries(own.volumes).filter(([volume]) => !volumes.includes(volume));
-  const emptying =
-    replacement.strategy === "delete and begin" ? { volumes: Object.fromEntries(othersOnServer) } : {};
-  const servers = new Map([...kept.kept, [service.server, { ...own, ...emptying }]]);
-  const lost = membersWithDataLoss(quorum, { ...kept, kept: servers });
-  const accepted = new Map([...servers].map(([name, one]) => [name, { ...one, accepted: lost }]));
-  const gates = [
-    () => refuseDataLoss(quorum, { ...kept, kept: accepted }, health.rules),
-    () => {
-      if (bootstrapMarkersIn(kept).length === 0)
-        throw new Error(`${quorum.name} was never bootstrapped; run pulumi up`);
-    },
-  ].flatMap(refusalOf);
-  const known = [...kept.kept.values()].flatMap((one) => one.accepted);
-  return {
-    ...replacement,
-    refused: [...replacement.refused, ...gates],
-    service: service.name,
-    server: service.server,
-    volumes,
-    joining,
-    refill: health.rules.refill,
-    alsoLost: lost.filter((name) => name !== service.name && !known.includes(name)),
-  };
-}
-
 /** Returns the members that must not be updated yet, because their votes are needed until `service` can vote. */
 async function otherVoters(
   service: PlannedService,
@@ -340,18 +292,9 @@ async function otherVoters(
 }
 
 function quorumOf(service: PlannedService, { plan }: CommandContext): PlannedQuorum {
-  const found = plan.quorums.find(({ members }) => members.some(({ name }) => name === service.name));
+  const found = quorumOfService(plan, service);
   if (found) return found;
   throw new UsageError(
     `${service.name} has no replicas to rebuild from. Run pulumi up --refresh, which recreates the service and reports any data loss that you must accept`,
   );
-}
-
-function refusalOf(gate: () => void): string[] {
-  try {
-    gate();
-    return [];
-  } catch (error) {
-    return [messageOf(error)];
-  }
 }

@@ -11,7 +11,9 @@ import type { StateExport } from "../../state/export.js";
 import { unfinishedIn } from "../../state/journal.js";
 import { statusIn } from "../../state/status.js";
 import { unreplicatedOn } from "../../topology/changes/deployed.js";
+import { type Plan, workloadName } from "../../topology/plan/model/plan.js";
 import {
+  cliCommand,
   type OperationRequest,
   operation,
   type Procedure,
@@ -23,6 +25,7 @@ import type { StackRef } from "../stack/stack-ref.js";
 import { editState, exportState, requireServerTarget } from "../stack/stack-ref.js";
 import { saveStateBackup, stateBackupPath } from "../stack/state-backup.js";
 import { joinLines, listText } from "../text/lines.js";
+import { rebuildableOn } from "./rebuild-decision.js";
 
 const lostNode =
   "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium recover node SERVICE --with-data";
@@ -41,7 +44,7 @@ export const recoverServerOperation = operation("recover server", {
     return lost.machine !== undefined || observed.applied ? { ...lost, named: undefined } : lost;
   },
   refusals: (lost) => recoverServerRefusals(lost),
-  procedure: (observed, { stackRef }) => recoverServerProcedure(observed, stackRef),
+  procedure: (observed, { stackRef, context }) => recoverServerProcedure(observed, stackRef, context.plan),
 });
 
 /**
@@ -82,7 +85,27 @@ interface LostServer extends RecoverServerRequest {
   readonly removed: readonly RemovedResource[];
 }
 
-function recoverServerProcedure(lost: LostServer, stackRef: StackRef): Procedure<never, "recover server"> {
+/** Returns the command that brings a forgotten server's services back. An update would stop at their empty volumes. */
+function nextCommand({ state, server, machine }: LostServer, stackRef: StackRef, plan: Plan): string {
+  const status = statusIn(state);
+  const members = rebuildableOn(plan, server);
+  const canRebuild =
+    machine === undefined &&
+    members.length > 0 &&
+    members.every((one) => status.workloads.has(workloadName(plan, one)));
+  return (
+    unfinishedIn(status.journal)[0]?.next ??
+    (canRebuild
+      ? cliCommand(stackRef, `recover node server:${server}`)
+      : `pulumi up --stack ${stackRef.stack}`)
+  );
+}
+
+function recoverServerProcedure(
+  lost: LostServer,
+  stackRef: StackRef,
+  plan: Plan,
+): Procedure<never, "recover server"> {
   const { state, server, removed } = lost;
   const report: { server: string; removed: string[]; backup?: string } = {
     server,
@@ -114,7 +137,11 @@ function recoverServerProcedure(lost: LostServer, stackRef: StackRef): Procedure
     finish: async () => ({
       text: joinLines(
         `Removed ${server} from the state. Backup of the previous state: ${report.backup}`,
-        `Next: ${unfinishedIn(statusIn(state).journal)[0]?.next ?? `pulumi up --stack ${stackRef.stack}`}`,
+        (lost.unreplicated ?? []).map(
+          (name) =>
+            `${name} has no replica, so the next command stops at it. See "Services without a replica" in docs/guides/recovery.md`,
+        ),
+        `Next: ${nextCommand(lost, stackRef, plan)}`,
       ),
     }),
   };

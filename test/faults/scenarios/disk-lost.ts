@@ -3,6 +3,7 @@ import { up as labUp } from "../../../dev/lab/hosts.js";
 import { applyChange } from "../changes.js";
 import { leaveUnrevoked, organizationOf } from "../edits.js";
 import { episodeScenario } from "../episodes.js";
+import { interruptCommand } from "../interrupt.js";
 import type { Scenario } from "../scenario.js";
 
 /** Without these two brokers, no partition has enough in-sync replicas to accept messages. */
@@ -75,6 +76,37 @@ export const raftOrdererMoved: Scenario = episodeScenario(
           promise: undefined,
           logProgress: findings.logProgress,
         });
+      },
+    },
+  ],
+);
+
+/** Follows "Replace a lost server" in docs/guides/recovery.md. */
+export const serverReplaced: Scenario = episodeScenario(
+  {
+    name: "server-replaced",
+    title: "a machine with an orderer and a peer is replaced under load, and the first rebuild is killed",
+    holds:
+      "the command that recover server prints rebuilds both nodes, no command has to fail, and nothing is lost",
+    testEnv: "raft",
+  },
+  [
+    {
+      title: "both nodes are rebuilt together",
+      interrupts: true,
+      async run({ testEnv, findings }) {
+        const { lab, hosts, stack } = testEnv;
+        const { logProgress } = findings;
+        await downHosts(lab, ["s3"], logProgress);
+        await labUp(lab, { names: hosts, disk: undefined, promise: undefined, logProgress });
+        await stack.consortium("recover", "server", "s3", "--yes");
+        const rebuild = ["recover", "node", "server:s3", "--yes"];
+        const when = (line: string) => line.startsWith("recording the accepted data loss");
+        const { at } = await interruptCommand(stack, { when, delayMs: 0, how: "kill" }, ...rebuild);
+        findings.expect(at !== undefined, "the rebuild was not killed");
+        const { services } = await stack.consortium<{ services: string[] }>(...rebuild);
+        findings.expect(services.length === 2, `the command has rebuilt ${services}`);
+        await stack.consortium("status");
       },
     },
   ],

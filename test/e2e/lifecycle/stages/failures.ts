@@ -92,16 +92,13 @@ export const serverLost: Stage = {
       stderr: expect.stringContaining("no other server has a replica of peers-Org5"),
     });
     await stack.consortium("recover", "server", "s3", "--accept=data-loss", "--yes");
-    expect(await testEnv.pulumiError("up", "--yes", "--skip-preview")).toContain(
-      `npx consortium recover node ${orderer}`,
-    );
     expect(
-      await context.vault.whileSealed(() => stack.tryConsortium("recover", "node", orderer, "--yes")),
+      await context.vault.whileSealed(() => stack.tryConsortium("recover", "node", "server:s3", "--yes")),
     ).toMatchObject({
       code: 1,
       stderr: expect.stringMatching(/nothing was changed.*Vault is sealed/s),
     });
-    const rebuild = () => stack.consortium("recover", "node", orderer, "--yes");
+    const rebuild = () => stack.consortium("recover", "node", "server:s3", "--yes");
     expect(await withAccepted(stack.name, ["empty-start:peers-Org5"], rebuild)).toMatchObject({
       refused: [],
       done: true,
