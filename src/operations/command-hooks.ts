@@ -172,8 +172,8 @@ export interface Rehearsal {
   /** The roles that it can check. */
   readonly roles: readonly string[];
   check(node: RehearsedNode): Promise<string[]>;
-  /** Compares the nodes, after the last one is checked. */
-  conclude(): Promise<string[]>;
+  /** Compares the nodes, after the last one is checked, and names what could not be checked. */
+  conclude(): Promise<Readonly<Record<"problems" | "unchecked", readonly string[]>>>;
 }
 
 /** For `backup`. */

@@ -85,6 +85,11 @@ test("a copy's data is on the node's own disk, and is deleted after a failure to
   expect([leftovers(), existsSync(`${directory}-rehearsal`)]).toEqual(["", false]);
 });
 
+test("a node without a container is not copied", async () => {
+  const missing = { ...node, container: `${stack}-absent` };
+  await expect(inSandbox(({ start }) => start(missing))).rejects.toThrow("has no container to copy");
+});
+
 test("a server without the memory for a copy is refused", async () => {
   const limits = { ...node.limits, memoryMiB: 2 ** 30 };
   await expect(inSandbox(async () => {}, { limits })).rejects.toThrow("Add memory to the server");

@@ -4,15 +4,15 @@ import { fabricCommandHooks } from "../../src/operations/fabric/command-hooks.js
 import { FakeStack } from "./support/stack.js";
 import { stacks } from "./support/stacks.js";
 
-const lost = ["orderer2.example.com", "peer1.org1.example.com"];
+const onServer = ["orderer2.example.com", "peer1.org1.example.com"];
 
-/** The server o3 had an orderer and a peer, and its new machine has no volume. */
-function withReplacedServer(): FakeStack {
+/** The server o3 had an orderer and a peer, and its new machine has no volume of these members. */
+function withReplacedServer(lost = onServer): FakeStack {
   const input = structuredClone(stacks.raft);
   input.fabric.organizations.Org1.peers.peer1 = "o3";
   delete input.servers?.p2;
   const stack = new FakeStack(input);
-  const names = [...lost, "orderer0.example.com", "orderer1.example.com", "peer0.org1.example.com"];
+  const names = [...onServer, "orderer0.example.com", "orderer1.example.com", "peer0.org1.example.com"];
   const volumes = Object.fromEntries(
     names.map((name) => [`dev-${name}-ledger`, lost.includes(name) ? "absent" : "data"] as const),
   );
@@ -30,7 +30,7 @@ function withReplacedServer(): FakeStack {
 test("the members of different quorums on one server are rebuilt by one update", async () => {
   const stack = withReplacedServer();
   const output = await stack.expectSuccess("recover node server:o3");
-  for (const name of lost) expect(output).toContain(`${name} is rebuilt`);
+  for (const name of onServer) expect(output).toContain(`${name} is rebuilt`);
   expect(stack.effects.matching(/^up/)).toEqual(["up --refresh", "up"]);
   expect(stack.journal).toEqual([]);
 });
@@ -45,4 +45,13 @@ test("--with-data deletes the data of no more than one member", async () => {
   const stack = withReplacedServer();
   expect((await stack.run("recover node server:o3 --with-data")).output).toContain("exactly one is required");
   expect(stack.effects.all).toEqual([]);
+});
+
+test("a member that still has its data is left alone, and one command is named for each if all do", async () => {
+  const stack = withReplacedServer(["peer1.org1.example.com"]);
+  expect(await stack.expectSuccess("recover node server:o3")).not.toContain("orderer2");
+  await withReplacedServer([]).expectRefusal(
+    "recover node server:o3",
+    "recover node peer1.org1.example.com --with-data",
+  );
 });

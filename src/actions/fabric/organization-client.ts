@@ -61,6 +61,11 @@ const callSeconds = scaled(60);
 /** Timeout for a transaction to be committed. */
 const blockSeconds = scaled(60);
 
+const forbidden = 403;
+
+/** A peer's channel configuration does not let this identity read blocks. */
+export class DeliveryDenied extends Error {}
+
 /**
  * A client for the network's peers and orderers that acts as one identity of an organisation. It connects through the
  * organisation's own server; the private key stays in this process.
@@ -291,8 +296,9 @@ export class OrganizationClient {
     const isLast = (bytes: Uint8Array) => {
       const response = peer.DeliverResponse.deserializeBinary(bytes);
       const delivered = response.getBlockAndPrivateData();
+      const Failure = response.getStatus() === forbidden ? DeliveryDenied : Error;
       if (delivered?.getBlock()?.getHeader()?.getNumber() !== next)
-        throw new Error(`block ${next} was not delivered (status ${response.getStatus()})`);
+        throw new Failure(`block ${next} was not delivered (status ${response.getStatus()})`);
       return onBlock(next, delivered) === "stop" || next++ === last;
     };
     const stream = await (dial ?? (await this.#runtime.to(this.#located(node))).dial)(

@@ -66,7 +66,11 @@ export const rehearseOperation = operation("backup rehearse", {
         return problems;
       });
       report.problems.push(...found.flat());
-      for (const rehearsal of rehearsals) report.problems.push(...(await rehearsal.conclude()));
+      for (const rehearsal of rehearsals) {
+        const concluded = await rehearsal.conclude();
+        report.problems.push(...concluded.problems);
+        unchecked.push(...concluded.unchecked);
+      }
       await recordRehearsal(run.store, manifest, report);
       if (report.problems.length > 0)
         throw new Error(listText(`backup ${manifest.id} failed its rehearsal`, report.problems));

@@ -3,10 +3,14 @@ import { WaitError, waitUntil } from "../../actions/gates/wait.js";
 import { logProgress } from "../../runtime/scope.js";
 import type { RehearsedNode } from "../command-hooks.js";
 
+/** The exit status after SIGKILL. */
+const killedStatus = 137;
+
 /**
  * Starts a node's copy, and waits until it responds.
  * @param query returns what the copy is still doing, or undefined once it responds. A new text counts as progress
  * @returns why it does not start, or undefined if it responds
+ * @throws Error if it is killed, which says nothing about its data
  */
 export async function startCopy(
   { copy, service, start }: RehearsedNode,
@@ -18,7 +22,12 @@ export async function startCopy(
       deadlineSeconds,
       logProgress: (line) => logProgress(`waiting ${line}`),
       async probe() {
-        if ((await service.state()).status !== "running") throw new WaitError("its copy has exited", []);
+        const { status, exitCode } = await service.state();
+        if (status !== "running" && exitCode === killedStatus)
+          throw new Error(
+            `the copy of ${copy.name} was killed, perhaps for lack of memory on ${copy.server}. Run the command again`,
+          );
+        if (status !== "running") throw new WaitError(`its copy has exited with status ${exitCode}`, []);
         const condition = await query();
         return { unmet: condition === undefined ? [] : [{ member: copy.name, condition }], restarts: {} };
       },

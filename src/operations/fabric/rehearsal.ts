@@ -2,6 +2,7 @@
 
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
+import { DeliveryDenied } from "../../actions/fabric/organization-client.js";
 import { queryPeer } from "../../actions/fabric/probes/ledger.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { withVolumes } from "../../runtime/volume.js";
@@ -34,6 +35,8 @@ interface PeerGaps {
 /** Returns the checks of one rehearsal. */
 export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal {
   const gaps: PeerGaps[] = [];
+  /** The channels whose saved configuration denies today's readers, as after a CA rotation. */
+  const denied = new Set<string>();
   return {
     roles: ["orderer", "peer"],
     async check(node) {
@@ -55,7 +58,10 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
           const range = { ...own, first: 0, dial: node.service.dial };
           await readMissing(await readOperations(stackRef), range, (write) => own.missing.push(write)).then(
             () => gaps.push(own),
-            (error: unknown) => problems.push(`${channel} cannot be read: ${shortReason(error)}`),
+            (error: unknown) =>
+              error instanceof DeliveryDenied
+                ? denied.add(channel)
+                : problems.push(`${channel} cannot be read: ${shortReason(error)}`),
           );
         }
       }
@@ -63,7 +69,8 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
     },
     async conclude() {
       const status = statusIn(await exportState(stackRef));
-      return [...Map.groupBy(gaps, ({ channel }) => channel)].flatMap(([channel, peers]) => {
+      const readable = gaps.filter(({ channel }) => !denied.has(channel));
+      const problems = [...Map.groupBy(readable, ({ channel }) => channel)].flatMap(([channel, peers]) => {
         const copies = peers.map(({ peer, height, missing }) => ({
           missing,
           stored: storedCollections(
@@ -75,6 +82,10 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
         }));
         return lackedByAll(copies).map((one) => `no peer has the private data of ${writeText(channel, one)}`);
       });
+      const unchecked = [...denied].map(
+        (channel) => `the private data of ${channel} (its saved configuration does not admit today's users)`,
+      );
+      return { problems, unchecked };
     },
   };
 }

@@ -27,6 +27,6 @@ export function fiscoRehearsal(chain: FiscoPlan): Rehearsal {
       }
       return problems;
     },
-    conclude: async () => [],
+    conclude: async () => ({ problems: [], unchecked: [] }),
   };
 }

@@ -32,6 +32,8 @@ export interface RebuildDecision {
   readonly strategy: "begin" | "delete and begin" | "continue";
   readonly refused: readonly string[];
   readonly warnings: readonly string[];
+  /** Set if it is refused because there is nothing to rebuild. */
+  readonly isIntact?: true;
 }
 
 /** Decides how to rebuild a member, and whether its quorum can operate without it in the meantime. */
@@ -66,8 +68,9 @@ export function decideRebuild(planned: FoundMember): RebuildDecision {
   return {
     strategy: "continue",
     refused: [
-      `${name} still has its data. If only its container is missing, pulumi up --refresh recreates it. If the data is corrupt, pass --with-data to delete it`,
+      `${name} still has its data. If only its container is missing, pulumi up --refresh recreates it. If the data is corrupt, delete it with npx consortium recover node ${name} --with-data`,
     ],
+    isIntact: true,
     warnings: [],
   };
 }

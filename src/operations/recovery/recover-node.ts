@@ -138,14 +138,20 @@ async function observeMembers(request: RecoverNodeRequest, args: RecoverNodeArgs
   const updated = await stackToRepair(request, rebuilt);
   const deployed = await readDeployedState(observed, plan);
   const observeOne = (service: PlannedService) => observeMember(request, service, deployed, args);
-  const members = await Promise.all([observeOne(main), ...others.map(observeOne)]);
+  const all = await Promise.all([observeOne(main), ...others.map(observeOne)]);
+  // A server may have lost only one of its disks.
+  const lost = all.filter(({ found }) => !found.isIntact);
+  const [first = all[0]] = lost;
+  const members = lost.length > 0 ? lost : all;
+  const isRebuilt = (one: PlannedService) =>
+    members.some(({ service }) => service === one) || !services.includes(one);
   return {
     members,
-    first: members[0],
-    selector: others.length > 0 ? `server:${main.server}` : main.name,
+    first,
+    selector: members.length > 1 ? `server:${main.server}` : first.service.name,
     updated,
     withData: args.withData,
-    rebuilt,
+    rebuilt: rebuilt.filter(isRebuilt),
     pending: pendingChanges(stackRef, plan, deployed.state),
   };
 }

@@ -19,6 +19,9 @@ type SandboxSite = SandboxSpec & { readonly server: Host; readonly image: string
 const suffix = "-rehearsal";
 const heartbeatSeconds = scaled(10);
 
+/** @param message is expanded by the shell */
+const fail = (message: string) => `{ echo "${message}" >&2; exit 1; }`;
+
 /** Selects everything that a rehearsal of this stack has created. Names could also match the stack's own. */
 const ownLabel = (stack: string) => quote(`consortium.rehearsal=${stack}`);
 
@@ -86,9 +89,9 @@ export async function withSandbox<T>(
 /** Creates the sandbox, prints a line, and removes the sandbox when its standard input ends or falls silent. */
 function holderScript(site: SandboxSite, holder: string): string {
   const memoryMiB = site.services.reduce((sum, { limits }) => sum + limits.memoryMiB, 0);
-  const fail = (message: string) => `{ echo "${message}" >&2; exit 1; }`;
   return `set -eu
 command -v ip >/dev/null || ${fail("ip is missing. Install the package iproute2 or iproute")}
+docker image inspect ${quote(site.image)} >/dev/null || ${fail("the restic image is missing. Run npx consortium status")}
 exec 9>${quote(`/run/consortium-${holder}.lock`)}
 flock -w ${8 * heartbeatSeconds} 9 || ${fail("another rehearsal is running; wait for it")}
 clean() { ${cleanScript(site.stack)}; } >/dev/null
@@ -150,7 +153,7 @@ function startScript(stack: string, service: PlannedService, holder: string): st
   const depth = workingDir ? workingDir.split("/").length + 1 : 4;
   const directories = new Set(service.files.map(({ path }) => path.split("/").slice(0, depth).join("/")));
   return `set -eu
-image=$(docker inspect --format '{{.Image}}' ${from})
+image=$(docker inspect --format '{{.Image}}' ${from}) || ${fail("the node has no container to copy. Run npx consortium status")}
 docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' ${from} |
   docker create --name ${to} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 --log-driver local \\
     --env-file /dev/stdin ${commandLine([...options, ...limits, ...mounts])} "$image" ${commandLine([...words, ...service.command])}

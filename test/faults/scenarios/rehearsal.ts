@@ -54,9 +54,9 @@ async function killDuringCopy(stage: ScenarioContext): Promise<void> {
 export const backupRehearsed: Scenario = {
   name: "backup-rehearsed",
   title:
-    "a backup is rehearsed under load; a rehearsal is killed; a copy cannot start; a backup is rehearsed after a transaction has committed without its private data",
+    "a backup is rehearsed under load; a rehearsal is killed; a CA is rotated; a copy cannot start; a backup is rehearsed after a transaction has committed without its private data",
   holds:
-    "the first passes, and changes no container; a copy has only a loopback interface; nothing is left; the others fail with the cause",
+    "the first passes, and changes no container; a copy has only a loopback interface; nothing is left; the rotation leaves only the private data unchecked; the others fail with the cause",
   starts: "network",
   testEnv: "couchdb",
   run: (stage) =>
@@ -76,6 +76,13 @@ export const backupRehearsed: Scenario = {
         findings.expect(isDeepStrictEqual(await testEnv.containers(), before), "containers have changed");
       });
       await expectListed(stage, "passed");
+      for (const _ of ["trust", "reissue", "complete"]) {
+        await stack.consortium("certs", "rotate-ca", "Org1", "--yes");
+        await testEnv.keepRotations();
+        await testEnv.up();
+      }
+      await stack.consortium("backup", "rehearse", "--yes");
+      await expectListed(stage, "partly passed");
       findings.expectOutput((await stack.tryConsortium("audit")).stdout, "backup rehearse");
 
       const { services } = await testEnv.plan();

@@ -100,7 +100,7 @@ export class FakeStorage {
           roles: ["orderer", "peer"],
           check: ({ copy, start }) =>
             start().then(() => (this.junk.has(shortName(copy.name)) ? ["has no blocks"] : [])),
-          conclude: async () => [],
+          conclude: async () => ({ problems: [], unchecked: [] }),
         },
     );
     vi.spyOn(volumes, "volumeExists").mockResolvedValue(true);
