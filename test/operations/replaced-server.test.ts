@@ -47,11 +47,11 @@ test("--with-data deletes the data of no more than one member", async () => {
   expect(stack.effects.all).toEqual([]);
 });
 
-test("a member that still has its data is left alone, and one command is named for each if all do", async () => {
+test("a member that still has its data is left alone, and each is named if all do", async () => {
   const stack = withReplacedServer(["peer1.org1.example.com"]);
   expect(await stack.expectSuccess("recover node server:o3")).not.toContain("orderer2");
   await withReplacedServer([]).expectRefusal(
     "recover node server:o3",
-    "recover node peer1.org1.example.com --with-data",
+    "for peer1.org1.example.com alone with --with-data",
   );
 });

@@ -1,11 +1,12 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { brokerRules } from "../../topology/fabric/health/quorums/brokers.js";
 import { raftRules } from "../../topology/fabric/health/quorums/raft.js";
 import { zookeeperRules } from "../../topology/fabric/health/quorums/zookeeper.js";
 import { changingMembers } from "../../topology/health/quorum/rollout.js";
 import type { Health } from "../../topology/health/quorum/rules.js";
 import type { BootstrapMarker, StoredQuorumState } from "../records/bootstrap-marker.js";
-import { refuseConcurrentChanges, refuseDataLoss, requireAppendOnlyMembers } from "./ready.js";
+import * as storedState from "../records/stored-state.js";
+import { ready, refuseConcurrentChanges, refuseDataLoss, requireAppendOnlyMembers } from "./ready.js";
 import { quorum } from "./testing.js";
 
 const markerFor = (...names: string[]): BootstrapMarker => ({
@@ -137,4 +138,13 @@ test.each([
   const check = () => requireAppendOnlyMembers(quorum, kept(markerFor(...had), { 1: "data" }));
   if (refused) expect(check).toThrow("give each new member a higher id");
   else expect(check).not.toThrow();
+});
+
+test("an update stops at a member that has lost its data", async () => {
+  const found = kept(all, { 1: "data", 2: "absent", 3: "data" });
+  const read = vi.spyOn(storedState, "readStoredState").mockResolvedValue(found);
+  onTestFinished(() => read.mockRestore());
+  await expect(ready.run({ quorum } as Parameters<typeof ready.run>[0], {})).rejects.toThrow(
+    "npx consortium recover node kafka2",
+  );
 });

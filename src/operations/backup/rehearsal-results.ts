@@ -9,7 +9,7 @@ const resultRepository = "rehearsals";
 
 const listed = z.array(z.object({ time: z.string().default(""), tags: z.array(z.string()).default([]) }));
 
-/** `partly passed` means that some nodes were not checked. */
+/** `partly passed` means that some nodes or private data were not checked. */
 const results = ["passed", "partly passed", "failed"] as const;
 
 type Result = (typeof results)[number];

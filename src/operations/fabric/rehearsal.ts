@@ -83,7 +83,8 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
         return lackedByAll(copies).map((one) => `no peer has the private data of ${writeText(channel, one)}`);
       });
       const unchecked = [...denied].map(
-        (channel) => `the private data of ${channel} (its saved configuration does not admit today's users)`,
+        (channel) =>
+          `the private data of ${channel} (its saved configuration does not admit the current users)`,
       );
       return { problems, unchecked };
     },

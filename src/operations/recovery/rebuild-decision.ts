@@ -68,7 +68,7 @@ export function decideRebuild(planned: FoundMember): RebuildDecision {
   return {
     strategy: "continue",
     refused: [
-      `${name} still has its data. If only its container is missing, pulumi up --refresh recreates it. If the data is corrupt, delete it with npx consortium recover node ${name} --with-data`,
+      `${name} still has its data. If only its container is missing, pulumi up --refresh recreates it. If the data is corrupt, repeat this command for ${name} alone with --with-data, which deletes it`,
     ],
     isIntact: true,
     warnings: [],

@@ -132,6 +132,7 @@ async function observeMembers(request: RecoverNodeRequest, args: RecoverNodeArgs
   const { plan } = context;
   const services = selectMembers(plan, args);
   const [main, ...others] = services;
+  // Refuses a service without replicas before any server is queried.
   quorumOf(main, context);
   await operationsOf(plan).requireDurableVolumes(services);
   const rebuilt = plan.services.filter((one) => services.includes(one) || earlier?.facts.includes(one.name));

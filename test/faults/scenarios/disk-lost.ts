@@ -99,8 +99,11 @@ export const serverReplaced: Scenario = episodeScenario(
         const { logProgress } = findings;
         await downHosts(lab, ["s3"], logProgress);
         await labUp(lab, { names: hosts, disk: undefined, promise: undefined, logProgress });
-        await stack.consortium("recover", "server", "s3", "--yes");
-        const rebuild = ["recover", "node", "server:s3", "--yes"];
+        const forget = ["recover", "server", "s3", "--yes", ...stack.stackOptions];
+        const { stdout } = await stack.consortiumRaw(...forget);
+        const printed = /^Next: npx consortium (recover node \S+) --stack /m.exec(stdout)?.[1];
+        if (!printed) throw new Error(`recover server has printed no rebuild: ${stdout}`);
+        const rebuild = [...printed.split(" "), "--yes"];
         const when = (line: string) => line.startsWith("recording the accepted data loss");
         const { at } = await interruptCommand(stack, { when, delayMs: 0, how: "kill" }, ...rebuild);
         findings.expect(at !== undefined, "the rebuild was not killed");

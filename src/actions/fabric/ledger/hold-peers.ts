@@ -35,7 +35,10 @@ export async function holdPeers(
       const heightOf = (channel: string) => (problem ? 0 : (ledgers.get(channel)?.height ?? Infinity));
       const lacking = [...goals].filter(([channel, goal]) => heightOf(channel) < goal);
       const text = lacking.map(([channel, goal]) => `${channel} ${goal}\n`).join("");
-      if (!shell) return problem && text && warn(name, problem);
+      if (!shell) {
+        if (problem && lacking.length > 0) warn(name, problem);
+        return;
+      }
       const recorded = await shell(`[ ! -e ${awaitedFile} ] || cat ${awaitedFile}`).catch(() => undefined);
       if (recorded?.toString() !== text) changed.set(name, text);
     };
