@@ -171,6 +171,8 @@ export interface RehearsedNode {
 export interface Rehearsal {
   /** The roles that it can check. */
   readonly roles: readonly string[];
+  /** Returns the command of a node's copy, if it cannot start alone with its own. */
+  commandOf?(service: PlannedService): readonly string[] | undefined;
   check(node: RehearsedNode): Promise<string[]>;
   /** Compares the nodes, after the last one is checked, and names what could not be checked. */
   conclude(): Promise<Readonly<Record<"problems" | "unchecked", readonly string[]>>>;

@@ -187,6 +187,7 @@ export interface MemberReset extends Pick<RebuildDecision, "strategy"> {
 export interface SandboxSpec {
   readonly stack: string;
   readonly network: string;
+  /** A copy runs the `command` that is given here, which may differ from the deployed one. */
   readonly services: Services;
 }
 

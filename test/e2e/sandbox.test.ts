@@ -24,12 +24,14 @@ const leftovers = () =>
   shell(`docker ps -aq -f name=${stack}.*-rehearsal; docker volume ls -q -f name=${stack}`);
 let server: TestServer;
 
+/** The image lacks none, one and three of their directories. */
+const paths = ["/etc/node", "/data/conf/key", "/opt/node/tls/ca"];
 const node = {
   name: "node",
   container: `${stack}-node`,
   command: ["busybox", "httpd", "-f", "-p", `${address}:7000`, "-h", "conf"],
   options: { workingDir: "/data" },
-  files: [{ path: "/data/conf/key" }],
+  files: paths.map((path) => ({ path })),
   volumes: [{ name: `${stack}-ledger`, path: "/data/ledger" }],
   ports: [],
   limits: { memoryMiB: 32 },
@@ -40,7 +42,7 @@ beforeAll(async () => {
   vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
   server = await startServer({ authorized: agent.publicKey });
   importBusybox(image);
-  const write = "busybox mkdir /data/conf; echo secret >/data/conf/key";
+  const write = `busybox mkdir -p /data/conf /opt/node/tls; for file in ${paths.join(" ")}; do echo secret >$file; done`;
   shell(`docker run --name ${node.container} --network none --env COLOUR=red ${image} sh -c '${write}'`);
   return () => agent.close();
 });
@@ -64,6 +66,7 @@ test("a copy has the node's files, variables and address, and no other interface
     const read = async () => (await httpGet(await service.dial(address, 7000), address, "/key")).body;
     await expect.poll(read, { timeout: 30_000 }).toBe("secret\n");
     expect((await service.run(["sh", "-c", "echo $COLOUR; ls /sys/class/net"])).stdout).toBe("red\nlo\n");
+    expect((await service.run(["cat", ...paths])).stdout).toBe("secret\n".repeat(3));
   });
   expect(leftovers()).toBe("");
 });

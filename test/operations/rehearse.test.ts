@@ -43,6 +43,12 @@ test("the nodes that are not started are listed", async () => {
   expect(await stack.expectSuccess("backup list")).toMatch(/complete +partly passed/);
 });
 
+test("a copy runs the command that its network type gives it", async () => {
+  const stack = await stackWithBackup();
+  await stack.expectSuccess(rehearse);
+  expect(stack.storage.copyCommands).toContainEqual(["alone"]);
+});
+
 test("a stack without nodes that can be checked is refused", async () => {
   const stack = await stackWithBackup();
   vi.spyOn(fabricCommandHooks.backup, "rehearsal").mockResolvedValue(undefined);

@@ -113,7 +113,8 @@ function rehearseNode(
   withSandbox: NonNullable<BackupOperations["withSandbox"]>,
   { snapshot, service, rehearsal }: Step,
 ): Promise<string[]> {
-  const services = [...sidecarsOf(service, plan.services), service];
+  const command = rehearsal.commandOf?.(service) ?? service.command;
+  const services = [...sidecarsOf(service, plan.services), { ...service, command }];
   const spec = { stack: plan.stack, network: manifest.network, services };
   return withSandbox(spec, site, async ({ copies, start, to }: Sandbox) => {
     const copy = copies.at(-1) ?? service;

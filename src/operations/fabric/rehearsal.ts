@@ -3,7 +3,7 @@
 import { ledgerVolumes } from "../../actions/fabric/ledger/ledger-volumes.js";
 import { readNodes } from "../../actions/fabric/ledger/stored-nodes.js";
 import { DeliveryDenied } from "../../actions/fabric/organization-client.js";
-import { queryPeer } from "../../actions/fabric/probes/ledger.js";
+import { byLabel, queryFabricNode, queryPeer } from "../../actions/fabric/probes/ledger.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { statusIn } from "../../state/status.js";
@@ -19,6 +19,7 @@ import { startCopy } from "../backup/start-copy.js";
 import type { CommandContext } from "../command-context.js";
 import type { Rehearsal, RehearsedNode } from "../command-hooks.js";
 import { exportState, type StackRef } from "../stack/stack-ref.js";
+import { aloneCommand, KafkaRehearsal } from "./kafka-rehearsal.js";
 import { readOperations } from "./operations.js";
 import { readMissing, writeText } from "./private-data-gaps.js";
 
@@ -37,9 +38,13 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
   const gaps: PeerGaps[] = [];
   /** The channels whose saved configuration denies today's readers, as after a CA rotation. */
   const denied = new Set<string>();
+  const kafka = new KafkaRehearsal();
   return {
-    roles: ["orderer", "peer"],
+    roles: ["orderer", "peer", "kafka", "zookeeper"],
+    commandOf: aloneCommand,
     async check(node) {
+      if (node.copy.role === "kafka") return kafka.checkBroker(node);
+      if (node.copy.role === "zookeeper") return kafka.checkZooKeeper(node);
       const problems = await checkHashes(context, node);
       if (problems.length > 0) return problems;
       let heights: Heights = {};
@@ -50,6 +55,7 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
         return response.serves ? undefined : (response.replay ?? "is starting");
       });
       if (failure !== undefined) return [failure];
+      if (node.copy.role === "orderer") kafka.addOrderer(await readOffsets(node));
       for (const { ledger: channel, number } of node.blocks) {
         const found = heights[channel] ?? 0;
         if (found <= number) problems.push(`${channel} has the height ${found}, and lacks block ${number}`);
@@ -86,9 +92,18 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
         (channel) =>
           `the private data of ${channel} (its saved configuration does not admit the current users)`,
       );
-      return { problems, unchecked };
+      return { problems: [...kafka.compare(), ...problems], unchecked };
     },
   };
+}
+
+/** Returns the Kafka offset in the last block of each channel. Empty for other consensus types. @throws Error */
+async function readOffsets({ copy, service, member }: RehearsedNode): Promise<Record<string, number>> {
+  const response = await queryFabricNode(service, member, (metrics) => ({
+    offsets: byLabel(metrics, "consensus_kafka_last_offset_persisted", "channel"),
+  }));
+  if ("offsets" in response) return response.offsets;
+  throw new Error(`the copy of ${copy.name} has stopped responding: ${response.problem}`);
 }
 
 /** Reads the hashes from the volume, because an orderer without a quorum delivers no block. */

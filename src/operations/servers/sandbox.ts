@@ -144,21 +144,35 @@ function startScript(stack: string, service: PlannedService, holder: string): st
   const mounts = copy.volumes.map(({ name, path }) => `--volume=${name}:${path}`);
   const { memoryMiB, cpuLimit } = service.limits;
   const limits = [`--memory=${memoryMiB}m`, ...(cpuLimit === undefined ? [] : [`--cpus=${cpuLimit}`])];
-  const { entrypoint: [program, ...words] = [], workingDir } = service.options ?? {};
+  const { entrypoint: [program, ...words] = [], workingDir, user } = service.options ?? {};
   const options = [
     ...(program ? [`--entrypoint=${program}`] : []),
     ...(workingDir ? [`--workdir=${workingDir}`] : []),
+    ...(user ? [`--user=${user}`] : []),
   ];
-  // `docker cp` creates no parent directory. A container has its working directory, and the first two levels of others.
-  const depth = workingDir ? workingDir.split("/").length + 1 : 4;
-  const directories = new Set(service.files.map(({ path }) => path.split("/").slice(0, depth).join("/")));
   return `set -eu
 image=$(docker inspect --format '{{.Image}}' ${from}) || ${fail("the node has no container to copy. Run npx consortium status")}
 docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' ${from} |
   docker create --name ${to} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 --log-driver local \\
     --env-file /dev/stdin ${commandLine([...options, ...limits, ...mounts])} "$image" ${commandLine([...words, ...service.command])}
-for path in ${commandLine([...directories])}; do docker cp ${from}:"$path" - | docker cp - ${to}:"\${path%/*}/"; done
+${copyFiles(service, copy.container)}
 docker start ${to}`;
+}
+
+/**
+ * `docker cp` creates no parent directory, so a file is copied with its topmost directory that the target lacks. Such a
+ * directory has only uploaded files.
+ */
+function copyFiles({ container, files }: PlannedService, target: string): string {
+  return `copied=
+for path in ${commandLine(files.map(({ path }) => path).sort())}; do
+  case $path in "\${copied:-none}"/*) continue; esac
+  until docker cp ${quote(container)}:"$path" - | docker cp - ${quote(target)}:"\${path%/*}/" 2>/dev/null; do
+    path=\${path%/*}
+    [ -n "$path" ] || ${fail("the node's files cannot be copied")}
+  done
+  copied=$path
+done`;
 }
 
 /** sshd cannot forward into another namespace, so a command relays the connection. A refusal is an error of the stream. */

@@ -42,6 +42,8 @@ export class FakeStorage {
   readonly brokenChains = new Set<string>();
   /** The transactions whose private data the restored nodes lack. */
   readonly lostWrites = vi.spyOn(fabricCommandHooks.backup, "lostWrites").mockResolvedValue([]);
+  /** The command of each copy that a rehearsal has started. */
+  readonly copyCommands: (readonly string[])[] = [];
   resticVersion = "0.18.0";
   readonly staged = new Map<string, string>();
   /** Servers that ran the network, and that the stack file no longer has. */
@@ -61,7 +63,10 @@ export class FakeStorage {
       withSandbox: ({ services }, _site, work) =>
         work({
           copies: services.map((one) => ({ ...one, container: "copy" })),
-          start: async ({ name }) => effects.record(`start copy of ${shortName(name)}`),
+          start: async ({ name, command }) => {
+            this.copyCommands.push(command);
+            effects.record(`start copy of ${shortName(name)}`);
+          },
           to: async () => ({}) as ServiceHandle,
         }).finally(() => {
           for (const { name } of services) this.contents.delete(`copy of ${shortName(name)}`);
@@ -98,6 +103,7 @@ export class FakeStorage {
       async (_, { plan }) =>
         plan.networks.fabric && {
           roles: ["orderer", "peer"],
+          commandOf: () => ["alone"],
           check: ({ copy, start }) =>
             start().then(() => (this.junk.has(shortName(copy.name)) ? ["has no blocks"] : [])),
           conclude: async () => ({ problems: [], unchecked: [] }),

@@ -113,6 +113,11 @@ export class Reader {
     return this.#text(this.int16());
   }
 
+  /** A string of ZooKeeper's protocol, whose length has 4 bytes. */
+  longString(): string | undefined {
+    return this.#text(this.int32());
+  }
+
   #text(length: number): string | undefined {
     if (length < 0) return undefined;
     this.#at += length;

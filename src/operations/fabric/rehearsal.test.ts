@@ -1,0 +1,98 @@
+import { Duplex } from "node:stream";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import * as zookeeper from "../../actions/fabric/kafka/zookeeper-wire.js";
+import * as tls from "../../actions/tls-over.js";
+import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import * as volumes from "../../runtime/volume.js";
+import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
+import type { RehearsedNode } from "../command-hooks.js";
+import * as stackRefs from "../stack/stack-ref.js";
+import { fabricRehearsal } from "./rehearsal.js";
+
+const plan = fabricPlanOf(referenceStack(), "prod");
+const newRehearsal = () =>
+  fabricRehearsal({} as stackRefs.StackRef, { plan, connections: {} as ConnectionPool });
+
+beforeEach(() => {
+  vi.spyOn(tls, "probeTls").mockResolvedValue(undefined as never);
+  vi.spyOn(volumes, "withVolumes").mockResolvedValue([]);
+  vi.spyOn(stackRefs, "exportState").mockResolvedValue({});
+});
+afterEach(() => void vi.restoreAllMocks());
+
+/** Returns a running copy with this log and these metrics. */
+function copyOf(name: string, { log = "", metrics = "" }, blocks: RehearsedNode["blocks"] = []) {
+  const response = `HTTP/1.1 200 OK\r\nContent-Length: ${metrics.length}\r\n\r\n${metrics}`;
+  const dial = async () => {
+    const socket: Duplex = new Duplex({ read() {}, write: () => void socket.push(response) });
+    return socket;
+  };
+  return {
+    copy: plan.services.find((one) => one.name === name) ?? expect.unreachable(),
+    member: { server: {}, operations: { host: "127.0.0.1", port: 9443 } },
+    service: { state: async () => ({ status: "running" }), searchLog: async () => log, dial },
+    blocks,
+    start: async () => {},
+  } as unknown as RehearsedNode;
+}
+
+const brokerWith = (name: string, ...lines: string[]) =>
+  copyOf(name, {
+    log: [...lines.map((line) => `rehearsal: ${line}`), "[KafkaServer id=1] started"].join("\n"),
+  });
+
+test.each([
+  { lines: ["cluster.id=a", "trade 0 5 sound", "trade 0 8 sound"], isr: [1], found: [] },
+  {
+    lines: ["trade 0 7 sound"],
+    isr: [2, 1],
+    found: ["kafka1 has offsets 0 to 6 of topic trade, but an orderer continues after offset 7"],
+  },
+  {
+    lines: ["trade 9 12 sound"],
+    isr: [1],
+    found: ["kafka1 has offsets 9 to 11 of topic trade, but an orderer continues after offset 7"],
+  },
+  {
+    lines: [],
+    isr: [1],
+    found: ["kafka1 has no message of topic trade, but an orderer continues after offset 7"],
+  },
+  { lines: ["trade 0 7 sound"], isr: [2], found: [] },
+  { lines: ["trade 0 8 sound"], isr: [], found: ["zookeeper1 has no in-sync replica of topic trade"] },
+  {
+    lines: ["cluster.id=b", "trade 0 8 sound"],
+    isr: [1],
+    found: ["kafka1 belongs to another Kafka cluster than the data of zookeeper1"],
+  },
+])(
+  "an orderer at offset 7, the in-sync replicas $isr and a first broker with $lines: $found",
+  async ({ lines, isr, found }) => {
+    vi.spyOn(zookeeper, "readChildren").mockResolvedValue(["trade"]);
+    vi.spyOn(zookeeper, "readContents").mockResolvedValue(['{"id":"a"}', JSON.stringify({ isr })]);
+    const metrics = Object.entries({ trade: 7, unused: -3 })
+      .map(([channel, offset]) => `consensus_kafka_last_offset_persisted{channel="${channel}"} ${offset}\n`)
+      .join("");
+    const rehearsal = newRehearsal();
+    for (const node of [
+      brokerWith("kafka1", ...lines),
+      brokerWith("kafka2", "trade 0 8 sound"),
+      copyOf("zookeeper1", {}),
+      copyOf("orderer0.example.com", { metrics }),
+    ])
+      expect(await rehearsal.check(node)).toEqual([]);
+    expect(await rehearsal.conclude()).toEqual({ problems: found, unchecked: [] });
+  },
+);
+
+test("a broker with a damaged segment fails, although it starts", async () => {
+  expect(await newRehearsal().check(brokerWith("kafka1", "trade 0 3 damaged"))).toEqual([
+    "topic trade is damaged at offset 3",
+  ]);
+});
+
+test("only brokers and ZooKeeper servers get another command", () => {
+  const { roles, commandOf } = newRehearsal();
+  const changed = roles.filter((role) => plan.services.some((one) => one.role === role && commandOf?.(one)));
+  expect(changed).toEqual(["kafka", "zookeeper"]);
+});
