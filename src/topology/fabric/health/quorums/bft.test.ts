@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { availabilityOf } from "../../../health/availability/evaluate.js";
 import { notInSync } from "../../../health/quorum/in-sync.js";
 import { mayRestart } from "../../../health/quorum/may-restart.js";
 import { restartOrder } from "../../../health/quorum/restart-order.js";
@@ -76,4 +77,23 @@ test.each([
     ...members.map((_, index) => orderer({ requestsViewChange: index < row.requesting })),
   );
   expect(observed.rules.tolerance?.({ members }, observed)?.failures).toBe(row.failures);
+});
+
+const frozen = (response: BftResponse) => ({ ...response, writeFailure: "a write did not finish" });
+
+test.each([
+  { title: "leads", leads: true, views: [0, 0, 0], stalls: true },
+  { title: "leads, and one orderer reports a later view", leads: true, views: [0, 0, 7], stalls: true },
+  { title: "still claims to lead after a view change", leads: true, views: [1, 1, 1], stalls: false },
+  { title: "follows", leads: false, views: [0, 0, 0], stalls: false },
+])("an orderer that cannot write $title: no other may stop, the channel stalls: $stalls", (row) => {
+  const observed = health(
+    frozen(orderer({ leads: row.leads })),
+    ...row.views.map((view) => orderer({ view })),
+  );
+  const channel = { name: "mychannel", title: "", nodes: [], external: [], quorums: ["o"], requirements: [] };
+  expect(availabilityOf(channel, { quorums: [{ name: "o", quorum, health: observed }] }).reasons).toEqual(
+    row.stalls ? [expect.stringContaining("orderer0 is its leader and cannot write")] : [],
+  );
+  expect(mayRestart(quorum, observed, ["orderer1"]).ok).toBe(false);
 });

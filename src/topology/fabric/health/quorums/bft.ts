@@ -24,9 +24,11 @@ export type BftResponse = ConsenterResponse<BftView>;
 /** Maximum height difference between healthy consenters. Their heights are not read at the same instant. */
 const toleratedLag = 5;
 
+const mostFaulty = (size: number) => Math.floor((size - 1) / 3);
+
 /** Returns every channel with the consenters that are at its current view and height. */
 function progress(quorum: Quorum, health: Health<BftResponse>) {
-  const faulty = Math.floor((quorum.members.length - 1) / 3);
+  const faulty = mostFaulty(quorum.members.length);
   // Use the highest value that more than `faulty` orderers have reached, because the faulty ones cannot fake it.
   const confirmed = (values: number[]) => values.sort((a, b) => b - a)[faulty] ?? 0;
   return channelViews(quorum, health).map(({ channel, views }) => {
@@ -74,6 +76,19 @@ export const bftRules = consenterRules<BftView>(
               },
         );
       return lowest(toleranceAbove(needed, quorum, health), ...byChannel);
+    },
+    // A leader writes each proposal to its log first, but sends its heartbeats regardless. So the others keep it until
+    // a transaction has waited for `requestComplainTimeout` (SmartBFT, internal/bft/view.go and heartbeatmonitor.go).
+    orderingFault(channel, { members }) {
+      const views = Object.values(members).flatMap(({ consents }) => consents?.[channel]?.view ?? []);
+      const isReplaced = ({ view }: BftView) =>
+        views.filter((other) => other > view).length > mostFaulty(Object.keys(members).length);
+      const [name] =
+        Object.entries(members).find(([, { writeFailure, consents }]) => {
+          const own = consents?.[channel];
+          return writeFailure && own?.leads && !isReplaced(own);
+        }) ?? [];
+      return name && `${name} is its leader and cannot write, so nothing commits until the others replace it`;
     },
     lossWithout(unreachable, walk) {
       const { quorum, health } = walk;
