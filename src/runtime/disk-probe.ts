@@ -3,8 +3,11 @@
 import { limits } from "./limits.js";
 import type { ExecOptions, ExecResult } from "./ssh/index.js";
 
-/** The errors that concern the disk. Any other, such as a missing permission, says nothing about the node. */
-const diskError = /Read-only file system|Input\/output error|I\/O error|No space left on device/;
+/** Returns the error that concerns the disk, if any. Another, such as a missing permission, says nothing about the node. */
+export const diskFailureIn = (errors: string): string | undefined =>
+  /Read-only file system|Input\/output error|I\/O error|No space left on device/i.exec(errors)?.[0];
+
+export const slowWrite = (): string => `a write did not finish within ${limits.diskSeconds} s`;
 
 /**
  * Writes the access time of directories, and flushes it to their disks. It creates no file, because any file would make
@@ -27,9 +30,9 @@ export async function probeDisks(
   };
   try {
     const { stderr } = await exec(script, { signal: hung.signal, onStdout });
-    return diskError.exec(stderr)?.[0];
+    return diskFailureIn(stderr);
   } catch (error) {
-    if (hung.signal.aborted) return `a write did not finish within ${limits.diskSeconds} s`;
+    if (hung.signal.aborted) return slowWrite();
     throw error;
   } finally {
     clearTimeout(timer);

@@ -51,7 +51,7 @@ import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
 import { podsRotated, rotated } from "./scenarios/rotated.js";
 import { signer } from "./scenarios/signer.js";
-import { silentFaults } from "./scenarios/silent-faults.js";
+import { silentFaults, silentMonitored } from "./scenarios/silent-faults.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { totalLoss } from "./scenarios/total-loss.js";
 import { fabricUpgraded, podsUpgraded } from "./scenarios/upgraded.js";
@@ -139,5 +139,6 @@ export const scenarios: readonly Scenario[] = [
   wefeChanged,
   wefePartners,
   ...monitoringScenarios,
+  silentMonitored,
   kubernetesMonitored,
 ];

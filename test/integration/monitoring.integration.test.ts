@@ -108,6 +108,15 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
       fires: ["trust-returned warning"],
     },
     { series: { consortium_disk_read_only: "1x130" }, fires: ["disk-read-only critical"] },
+    {
+      series: { ...down, 'consortium_service_disk_failing{service="b"}': "1x130" },
+      fires: ["disk-failing critical"],
+    },
+    { series: { consortium_ledger_validation_differs: "1x130" }, fires: ["ledger-fork critical"] },
+    {
+      series: { 'consortium_service_cut_off{service="b"}': "1x130" },
+      fires: ["orderer-unreachable warning"],
+    },
     { series: disk("4x130"), fires: ["disk-full critical"] },
     { series: disk("10x130"), fires: ["disk-full warning"] },
     { series: disk("49-0.1x130"), minute: 70, fires: ["disk-full warning"] },

@@ -1,14 +1,16 @@
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, writeFileSync } from "node:fs";
-import { get } from "node:https";
+import { closeSync, mkdtempSync, openSync, renameSync, writeFileSync } from "node:fs";
+import { createServer as createHttpsServer, get } from "node:https";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { startExporter } from "../../src/actions/exporter/exporter.js";
+import { limits } from "../../src/runtime/limits.js";
 import { signalName } from "../../src/topology/plan/monitoring/signals.js";
-import type { ExporterConfig } from "../../src/topology/plan/monitoring/types.js";
+import type { ExporterConfig, MonitoredNetwork } from "../../src/topology/plan/monitoring/types.js";
 import { certificate } from "./support/channels.js";
 import { useSimulatedTime } from "./support/effects.js";
 
@@ -41,7 +43,9 @@ const tlsFiles = () => ({
   key: write("key", keyPem),
 });
 
-async function start(config: Pick<ExporterConfig, "server" | "services" | "network">): Promise<Server> {
+async function start(
+  config: Pick<ExporterConfig, "server" | "services" | "network" | "disks">,
+): Promise<Server> {
   const server = await startExporter({
     listen: { host, port: 0 },
     tls: tlsFiles(),
@@ -53,7 +57,7 @@ async function start(config: Pick<ExporterConfig, "server" | "services" | "netwo
 }
 
 /** Starts the exporter that evaluates the network. @param port that of the exporter of `s1` */
-function startEvaluator(port = portOf(remote)): Promise<Server> {
+function startEvaluator(port = portOf(remote), own: Partial<MonitoredNetwork> = {}): Promise<Server> {
   const services = [{ service: "db", role: "couchdb", server: "s1", organization: "Org1" }];
   const exporters = [{ server: "s1", host, port, services }];
   const network = {
@@ -63,6 +67,7 @@ function startEvaluator(port = portOf(remote)): Promise<Server> {
     channels: [],
     certificates: write("certificates", "[]"),
     trust: write("trust", "{}"),
+    ...own,
   };
   return start({ server: "monitor", services: [], network });
 }
@@ -130,4 +135,66 @@ test("announced maintenance reaches the metrics, and expires", async () => {
 
 test("a client without a certificate is refused", async () => {
   await expect(scrape(remote, {})).rejects.toThrow();
+});
+
+test("a member whose disk hangs is reported until a write succeeds", async () => {
+  vi.spyOn(limits, "diskSeconds", "get").mockReturnValue(0.5);
+  // Opening a named pipe blocks, like a write to a frozen disk.
+  const path = join(folder, "disk");
+  execFileSync("mkfifo", [path]);
+  const operations = { host, port: portOf(service) };
+  const member = { kind: "etcdraft", address: host, port: operations.port, operations, disks: ["data"] };
+  const frozen = await start({
+    server: "s1",
+    disks: { other: folder, data: path },
+    services: [{ name: "db", checks: [], member }],
+  });
+  const quorums = [{ name: "orderers", kind: "etcdraft", members: [{ name: "db" }] }];
+  const evaluator = await startEvaluator(portOf(frozen), { quorums });
+  await expectMetric(evaluator, "service_disk_failing", 1).finally(() => {
+    const writer = openSync(path, "r+");
+    renameSync(write("thawed", ""), path);
+    onTestFinished(() => closeSync(writer));
+  });
+  await expectMetric(evaluator, "service_disk_failing", 0);
+});
+
+/** Starts an evaluator of a channel with the peers `a` and `b`, whose server reports this about each. */
+async function evaluatePeers(reportOn: (peer: string) => object): Promise<Server> {
+  const names = ["a", "b"];
+  const reporter = createHttpsServer({ cert: pem, key: keyPem }, (_request, response) => {
+    const services = Object.fromEntries(names.map((name) => [name, { passes: true, ...reportOn(name) }]));
+    response.end(JSON.stringify({ services }));
+  });
+  await once(reporter.listen(0, host), "listening");
+  onTestFinished(() => void reporter.close());
+  const services = names.map((service) => ({ service, role: "peer", server: "s1", organization: "Org1" }));
+  const nodes = names.map((name) => ({ name, principals: [], sidecars: [] }));
+  return startEvaluator(0, {
+    exporters: [{ server: "s1", host, port: portOf(reporter), services }],
+    channels: [{ name: "one", title: "channel one", nodes, external: [], quorums: [], requirements: [] }],
+  });
+}
+
+test("peers that count another validation code for a block are reported", async () => {
+  const evaluator = await evaluatePeers((peer) => {
+    const one = {
+      height: 1,
+      stored: 1,
+      applied: 1,
+      codes: { [peer === "a" ? "VALID" : "INVALID_WRITESET"]: 1 },
+    };
+    return { member: { validations: { process: 1, atMs: performance.now(), channels: { one } } } };
+  });
+  await expect
+    .poll(() => scrape(evaluator), { timeout: 15_000 })
+    .toContain('consortium_ledger_validation_differs{ledger="one",service="a",other="b"} 1');
+});
+
+test("a peer that reaches no orderer is reported, although its channel is available", async () => {
+  const evaluator = await evaluatePeers((peer) => ({ cutOff: peer === "b" ? ["one"] : [] }));
+  await expectMetric(evaluator, "channel_unavailable", 0);
+  expect((await scrape(evaluator)).match(/^consortium_service_cut_off.*/gm)).toEqual([
+    'consortium_service_cut_off{service="b",channel="one"} 1',
+  ]);
 });

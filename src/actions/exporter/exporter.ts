@@ -1,4 +1,4 @@
-/** Probes one server's services and serves their metrics under mutual TLS. It has no access to Docker and changes nothing. */
+/** Probes one server's services and serves their metrics under mutual TLS. It has no access to Docker or to a volume. */
 
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -23,12 +23,14 @@ import type {
   ProbedService,
   TlsFiles,
 } from "../../topology/plan/monitoring/types.js";
+import { ValidationComparison } from "../../topology/plan/monitoring/validations.js";
 import type { MemberResponse } from "../gates/observe-members.js";
 import { carriesLargePackets, channelsCutOff } from "../gates/path-probe.js";
 import { runReadyCheck } from "../gates/ready-check.js";
 import { loadQuorumProbe } from "../probes.js";
 import type { GateMember } from "../specs.js";
 import { tlsOver } from "../tls-over.js";
+import { probeDisk } from "./disks.js";
 
 const intervalMs = 5000;
 
@@ -64,10 +66,20 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
   // A blocked path takes its whole timeout, which must not delay the other probes.
   for (const { name, upstream } of config.services)
     if (upstream) void repeat(async () => void cutOff.set(name, await channelsCutOff(upstream, reaches)));
+  const writeFailures = new Map<string, string | undefined>();
+  for (const [disk, path] of Object.entries(config.disks ?? {}))
+    void repeat(() => probeDisk(path, (failure) => writeFailures.set(disk, failure)));
+  const reportOn = ({ name, member: planned }: ProbedService) => {
+    const { member, ...result } = services[name] ?? { passes: false };
+    const writeFailure = planned?.disks?.map((disk) => writeFailures.get(disk)).find(Boolean);
+    return {
+      ...result,
+      ...(member && { member: { ...member, ...(writeFailure && { writeFailure }) } }),
+      cutOff: cutOff.get(name) ?? [],
+    };
+  };
   const report = async (): Promise<ExporterReport> => ({
-    services: Object.fromEntries(
-      Object.entries(services).map(([name, one]) => [name, { ...one, cutOff: cutOff.get(name) ?? [] }]),
-    ),
+    services: Object.fromEntries(config.services.map((service) => [service.name, reportOn(service)])),
     signals: await readSignals(config.signals),
     readOnly: await readDisks(config.disks),
   });
@@ -186,7 +198,7 @@ function gateMemberOf(
   member: NonNullable<ProbedService["member"]>,
   server: string,
 ): GateMember {
-  const { kind: _kind, trustRequests: _requests, address, client, ...ports } = member;
+  const { kind: _kind, trustRequests: _requests, disks: _disks, address, client, ...ports } = member;
   return {
     ...ports,
     name,
@@ -228,11 +240,24 @@ async function evaluator(
   const kinds = new Map(
     await Promise.all(network.quorums.map(async ({ kind }) => [kind, await loadQuorumProbe(kind)] as const)),
   );
+  const validations = new ValidationComparison(network.channels);
+  let disagreements = validations.compare();
+  void repeat(async () => {
+    disagreements = validations.compare();
+  });
   const render = (reports: ReadonlyMap<string, ExporterReport>) =>
-    networkMetrics(network, { reports, kinds, certificates, trust, startedMs, nowMs: Date.now() });
+    networkMetrics(network, {
+      reports,
+      kinds,
+      certificates,
+      trust,
+      disagreements,
+      startedMs,
+      nowMs: Date.now(),
+    });
   const latest = new Map<string, { readonly report: ExporterReport; readonly atMs: number }>();
   const problems = new Map<string, string>();
-  for (const { server, host, port } of network.exporters) {
+  for (const { server, host, port, services: probed } of network.exporters) {
     const fetchReport = async (): Promise<ExporterReport> => {
       if (server === own || !client) return ownReport();
       const socket = await tlsOver(await dial(host, port), host, client);
@@ -240,11 +265,16 @@ async function evaluator(
       const { services, signals, readOnly } = JSON.parse(text);
       return { services: Object(services), signals: Object(signals), readOnly: Object(readOnly) };
     };
+    const keep = (report: ExporterReport) => {
+      latest.set(server, { report, atMs: Date.now() });
+      for (const { service } of probed) {
+        const counters = report.services[service]?.member?.validations;
+        if (counters) validations.add(service, counters);
+      }
+      return undefined;
+    };
     void repeat(async () => {
-      const problem = await fetchReport().then(
-        (report) => void latest.set(server, { report, atMs: Date.now() }),
-        shortReason,
-      );
+      const problem = await fetchReport().then(keep, shortReason);
       if (problem !== problems.get(server))
         console.log(`${server}: ${JSON.stringify(problem ?? "responds")}`);
       if (problem === undefined) problems.delete(server);

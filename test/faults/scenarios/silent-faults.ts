@@ -1,6 +1,7 @@
 /** Faults in which every node still answers its probes. */
 
 import { setTimeout as pause } from "node:timers/promises";
+import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import type { StatusReport } from "../../../src/topology/health/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { organizationOf } from "../edits.js";
@@ -10,6 +11,7 @@ import { commandsOf } from "../random/overlap-scenarios.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
+import { type Webhook, withMonitoring } from "./monitoring-steps.js";
 
 const orderers = ["orderer0", "orderer1", "orderer2"];
 
@@ -19,6 +21,18 @@ const mountDisks = `for n in $(seq 0 63); do [ -e /dev/loop$n ] || mknod /dev/lo
 for name in ${orderers.join(" ")}; do
   truncate -s 20G /var/tmp/$name && mkfs.ext4 -q /var/tmp/$name && mkdir -p /mnt/$name && mount -o loop /var/tmp/$name /mnt/$name || exit
 done`;
+
+/** Deploys the orderers on s1, and the peers on s2. */
+async function deploy({ testEnv }: ScenarioContext): Promise<void> {
+  await onHost("s1", mountDisks);
+  await testEnv.configurePermanently((config) => {
+    config["consortium:fabric"].ordering.orderers = Object.fromEntries(
+      orderers.map((name) => [name, { server: "s1", dataDirectory: `/mnt/${name}` }]),
+    );
+    organizationOf(config, "Org1").peers = { peer0: "s2" };
+  });
+  await testEnv.up();
+}
 
 /** Requires the alarm after 30 s, and that a channel that is called available commits. */
 async function expectTruth({ testEnv: { stack }, findings }: ScenarioContext, title: string, alarm: string) {
@@ -72,14 +86,7 @@ export const silentFaults: Scenario = {
   testEnv: "small",
   async run(stage) {
     const { testEnv, findings } = stage;
-    await onHost("s1", mountDisks);
-    await testEnv.configurePermanently((config) => {
-      config["consortium:fabric"].ordering.orderers = Object.fromEntries(
-        orderers.map((name) => [name, { server: "s1", dataDirectory: `/mnt/${name}` }]),
-      );
-      organizationOf(config, "Org1").peers = { peer0: "s2" };
-    });
-    await testEnv.up();
+    await deploy(stage);
     const injectAll = async (when: string) => {
       for (const inject of [freezeLeader, blockOrderers]) {
         await inject(stage, when);
@@ -89,5 +96,78 @@ export const silentFaults: Scenario = {
     await injectAll("idle");
     await underLoad("silent-faults", stage, () => injectAll("under load"));
     findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+  },
+};
+
+/** Provokes alerts with a command on a host, and reverts it with another, also if they do not arrive. */
+async function provokeOn(
+  webhook: Webhook,
+  host: string,
+  [fault, repair]: [string, string],
+  ...alerts: string[]
+) {
+  const resolve = await webhook
+    .provoke(() => onHost(host, fault), ...alerts)
+    .finally(() => onHost(host, repair));
+  await resolve(async () => {});
+}
+
+/** Makes a peer lose an account, by rebuilding its state from blocks in which that has another name. */
+async function loseAccount({ testEnv }: ScenarioContext, peer: string, account: string): Promise<void> {
+  const { server, container, volumes } = await testEnv.service(peer);
+  const other = account.toLowerCase();
+  const restartAfter = async (script: string) => {
+    const data = `"$(${volumeDirectory(volumes[0]?.name ?? "")})"/ledgersData`;
+    await onHost(server, `docker stop ${container}; cd ${data}; ${script}; docker start ${container}`);
+    await testEnv.waitUntilHealthy();
+  };
+  const blocks = "chains/chains/mychannel/blockfile_000000";
+  await restartAfter(`LC_ALL=C sed -i s/${account}/${other}/g ${blocks}; rm -r stateLeveldb`);
+  await restartAfter(`LC_ALL=C sed -i s/${other}/${account}/g ${blocks}`);
+}
+
+export const silentMonitored: Scenario = {
+  name: "silent-monitored",
+  title:
+    "with monitoring, on an idle channel, the leader's disk is frozen, the peers reach no orderer, and a peer validates a transaction differently",
+  holds:
+    "load and a restart notify nobody; each fault raises the alert of its alarm, and the repair resolves it",
+  starts: "nothing",
+  testEnv: "small",
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    const { stack } = testEnv;
+    const [bar, account] = ["bar.org5.example.com", "LOST_ACCOUNT"];
+    const invoke = (...args: string[]) =>
+      stack.consortium("chaincode", "invoke", "mycc", ...args, "--org=Org1", "--endorsers=Org1");
+    await deploy(stage);
+    await invoke("init", account, "5");
+    await loseAccount(stage, bar, account);
+    await withMonitoring(stage, "s1", async (webhook) => {
+      await webhook.expectQuiet("a peer's restart under load", () =>
+        underLoad("silent-monitored", stage, async () => {
+          await stack.consortium("service", "restart", bar, "--yes");
+          await pause(30_000);
+        }),
+      );
+      const leader = await findOrdererLeader(testEnv);
+      const disk = `/mnt/${leader.split(".")[0]}`;
+      const unavailable = "channel-unavailable mychannel";
+      const freeze: [string, string] = [`fsfreeze --freeze ${disk}`, `fsfreeze --unfreeze ${disk}`];
+      await provokeOn(webhook, "s1", freeze, `disk-failing ${leader}`, unavailable);
+
+      const { address } = (await testEnv.plan()).servers.find(({ name }) => name === "s1") ?? {};
+      const rule = `OUTPUT --destination ${address} --match conntrack --ctdir ORIGINAL --jump DROP`;
+      const block: [string, string] = [`iptables --insert ${rule}`, `iptables --delete ${rule}`];
+      await provokeOn(webhook, "s2", block, `orderer-unreachable ${bar}`, unavailable);
+
+      const transfer = () => invoke("invoke", account, "B", "1");
+      const repair = await webhook.provoke(transfer, "ledger-fork peer0.org1.example.com");
+      findings.expectOutput((await stack.tryConsortium("status")).stdout, "MVCC_READ_CONFLICT at bar");
+      await repair(() =>
+        stack.consortium("recover", "node", bar, "--with-data", "--accept=data-loss", "--yes"),
+      );
+      findings.note(`to health: ${(await heal(commandsOf(testEnv))).join("; ")}`);
+    });
   },
 };

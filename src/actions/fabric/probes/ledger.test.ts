@@ -8,7 +8,7 @@ import { keyTexts, newPrivateKey } from "../../../../dev/providers/tls/keys.js";
 import type { ServiceHandle } from "../../../runtime/runtime.js";
 import { quorum } from "../../gates/testing.js";
 import type { GateMember } from "../../specs.js";
-import { describeReplay, queryPeer } from "./ledger.js";
+import { describeReplay, queryPeer, readValidations } from "./ledger.js";
 
 afterEach(() => {
   vi.useRealTimers();
@@ -97,3 +97,21 @@ test.each([
 ])("a starting peer $text", ({ log, readMiB, text }) =>
   expect(describeReplay(log, readMiB * 1024 ** 2)).toBe(text),
 );
+
+test("a peer's transactions are counted by channel and validation code, whatever the chaincode is called", () => {
+  const count = (chaincode: string, code: string, value: number) =>
+    `ledger_transaction_count{chaincode="${chaincode}",channel="one",transaction_type="ENDORSER_TRANSACTION",validation_code="${code}"} ${value}`;
+  const metrics = [
+    'ledger_block_processing_time_count{channel="one"} 6',
+    'ledger_blockchain_height{channel="one"} 70',
+    'ledger_blockstorage_commit_time_count{channel="one"} 7',
+    count("_lifecycle:syscc", "VALID", 3),
+    count("mycc:1.0", "VALID", 381),
+    count('x\\",channel=\\"two\\"}', "INVALID_CHAINCODE", 1),
+  ].join("\n");
+  expect(readValidations(`${metrics}\nprocess_start_time_seconds 1.79940818892e+09\n`)).toMatchObject({
+    process: 1799408188.92,
+    channels: { one: { height: 70, stored: 7, applied: 6, codes: { VALID: 384, INVALID_CHAINCODE: 1 } } },
+  });
+  expect(readValidations(metrics).channels).toEqual({});
+});

@@ -9,6 +9,7 @@ import {
 } from "../../../topology/fabric/health/quorums/ledgers.js";
 import { peerDataPath, progressFile } from "../../../topology/fabric/plan/peer-start.js";
 import type { ObservedTrust } from "../../../topology/plan/monitoring/trust.js";
+import type { ValidationCounters } from "../../../topology/plan/monitoring/validations.js";
 import { tlsCertificate } from "../../gates/client-port.js";
 import type { MemberResponse, QuorumProbe } from "../../gates/observe-members.js";
 import type { GateMember } from "../../specs.js";
@@ -51,7 +52,34 @@ export async function queryPeer(
   }
   return queryFabricNode(service, member, (metrics) => ({
     peersKnown: byLabel(metrics, "gossip_membership_total_peers_known", "channel"),
+    ...(member.quiet && { validations: readValidations(metrics) }),
   }));
+}
+
+/** Parses a peer's counters of validation codes, which also have labels for the chaincode and the transaction's type. */
+export function readValidations(metrics: string): ValidationCounters {
+  const stored = byLabel(metrics, "ledger_blockstorage_commit_time_count", "channel");
+  const applied = byLabel(metrics, "ledger_block_processing_time_count", "channel");
+  const channels = new Map(
+    Object.entries(readHeights(metrics)).map(([channel, height]) => {
+      const codes: Record<string, number> = {};
+      return [channel, { height, stored: stored[channel] ?? 0, applied: applied[channel] ?? 0, codes }];
+    }),
+  );
+  // A client chooses the chaincode's name, so the labels are matched from the end.
+  const counts =
+    /^ledger_transaction_count\{.*,channel="([^"]+)",transaction_type="\w+",validation_code="(\w+)"\} (\S+)$/gm;
+  for (const [, channel = "", code = "", count] of metrics.matchAll(counts)) {
+    const { codes } = channels.get(channel) ?? {};
+    if (codes) codes[code] = (codes[code] ?? 0) + Number(count);
+  }
+  const [, started] = /^process_start_time_seconds (\S+)/m.exec(metrics) ?? [];
+  // Without it, a restart would look like a difference.
+  return {
+    process: Number(started ?? 0),
+    atMs: Date.now(),
+    channels: started === undefined ? {} : Object.fromEntries(channels),
+  };
 }
 
 /** Returns the progress of a peer that fetches blocks before it serves clients. Empty for any other peer. */

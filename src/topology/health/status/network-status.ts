@@ -7,6 +7,16 @@ import type { StatusFinding } from "./report.js";
 /** The observed state of the quorums only. */
 export type ObservedQuorums = Pick<Observation, "quorums" | "heights">;
 
+/** Parts of PromQL expressions. */
+export interface MetricSelectors {
+  /** Selects the stack's metrics. */
+  readonly own: string;
+  /** Selects those of the evaluating exporter. */
+  readonly health: string;
+  /** A clause that drops the services under maintenance. */
+  readonly unlessPlanned: string;
+}
+
 /** The health rules and status output of one network type. All functions are pure. */
 export interface NetworkStatusRules {
   /** Quorum types that are evaluated as a whole. For these, one member being down is not necessarily `bad`. */
@@ -19,15 +29,10 @@ export interface NetworkStatusRules {
   lines(parts: Readonly<Record<string, unknown>>): readonly string[];
   /** Returns the network's findings. @param alreadyReported the services that already have a `bad` finding */
   findings(plan: Plan, observed: Observation, alreadyReported: ReadonlySet<string>): readonly StatusFinding[];
-  /**
-   * Returns the rules and panels for the metrics of the network's own software.
-   * @param own the PromQL selector of the stack
-   * @param unlessPlanned a PromQL clause that drops the services under maintenance
-   */
+  /** Returns the rules and panels that only this network type has. */
   monitoring?(
     networks: Networks,
-    own: string,
-    unlessPlanned: string,
+    selectors: MetricSelectors,
   ): { readonly alerts: readonly AlertRule[]; readonly panels: readonly Panel[] } | undefined;
   /** Reports lagging ledgers. On a network under load, a second probe may show that the ledgers have caught up. */
   behind?(plan: Plan, observed: ObservedQuorums): readonly StatusFinding[];

@@ -85,6 +85,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
   const tolerance = `consortium_quorum_tolerance${health}`;
   const height = `consortium_ledger_height${health}`;
   const unknown = `consortium_quorum_unknown${health} == 1`;
+  const diskFailing = `consortium_service_disk_failing${health} == 1`;
   const expiry = `consortium_certificate_expiry_timestamp_seconds${health}`;
   const lagging = `(${height} < on (stack, ledger) group_left max by (stack, ledger) (${height} offset 1m))`;
   // A node that is catching up has yet to reach the block with the change.
@@ -153,7 +154,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       "warning",
       "1m",
       "{{ $labels.service }} on {{ $labels.server }} is down or not ready",
-      `consortium_service_up${health} == 0 ${unlessPlanned}`,
+      `consortium_service_up${health} == 0 unless on (stack, service) ${diskFailing} ${unlessPlanned}`,
     ),
     // Under load the heights always differ, so a node is compared with the highest height of a minute ago.
     rule(
@@ -197,6 +198,13 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
             "20s",
             "the disk of {{ $labels.disk }} on {{ $labels.server }} is read-only",
             `consortium_disk_read_only${health} == 1`,
+          ),
+          rule(
+            "disk-failing",
+            "critical",
+            "20s",
+            "the disk of {{ $labels.service }} on {{ $labels.server }} accepts no writes",
+            diskFailing,
           ),
           rule(
             "node-memory",
@@ -246,7 +254,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
         ]
       : []),
     ...networkStatusRules.flatMap(
-      (kind) => kind.monitoring?.(subject.networks, own, unlessPlanned)?.alerts ?? [],
+      (kind) => kind.monitoring?.(subject.networks, { own, health, unlessPlanned })?.alerts ?? [],
     ),
     rule(
       "monitoring-down",
@@ -311,7 +319,7 @@ function panelsOf(subject: AlertSubject): Panel[] {
     },
     { title: "Block height", expr: `consortium_ledger_height${health}`, legend: "{{ledger}} {{service}}" },
     ...networkStatusRules.flatMap(
-      (kind) => kind.monitoring?.(subject.networks, own, unlessPlanned)?.panels ?? [],
+      (kind) => kind.monitoring?.(subject.networks, { own, health, unlessPlanned })?.panels ?? [],
     ),
     { ...share, title: "Disk usage", expr: disk, legend: diskName.map((label) => `{{${label}}}`).join(" ") },
     ...(subject.namespace

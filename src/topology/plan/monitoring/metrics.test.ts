@@ -47,6 +47,7 @@ function metricsOf(
     kinds,
     certificates: [],
     trust: {},
+    disagreements: [],
     startedMs: 0,
     nowMs,
   });
@@ -123,7 +124,15 @@ test.each([
   const member = { serves: true, heights: {}, consents };
   const reports = new Map([["a", { services: { a: { passes: true, member } }, signals: {} }]]);
   expect(
-    networkMetrics(network, { reports, kinds, certificates: [], trust: {}, startedMs: 0, nowMs }),
+    networkMetrics(network, {
+      reports,
+      kinds,
+      certificates: [],
+      trust: {},
+      disagreements: [],
+      startedMs: 0,
+      nowMs,
+    }),
   ).toMatch(/^consortium_quorum_tolerance\{quorum="orderers"\} -1$/m);
 });
 
@@ -162,12 +171,28 @@ test.each([
   // As for peers, every reported ledger counts.
   const kinds = new Map([["etcdraft", { rules: { ...raftRules, receivesBlocks: () => true }, silent }]]);
   expect(
-    networkMetrics(network, { reports, kinds, certificates: [], trust: {}, startedMs: 0, nowMs }),
+    networkMetrics(network, {
+      reports,
+      kinds,
+      certificates: [],
+      trust: {},
+      disagreements: [],
+      startedMs: 0,
+      nowMs,
+    }),
   ).toMatch(expected);
 });
 
 test("a quorum is unknown if its exporters do not report, but not if they report its members as down", () => {
-  const readings = { reports: new Map(), kinds, certificates: [], trust: {}, startedMs: 0, nowMs };
+  const readings = {
+    reports: new Map(),
+    kinds,
+    certificates: [],
+    trust: {},
+    disagreements: [],
+    startedMs: 0,
+    nowMs,
+  };
   expect(networkMetrics(network, readings)).toContain('consortium_quorum_unknown{quorum="orderers"} 1');
   expect(metricsOf("")).toContain('consortium_quorum_unknown{quorum="orderers"} 0');
 });

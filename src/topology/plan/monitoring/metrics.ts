@@ -1,6 +1,6 @@
 /** Evaluates the exporters' reports with the quorum rules of `status`, and renders the result for Prometheus. */
 
-import { availabilityOf, type ChannelObservation } from "../../health/availability/evaluate.js";
+import { availabilityOf, type ChannelObservation, nodesCutOff } from "../../health/availability/evaluate.js";
 import { isBroken, isUnconfirmed, isUp } from "../../health/quorum/health.js";
 import { unmetQuorumConditions } from "../../health/quorum/in-sync.js";
 import type { Health, MemberProbeResult, Quorum, QuorumRules } from "../../health/quorum/rules.js";
@@ -9,12 +9,15 @@ import { maintenanceMs, signalName } from "./signals.js";
 import type { EnforcedTrust, TrustByLedger } from "./trust.js";
 import { compareTrust } from "./trust.js";
 import type { ExporterReport, MonitoredCertificate, MonitoredNetwork, ServiceLabels } from "./types.js";
+import type { Disagreement } from "./validations.js";
 
 /** The metrics of the evaluating exporter, with their help texts. Each has the prefix `consortium_`. */
 const help = {
   server_up: "Whether the server's exporter responds",
   disk_read_only: "Whether a data disk accepts no writes",
   service_up: "Whether the service responds, and takes part in its quorum",
+  service_disk_failing: "Whether a write to the disk of the quorum member fails or hangs",
+  service_cut_off: "Set if the node does not reach the ordering service of the channel, although that works",
   service_maintenance: "Whether a command has announced that it stops the service",
   ledger_height: "Block height",
   channel_unavailable: "Whether applications cannot commit in the channel or chain",
@@ -24,6 +27,7 @@ const help = {
   quorum_unplanned_faults: "Members that are down or out of sync without an announcement",
   quorum_planned_outage: "Whether a command has stopped the quorum on purpose",
   ledger_revocations_missing: "Revoked certificates that the node's ledger accepts",
+  ledger_validation_differs: "Set if the node and the other one have validated a transaction differently",
   ledger_trust_returned: "CAs and members that the stack has removed, and that the node's ledger has",
   certificate_expiry_timestamp_seconds: "When the certificate expires",
   certificate_warning_timestamp_seconds: "When the certificate should have been renewed",
@@ -44,6 +48,7 @@ export interface Readings {
   readonly kinds: ReadonlyMap<string, { readonly rules: QuorumRules; readonly silent: object }>;
   readonly certificates: readonly MonitoredCertificate[];
   readonly trust: TrustByLedger<EnforcedTrust>;
+  readonly disagreements: readonly Disagreement[];
   readonly startedMs: number;
   readonly nowMs: number;
 }
@@ -101,6 +106,8 @@ export function networkMetrics(
     const names = quorum.members.map(({ name }) => name);
     const down = names.filter((name) => isBroken(quorum, name, health));
     for (const name of down) broken.add(name);
+    for (const [name, { writeFailure }] of Object.entries(health.members))
+      samples.push(["service_disk_failing", { ...services.get(name)?.labels }, writeFailure !== undefined]);
     for (const [name, ledger, height] of heightsIn(quorum, health))
       samples.push(["ledger_height", { ...services.get(name)?.labels, ledger }, height]);
     const tolerance = kind.rules.tolerance?.(quorum, health);
@@ -137,6 +144,7 @@ export function networkMetrics(
       );
   for (const [name, { labels, report }] of services)
     samples.push(...trustSamples(labels, readings.trust, report?.services[name]?.trust));
+  for (const pair of readings.disagreements) samples.push(["ledger_validation_differs", pair, true]);
   samples.push(...certificates.flatMap(certificateSamples), backupSample(readings));
   return exposition(samples);
 }
@@ -156,8 +164,10 @@ function channelSamples(
   );
   return channels.flatMap((channel): Sample[] => {
     let state = "unknown";
+    let isolated: readonly string[] = [];
     try {
       state = availabilityOf(channel, { quorums, faults, cutOff }).state;
+      isolated = nodesCutOff(channel, { quorums, cutOff }).filter((name) => !faults.has(name));
     } catch {
       // A malformed report leaves the state unknown.
     }
@@ -165,6 +175,7 @@ function channelSamples(
     return [
       ["channel_unavailable", labels, state === "unavailable"],
       ["channel_unknown", labels, state === "unknown"],
+      ...isolated.map((service): Sample => ["service_cut_off", { service, channel: channel.name }, true]),
     ];
   });
 }

@@ -76,3 +76,25 @@ test("on a cluster, the pods stay the same, and only the exporter may reach an o
     from: [{ podSelector: { matchLabels: { "consortium.role": "exporter" } } }],
   });
 });
+
+test("an exporter tests the disk of each member, and can write only to an empty directory on it", () => {
+  const stack = referenceStack();
+  const orderers = { ...stack.fabric.ordering.orderers, orderer0: { server: "o1", dataDirectory: "/mnt/a" } };
+  const fabric = { ...stack.fabric, ordering: { ...stack.fabric.ordering, tls: true, orderers } };
+  const { services } = planOf({
+    fabric,
+    monitoring: { server: "p1", alertmanagerConfig },
+  } as Partial<StackInput>);
+  const [own, other] = ["exporter-o1", "exporter-o2"].map((name) =>
+    services.find((one) => one.name === name),
+  );
+  const disksOf = (exporter: typeof own) =>
+    (JSON.parse(Object(exporter?.files[1]?.source).text) as ExporterConfig).services.flatMap(
+      ({ member }) => member?.disks ?? [],
+    );
+  expect([disksOf(own), disksOf(other)]).toEqual([["/mnt/a"], ["data-root"]]);
+  expect(own?.volumes).toEqual([]);
+  expect(own?.binds?.filter(({ access }) => access === "write")).toEqual([
+    { from: "/mnt/a/.consortium-disk", path: "/disks/0", access: "write" },
+  ]);
+});

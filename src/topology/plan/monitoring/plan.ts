@@ -52,6 +52,9 @@ const directory = "/etc/consortium";
 /** The name of the only exporter on a cluster, and of its pod. */
 const exporterPod = "exporter";
 
+/** The name of the disk with the volumes that have no directory of their own. */
+const dataRoot = "data-root";
+
 /** The networks' part of the plan. */
 interface Monitored {
   readonly services: readonly PlannedService[];
@@ -193,7 +196,7 @@ function planExporter(
     // Docker mounts /etc/hostname from its data-root.
     ...(onServers && {
       disks: {
-        "data-root": "/etc/hostname",
+        [dataRoot]: "/etc/hostname",
         ...Object.fromEntries(directories.map(({ name, path }) => [name, path])),
       },
     }),
@@ -227,19 +230,25 @@ function planExporter(
     files: [...new Map(files.map((file) => [file.path, file])).values()],
     ports: [{ ...placement.sharedPort("metrics", server, port), ...callers }],
     ...(onServers && {
-      binds: [{ from: storedPaths(stack).signals, path: signalsDirectory }, ...directories].map(
-        ({ from, path }) => ({ from, path, access: "read" }),
-      ),
+      // A write to a frozen disk holds one of Node.js's threads, of which it has four by default.
+      env: { UV_THREADPOOL_SIZE: String(5 + directories.length) },
+      binds: [
+        { from: storedPaths(stack).signals, path: signalsDirectory, access: "read" },
+        ...directories.map(({ from, path }) => ({ from, path, access: "write" }) as const),
+      ],
     }),
     ready: [{ kind: "tcp", host: placement.addressOf(server), port }],
   };
 }
 
+const diskOf = ({ directory }: PlannedService["volumes"][number]) =>
+  directory ? dirname(directory) : dataRoot;
+
 /** Returns an empty directory on each disk with data outside Docker's data-root. Its mount shows the disk's state, and no data. */
 function dataDirectoriesOn(server: string, services: readonly PlannedService[]) {
   const volumes = services.filter((one) => one.server === server).flatMap((one) => one.volumes);
-  const parents = new Set(volumes.flatMap(({ directory }) => (directory ? dirname(directory) : [])));
-  return [...parents]
+  return [...new Set(volumes.map(diskOf))]
+    .filter((name) => name !== dataRoot)
     .sort()
     .map((name, index) => ({ name, from: `${name}/${diskProbeDirectory}`, path: `/disks/${index}` }));
 }
@@ -323,6 +332,7 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
     ...(operations && { operations: at(operations) }),
     ...(tls && { client: tls.paths }),
     ...(requests && { trustRequests: requests.path }),
+    ...(onServers && { disks: [...new Set(service.volumes.map(diskOf))] }),
   };
   const guarded =
     traitsOf(role).operationsTls && !onServers ? operations && operationsFiles(operations) : undefined;

@@ -2,6 +2,7 @@ import type { MemberProbeResult, Quorum } from "../../health/quorum/rules.js";
 import type { Channel } from "../model/channel.js";
 import type { ReadyCheck } from "../model/service.js";
 import type { ObservedTrust, TrustByLedger } from "./trust.js";
+import type { ValidationCounters } from "./validations.js";
 
 /** The monitoring part of a plan. */
 export interface PlannedMonitoring {
@@ -34,7 +35,7 @@ export interface ExporterConfig {
   /** The directory of the files that commands write for monitoring. */
   readonly signals: string;
   readonly services: readonly ProbedService[];
-  /** For each data disk, by its name, a mount point in the container whose source is on that disk. */
+  /** For each data disk, by its name, a writable mount point in the container whose source is on that disk. */
   readonly disks?: Readonly<Record<string, string>>;
   /** Set in the one exporter that evaluates the whole network. */
   readonly network?: MonitoredNetwork;
@@ -57,6 +58,8 @@ export interface ProbedService {
     readonly client?: TlsFiles;
     /** The path of a JSON file with a signed request for each ledger, in base64. */
     readonly trustRequests?: string;
+    /** The names of the {@link ExporterConfig.disks} with its volumes. */
+    readonly disks?: readonly string[];
   };
   /** The `address:port` of which the service must reach one, by channel. On a cluster, the exporter's paths are not its own. */
   readonly upstream?: Readonly<Record<string, readonly string[]>>;
@@ -101,7 +104,9 @@ export interface ExporterReport {
       string,
       {
         readonly passes: boolean;
-        readonly member?: Omit<MemberProbeResult, "container">;
+        readonly member?: Omit<MemberProbeResult, "container"> & {
+          readonly validations?: ValidationCounters;
+        };
         readonly trust?: TrustByLedger<ObservedTrust>;
         /** The channels whose ordering service its server does not reach. */
         readonly cutOff?: readonly string[];

@@ -14,6 +14,7 @@ import {
   remainingMembers,
   type UnmetCondition,
 } from "../../../health/quorum/rules.js";
+import type { ValidationCounters } from "../../../plan/monitoring/validations.js";
 
 /** The result of one probe of an orderer or peer: whether it accepts connections, and its heights by channel. */
 export interface LedgerResponse extends MemberProbeResult {
@@ -31,6 +32,8 @@ export interface OrdererResponse extends LedgerResponse {
 export interface PeerResponse extends LedgerResponse {
   /** The number of other peers discovered through gossip, by channel. */
   readonly peersKnown?: Readonly<Record<string, number>>;
+  /** Only an exporter reads them. */
+  readonly validations?: ValidationCounters;
   /** The peer's existing chaincode containers. Planned containers are created only after the peers are updated. */
   readonly chaincodes?: readonly { readonly packageId: string; readonly ready: boolean }[];
 }

@@ -6,7 +6,11 @@ import { isUp } from "../../../health/quorum/health.js";
 import { heightsOf, laggingLedgers } from "../../../health/quorum/heights.js";
 import type { Health } from "../../../health/quorum/rules.js";
 import type { Alarms } from "../../../health/status/alarms.js";
-import type { NetworkStatusRules, ObservedQuorums } from "../../../health/status/network-status.js";
+import type {
+  MetricSelectors,
+  NetworkStatusRules,
+  ObservedQuorums,
+} from "../../../health/status/network-status.js";
 import type { Observation, ObservedQuorum } from "../../../health/status/observed.js";
 import type { StatusFinding } from "../../../health/status/report.js";
 import type { Plan } from "../../../plan/model/plan.js";
@@ -148,7 +152,7 @@ export const fabricStatus: NetworkStatusRules = {
     ];
   },
   alarms: fabricAlarms,
-  monitoring: ({ fabric }, own, unlessPlanned) => fabric && fabricMonitoring(own, unlessPlanned),
+  monitoring: ({ fabric }, selectors) => fabric && fabricMonitoring(selectors),
   behind: ledgersBehind,
 };
 
@@ -206,13 +210,28 @@ export function migrationFindings(
   return [{ level: "bad", subject, message }];
 }
 
-/** Returns the rules and panels for Fabric's own metrics (Fabric documentation, Metrics Reference). */
-function fabricMonitoring(own: string, unlessPlanned: string) {
+/** Returns the rules and panels for peers. The metrics without a prefix are Fabric's own (Fabric documentation, Metrics Reference). */
+function fabricMonitoring({ own, health, unlessPlanned }: MetricSelectors) {
   // A counter appears with its first increment, which `increase` misses. So does every counter of a new target.
   const failures = (metric: string) =>
     `increase(${metric}${own}[2m]) > 0 or (${metric}${own} unless ${metric}${own} offset 2m) and on (stack, service) up${own} offset 2m == 1`;
   const failed = ["chaincode_launch_failures", "chaincode_execute_timeouts"].map(failures).join(" or ");
   const alerts: AlertRule[] = [
+    {
+      alarm: "ledger-fork",
+      expr: `consortium_ledger_validation_differs${health} == 1`,
+      for: "0s",
+      severity: "critical",
+      summary:
+        "{{ $labels.service }} and {{ $labels.other }} have validated a transaction of {{ $labels.ledger }} differently; npx consortium status names it",
+    },
+    {
+      alarm: "orderer-unreachable",
+      expr: `consortium_service_cut_off${health} == 1 ${unlessPlanned}`,
+      for: "1m",
+      severity: "warning",
+      summary: "{{ $labels.service }} reaches no orderer of {{ $labels.channel }}",
+    },
     {
       alarm: "chaincode-failures",
       expr: `count by (stack, service, chaincode) (${failed}) ${unlessPlanned}`,
