@@ -35,8 +35,9 @@ import { neverRegistering } from "../source.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { requireRevoked, userOf } from "./invariants.js";
-import type { OperatedStack, StackCommands } from "./overlap.js";
-import { heal, runOverlapping } from "./overlap.js";
+import { heal, type OperatedStack, runOverlapping } from "./overlap.js";
+import type { StackCommands } from "./overlap-commands.js";
+import { clusterDisks, damagedBlock, type FindMachine, serverDisks, silentFaults } from "./silent-faults.js";
 
 const cli = (args: string) => `npx consortium ${args}`;
 const applied = (args: string) => [cli(args), "pulumi up"];
@@ -54,6 +55,7 @@ function dockerFaults(
   const fault = (script: (container: string) => string) => async (member: string) => {
     const { server, container } = await find(member);
     await onHost(server, `${script(container)} || true`);
+    return undefined;
   };
   return {
     stop: fault((container) => `docker kill ${container}`),
@@ -68,7 +70,10 @@ function dockerFaults(
 
 function podFaults({ stack }: TestEnvironment): OperatedStack["faults"] {
   const fault = (line: (name: string) => string) => (member: string) =>
-    kubectlInNamespace(line(objectName(member))).catch(() => {});
+    kubectlInNamespace(line(objectName(member))).then(
+      () => undefined,
+      () => undefined,
+    );
   return {
     stop: fault((name) => `scale statefulset/${name} --replicas=0`),
     "remove workload": fault((name) => `delete statefulset/${name}`),
@@ -86,7 +91,7 @@ const described = {
   title:
     "faults and a second operation arrive inside restarts, rebuilds, rotations and other operations, under load",
   holds:
-    "the recommended commands heal the network without a loop; no transaction or private data is lost; revoked keys stay revoked",
+    "the recommended commands heal the network without a loop; no transaction or private data is lost; revoked keys stay revoked; after 30 s of a fault, status says available only if transactions commit; every complete backup passes its rehearsal",
   starts: "nothing",
 } as const;
 
@@ -128,6 +133,9 @@ const privateWorkload = {
   clients: ["Org1", "Org5"],
 };
 
+/** With one peer per organisation, no combination deletes the last copy of its private data. */
+const sparedPeer = "bar.org5.example.com";
+
 const revokeEve = "certs revoke Eve@org5.example.com";
 
 /** The applications pause meanwhile, so that the snapshot has everything that was acknowledged. */
@@ -149,6 +157,9 @@ function overlapping(on: EnvironmentName): Scenario {
     testEnv: on,
     async run(stage) {
       const { testEnv, findings } = stage;
+      const findMachine = testEnv.onCluster
+        ? await clusterDisks(testEnv)
+        : await serverDisks(testEnv, (await testEnv.service(sparedPeer)).server);
       await testEnv.configurePermanently((config) => {
         organizationOf(config, "Org5").users = ["User1", "Eve"];
         withMycc({ collections: [collection] })(config);
@@ -159,10 +170,7 @@ function overlapping(on: EnvironmentName): Scenario {
       const loadTarget = () => new FabricTarget(() => testEnv.operations(), privateWorkload);
       await withBackups(stage, async () => {
         await underLoad(name, { findings, testEnv: { loadTarget } }, async (load) =>
-          runOverlapping(await operatedFabric(testEnv, load), stage, async () => {
-            await load.waitForCommits(5, 180);
-            await requireKeysRevoked();
-          }),
+          runOverlapping(await operatedFabric(testEnv, load, findMachine), stage, load, requireKeysRevoked),
         );
       });
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
@@ -170,20 +178,25 @@ function overlapping(on: EnvironmentName): Scenario {
   };
 }
 
-async function operatedFabric(testEnv: TestEnvironment, load: Load): Promise<OperatedStack> {
+async function operatedFabric(
+  testEnv: TestEnvironment,
+  load: Load,
+  findMachine: FindMachine,
+): Promise<OperatedStack> {
   const { onCluster, stack } = testEnv;
   const members = (await testEnv.plan()).quorums
     .filter((one) => one.members.length > 1)
     .flatMap((one) => one.members);
   const find = async (member: string) =>
     members.find((one) => one.name === member) ?? testEnv.service(member);
-  const spared = await find("bar.org5.example.com");
+  const spared = await find(sparedPeer);
   let deployed: string | undefined;
   return {
     ...commandsOf(testEnv),
-    // With one peer per organisation, no combination deletes the last copy of its private data.
     members: members.filter((one) => one !== spared).map((one) => one.name),
     faults: onCluster ? podFaults(testEnv) : dockerFaults(find),
+    silentFaults: silentFaults(findMachine, "mychannel", collection.name),
+    latentFault: damagedBlock,
     conditions: onCluster ? {} : serverConditions(testEnv, spared.server),
     edits: {
       "revoke and return to a snapshot": () => load.interrupt(() => revokeAndReturnToSnapshot(testEnv)),
@@ -279,9 +292,7 @@ const onLedgers: Scenario = {
         "--accept=pending-changes",
         "--yes",
       );
-      await underLoad("overlap-ledgers", stage, (load) =>
-        runOverlapping(operated, stage, () => load.waitForCommits(5, 180)),
-      );
+      await underLoad("overlap-ledgers", stage, (load) => runOverlapping(operated, stage, load));
       await testEnv.up();
     });
     findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
@@ -326,10 +337,7 @@ const onFisco: Scenario = {
     await testEnv.up();
     await withBackups(stage, async () => {
       await underLoad("overlap-fisco", stage, (load) =>
-        runOverlapping(operated, stage, async () => {
-          await load.waitForCommits(5, 180);
-          await requireDeclaredChain(testEnv);
-        }),
+        runOverlapping(operated, stage, load, () => requireDeclaredChain(testEnv)),
       );
     });
     await testEnv.stack.consortium("drift");
@@ -359,10 +367,7 @@ const withPartners: Scenario = {
     await requireKeysRevoked();
     const testEnv = { loadTarget: () => new FabricTarget(operations) };
     await underLoad("overlap-partners", { testEnv, findings }, (load) =>
-      runOverlapping(operated, stage, async () => {
-        await load.waitForCommits(5, 180);
-        await requireKeysRevoked();
-      }),
+      runOverlapping(operated, stage, load, requireKeysRevoked),
     );
     await expectNoChanges([bank, insurer], findings);
     for (const owner of [insurer, bank]) await owner.destroy();

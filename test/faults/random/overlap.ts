@@ -3,37 +3,40 @@
  * only the commands in the JSON of `status` and of failed commands.
  */
 
-import { parseJsonFields } from "../../../src/actions/records/lease-scripts.js";
-import type { StatusReport } from "../../../src/topology/health/status/report.js";
-import type { LabStack } from "../../e2e/support/stack.js";
-import type { InterruptedRun, InterruptOptions } from "../interrupt.js";
-import { interruptProcess } from "../interrupt.js";
+import { setTimeout as sleep } from "node:timers/promises";
+import { messageOf } from "../../../src/runtime/ssh/errors.js";
+import type { Load } from "../../support/load/load.js";
+import type { InterruptedRun } from "../interrupt.js";
 import type { ScenarioContext } from "../scenario.js";
-import { pickRandom, shuffle } from "../seeded-random.js";
+import { pickRandom, type Random, shuffle } from "../seeded-random.js";
+import { type Execution, execute, type StackCommands } from "./overlap-commands.js";
+import { expectTrueAvailability, rehearseBackups } from "./overlap-invariants.js";
 
-/** A stack, as its operator sees it. Command lines start with `npx consortium` or `pulumi`. */
-export interface OperatedStack {
-  readonly log: string;
-  spawn(
-    program: "consortium" | "pulumi",
-    args: readonly string[],
-  ): Promise<ReturnType<LabStack["spawnPulumi"]>>;
+type Repair = () => Promise<unknown>;
+
+/** @returns its repair, unless that is left to the operator's commands. @throws Error if it cannot hit this member now */
+export type Fault = (member: string) => Promise<Repair | undefined>;
+
+/** What can happen to a stack. */
+export interface OperatedStack extends StackCommands {
   /** The members that faults may hit. */
   readonly members: readonly string[];
-  readonly faults: Readonly<Record<string, (member: string) => Promise<unknown>>>;
+  readonly faults: Readonly<Record<string, Fault>>;
+  /** The faults that every run of 20 steps meets. */
+  readonly silentFaults?: Readonly<Record<string, Fault>>;
+  /** A fault that may outlast the healing unnoticed, so a backup follows it. */
+  readonly latentFault?: string;
   /** Each operation is a list of commands, and the last one is overlapped. `MEMBER` stands for a random member, and `ROUND` for the round's number. */
   readonly operations: readonly (readonly string[])[];
   /** Named edits of the stack file, which an operation can list before its last command. */
   readonly edits?: Readonly<Record<string, (round: number) => Promise<unknown>>>;
   /** Faults that last from an operation's last command until the healing. Each returns its repair. */
-  readonly conditions?: Readonly<Record<string, () => Promise<() => Promise<unknown>>>>;
+  readonly conditions?: Readonly<Record<string, () => Promise<Repair>>>;
   /** Runs before the healing, e.g. to revert an edit that cannot be deployed. */
   beforeHealing?(): Promise<unknown>;
-  /** Lets other owners do what an update's output waits for. @returns whether they did anything */
-  answer?(output: string): Promise<boolean>;
 }
 
-export type StackCommands = Pick<OperatedStack, "log" | "spawn" | "answer">;
+const createBackup = "npx consortium backup create";
 
 const secondOperations = [
   "npx consortium service restart MEMBER",
@@ -46,32 +49,11 @@ const secondOperations = [
 /** An operator interrupts a command that has waited this long for a member that is down. */
 const timeoutSeconds = 30;
 
-/** Runs a command line without prompts. @returns also the commands that its JSON recommends */
-async function execute(stack: StackCommands, line: string, interruption?: InterruptOptions) {
-  const [program, ...args] = line.replace(/^npx | --stack \S+|'/g, "").split(" ");
-  const options =
-    program === "pulumi"
-      ? ["--yes", "--skip-preview", "--non-interactive", "--suppress-outputs"]
-      : args[0] === "status"
-        ? ["--json"]
-        : ["--json", "--yes"];
-  const child = await stack.spawn(program === "pulumi" ? program : "consortium", [...args, ...options]);
-  let stdout = "";
-  child.stdout.on("data", (chunk) => {
-    stdout += chunk;
-  });
-  const run = await interruptProcess(
-    child,
-    interruption ?? { when: () => false, delayMs: 0, how: "kill" },
-    stack.log,
-  );
-  const report = parseJsonFields(stdout) as Partial<StatusReport>;
-  // Pulumi's own error has no JSON. docs/guides/recovery.md gives this remedy.
-  const next = run.text.includes("is currently locked")
-    ? ["npx consortium recover update"]
-    : (report.next ?? []);
-  return { ...run, report, next };
-}
+/** How long a fault lasts before `status` must know of it. */
+const noticeMs = 30_000;
+
+/** How long a fault lasts at most before that is checked, because a command may wait for a frozen disk. */
+const commandsMs = 90_000;
 
 /** Follows the recommendations until the network is healthy and up to date. @returns the commands. @throws Error */
 export async function heal(stack: StackCommands): Promise<string[]> {
@@ -110,11 +92,85 @@ export async function heal(stack: StackCommands): Promise<string[]> {
 
 const inTurn = <T>(list: readonly T[], round: number) => list[round % list.length] as T;
 
+/** The rounds of a run of 20 steps. */
+const firstRounds = 5;
+
+/** Shuffles both lists into one, with all of `early` in the first rounds. */
+export function shuffleWithEarly<T>(chance: Random, early: readonly T[], others: readonly T[]): T[] {
+  const all = [...early, ...shuffle(chance, others)];
+  return [...shuffle(chance, all.slice(0, firstRounds)), ...all.slice(firstRounds)];
+}
+
+/** The random choices of one round. */
+interface Round {
+  readonly operation: string;
+  readonly fault: Fault;
+  /** The fault hits the first of them that it can. */
+  readonly members: readonly string[];
+  /** The number of the operation's progress line at which the fault arrives. */
+  readonly at: number;
+  readonly isKilled: boolean;
+  readonly second: string;
+}
+
+async function injectFirst({ fault, members }: Round): Promise<{ member: string; repair?: Repair }> {
+  const failures: string[] = [];
+  for (const member of members)
+    try {
+      const repair = await fault(member);
+      return { member, ...(repair && { repair }) };
+    } catch (error) {
+      failures.push(`${member}: ${messageOf(error)}`);
+    }
+  throw new Error(`the fault can hit no member:\n${failures.join("\n")}`);
+}
+
+const isStuck = (line: string) => Number(/waiting.*after (\d+) s/.exec(line)?.[1]) >= timeoutSeconds;
+const progressLine =
+  /^phase |: restarting|: saved in|stopped after|(Container|PodRevision) \S+ (created|deleted|updated)/;
+
+/** Runs an operation with a fault and a second operation inside it, and calls `check` before the fault ends. */
+async function overlap(
+  stack: StackCommands,
+  round: Round,
+  check: (commands: "ended" | "running") => Promise<string>,
+) {
+  const reached = Promise.withResolvers<string>();
+  let count = 0;
+  const when = (line: string) => {
+    if (count >= round.at) return isStuck(line);
+    if (!progressLine.test(line) || ++count < round.at) return false;
+    reached.resolve(line.trim().slice(0, 90));
+    return round.isKilled;
+  };
+  const first = execute(stack, round.operation, { when, delayMs: 1500, how: "kill" });
+  const moment = await Promise.race([reached.promise, first.then(() => "its end")]);
+  const { member, repair } = await injectFirst(round);
+  const second = execute(stack, round.second, { when: isStuck, delayMs: 0, how: "ctrl-c" });
+  const runs: Promise<[Execution, Execution]> = Promise.all([first, second]);
+  const commands = Promise.race([
+    runs.then(() => "ended" as const),
+    sleep(commandsMs, "running" as const, { ref: false }),
+  ]);
+  const reported = await Promise.all([commands, sleep(noticeMs)])
+    .then(([state]) => check(state))
+    .finally(repair);
+  return { runs: await runs, member, moment, reported };
+}
+
+const outcomeOf = (run: InterruptedRun) => (run.at === undefined ? `exit status ${run.code}` : "interrupted");
+
+async function runToSuccess(stack: StackCommands, line: string): Promise<void> {
+  const { code, text } = await execute(stack, line);
+  if (code !== 0) throw new Error(`${line} failed on a healthy network:\n${text.slice(-2000)}`);
+}
+
 /** Runs rounds of four steps: an operation, a fault inside it, a second operation inside it, and the healing. */
 export async function runOverlapping(
   stack: OperatedStack,
-  { chance, findings, seed, steps = 16 }: ScenarioContext,
-  afterRound: () => Promise<void>,
+  { chance, findings, seed, steps = 4 * firstRounds }: ScenarioContext,
+  load: Load,
+  afterRound?: () => Promise<unknown>,
 ): Promise<void> {
   const rows: string[][] = [];
   const note = (step: string, outcome: string) => {
@@ -122,58 +178,45 @@ export async function runOverlapping(
     findings.logProgress(rows.at(-1)?.join(" | ") ?? "");
   };
   // Each occurs once before any occurs again.
-  const operations = shuffle(chance, stack.operations);
-  const faults = shuffle(chance, Object.entries(stack.faults));
+  const backups = stack.operations.filter((lines) => lines.includes(createBackup));
+  const others = stack.operations.filter((lines) => !backups.includes(lines));
+  const operations = shuffleWithEarly(chance, backups, others);
+  const faults = shuffleWithEarly(
+    chance,
+    Object.entries(stack.silentFaults ?? {}),
+    Object.entries(stack.faults),
+  );
   const conditions = shuffle(chance, [...Object.entries(stack.conditions ?? {}), undefined, undefined]);
-  for (let round = 0; rows.length < steps; round++) {
+  for (let number = 0; rows.length < steps; number++) {
     const withMember = (line: string) =>
-      line.replace("MEMBER", pickRandom(chance, stack.members)).replace("ROUND", String(round));
-    const lines = inTurn(operations, round).map(withMember);
-    const second = withMember(pickRandom(chance, secondOperations));
-    const [fault, inject] = inTurn(faults, round);
-    const member = pickRandom(chance, stack.members);
-    const at = 1 + Math.floor(chance() * 3);
-    const isKilled = chance() < 0.6;
-    for (const line of lines.slice(0, -1)) {
-      const edit = stack.edits?.[line];
-      if (edit) {
-        await edit(round);
-        continue;
-      }
-      const { code, text } = await execute(stack, line);
-      if (code !== 0) throw new Error(`${line} failed on a healthy network:\n${text.slice(-2000)}`);
-    }
-    const [condition, begin] = inTurn(conditions, round) ?? [];
-    const repair = await begin?.();
-    const isStuck = (line: string) => Number(/waiting.*after (\d+) s/.exec(line)?.[1]) >= timeoutSeconds;
-    const overlap = () =>
-      inject(member).then(() => execute(stack, second, { when: isStuck, delayMs: 0, how: "ctrl-c" }));
-    let overlapped: ReturnType<typeof overlap> | undefined;
-    let count = 0;
-    let moment = "its end";
-    const when = (line: string) => {
-      if (overlapped) return isStuck(line);
-      if (
-        !/^phase |: restarting|: saved in|stopped after|(Container|PodRevision) \S+ (created|deleted|updated)/.test(
-          line,
-        ) ||
-        ++count < at
-      )
-        return false;
-      [moment, overlapped] = [line.trim().slice(0, 90), overlap()];
-      overlapped.catch(() => {});
-      return isKilled;
+      line.replace("MEMBER", pickRandom(chance, stack.members)).replace("ROUND", String(number));
+    const lines = inTurn(operations, number).map(withMember);
+    const [faultName, fault] = inTurn(faults, number);
+    const round: Round = {
+      operation: lines.at(-1) ?? "",
+      fault,
+      members: shuffle(chance, stack.members),
+      at: 1 + Math.floor(chance() * 3),
+      isKilled: chance() < 0.6,
+      second: withMember(pickRandom(chance, secondOperations)),
     };
-    const first = await execute(stack, lines.at(-1) ?? "", { when, delayMs: 1500, how: "kill" });
-    const outcomeOf = (run: InterruptedRun) =>
-      run.at === undefined ? `exit status ${run.code}` : "interrupted";
-    note(`${lines.join("; ")}${condition ? `, with ${condition}` : ""}`, outcomeOf(first));
-    note(`fault: ${fault} ${member}`, `at ${moment}`);
-    note(`meanwhile: ${second}`, outcomeOf(await (overlapped ?? overlap())));
+    for (const line of lines.slice(0, -1)) await (stack.edits?.[line]?.(number) ?? runToSuccess(stack, line));
+    const [condition, begin] = inTurn(conditions, number) ?? [];
+    const repair = await begin?.();
+    const { runs, member, moment, reported } = await overlap(stack, round, (commands) =>
+      expectTrueAvailability(stack, load, findings, commands),
+    );
+    note(`${lines.join("; ")}${condition ? `, with ${condition}` : ""}`, outcomeOf(runs[0]));
+    note(`fault: ${faultName} ${member}`, `at ${moment}; status: ${reported}`);
+    note(`meanwhile: ${round.second}`, outcomeOf(runs[1]));
     await repair?.();
     await stack.beforeHealing?.();
     note("heal", (await heal(stack)).join("; "));
-    await afterRound();
+    await load.waitForCommits(5, 180);
+    await afterRound?.();
+    if (faultName === stack.latentFault) await runToSuccess(stack, createBackup);
+    for (const result of backups.length > 0 ? await rehearseBackups(stack, findings) : [])
+      findings.note(`after step ${rows.length}, the rehearsal of backup ${result}`);
   }
   findings.detail({ title: `Steps of seed ${seed}`, header: ["", "step", "outcome"], rows });
 }
