@@ -92,6 +92,7 @@ const operations = {
       "wake",
       "backup create",
       "backup prune",
+      "backup rehearse",
       "volumes delete",
     ],
     phases: {},

@@ -65,6 +65,7 @@ test.each([
       "wake",
       "backup create",
       "backup prune",
+      "backup rehearse",
       "volumes delete",
     ],
   },
