@@ -11,6 +11,8 @@ export const risks = {
     "the ledgers have lost revocations, and those keys can commit until pulumi up publishes them",
   "stale-state": "the Pulumi state is out of date; keys and containers that it lacks are lost",
   "pending-changes": "the recovery also applies the changes in the stack file and in sources",
+  "pulumi-cloud-keys":
+    "the keys in a backup are lost with the stack in Pulumi Cloud, which alone can decrypt them",
   "damaged-repository": "restic check finds damage, which may affect only other backups",
   "partial-backup": "the nodes that the backup lacks start empty, without their private data",
   "private-data-loss": "restored transactions lack private data, which only the previous volumes may have",

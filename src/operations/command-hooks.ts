@@ -169,13 +169,18 @@ export interface RehearsedNode {
 
 /** The checks of one rehearsal. Each returns a line for each fault of the backup. */
 export interface Rehearsal {
-  /** The roles that it can check. */
-  readonly roles: readonly string[];
+  /** Whether it can check a copy of this service. */
+  covers(service: PlannedService): boolean;
   /** Returns the command of a node's copy, if it cannot start alone with its own. */
   commandOf?(service: PlannedService): readonly string[] | undefined;
   check(node: RehearsedNode): Promise<string[]>;
-  /** Compares the nodes, after the last one is checked, and names what could not be checked. */
-  conclude(): Promise<Readonly<Record<"problems" | "unchecked", readonly string[]>>>;
+  /**
+   * Compares the nodes, after the last one is checked, and names what could not be checked.
+   * @param skipped the saved services of which no copy was started
+   */
+  conclude(
+    skipped: readonly string[],
+  ): Promise<Readonly<Record<"problems" | "unchecked", readonly string[]>>>;
 }
 
 /** For `backup`. */

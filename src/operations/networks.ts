@@ -6,9 +6,14 @@ import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
 import type { StackRef } from "./stack/stack-ref.js";
+import { wefeCommandHooks } from "./wefe/command-hooks.js";
 
 /** Each network type's hooks for the generic commands. Network-specific commands are listed below. */
-export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoCommandHooks];
+export const commandHooks: readonly CommandHooks[] = [
+  fabricCommandHooks,
+  fiscoCommandHooks,
+  wefeCommandHooks,
+];
 
 /**
  * Reads from the stack outputs the client certificates that are needed to probe quorum members.

@@ -73,6 +73,8 @@ export interface BackupOperations {
     state: StateExport,
     connections: ConnectionPool,
   ): Promise<Job>;
+  /** Gives a server the restic image if it has lost it. Absent if the target pulls images by itself. @throws UsageError */
+  deliverImage?(server: string, site: ImageSite): Promise<void>;
   /** Removes the container or pod that a killed command left, and ends the pause of its service. */
   removeJob(service: PlannedService, connections: ConnectionPool): Promise<void>;
   /** Looks for the stack's data wherever the plan or one of these states runs the network. */
@@ -86,7 +88,7 @@ export interface BackupOperations {
   /** Runs `work` with a {@link Sandbox}, and removes that afterwards. Absent if the target cannot isolate a node. */
   readonly withSandbox?: <T>(
     spec: SandboxSpec,
-    site: { readonly state: StateExport; readonly connections: ConnectionPool },
+    site: ImageSite,
     work: (sandbox: Sandbox) => Promise<T>,
   ) => Promise<T>;
   /** Absent if the target cannot keep data beside the volumes. */
@@ -95,6 +97,13 @@ export interface BackupOperations {
   discard(network: string): Promise<unknown>;
   /** Removes everything that existed on the servers or in the cluster from a state. */
   forgetAll(state: StateExport): StateExport;
+}
+
+/** A stack, and a state that has its restic image. */
+export interface ImageSite {
+  readonly stackRef: StackRef;
+  readonly state: StateExport;
+  readonly connections: ConnectionPool;
 }
 
 /** The data that a restore in place keeps until the restored ledgers are verified. All methods are idempotent. */
@@ -118,7 +127,7 @@ export interface Job {
   /** Runs a shell script, which may contain secrets. Exit status 125 means that the script was not started. */
   run(
     script: string,
-    options: Pick<ExecOptions, "signal" | "timeoutSeconds" | "onStdout">,
+    options: Pick<ExecOptions, "signal" | "timeoutSeconds" | "onStdout" | "onStderr">,
   ): Promise<ExecResult>;
   /** Releases the volumes. Idempotent. */
   close(): Promise<void>;

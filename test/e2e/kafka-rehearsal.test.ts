@@ -41,8 +41,9 @@ function deploy(service: PlannedService, network: string, command: readonly stri
     writeFileSync(join(root, container, path), source.kind === "text" ? source.text : material);
   }
   const mounts = volumes.map(({ name, path }) => `--volume=${name}:${path}`);
-  const words = [...mounts, images.get(image) ?? "", ...(options?.entrypoint ?? []), ...command];
-  shell(`docker create --name ${container} --network ${network} --user 0 --entrypoint= ${commandLine(words)}
+  const [program = "", ...args] = options?.entrypoint ?? [];
+  const words = [`--entrypoint=${program}`, ...mounts, images.get(image) ?? "", ...args, ...command];
+  shell(`docker create --name ${container} --network ${network} --user 0 ${commandLine(words)}
 docker cp ${join(root, container)}/. ${container}:/; docker start ${container}`);
 }
 

@@ -30,7 +30,6 @@ const node = {
   name: "node",
   container: `${stack}-node`,
   command: ["busybox", "httpd", "-f", "-p", `${address}:7000`, "-h", "conf"],
-  options: { workingDir: "/data" },
   files: paths.map((path) => ({ path })),
   volumes: [{ name: `${stack}-ledger`, path: "/data/ledger" }],
   ports: [],
@@ -43,7 +42,8 @@ beforeAll(async () => {
   server = await startServer({ authorized: agent.publicKey });
   importBusybox(image);
   const write = `busybox mkdir -p /data/conf /opt/node/tls; for file in ${paths.join(" ")}; do echo secret >$file; done`;
-  shell(`docker run --name ${node.container} --network none --env COLOUR=red ${image} sh -c '${write}'`);
+  const options = `--name ${node.container} --network none --workdir /data --env COLOUR=red`;
+  shell(`docker run ${options} ${image} sh -c '${write}; echo unmasked'`);
   return () => agent.close();
 });
 
@@ -86,6 +86,40 @@ test("a copy's data is on the node's own disk, and is deleted after a failure to
     "a check has failed",
   );
   expect([leftovers(), existsSync(`${directory}-rehearsal`)]).toEqual(["", false]);
+});
+
+test("a copy runs the deployed command if the plan masks it, and cannot write to the node's bind mounts", async () => {
+  const secrets = { env: {}, command: "masked" };
+  await inSandbox(async ({ copies: [copy = node], start, to }) => {
+    await start({ ...node, secrets, binds: [{ from: disk, path: "/opt/node", access: "write" }], files: [] });
+    const service = await to(copy);
+    await expect
+      .poll(() => service.lastLines(), { timeout: 30_000 })
+      .toMatch(/Read-only file system.*unmasked|unmasked.*Read-only/s);
+  });
+});
+
+test("a copy that exceeds its node's memory limit is killed, and runs with a higher one", {
+  tags: "full",
+}, async () => {
+  const command = ["busybox", "dd", "if=/dev/zero", "of=/dev/null", "bs=200M", "count=1"];
+  const exitCodeWith = (memoryMiB: number) =>
+    inSandbox(async ({ copies: [copy = node], start }) => {
+      await start({ ...node, command, limits: { ...node.limits, memoryMiB } });
+      return shell(`docker wait ${copy.container}`);
+    });
+  expect([await exitCodeWith(32), await exitCodeWith(256)]).toEqual(["137", "0"]);
+});
+
+test("a server without ip is refused", async () => {
+  const { PATH = "" } = process.env;
+  const directory = join(disk, "bin");
+  shell(
+    `mkdir ${directory}; for name in sh bash env cat setsid; do ln -s $(command -v $name) ${directory}; done`,
+  );
+  vi.stubEnv("PATH", directory);
+  onTestFinished(() => void vi.stubEnv("PATH", PATH));
+  await expect(inSandbox(async () => {})).rejects.toThrow("Install the package iproute2");
 });
 
 test("a node without a container is not copied", async () => {

@@ -45,7 +45,7 @@ import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { additionUnfinished, raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
-import { backupRehearsed } from "./scenarios/rehearsal.js";
+import { backupRehearsed, resticPruned, wefeRehearsed } from "./scenarios/rehearsal.js";
 import { releaseUpgraded } from "./scenarios/release-upgraded.js";
 import { additionsReverted } from "./scenarios/reverted.js";
 import { kafkaRevoked, revoked, revokedDespiteCollections } from "./scenarios/revoked.js";
@@ -85,6 +85,7 @@ export const scenarios: readonly Scenario[] = [
   ledgersReturned,
   peerReturned,
   backupRehearsed,
+  resticPruned,
   restoreRevoked,
   longLedger,
   totalLoss,
@@ -136,6 +137,7 @@ export const scenarios: readonly Scenario[] = [
   ...overlapScenarios,
   ...backupScenarios,
   wefeBackup,
+  wefeRehearsed,
   wefeChanged,
   wefePartners,
   ...monitoringScenarios,

@@ -10,6 +10,7 @@ import { hasMicromamba } from "../../dev/tools/conda.js";
 import { damagedFile, extended, newChain } from "../../src/actions/fabric/testing/stored-network.js";
 import { backup } from "../../src/config/backup-schema.js";
 import {
+  damageOf,
   listBackups,
   type Manifest,
   planPrune,
@@ -200,6 +201,9 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
     expect(await verifyBackup(store, manifest, "structure")).toEqual([
       expect.stringContaining("restic check failed"),
     ]);
+    const [damaged = expect.unreachable()] = manifest.snapshots;
+    expect(await damageOf(store, manifest, damaged)).toContain("restic check failed");
+    expect(await damageOf(store, manifest, { ...damaged, id: await saveData("9") })).toBeUndefined();
     rmSync(join(backend.directory, owner, "snapshots", manifest.snapshots[0]?.id ?? ""));
     backend.signal("SIGHUP");
     expect(await verifyBackup(store, manifest, "structure")).toEqual([

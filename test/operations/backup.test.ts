@@ -231,7 +231,6 @@ test.each([
     recorded: "awskms://alias/prod?region=eu-west-1",
     text: "pulumi stack init dev --secrets-provider 'awskms://alias/prod?region=eu-west-1'",
   },
-  { provider: { type: "service" }, recorded: "default", text: "only stack dev in Pulumi Cloud can decrypt" },
   { provider: { type: "passphrase" }, recorded: "passphrase", text: "is complete" },
 ])("a backup records that its keys need $recorded", async ({ provider, recorded, text }) => {
   const stack = new FakeStack();
@@ -239,3 +238,32 @@ test.each([
   expect(await stack.expectSuccess(create)).toContain(text);
   expect(manifestOf(stack).secretsProvider).toBe(recorded);
 });
+
+test("a backup that only a stack in Pulumi Cloud can decrypt needs acceptance, or another provider", async () => {
+  const stack = new FakeStack();
+  stack.secretsProvider = { type: "service" };
+  await stack.expectRefusal(create, "pass --accept pulumi-cloud-keys");
+  expect(await stack.expectSuccess(`${create} --accept pulumi-cloud-keys`)).toContain(
+    "only stack dev in Pulumi Cloud can decrypt",
+  );
+  expect(manifestOf(stack).secretsProvider).toBe("default");
+  stack.secretsProvider = { type: "passphrase" };
+  await stack.expectSuccess(create);
+});
+
+test.each([create, "backup rehearse", "backup restore latest --discard-data"])(
+  "%s delivers a pruned restic image first, and stops nothing while it cannot",
+  async (command) => {
+    const stack = await stackWithBackup();
+    const server = manifestOf(stack).snapshots[0]?.services[0]?.server ?? "";
+    stack.storage.pruned.servers.add(server);
+    stack.storage.pruned.isDeliverable = false;
+    const { status, output } = await stack.run(command);
+    expect([status, output]).toEqual([1, expect.stringContaining("cannot be delivered")]);
+    expect(output).not.toContain("other servers");
+    expect(stack.effects.matching(/^(stop|set aside|discard)/)).toEqual([]);
+    stack.storage.pruned.isDeliverable = true;
+    await stack.expectSuccess(command);
+    expect(stack.effects.matching(/^deliver/)).toEqual([`deliver restic to ${server}`]);
+  },
+);

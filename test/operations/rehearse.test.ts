@@ -30,6 +30,17 @@ test("a failed rehearsal names each faulty snapshot, and replaces the earlier re
   expect(await stack.expectSuccess("backup list")).toMatch(/complete +failed/);
 });
 
+test("a copy that is killed during its checks gives the backup no result", async () => {
+  const stack = await stackWithBackup();
+  stack.storage.junk.add("peer0");
+  stack.storage.copyExitCode = 137;
+  expect(await stack.run(rehearse)).toMatchObject({
+    status: 1,
+    output: expect.stringContaining("was killed"),
+  });
+  expect(await stack.expectSuccess("backup list")).toMatch(/complete +none/);
+});
+
 test("a disk without a reserve for the running nodes gets no data, and the backup no result", async () => {
   const stack = await stackWithBackup();
   stack.storage.freeKiB = 1000;
@@ -68,11 +79,31 @@ test("a result claims neither a ledger that no copy has opened, nor what a parti
 });
 
 test.each([
-  { damage: undefined, listed: "none" },
-  { damage: "data", listed: "failed" },
-] as const)("a failed download with the damage $damage is listed as $listed", async ({ damage, listed }) => {
+  { cause: "the server's connection", damage: undefined, hasUnreadableSnapshots: false, listed: "none" },
+  { cause: "both connections", damage: undefined, hasUnreadableSnapshots: true, listed: "none" },
+  {
+    cause: "a connection beside other damage",
+    damage: "data",
+    hasUnreadableSnapshots: false,
+    listed: "none",
+  },
+  { cause: "its own damage", damage: "data", hasUnreadableSnapshots: true, listed: "failed" },
+] as const)(
+  "a download that fails for $cause is listed as $listed",
+  async ({ cause: _, listed, ...faults }) => {
+    const stack = await stackWithBackup();
+    Object.assign(stack.storage, { failsDownloads: true, ...faults });
+    expect(await stack.run(rehearse)).toMatchObject({ status: 1 });
+    expect(await stack.expectSuccess("backup list")).toMatch(new RegExp(`complete +${listed}`));
+  },
+);
+
+test("a backup passes after the node that its predecessor names is repaired", async () => {
   const stack = await stackWithBackup();
-  Object.assign(stack.storage, { failsDownloads: true, damage });
+  stack.storage.junk.add("peer0");
   expect(await stack.run(rehearse)).toMatchObject({ status: 1 });
-  expect(await stack.expectSuccess("backup list")).toMatch(new RegExp(`complete +${listed}`));
+  stack.storage.junk.clear();
+  await stack.expectSuccess("backup create");
+  await stack.expectSuccess(rehearse);
+  expect(await stack.expectSuccess("backup list")).toMatch(/complete +failed.*\n.*complete +passed/);
 });

@@ -34,7 +34,7 @@ Exit status:
   needs: "deployed plan",
   dryRun: "show the order and any outage without creating a backup",
   json: "print the result as JSON {stack, stages, warnings, gaps, refused, backup, failed}; progress goes to stderr",
-  accepts: ["outage", "partner-fork"],
+  accepts: ["outage", "partner-fork", "pulumi-cloud-keys"],
   run: (invocation) => planOperation(backupOperation, {}, invocation),
 };
 

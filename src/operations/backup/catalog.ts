@@ -1,7 +1,7 @@
 /** Lists, reads, verifies and prunes backups. Nothing here needs a server. */
 
 import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { devNull, tmpdir } from "node:os";
 import { join } from "node:path";
 import { z } from "zod";
 import { parseJsonFields } from "../../actions/records/lease-scripts.js";
@@ -249,6 +249,29 @@ export async function checkRepositories(store: BackupStore, names: readonly stri
       });
   }
   return problems;
+}
+
+/**
+ * Returns why a snapshot cannot be downloaded, or undefined if it is sound. restic has the same exit status for a failed
+ * connection, and a repository's damage may affect only other snapshots, so both its own data and the check must fail.
+ */
+export async function damageOf(
+  store: BackupStore,
+  backup: Manifest,
+  snapshot: Manifest["snapshots"][number],
+): Promise<string | undefined> {
+  const [missing] = await missingSnapshots(store, { ...backup, snapshots: [snapshot] });
+  if (missing) return missing;
+  logProgress(
+    `reading the snapshot of ${snapshot.services.map(({ name }) => name).join(", ")} on this machine`,
+  );
+  return store
+    .repository(snapshot.repository)
+    .run(["dump", "--no-lock", snapshot.id, "/", "--target", devNull])
+    .then(
+      () => undefined,
+      async () => (await checkRepositories(store, [snapshot.repository], "data"))[0],
+    );
 }
 
 /** Checks the repositories that a backup uses, and returns their problems. */

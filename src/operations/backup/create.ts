@@ -75,6 +75,16 @@ export const backupOperation = operation("backup create", {
     const planned = left.length > 0 ? undefined : await open().then(() => planBackup(context, state));
     return { state, network, open, left, planned };
   },
+  refusals: ({ state }) =>
+    secretsProviderOf(state) === "default"
+      ? [
+          {
+            message:
+              "the stack has Pulumi Cloud's default secrets provider, so no other stack could decrypt the keys in a backup. Run pulumi stack change-secrets-provider with passphrase or the URL of a key service",
+            accept: "pulumi-cloud-keys",
+          },
+        ]
+      : [],
   procedure({ state, network, open, left, planned }, { stackRef, context }) {
     const { stages = [], warnings = [], gaps = [] } = planned ?? {};
     const report = {

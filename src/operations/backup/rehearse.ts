@@ -13,11 +13,12 @@ import type { BackupOperations, Sandbox } from "../target-operations.js";
 import { joinLines, listText } from "../text/lines.js";
 import { sizeText } from "../text/size.js";
 import { table } from "../text/table.js";
-import { checkRepositories, type Manifest, missingSnapshots, omissionsOf } from "./catalog.js";
+import { damageOf, type Manifest, omissionsOf } from "./catalog.js";
 import { recordRehearsal } from "./rehearsal-results.js";
-import { type BackupStore, type JobSite, VolumeJob } from "./restic.js";
+import { type JobSite, VolumeJob } from "./restic.js";
 import { lackingSpace, openRestore, type Restore } from "./restore-volumes.js";
 import { concurrentJobs } from "./save-volumes.js";
+import { stateUnlessKilled } from "./start-copy.js";
 
 /** A snapshot, and the deployed service whose copy opens it. */
 interface Step {
@@ -46,7 +47,7 @@ export const rehearseOperation = operation("backup rehearse", {
     for (const snapshot of run.manifest.snapshots.filter(({ imageOf }) => !imageOf)) {
       const names = snapshot.services.map(({ name }) => name);
       const service = run.plan.services.find(({ name }) => names.includes(name));
-      const rehearsal = rehearsals.find(({ roles }) => service && roles.includes(service.role));
+      const rehearsal = rehearsals.find((one) => service && one.covers(service));
       if (service && rehearsal) steps.push({ snapshot, service, rehearsal });
       else unchecked.push(...names);
     }
@@ -57,7 +58,7 @@ export const rehearseOperation = operation("backup rehearse", {
   procedure({ run, withSandbox, rehearsals, steps, unchecked }, { stackRef, context }) {
     const { manifest } = run;
     const report = { backup: manifest.id, unchecked, problems: [] as string[] };
-    const site = { plan: run.plan, connections: context.connections, state: run.current, store: run.store };
+    const site = { ...run, connections: context.connections, state: run.current };
     const rehearse = async () => {
       const byServer = [...Map.groupBy(steps, ({ service }) => service.server).values()];
       const found = await inParallel(concurrentJobs, byServer, async (own) => {
@@ -67,7 +68,7 @@ export const rehearseOperation = operation("backup rehearse", {
       });
       report.problems.push(...found.flat());
       for (const rehearsal of rehearsals) {
-        const concluded = await rehearsal.conclude();
+        const concluded = await rehearsal.conclude(unchecked);
         report.problems.push(...concluded.problems);
         unchecked.push(...concluded.unchecked);
       }
@@ -144,16 +145,7 @@ function rehearseNode(
       },
     };
     const problems = failure === undefined ? await rehearsal.check(node) : [failure];
+    if (failure === undefined && problems.length > 0) await stateUnlessKilled(node);
     return problems.map((problem) => `${service.name}: ${problem}`);
   });
-}
-
-/** Tells a damaged backup from a failed connection, for which restic has the same exit status. */
-async function damageOf(
-  store: BackupStore,
-  manifest: Manifest,
-  snapshot: Step["snapshot"],
-): Promise<string | undefined> {
-  const [missing] = await missingSnapshots(store, { ...manifest, snapshots: [snapshot] });
-  return missing ?? (await checkRepositories(store, [snapshot.repository], "data"))[0];
 }

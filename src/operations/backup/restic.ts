@@ -6,16 +6,13 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, posix, resolve } from "node:path";
 import { z } from "zod";
+import { parseJsonFields } from "../../actions/records/lease-scripts.js";
 import { type BackupSettings, backup } from "../../config/backup-schema.js";
 import { noLimit, scaled } from "../../runtime/limits.js";
-import { Lines } from "../../runtime/lines.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
-import { Meter } from "../../runtime/progress.js";
-import { logProgress } from "../../runtime/scope.js";
 import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
 import { stagingDirectory } from "../../runtime/volume-directory.js";
-import type { StateExport } from "../../state/export.js";
 import { traitsOf } from "../../topology/networks.js";
 import { quorumOfService, repositoryOf, savedVolumes, stackRepository } from "../../topology/plan/backup.js";
 import type { RoleTraits } from "../../topology/plan/model/role-traits.js";
@@ -28,7 +25,8 @@ import { programFolderOf, readSettings } from "../stack/project.js";
 import { callBackend } from "../stack/pulumi.js";
 import type { StackRef } from "../stack/stack-ref.js";
 import { operationsOf } from "../target.js";
-import type { Job, JobPass } from "../target-operations.js";
+import type { ImageSite, Job, JobPass } from "../target-operations.js";
+import { ResticOutput } from "./restic-output.js";
 import { moveStaged, otherData } from "./staging.js";
 
 /** restic retries an unreachable backend for 15 minutes, so the first request gets a deadline. */
@@ -159,7 +157,7 @@ export class Repository {
       .split("\n")
       .filter((line) => !afterTimeout.test(line))
       .map((line) => {
-        const { message, error } = messageIn(line);
+        const { message, error } = parseJsonFields(line);
         return String(message ?? Object(error).message ?? line);
       });
     return new UsageError(
@@ -229,15 +227,6 @@ export function storeOf(settings: BackupSettings): BackupStore {
   };
 }
 
-/** Parses a line of `restic --json`. Returns an empty object for any other line. */
-function messageIn(line: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(line));
-  } catch {
-    return {};
-  }
-}
-
 /** A restic snapshot ID. */
 export const snapshotId = z.string().regex(/^[0-9a-f]{64}$/);
 
@@ -258,8 +247,7 @@ interface JobOptions {
 }
 
 /** The stack on whose volumes jobs run. */
-export interface JobSite extends Pick<CommandContext, "plan" | "connections"> {
-  readonly state: StateExport;
+export interface JobSite extends Pick<CommandContext, "plan">, ImageSite {
   readonly store: BackupStore;
 }
 
@@ -300,6 +288,8 @@ export class VolumeJob {
   ): Promise<T> {
     const { plan, connections, state } = site;
     const operations = await operationsOf(plan).backup();
+    for (const server of new Set(services.map((one) => one.server)))
+      await operations.deliverImage?.(server, site);
     const jobs: VolumeJob[] = [];
     const close = () => Promise.all(jobs.map((job) => job.close()));
     try {
@@ -458,29 +448,14 @@ export class VolumeJob {
       ),
       ...commands,
     ];
-    const lines = new Lines();
-    let summary: unknown;
-    let meter: Meter | undefined;
-    const onStdout = (chunk: Buffer) => {
-      for (const message of lines.push(String(chunk)).map(messageIn)) {
-        if (message.message_type === "summary") summary = message;
-        else if (Number(message.seconds_elapsed) >= 10) {
-          const [done = 0, total = 0] = [
-            message.bytes_done ?? message.bytes_restored,
-            message.total_bytes,
-          ].map((bytes) => Math.floor(Number(bytes ?? 0) / 1024 ** 2));
-          meter ??= new Meter(done, total);
-          meter.update(done, total);
-          logProgress(`${this.service.name}: ${done} of ${total} MiB${meter.estimate("MiB")}`);
-        }
-      }
-    };
+    using output = new ResticOutput(this.service.name);
     const result = await this.#job.run(script.join("\n"), {
-      onStdout,
+      onStdout: output.onStdout,
+      onStderr: output.onStderr,
       timeoutSeconds,
       ...(signal && { signal }),
     });
-    return { ...result, summary };
+    return { ...result, stderr: output.stderr, summary: output.summary };
   }
 }
 

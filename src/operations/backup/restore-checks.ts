@@ -210,6 +210,7 @@ export async function checkInPlace(
     return refuse(`the preflight fails:\n${renderReports(openReports(reports))}`);
   return ConnectionPool.during(async (connections) => {
     const site = {
+      stackRef,
       plan,
       connections,
       store,
@@ -220,7 +221,8 @@ export async function checkInPlace(
     const unreachable = await VolumeJob.during(probes, "running", site, (jobs) =>
       Promise.all(jobs.map((job) => job.probe())),
     ).then(() => undefined, messageOf);
-    if (unreachable) return refuse(unreachable);
+    // It has its own remedy, and other servers would need the same image and repository.
+    if (unreachable) return { refusals: [unreachable], hasRoom: false };
     const needs = await withVolumes(connections, "inspect", (open) =>
       Promise.all(services.map((one) => spaceOf(run, one, open))),
     );

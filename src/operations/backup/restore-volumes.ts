@@ -158,7 +158,13 @@ export function fillingPhases(
   const savedFor = ({ service }: VolumeJob) => snapshotOf(manifest, service) ?? { id: "", bytes: 0 };
   const withSite = (work: (site: JobSite) => Promise<unknown>) => () =>
     ConnectionPool.during(async (connections) =>
-      work({ plan: await loadPlan(stackRef), connections, state: await exportState(stackRef), store }),
+      work({
+        stackRef,
+        plan: await loadPlan(stackRef),
+        connections,
+        state: await exportState(stackRef),
+        store,
+      }),
     );
   const download = async (jobs: readonly VolumeJob[]) => {
     const needs = await inParallel(concurrentJobs, jobs, async (job) => {

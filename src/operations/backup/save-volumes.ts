@@ -52,7 +52,7 @@ export async function saveVolumes(
 ) {
   const { stackRef, context, state, store, signal } = source;
   const { plan, connections } = context;
-  const site = { plan, connections, state, store };
+  const site = { stackRef, plan, connections, state, store };
   const withData = (services: readonly PlannedService[]) =>
     services.filter((one) => savedServices(plan).includes(one));
   // One at a time, to limit memory. A service's upload waits only for its own repository.

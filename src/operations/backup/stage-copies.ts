@@ -22,11 +22,12 @@ export async function stageCopies(
   if (!plan.backup) return;
   const named = (names: readonly string[]) => plan.services.filter(({ name }) => names.includes(name));
   try {
-    const site = { plan, connections, state: await exportState(stackRef), store: await openStore(stackRef) };
+    const state = await exportState(stackRef);
+    const site = { stackRef, plan, connections, state, store: await openStore(stackRef) };
     // No manifest lists the snapshot, so a prune after the next backup deletes it.
     const options = snapshotOptions({
       stack: plan.stack,
-      network: networkOf(site.state) ?? "",
+      network: networkOf(state) ?? "",
       id: nextBackup(Date.now()).id,
     });
     await VolumeJob.during(named(targets), "copy", site, async (jobs) => {

@@ -4,7 +4,11 @@ import { startCopy } from "./start-copy.js";
 
 function startExiting(exitCode: number) {
   const service = { state: async () => ({ status: "exited", exitCode }), lastLines: async () => "panic" };
-  const node = { copy: { name: "peer0", server: "s1" }, service, start: async () => {} };
+  const node = {
+    copy: { name: "peer0", server: "s1", limits: { memoryMiB: 512 } },
+    service,
+    start: async () => {},
+  };
   return startCopy(node as unknown as RehearsedNode, async () => undefined);
 }
 
@@ -12,4 +16,5 @@ test("a copy that exits by itself counts against the backup", async () => {
   expect(await startExiting(2)).toBe("its copy has exited with status 2. Its log ends with:\npanic");
 });
 
-test("a copy that is killed does not", () => expect(startExiting(137)).rejects.toThrow("was killed"));
+test("a copy that is killed does not", () =>
+  expect(startExiting(137)).rejects.toThrow(/was killed.* limit of 512 MiB in overrides/));

@@ -4,9 +4,12 @@ import * as zookeeper from "../../actions/fabric/kafka/zookeeper-wire.js";
 import * as tls from "../../actions/tls-over.js";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import * as volumes from "../../runtime/volume.js";
+import * as status from "../../topology/fabric/state/status.js";
 import { fabricPlanOf, referenceStack } from "../../topology/testing/stack.js";
 import type { RehearsedNode } from "../command-hooks.js";
 import * as stackRefs from "../stack/stack-ref.js";
+import * as operations from "./operations.js";
+import * as gaps from "./private-data-gaps.js";
 import { fabricRehearsal } from "./rehearsal.js";
 
 const plan = fabricPlanOf(referenceStack(), "prod");
@@ -81,7 +84,7 @@ test.each([
       copyOf("orderer0.example.com", { metrics }),
     ])
       expect(await rehearsal.check(node)).toEqual([]);
-    expect(await rehearsal.conclude()).toEqual({ problems: found, unchecked: [] });
+    expect(await rehearsal.conclude([])).toEqual({ problems: found, unchecked: [] });
   },
 );
 
@@ -92,7 +95,33 @@ test("a broker with a damaged segment fails, although it starts", async () => {
 });
 
 test("only brokers and ZooKeeper servers get another command", () => {
-  const { roles, commandOf } = newRehearsal();
-  const changed = roles.filter((role) => plan.services.some((one) => one.role === role && commandOf?.(one)));
+  const { commandOf } = newRehearsal();
+  const changed = [
+    ...new Set(plan.services.filter((one) => commandOf?.(one)).map(({ role }) => role)),
+  ].sort();
   expect(changed).toEqual(["kafka", "zookeeper"]);
+});
+
+test.each([
+  { skipped: [], isLost: true },
+  { skipped: ["orderer9.example.com"], isLost: true },
+  { skipped: ["gone.org5.example.com"], isLost: true },
+  { skipped: ["gone.org1.example.com"], isLost: false },
+])("Org1's private data that no copy has, with $skipped not started: lost is $isLost", async (given) => {
+  const write = { block: 2, id: "tx", collection: "mycc/_implicit_org_Org1MSP" };
+  vi.spyOn(operations, "readOperations").mockResolvedValue({} as never);
+  vi.spyOn(gaps, "readMissing").mockImplementation(async (_, __, onMissing) => onMissing(write));
+  const applied = { peers: ["gone.org1.example.com", "gone.org5.example.com"] };
+  const deployed = { channels: new Map([["trade", { applied }]]), chaincodes: new Map() };
+  vi.spyOn(status, "deployedFabric").mockReturnValue(deployed as never);
+  const rehearsal = newRehearsal();
+  const metrics = 'ledger_blockchain_height{channel="trade"} 4\n';
+  await rehearsal.check(
+    copyOf("peer0.org1.example.com", { metrics }, [{ ledger: "trade", number: 3, hash: "" }]),
+  );
+  expect(await rehearsal.conclude(given.skipped)).toEqual(
+    given.isLost
+      ? { problems: [expect.stringContaining("no peer has the private data")], unchecked: [] }
+      : { problems: [], unchecked: ["the private data of trade that only a removed peer may have"] },
+  );
 });

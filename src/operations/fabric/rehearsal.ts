@@ -8,12 +8,14 @@ import { shortReason } from "../../runtime/exchange.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { statusIn } from "../../state/status.js";
 import {
+  isComplete,
   lackedByAll,
   type MissingWrite,
   storedCollections,
 } from "../../topology/fabric/health/quorums/unreplicated.js";
 import { awaitedFile } from "../../topology/fabric/plan/peer-start.js";
 import type { PlanWithFabric } from "../../topology/fabric/plan/types.js";
+import { deployedFabric } from "../../topology/fabric/state/status.js";
 import type { Heights } from "../../topology/health/quorum/rules.js";
 import { startCopy } from "../backup/start-copy.js";
 import type { CommandContext } from "../command-context.js";
@@ -40,7 +42,7 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
   const denied = new Set<string>();
   const kafka = new KafkaRehearsal();
   return {
-    roles: ["orderer", "peer", "kafka", "zookeeper"],
+    covers: ({ role }) => ["orderer", "peer", "kafka", "zookeeper"].includes(role),
     commandOf: aloneCommand,
     async check(node) {
       if (node.copy.role === "kafka") return kafka.checkBroker(node);
@@ -73,26 +75,30 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
       }
       return problems;
     },
-    async conclude() {
+    async conclude(skipped) {
       const status = statusIn(await exportState(stackRef));
-      const readable = gaps.filter(({ channel }) => !denied.has(channel));
-      const problems = [...Map.groupBy(readable, ({ channel }) => channel)].flatMap(([channel, peers]) => {
-        const copies = peers.map(({ peer, height, missing }) => ({
-          missing,
-          stored: storedCollections(
-            context.plan.networks.fabric,
-            status,
-            { peer, channel },
-            { [peer]: { [channel]: height } },
-          ),
-        }));
-        return lackedByAll(copies).map((one) => `no peer has the private data of ${writeText(channel, one)}`);
-      });
+      const problems = kafka.compare();
       const unchecked = [...denied].map(
         (channel) =>
           `the private data of ${channel} (its saved configuration does not admit the current users)`,
       );
-      return { problems: [...kafka.compare(), ...problems], unchecked };
+      const readable = gaps.filter(({ channel }) => !denied.has(channel));
+      for (const [channel, peers] of Map.groupBy(readable, (one) => one.channel)) {
+        const heights = (peer: string) => ({ [peer]: { [channel]: peers[0]?.height ?? 0 } });
+        const storedBy = (peer: string) =>
+          storedCollections(context.plan.networks.fabric, status, { peer, channel }, heights(peer));
+        const { peers: members = [] } = deployedFabric(status).channels.get(channel)?.applied ?? {};
+        // The snapshot of a peer that has been removed may have what the others lack.
+        const unread = skipped.filter((name) => members.includes(name)).flatMap(storedBy);
+        const lacked = lackedByAll(peers.map(({ peer, missing }) => ({ missing, stored: storedBy(peer) })));
+        const lost = lacked.filter(({ collection, block }) =>
+          unread.every((data) => isComplete(data, new Map([[collection, block]]))),
+        );
+        problems.push(...lost.map((one) => `no peer has the private data of ${writeText(channel, one)}`));
+        if (lost.length < lacked.length)
+          unchecked.push(`the private data of ${channel} that only a removed peer may have`);
+      }
+      return { problems, unchecked };
     },
   };
 }

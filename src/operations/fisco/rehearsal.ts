@@ -8,7 +8,7 @@ import type { Rehearsal } from "../command-hooks.js";
 /** Returns the checks of the nodes' isolated copies. Only a running node can read its database. */
 export function fiscoRehearsal(chain: FiscoPlan): Rehearsal {
   return {
-    roles: [nodeKind(chain).role],
+    covers: ({ role }) => role === nodeKind(chain).role,
     async check(node) {
       const rpc = () => rpcOf(node.service, node.member);
       const failure = await startCopy(node, () =>

@@ -10,10 +10,10 @@ import { statusIn } from "../../state/status.js";
 import { jobDirectory, jobSuffix } from "../../topology/plan/backup.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
-import { UsageError } from "../errors.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { firstLine } from "../text/lines.js";
 import { restoreInPlace } from "./previous-data.js";
+import { deliverRestic, resticOn } from "./restic-image.js";
 import { withSandbox } from "./sandbox.js";
 
 /** Returns the backup operations for a stack on servers. */
@@ -45,8 +45,12 @@ export function serverBackup(plan: Plan): BackupOperations {
       for (const server of plan.servers.filter(({ name }) => name === service.server))
         await connections.runAsRoot(server, "removing restic's container", removal(service));
     },
-    withSandbox: (spec, { state, connections }, work) =>
-      withSandbox({ ...spec, ...resticOn(plan, state, spec.services[0]?.server) }, connections, work),
+    deliverImage: (server, site) => deliverRestic(plan, server, site),
+    async withSandbox(spec, site, work) {
+      const name = spec.services[0]?.server;
+      await deliverRestic(plan, name, site);
+      return withSandbox({ ...spec, ...resticOn(plan, site.state, name) }, site.connections, work);
+    },
     probe: (states) => probeServers(plan, states),
     async withSelfRestart(services, context, work) {
       const record = quote(storedPaths(plan.stack).record("backup-stopped"));
@@ -69,14 +73,6 @@ export function serverBackup(plan: Plan): BackupOperations {
     ...restoreInPlace(plan),
     forgetAll: forgetAllServers,
   };
-}
-
-/** Returns a server with its restic image. @throws UsageError if it has none */
-function resticOn(plan: Plan, state: StateExport, name: string | undefined) {
-  const stored = statusIn(state).resticImages.find(({ server }) => server.name === name);
-  if (!stored) throw new UsageError(`${name} has no restic image yet; run pulumi up`);
-  // The state of a backup may have an earlier address or host key.
-  return { image: stored.image, server: plan.servers.find((one) => one.name === name) ?? stored.server };
 }
 
 const heartbeatSeconds = scaled(10);
@@ -134,7 +130,7 @@ function jobScript(service: PlannedService, pass: JobPass, image: string, script
   return [
     "set -eu",
     removal(service),
-    `docker image inspect ${quote(image)} >/dev/null || ${fail("the restic image was removed; run pulumi up --refresh")}`,
+    `docker image inspect ${quote(image)} >/dev/null || ${fail("the restic image has just been removed; run the command again")}`,
     ...service.volumes.flatMap(({ name, directory: path }) => [
       // Docker would create a missing volume.
       `docker volume inspect ${quote(name)} >/dev/null || ${fail(`volume ${name} is missing`)}`,

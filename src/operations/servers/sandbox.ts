@@ -2,6 +2,7 @@
 
 import { isIP } from "node:net";
 import { Duplex, PassThrough } from "node:stream";
+import { z } from "zod";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Host } from "../../runtime/host.js";
@@ -68,12 +69,12 @@ export async function withSandbox<T>(
     await ready.promise;
     return await work({
       copies: services.map(copyOf),
-      start: async (service) =>
-        void (await connections.runAsRoot(
-          server,
-          `starting a copy of ${service.name}`,
-          startScript(stack, service, holder),
-        )),
+      async start(service) {
+        const run = (script: string) =>
+          connections.runAsRoot(server, `starting a copy of ${service.name}`, script);
+        const original = deployed.parse(JSON.parse(await run(inspectScript(service))));
+        await run(startScript(stack, service, original, holder));
+      },
       to: async ({ container }) => ({
         ...(await runtime.to({ container, server })),
         dial: async (host, port) => dialInside(connection, server, holder, host, port),
@@ -91,7 +92,6 @@ function holderScript(site: SandboxSite, holder: string): string {
   const memoryMiB = site.services.reduce((sum, { limits }) => sum + limits.memoryMiB, 0);
   return `set -eu
 command -v ip >/dev/null || ${fail("ip is missing. Install the package iproute2 or iproute")}
-docker image inspect ${quote(site.image)} >/dev/null || ${fail("the restic image is missing. Run npx consortium status")}
 exec 9>${quote(`/run/consortium-${holder}.lock`)}
 flock -w ${8 * heartbeatSeconds} 9 || ${fail("another rehearsal is running; wait for it")}
 clean() { ${cleanScript(site.stack)}; } >/dev/null
@@ -131,32 +131,50 @@ function createScript({ stack, network, server, image, services }: SandboxSite, 
       return `${createCopyVolume(stack, network)} --label ${ownLabel(stack)} ${bind}${quote(name)}`;
     });
   return `${volumes.join("\n")}
-docker run --detach --name ${quote(holder)} ${containerOptions(stack)} --network none --log-driver none --cap-drop ALL --entrypoint sleep ${quote(image)} ${2 ** 31 - 1}
+docker run --detach --name ${quote(holder)} ${containerOptions(stack)} --network none --log-driver none --cap-drop ALL --pull never --entrypoint sleep ${quote(image)} ${2 ** 31 - 1}
 pid=$(docker inspect --format '{{.State.Pid}}' ${quote(holder)})
 for address in ${commandLine(addresses)}; do nsenter --target "$pid" --net ip address add "$address" dev lo; done`;
 }
 
-/** The copy gets the image, the environment and the files of the deployed container. Its keys never leave the server. */
-function startScript(stack: string, service: PlannedService, holder: string): string {
+const words = z
+  .array(z.string())
+  .nullable()
+  .transform((list) => list ?? []);
+
+/** The settings of a deployed container that its copy gets. A vendor's commands may have secrets, which the plan masks. */
+const deployed = z.tuple([z.string(), z.string(), z.string(), words, words]);
+
+function inspectScript({ container }: PlannedService): string {
+  const fields = ["Image", "Config.User", "Config.WorkingDir", "Config.Entrypoint", "Config.Cmd"];
+  const format = `[${fields.map((field) => `{{json .${field}}}`).join(",")}]`;
+  return `docker inspect --type container --format ${quote(format)} ${quote(container)} || ${fail("the node has no container to copy. Run npx consortium status")}`;
+}
+
+/** The copy also gets the environment and the files of the deployed container. Its keys never leave the server. */
+function startScript(
+  stack: string,
+  service: PlannedService,
+  [image, user, workingDir, [program = "", ...args], command]: z.output<typeof deployed>,
+  holder: string,
+): string {
   const copy = copyOf(service);
-  const from = quote(service.container);
-  const to = quote(copy.container);
-  const mounts = copy.volumes.map(({ name, path }) => `--volume=${name}:${path}`);
   const { memoryMiB, cpuLimit } = service.limits;
-  const limits = [`--memory=${memoryMiB}m`, ...(cpuLimit === undefined ? [] : [`--cpus=${cpuLimit}`])];
-  const { entrypoint: [program, ...words] = [], workingDir, user } = service.options ?? {};
   const options = [
-    ...(program ? [`--entrypoint=${program}`] : []),
-    ...(workingDir ? [`--workdir=${workingDir}`] : []),
-    ...(user ? [`--user=${user}`] : []),
+    ...[`--user=${user}`, `--workdir=${workingDir}`, `--entrypoint=${program}`, `--memory=${memoryMiB}m`],
+    ...(cpuLimit === undefined ? [] : [`--cpus=${cpuLimit}`]),
+    ...copy.volumes.flatMap(({ name, alsoAt = [], ...first }) =>
+      [first, ...alsoAt].map(({ path }) => `--volume=${name}:${path}`),
+    ),
+    // The running node has the same files.
+    ...(service.binds ?? []).map(({ from, path }) => `--volume=${from}:${path}:ro`),
   ];
+  const isPlanned = service.command.length > 0 && !service.secrets?.command;
   return `set -eu
-image=$(docker inspect --format '{{.Image}}' ${from}) || ${fail("the node has no container to copy. Run npx consortium status")}
-docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' ${from} |
-  docker create --name ${to} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 --log-driver local \\
-    --env-file /dev/stdin ${commandLine([...options, ...limits, ...mounts])} "$image" ${commandLine([...words, ...service.command])}
+docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' ${quote(service.container)} |
+  docker create --name ${quote(copy.container)} ${containerOptions(stack)} --network ${quote(`container:${holder}`)} --cpu-shares 2 --log-driver local \\
+    --env-file /dev/stdin ${commandLine([...options, "--", image, ...args, ...(isPlanned ? service.command : command)])}
 ${copyFiles(service, copy.container)}
-docker start ${to}`;
+docker start ${quote(copy.container)}`;
 }
 
 /**

@@ -5,7 +5,10 @@ import { isDeepStrictEqual } from "node:util";
 import type { RehearsedBackup } from "../../../src/operations/backup/rehearsal-results.js";
 import { poll } from "../../../src/runtime/poll.js";
 import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
+import { packageRoot } from "../../../src/topology/wefe/plan/package/root.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
+import { wefeMongo, wefeSql } from "../../e2e/support/wefe.js";
+import type { BackupServer } from "../../support/backup-server.js";
 import { documented } from "../../support/guides.js";
 import { interruptCommand } from "../interrupt.js";
 import { addNotes, writeNote } from "../private-notes.js";
@@ -28,7 +31,10 @@ async function expectNothingLeft({ testEnv, findings }: ScenarioContext, seconds
   findings.expect(left === "", `the rehearsal has left ${left}`);
 }
 
-async function expectListed({ testEnv, findings }: ScenarioContext, result: string): Promise<void> {
+async function expectListed(
+  { testEnv, findings }: ScenarioContext,
+  result: string | undefined,
+): Promise<void> {
   const { stdout } = await testEnv.stack.tryConsortium("backup", "list");
   const latest = (JSON.parse(stdout) as RehearsedBackup[]).at(-1);
   findings.expect(latest?.rehearsal?.result === result, `backup list shows ${JSON.stringify(latest)}`);
@@ -113,5 +119,110 @@ export const backupRehearsed: Scenario = {
       await expectListed(stage, "failed");
       await expectNothingLeft(stage, 0);
       await stack.consortium("backup", "prune", "--yes");
+    }),
+};
+
+/** Does what a nightly cleanup job does. */
+async function pruneImages({ testEnv, findings }: ScenarioContext): Promise<void> {
+  const printed = await onHosts("docker image prune --all --force", testEnv.hosts);
+  findings.expect(/untagged: \S*restic/i.test(Object.values(printed).join()), "no restic image was pruned");
+}
+
+/** Freezes the repository at the first download, until the command reports that. */
+async function rehearseWithFrozenBackend({ testEnv, findings }: ScenarioContext, backend: BackupServer) {
+  let thaw: NodeJS.Timeout | undefined;
+  const when = (line: string) => {
+    if (/: restoring /.test(line) && !thaw && backend.signal("SIGSTOP"))
+      thaw = setTimeout(() => backend.signal("SIGCONT"), 90_000);
+    if (line.includes("no progress")) backend.signal("SIGCONT");
+    return false;
+  };
+  const options = { when, delayMs: 0, how: "kill" } as const;
+  const { code, text } = await interruptCommand(testEnv.stack, options, "backup", "rehearse", "--yes");
+  clearTimeout(thaw);
+  findings.expect(code === 0, `the rehearsal has exit status ${code}\n${text}`);
+  findings.expectOutput(text, "restic has made no progress");
+}
+
+export const resticPruned: Scenario = {
+  name: "restic-pruned",
+  title:
+    "unused images are pruned before a rehearsal and a restore in place; a copy is killed; the repository freezes during a download",
+  holds:
+    "both load the restic image from its archive; a killed copy gives no result, and the next rehearsal passes; the frozen download is reported",
+  starts: "network",
+  testEnv: "small",
+  run: (stage) =>
+    withBackups(stage, async (backend) => {
+      const { testEnv, findings } = stage;
+      const { stack } = testEnv;
+      await stack.consortium("backup", "create", "--accept=outage", "--yes");
+      await pruneImages(stage);
+      const { server, container } = await testEnv.service("peer0.org1.example.com");
+      const kill = `until docker kill ${container}-rehearsal 2>/dev/null; do sleep 0.1; done`;
+      const [killed] = await Promise.all([
+        stack.tryConsortium("backup", "rehearse", "--yes"),
+        onHost(server, `timeout 180 sh -c '${kill}' || :`),
+      ]);
+      findings.expectOutput(killed.stderr, "has lost the restic image");
+      findings.expectOutput(killed.stdout, "Run the command again");
+      await expectListed(stage, undefined);
+      await rehearseWithFrozenBackend(stage, backend);
+      await expectListed(stage, "passed");
+
+      await pruneImages(stage);
+      const restored = await stack.tryConsortium("backup", "restore", "latest", "--discard-data", "--yes");
+      findings.expect(restored.code === 0, `the restore has failed\n${restored.stderr}`);
+      findings.expectOutput(restored.stderr, "has lost the restic image");
+    }),
+};
+
+export const wefeRehearsed: Scenario = {
+  name: "wefe-rehearsed",
+  title:
+    "a backup is rehearsed after unused images were pruned, first without the registry; MariaDB cannot open its saved files, and is repaired",
+  holds:
+    "the restic image is pulled again; the databases and the chain are checked, and no other service is started; no container changes; nothing is left; the backup fails with MariaDB's error, and passes after the repair",
+  starts: "network",
+  testEnv: "wefe",
+  run: (stage) =>
+    withBackups(stage, async () => {
+      const { testEnv, findings } = stage;
+      const { stack } = testEnv;
+      const rehearse = () => stack.tryConsortium("backup", "rehearse", "--yes");
+      await wefeSql(stack.name, "CREATE TABLE wefe_board.saved AS SELECT 1 AS n");
+      await wefeMongo(stack.name, "db.saved.insertOne({ n: 1 })");
+      await stack.consortium("backup", "create", "--yes");
+      await pruneImages(stage);
+      const registry = await testEnv.service("registry");
+      await onHost(registry.server, `docker stop ${registry.container}`);
+      findings.expectOutput((await rehearse()).stdout, "make its archive or registry available");
+      await onHost(registry.server, `docker start ${registry.container}`);
+      const before = await testEnv.containers();
+      const begun = Date.now();
+      const { code, stdout, stderr } = await rehearse();
+      const { unchecked } = JSON.parse(stdout) as { readonly unchecked: readonly string[] };
+      const started = [...stderr.matchAll(/(\S+) on \S+: restoring/g)].map(([, name]) => name).sort();
+      findings.note(
+        `the rehearsal of ${started.join(", ")} took ${Math.round((Date.now() - begun) / 1000)} s`,
+      );
+      findings.note(`not checked: ${unchecked.join(", ")}`);
+      findings.expect(code === 0, `the rehearsal has exit status ${code}\n${stderr}`);
+      findings.expect(!/mysql|mongo|redis|clickhouse|node/.test(unchecked.join()), "a database was skipped");
+      findings.expect(!/wefe-|nacos/.test(started.join()), "another service was started");
+      await expectListed(stage, "partly passed");
+
+      // Only a database that has files with another page size refuses this setting.
+      const file = `${packageRoot}/mysql/conf/wefe.cnf`;
+      await onHost("m1", `cp ${file} /root; printf '\\n[mysqld]\\ninnodb_page_size=8k\\n' >>${file}`);
+      const failed = await rehearse();
+      await onHost("m1", `cat /root/wefe.cnf >${file}`);
+      findings.expectOutput(failed.stdout, "alpha-mysql: its copy has exited");
+      findings.expectOutput(failed.stdout, "InnoDB");
+      await expectListed(stage, "failed");
+      await stack.consortium("backup", "rehearse", "--yes");
+      await expectListed(stage, "partly passed");
+      await expectNothingLeft(stage, 0);
+      findings.expect(isDeepStrictEqual(await testEnv.containers(), before), "containers have changed");
     }),
 };

@@ -31,6 +31,10 @@ export class FakeStorage {
   /** Whether the servers can open the repositories. */
   isReachable = true;
   failsDownloads = false;
+  /** Whether the operator's machine cannot read a snapshot's data either. */
+  hasUnreadableSnapshots = false;
+  /** The servers that have lost the restic image, and whether its source is available. */
+  readonly pruned = { servers: new Set<string>(), isDeliverable: true };
   freeKiB = 2_000_000;
   /** The content of each service's volumes: `live`, or the source of a restored snapshot. Empty ones have no entry. */
   readonly contents = new Map<string, string>();
@@ -44,6 +48,7 @@ export class FakeStorage {
   readonly lostWrites = vi.spyOn(fabricCommandHooks.backup, "lostWrites").mockResolvedValue([]);
   /** The command of each copy that a rehearsal has started. */
   readonly copyCommands: (readonly string[])[] = [];
+  copyExitCode = 0;
   resticVersion = "0.18.0";
   readonly staged = new Map<string, string>();
   /** Servers that ran the network, and that the stack file no longer has. */
@@ -58,8 +63,15 @@ export class FakeStorage {
     const hasData = (server: string) =>
       plan.services.some((one) => one.server === server && this.contents.has(shortName(one.name)));
     vi.spyOn(servers, "serverBackup").mockReturnValue({
-      openJob: async ({ name, container }, pass) =>
-        this.#job(container === "copy" ? `copy of ${shortName(name)}` : shortName(name), pass),
+      deliverImage: async (server) => {
+        if (this.pruned.servers.has(server) && !this.pruned.isDeliverable)
+          throw new Error("the restic image cannot be delivered");
+        if (this.pruned.servers.delete(server)) effects.record(`deliver restic to ${server}`);
+      },
+      openJob: async ({ name, container, server }, pass) => {
+        if (this.pruned.servers.has(server)) throw new Error("the restic image has just been removed");
+        return this.#job(container === "copy" ? `copy of ${shortName(name)}` : shortName(name), pass);
+      },
       withSandbox: ({ services }, _site, work) =>
         work({
           copies: services.map((one) => ({ ...one, container: "copy" })),
@@ -67,7 +79,8 @@ export class FakeStorage {
             this.copyCommands.push(command);
             effects.record(`start copy of ${shortName(name)}`);
           },
-          to: async () => ({}) as ServiceHandle,
+          to: async () =>
+            ({ state: async () => ({ status: "exited", exitCode: this.copyExitCode }) }) as ServiceHandle,
         }).finally(() => {
           for (const { name } of services) this.contents.delete(`copy of ${shortName(name)}`);
         }),
@@ -102,7 +115,7 @@ export class FakeStorage {
     vi.spyOn(fabricCommandHooks.backup, "rehearsal").mockImplementation(
       async (_, { plan }) =>
         plan.networks.fabric && {
-          roles: ["orderer", "peer"],
+          covers: ({ role }) => ["orderer", "peer"].includes(role),
           commandOf: () => ["alone"],
           check: ({ copy, start }) =>
             start().then(() => (this.junk.has(shortName(copy.name)) ? ["has no blocks"] : [])),
@@ -143,6 +156,8 @@ export class FakeStorage {
         JSON.stringify({ type: "file", path: own.find(({ id }) => id === args[2])?.source.split(" ")[1] }),
       );
     if (command === "prune") this.#effects.record("prune");
+    if (command === "dump" && args[2] === "/" && this.hasUnreadableSnapshots)
+      return { code: 1, stdout: "", stderr: "a blob cannot be read" };
     if (command === "dump") return succeeded(own.find(({ id }) => id === args[1])?.files?.[args[2] ?? ""]);
     const isDamaged = this.damage === "structure" || (this.damage === "data" && args.includes("--read-data"));
     if (command === "check" && isDamaged) return { code: 1, stdout: "", stderr: "a pack is damaged" };
@@ -167,10 +182,14 @@ export class FakeStorage {
   }
 
   #job(name: string, pass: JobPass): Job {
-    const run: Job["run"] = async (script, { onStdout, signal }) => {
+    const run: Job["run"] = async (script, { onStdout, onStderr, signal }) => {
+      const failed = (message: string) => {
+        onStderr?.(Buffer.from(message));
+        return { code: 1, stdout: "", stderr: "" };
+      };
       const [, command, argument] = /\brestic (\w+) (\S+)/.exec(script) ?? [];
       if (command === undefined) return succeeded(this.#shell(name, script));
-      if (!this.isReachable) return { code: 1, stdout: "", stderr: "no route to the repository" };
+      if (!this.isReachable) return failed("no route to the repository");
       if (command === "backup") {
         const repository = /RESTIC_REPOSITORY='?([^'\n]+)/.exec(script)?.[1] ?? "";
         const id = this.#save({ repository, source: `${pass} ${name}` }, script);
@@ -182,7 +201,7 @@ export class FakeStorage {
         };
         onStdout?.(Buffer.from(`${JSON.stringify(summary)}\n`));
       } else if (command === "restore") {
-        if (this.failsDownloads) return { code: 1, stdout: "", stderr: "the download has failed" };
+        if (this.failsDownloads) return failed("the download has failed");
         this.#effects.record(`download ${name}`);
         this.staged.set(name, this.snapshots.find(({ id }) => id === argument)?.source ?? "");
       }
