@@ -11,7 +11,7 @@ import { aloneCommand, KafkaRehearsal } from "../../src/operations/fabric/kafka-
 import { withSandbox } from "../../src/operations/servers/sandbox.js";
 import { cachePath } from "../../src/runtime/checkout.js";
 import { ConnectionPool } from "../../src/runtime/connection-pool.js";
-import { commandLine } from "../../src/runtime/ssh/index.js";
+import { commandLine, quote } from "../../src/runtime/ssh/index.js";
 import { startAgent, startServer, type TestServer } from "../../src/runtime/ssh/test-server.js";
 import { volumeDirectory } from "../../src/runtime/volume-directory.js";
 import type { PlannedService } from "../../src/topology/plan/model/service.js";
@@ -33,7 +33,9 @@ let server: TestServer;
 function deploy(service: PlannedService, network: string, command: readonly string[]): void {
   const { container, image, files, volumes, options } = service;
   const loaded = shell(`docker load --quiet --input ${cachePath("images", `${image}.tar`)}`);
-  images.set(image, loaded.replace(/.* /s, ""));
+  // The CLI, unlike the provider, sets only an entrypoint of one word.
+  const dockerfile = `FROM ${loaded.replace(/.* /s, "")}\nENTRYPOINT ${JSON.stringify(options?.entrypoint)}`;
+  images.set(image, shell(`printf %s ${quote(dockerfile)} | docker build --quiet -`));
   const pem = (name: string) => readFileSync(join(root, name), "utf8");
   for (const { path, mode, source } of files) {
     const material = (mode === "0600" ? pem("key") : "") + pem("certificate");
@@ -41,8 +43,7 @@ function deploy(service: PlannedService, network: string, command: readonly stri
     writeFileSync(join(root, container, path), source.kind === "text" ? source.text : material);
   }
   const mounts = volumes.map(({ name, path }) => `--volume=${name}:${path}`);
-  const [program = "", ...args] = options?.entrypoint ?? [];
-  const words = [`--entrypoint=${program}`, ...mounts, images.get(image) ?? "", ...args, ...command];
+  const words = [...mounts, images.get(image) ?? "", ...command];
   shell(`docker create --name ${container} --network ${network} --user 0 ${commandLine(words)}
 docker cp ${join(root, container)}/. ${container}:/; docker start ${container}`);
 }

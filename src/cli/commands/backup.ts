@@ -118,10 +118,9 @@ const rehearse: CliCommand = {
   details: `
 Restores each saved node into scratch volumes on its own server, and starts it without a network.
 Checks that it opens its ledgers and has the recorded blocks, and that the private data of each valid transaction is saved.
-On Kafka, checks that the saved brokers have the offsets at which the saved orderers continue.
 The running network is not changed. The server removes the copy afterwards, also if this command is killed.
 
-docs/guides/backup.md names the networks that it supports. Nodes without a ledger are listed as not checked.
+docs/guides/backup.md has the checks for each network type. Services that it cannot start alone are listed as not checked.
 
 Examples:
   npx consortium backup rehearse --stack prod --dry-run

@@ -46,9 +46,12 @@ exec "$@" --override zookeeper.connect=${zookeeper.host}:${zookeeper.port} --ove
 
 /** Returns the command with which a broker or a ZooKeeper server starts without the others. */
 export function aloneCommand({ role, command }: PlannedService): readonly string[] | undefined {
-  if (role === "kafka") return ["sh", "-c", brokerScript, "sh", ...command];
-  // The last word is the configuration file.
-  return role === "zookeeper" ? ["sh", "-c", zookeeperScript, "sh", ...command.slice(0, -1)] : undefined;
+  const byRole: Readonly<Record<string, readonly string[]>> = {
+    kafka: ["sh", "-c", brokerScript, "sh", ...command],
+    // The last word is the configuration file.
+    zookeeper: ["sh", "-c", zookeeperScript, "sh", ...command.slice(0, -1)],
+  };
+  return byRole[role];
 }
 
 /** What the copy of a broker has. Each topic has the offsets from `first` to just before `end`. */
@@ -111,9 +114,9 @@ export class KafkaRehearsal {
       const topics = await readChildren(await dial(), "/brokers/topics");
       const paths = topics.map((topic) => `/brokers/topics/${topic}/partitions/0/state`);
       const contents = await readContents(await dial(), ["/cluster/id", ...paths]);
-      const [cluster, ...states] = contents.map((text = "") => parseJsonFields(text));
+      const [identity, ...states] = contents.map((text = "") => parseJsonFields(text));
       const inSync = new Map(topics.map((topic, at) => [topic, brokerIds.parse(states[at]?.isr)]));
-      this.#servers.push({ name: node.copy.name, clusterId: cluster?.id, inSync });
+      this.#servers.push({ name: node.copy.name, clusterId: identity?.id, inSync });
     };
     const failure = await startCopy(node, () => read().catch(shortReason));
     return failure === undefined ? [] : [failure];

@@ -41,12 +41,16 @@ export function fabricRehearsal(stackRef: StackRef, context: Context): Rehearsal
   /** The channels whose saved configuration denies today's readers, as after a CA rotation. */
   const denied = new Set<string>();
   const kafka = new KafkaRehearsal();
+  const withoutLedger: Readonly<Record<string, Rehearsal["check"]>> = {
+    kafka: (node) => kafka.checkBroker(node),
+    zookeeper: (node) => kafka.checkZooKeeper(node),
+  };
   return {
-    covers: ({ role }) => ["orderer", "peer", "kafka", "zookeeper"].includes(role),
+    covers: ({ role }) => ["orderer", "peer", ...Object.keys(withoutLedger)].includes(role),
     commandOf: aloneCommand,
     async check(node) {
-      if (node.copy.role === "kafka") return kafka.checkBroker(node);
-      if (node.copy.role === "zookeeper") return kafka.checkZooKeeper(node);
+      const check = withoutLedger[node.copy.role];
+      if (check) return check(node);
       const problems = await checkHashes(context, node);
       if (problems.length > 0) return problems;
       let heights: Heights = {};
