@@ -251,6 +251,10 @@ export const cluster = z.strictObject({
     .max(2 ** 31 - 1)
     .default(1000)
     .meta({ description: "User and group ID of all containers." }),
+  seLinuxLevel: z.enum(["stack", "cluster"]).optional().meta({
+    description:
+      "Who assigns the SELinux level that a pod shares with the temporary pods on its volumes. Use `cluster` only if the cluster gives all pods of a namespace the same level. Default: `cluster` if `user` is in OpenShift's range, from 1000000000, and otherwise `stack`. Changing it replaces the pods.",
+  }),
   domain: domain
     .default("cluster.local")
     .meta({ description: "The cluster's DNS domain.", examples: ["cluster.local"] }),

@@ -157,6 +157,8 @@ export interface Inspectable {
 
 /** The isolated copy of a node, whose volumes are restored from a backup. */
 export interface RehearsedNode {
+  /** Has only the copies, and where they run. */
+  readonly plan: Plan;
   readonly copy: PlannedService;
   readonly member: GateMember;
   /** Its connections end inside the sandbox. */

@@ -6,6 +6,7 @@ import type { ExecOptions, ExecResult } from "../runtime/ssh/index.js";
 import type { StateExport } from "../state/export.js";
 import type { Observation } from "../topology/health/status/observed.js";
 import type { StatusFinding } from "../topology/health/status/report.js";
+import type { PlannedCluster } from "../topology/plan/model/plan.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
 import type { CommandContext } from "./command-context.js";
 import type { DropOperation, TargetDrift } from "./command-hooks.js";
@@ -85,8 +86,8 @@ export interface BackupOperations {
     context: CommandContext,
     work: (context: CommandContext) => Promise<void>,
   ): Promise<void>;
-  /** Runs `work` with a {@link Sandbox}, and removes that afterwards. Absent if the target cannot isolate a node. */
-  readonly withSandbox?: <T>(
+  /** Runs `work` with a {@link Sandbox}, and removes that afterwards. */
+  readonly withSandbox: <T>(
     spec: SandboxSpec,
     site: ImageSite,
     work: (sandbox: Sandbox) => Promise<T>,
@@ -204,6 +205,8 @@ export interface SandboxSpec {
 export interface Sandbox {
   /** The services in the order of the spec, with their own containers and empty volumes. */
   readonly copies: Services;
+  /** Has the copies' pod, if they run on a cluster. */
+  readonly cluster?: PlannedCluster;
   /** Starts the copy of a deployed service. @throws Error */
   start(service: PlannedService): Promise<void>;
   /** Returns the handle of a copy. Its connections end inside the sandbox. */

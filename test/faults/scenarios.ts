@@ -34,6 +34,7 @@ import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
 import { imagesChanged, kafkaInPods } from "./scenarios/kubernetes/changed.js";
 import { nodeLost } from "./scenarios/kubernetes/lost.js";
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
+import { podsRehearsed } from "./scenarios/kubernetes/rehearsed.js";
 import { longLedger } from "./scenarios/long-ledger.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
 import { monitoringScenarios } from "./scenarios/monitoring.js";
@@ -114,6 +115,7 @@ export const scenarios: readonly Scenario[] = [
   podsRotated,
   alarmsRaised,
   kafkaInPods,
+  podsRehearsed,
   additionsReverted,
   chaincodeRedefined,
   sourceBroken,

@@ -37,7 +37,7 @@ export const rehearseOperation = operation("backup rehearse", {
     const { withSandbox } = await operationsOf(context.plan).backup();
     const hooks = await Promise.all(commandHooks.map(({ backup }) => backup.rehearsal?.(stackRef, context)));
     const rehearsals = hooks.filter((one) => one !== undefined);
-    if (!withSandbox || rehearsals.length === 0)
+    if (rehearsals.length === 0)
       throw new Refused(
         "this stack cannot be rehearsed; see docs/guides/backup.md. Run npx consortium backup verify --chain",
       );
@@ -111,15 +111,15 @@ export const rehearseOperation = operation("backup rehearse", {
 function rehearseNode(
   { plan, manifest }: Restore,
   site: JobSite,
-  withSandbox: NonNullable<BackupOperations["withSandbox"]>,
+  withSandbox: BackupOperations["withSandbox"],
   { snapshot, service, rehearsal }: Step,
 ): Promise<string[]> {
   const command = rehearsal.commandOf?.(service) ?? service.command;
   const services = [...sidecarsOf(service, plan.services), { ...service, command }];
   const spec = { stack: plan.stack, network: manifest.network, services };
-  return withSandbox(spec, site, async ({ copies, start, to }: Sandbox) => {
+  return withSandbox(spec, site, async ({ copies, cluster, start, to }: Sandbox) => {
     const copy = copies.at(-1) ?? service;
-    const scratch = { ...site, plan: { ...plan, services: copies } };
+    const scratch = { ...site, plan: { ...plan, services: copies, ...(cluster && { cluster }) } };
     const failure = await VolumeJob.during([copy], "restore", scratch, async ([job]) => {
       if (!job) return undefined;
       await job.probe();
@@ -136,8 +136,9 @@ function rehearseNode(
         );
     });
     const node: RehearsedNode = {
+      plan: scratch.plan,
       copy,
-      member: gateMember(copy, serverOf(plan, copy)),
+      member: gateMember(copy, serverOf(scratch.plan, copy)),
       service: await to(copy),
       blocks: manifest.blocks.filter(({ ledger }) => snapshot.ledgers?.includes(ledger)),
       async start() {

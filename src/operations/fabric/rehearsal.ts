@@ -117,8 +117,11 @@ async function readOffsets({ copy, service, member }: RehearsedNode): Promise<Re
 }
 
 /** Reads the hashes from the volume, because an orderer without a quorum delivers no block. */
-function checkHashes({ plan, connections }: Context, { copy, blocks }: RehearsedNode): Promise<string[]> {
-  const { orderers, peers } = ledgerVolumes({ ...plan, services: [copy] });
+function checkHashes(
+  { plan: { networks }, connections }: Context,
+  { plan, blocks }: RehearsedNode,
+): Promise<string[]> {
+  const { orderers, peers } = ledgerVolumes({ ...plan, networks });
   return withVolumes(connections, "write", async (open) => {
     const [node] = await readNodes(peers.length > 0 ? "peer" : "orderer", [...orderers, ...peers], open);
     if (!node?.shell || node.problem) return [`its ledgers cannot be read: ${node?.problem}`];

@@ -33,6 +33,7 @@ import { UsageError } from "../errors.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { firstLine } from "../text/lines.js";
 import { listStackObjects } from "./labelled.js";
+import { withPodSandbox } from "./sandbox.js";
 
 /** A pod that a killed command left keeps its volumes attached to its node for this long, or until restic ends. */
 const lifetimeSeconds: Readonly<Record<JobPass, number>> = {
@@ -45,7 +46,7 @@ const lifetimeSeconds: Readonly<Record<JobPass, number>> = {
 /** restic keeps the repository's index in memory. The request is small, because the pod must fit beside its service. */
 const resources = { requests: { cpu: "10m", memory: "64Mi" }, limits: { cpu: "2", memory: "2Gi" } };
 
-const jobName = (service: PlannedService) => objectName(service.name + jobSuffix(service));
+const jobName = (service: PlannedService) => service.server + jobSuffix(service);
 
 /** Returns the backup operations for a stack on a cluster. */
 export function clusterBackup(plan: ClusterPlan): BackupOperations {
@@ -72,6 +73,7 @@ export function clusterBackup(plan: ClusterPlan): BackupOperations {
     removeJob: (service) => removeJob(service).then(() => resume(podOf(plan, service.server))),
     withSelfRestart: (services, context, work) =>
       work({ ...context, runtime: pausing(context.runtime, services) }),
+    withSandbox: (spec, _site, work) => withPodSandbox(plan, spec, work),
     probe: (states) => probeNamespaces(plan, states),
     // The namespace may also hold the user's objects, such as pull Secrets.
     discard: (network) =>
@@ -130,7 +132,7 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
   const own = podOf(plan, service.server);
   const api = await connectApi(own.cluster);
   const { workload, pod } = await findPod(own);
-  if (pass === "restore" && (workload || pod))
+  if (pass === "restore" && (workload || pod?.metadata?.labels?.[labelKey.stack]))
     throw new ClusterError(`${own.workload} ${own.name} exists, so its volumes cannot be restored`);
   const claims = service.volumes.map(({ name }) => objectName(name));
   const owners = claims.map(async (name) => {
@@ -140,7 +142,9 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
     if (!claim) throw new ClusterError(`PersistentVolumeClaim ${name} is missing`);
     return { apiVersion: "v1", kind: "PersistentVolumeClaim", name, uid: claim.metadata?.uid };
   });
-  const ownerReferences = await Promise.all(owners);
+  const ofClaims = await Promise.all(owners);
+  // A sandbox's claims are deleted only after their pods, so its Job must own those too.
+  const ownerReferences = pod && !workload ? pod.metadata?.ownerReferences : ofClaims;
   const { metadata, spec } = deploymentSpec(
     plan,
     own,
@@ -152,7 +156,8 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
   const { labels, ...head } = helperMetadata(helper.name, metadata);
   const directory = jobDirectory(service);
   // A new volume is provisioned where its first pod runs, so a restore needs the member's anti-affinity.
-  const spreads = pass === "restore" || pass === "copy";
+  const writes = pass === "restore" || pass === "copy";
+  const spreads = writes && (workload !== undefined || pod === undefined);
   const manifest = (size: unknown) => ({
     metadata: {
       ...head,
@@ -166,6 +171,7 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
     spec: {
       ...spec,
       nodeName: pod?.spec?.nodeName,
+      securityContext: pod?.spec?.securityContext ?? spec.securityContext,
       affinity: spreads ? spec.affinity : undefined,
       restartPolicy: "Never",
       terminationGracePeriodSeconds: 1,
@@ -185,7 +191,7 @@ async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPas
               name: `data-${index}`,
               mountPath: `${directory}/${index}`,
               subPath: "data",
-              readOnly: !spreads,
+              readOnly: !writes,
             })),
           ],
         },

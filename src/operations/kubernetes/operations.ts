@@ -146,7 +146,9 @@ async function runOneOffPod(stopped: Pod, container: string, command: readonly s
       spec: {
         ...spec,
         restartPolicy: "Never",
-        containers: [{ ...main, args: command.map(escapeDollars), readinessProbe: undefined }],
+        containers: [
+          { ...main, args: command.map(escapeDollars), readinessProbe: undefined, startupProbe: undefined },
+        ],
       },
     })
     .catch(ignoring(409));

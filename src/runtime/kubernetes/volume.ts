@@ -84,6 +84,7 @@ export async function openClaim(
     spec: {
       ...spec,
       nodeName: pod?.spec?.nodeName,
+      securityContext: pod?.spec?.securityContext ?? spec?.securityContext,
       affinity: spreads ? spec?.affinity : undefined,
       restartPolicy: "Never",
       terminationGracePeriodSeconds: 1,
@@ -109,7 +110,7 @@ export async function openClaim(
 }
 
 /**
- * Creates a helper pod in place of any earlier one, and waits until its container runs.
+ * Creates a helper pod in place of any earlier one, and waits until its container has started.
  * @param sizes the preferred resources, and those of the service, which a LimitRange or policy is known to admit
  * @throws ClusterError
  */
@@ -129,7 +130,8 @@ export async function startHelper(
     { pauseMs: 500 },
     () => api.get<V1Pod>(path),
     (helper, elapsedMs) => {
-      if (containerStatusIn(helper, container)?.state?.running) return true;
+      const { running, terminated } = containerStatusIn(helper, container)?.state ?? {};
+      if (running ?? terminated) return true;
       const obstacle = helper && waitingReasonOf(helper);
       if (elapsedMs <= (obstacle ? obstacleSeconds : startSeconds) * 1000) return false;
       throw new ClusterError(

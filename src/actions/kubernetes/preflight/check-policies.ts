@@ -26,6 +26,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
     "restore cluster.outside.class. To change it, remove cluster.outside in one update and add it in the next, which changes the addresses",
   ],
   [/spec\.tolerations/, "correct cluster.tolerations"],
+  [/seLinuxOptions/, "set cluster.seLinuxLevel: cluster"],
   [/\blabels?\b/i, "add the label to cluster.labels"],
   [/^Pod:.*\bannotations?\b/is, "add the annotation to cluster.podAnnotations"],
   [/\bannotations?\b/i, "add the annotation to cluster.annotations"],

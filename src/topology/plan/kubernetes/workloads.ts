@@ -1,4 +1,5 @@
 import type { V1Toleration } from "@kubernetes/client-node";
+import { sha256 } from "../../../protocols/formats/sha256.js";
 import { objectName, recordsName, specAnnotation } from "../../../runtime/kubernetes/names.js";
 import { labelKey } from "../../../runtime/stored-names.js";
 import { traitsOf } from "../../networks.js";
@@ -53,6 +54,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
       fsGroup: user,
       fsGroupChangePolicy: "OnRootMismatch",
       seccompProfile: { type: "RuntimeDefault" },
+      ...seLinuxOptionsOf(plan.cluster, pod),
     },
     ...(logins.length > 0 ? { imagePullSecrets: logins.map((name) => ({ name })) } : {}),
     ...(chosen.length > 0 ? { nodeSelector: Object.fromEntries(chosen) } : {}),
@@ -80,6 +82,20 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
       ),
     ],
   };
+}
+
+/** OpenShift allocates user IDs from here, and rejects any SELinux level but the namespace's. */
+const firstOpenShiftUser = 1_000_000_000;
+
+/**
+ * A pod without an SELinux level gets a random one, and its volumes are relabelled for it, even if it only reads them. A
+ * backup's pod would thus lock the running member out. Each member has two of the 1,024 categories, as a runtime assigns them.
+ */
+function seLinuxOptionsOf({ target, user, seLinuxLevel }: PlannedCluster, { name, workload }: PlannedPod) {
+  const assigner = seLinuxLevel ?? (user >= firstOpenShiftUser ? "cluster" : "stack");
+  if (workload !== "StatefulSet" || assigner === "cluster") return {};
+  const hash = Number.parseInt(sha256(`${target.namespace}/${name}`).slice(0, 8), 16);
+  return { seLinuxOptions: { level: `s0:c${hash % 512},c${512 + (Math.floor(hash / 512) % 512)}` } };
 }
 
 /**
