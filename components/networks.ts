@@ -7,6 +7,7 @@ import { formatRecord } from "../src/state/records.js";
 import type { Status } from "../src/state/status.js";
 import { referencesByName } from "../src/topology/plan/images/catalogue.js";
 import { hasCluster, type Plan } from "../src/topology/plan/model/plan.js";
+import { hasExporter } from "../src/topology/plan/monitoring/roles.js";
 import { commandOnDelete } from "./action.js";
 import type { DeploymentTarget, DeploymentTargetArgs, StateParent } from "./deployment-target.js";
 import { DockerTarget } from "./docker/target.js";
@@ -112,7 +113,7 @@ export function createNetworks(
         // The state must stay readable for as long as it has the teardown, which depends on the revision.
         { ...opts, dependsOn: [format] },
       );
-      const exporter = plan.monitoring && readBundled("exporter.mjs");
+      const exporter = hasExporter(plan) ? readBundled("exporter.mjs") : undefined;
       summarize({ ...stack, hasLogin: stack.login !== undefined, exporter, isRecorded }, opts);
       return published;
     },
@@ -128,21 +129,21 @@ export function createNetworks(
   const ofNetworks = pulumi
     .all(all.map((one) => one.certificates))
     .apply((known): Readonly<Record<string, string>> => Object.assign({}, ...known));
-  const monitoring =
-    plan.monitoring &&
-    new Monitoring(
-      "monitoring",
-      {
-        plan,
-        target,
-        certificates: ofNetworks,
-        alertmanagerConfig: stack.alertmanagerConfig,
-        trust: Object.assign({}, ...all.map(({ trust }) => trust)),
-        material: new Map(all.flatMap(({ shared }) => [...(shared?.material ?? [])])),
-        after: networks.map(({ network }) => network),
-      },
-      parent ? { parent } : {},
-    );
+  const monitoring = hasExporter(plan)
+    ? new Monitoring(
+        "monitoring",
+        {
+          plan,
+          target,
+          certificates: ofNetworks,
+          alertmanagerConfig: stack.alertmanagerConfig,
+          trust: Object.assign({}, ...all.map(({ trust }) => trust)),
+          material: new Map(all.flatMap(({ shared }) => [...(shared?.material ?? [])])),
+          after: networks.map(({ network }) => network),
+        },
+        parent ? { parent } : {},
+      )
+    : undefined;
   if (keptRecords.length > 0)
     dataCheck("records-check", stack, { ...(parent && { parent }), dependsOn: [...keptRecords] });
   const services = [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])];
@@ -154,7 +155,7 @@ export function createNetworks(
     ...Object.assign({}, ...all.map(({ own }) => own)),
     endpoints: Object.assign({}, ...all.map(({ endpoints }) => endpoints)),
     ...(target.outside ? { outside: target.outside } : {}),
-    ...(monitoring && { monitoringClient: monitoring.client }),
+    ...(plan.monitoring && monitoring && { monitoringClient: monitoring.client }),
     certificates,
     operations:
       all.map(({ operations }) => operations).find((reported) => reported !== undefined) ??

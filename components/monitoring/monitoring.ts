@@ -121,7 +121,7 @@ export class Monitoring extends pulumi.ComponentResource {
       }
       serviceReady(service, server, target.service(service, { material, after, ...own }), own);
     }
-    target.monitor?.(this.client, { ...own, dependsOn: [networksReady] });
+    if (plan.monitoring) target.monitor?.(this.client, { ...own, dependsOn: [networksReady] });
     this.registerOutputs({});
   }
 }

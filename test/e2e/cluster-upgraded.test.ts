@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { buildFabricImageSet } from "../../dev/lab/images/build.js";
-import { monitoringImages } from "../../dev/lab/images/monitoring/image.js";
 import { down } from "../../dev/lab/kubernetes/down.js";
 import { kubeconfigFile } from "../../dev/lab/kubernetes/folder.js";
 import { kubectl } from "../../dev/lab/kubernetes/kubectl.js";
@@ -17,7 +16,7 @@ import { checkoutPath } from "../../src/runtime/checkout.js";
 import { httpGet } from "../../src/runtime/exchange.js";
 import { forwardPort } from "../../src/runtime/kubernetes/streams.js";
 import { resourcesOf } from "../../src/state/resources.js";
-import { importOnAllNodes, kubectlInNamespace, podNamed, recreateCluster } from "../faults/cluster.js";
+import { kubectlInNamespace, podNamed, recreateCluster } from "../faults/cluster.js";
 import { previousArchive } from "../faults/releases.js";
 import { answerTo } from "./support/cluster-exposure.js";
 import { InstalledStack, PackageUser } from "./support/installed-package.js";
@@ -89,11 +88,10 @@ async function stackFile(): Promise<string> {
 
 describe.skipIf(!previousArchive)("a network that 0.3.0 has deployed on Kubernetes", () => {
   beforeAll(async () => {
-    const images = await buildFabricImageSet("with-exporter", monitoringImages.slice(0, 1), console.log);
+    const images = await buildFabricImageSet("upgraded", [], console.log);
     await recreateCluster(1, name, console.log);
     hasCluster = true;
     process.env.KUBECONFIG = kubeconfigFile;
-    await importOnAllNodes(images, "exporter");
     await createMonitoringTypes();
 
     user = await PackageUser.create();

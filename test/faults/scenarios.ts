@@ -32,6 +32,7 @@ import { expiredWithLostDisk, kafkaExpired, podsExpired } from "./scenarios/expi
 import { killFirstUp } from "./scenarios/kill-first-up.js";
 import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
 import { imagesChanged, kafkaInPods } from "./scenarios/kubernetes/changed.js";
+import { drainScenarios } from "./scenarios/kubernetes/drained.js";
 import { nodeLost } from "./scenarios/kubernetes/lost.js";
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
 import { podsRehearsed } from "./scenarios/kubernetes/rehearsed.js";
@@ -108,6 +109,7 @@ export const scenarios: readonly Scenario[] = [
   kafkaMigrated,
   podsExpired,
   nodeLost,
+  ...drainScenarios,
   podsProtected,
   podQuorumLost,
   imagesChanged,

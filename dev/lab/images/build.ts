@@ -137,7 +137,7 @@ async function store(
 }
 
 /**
- * Builds images into a separate directory and links the lab's other Fabric images into it, because a stack loads all
+ * Builds images into a separate directory and links the lab's other Fabric and cluster images into it, because a stack loads all
  * archives from one directory.
  * @returns the directory relative to the checkout, for use as `images.archives`
  */
@@ -146,14 +146,15 @@ export async function buildFabricImageSet(
   own: readonly LabImage[],
   onLine: (line: string) => void,
 ): Promise<string> {
-  await ensureImages("fabric", onLine);
+  const shared = [...imageGroups.fabric, ...imageGroups.cluster];
+  await buildImages(shared, onLine);
   const folder = cachePath("images", folderName);
   await mkdir(folder, { recursive: true });
   for (const image of own) {
     onLine(`${image.name}:${image.version}`);
     await writeImage(folder, image, onLine);
   }
-  for (const { name } of imageGroups.fabric.filter((image) => !own.some((one) => one.name === image.name))) {
+  for (const { name } of shared.filter((image) => !own.some((one) => one.name === image.name))) {
     await rm(join(folder, `${name}.tar`), { force: true });
     await link(cachePath("images", `${name}.tar`), join(folder, `${name}.tar`));
   }

@@ -11,7 +11,7 @@ import { fiscoConsole } from "./fisco-console/image.js";
 import type { LabImage } from "./image.js";
 import { mariadb } from "./mariadb/image.js";
 import { mongo } from "./mongo/image.js";
-import { monitoringImages } from "./monitoring/image.js";
+import { exporter, monitoringImages } from "./monitoring/image.js";
 import { mycc } from "./mycc/image.js";
 import { nginx } from "./nginx/image.js";
 import { pause } from "./pause/image.js";
@@ -44,10 +44,10 @@ export const imageGroups = {
   backup: [restic],
   /** The images of `consortium:monitoring`. */
   monitoring: monitoringImages,
-  /** The pod sandbox, which is all that the lab's Kubernetes nodes need to start. */
-  sandbox: [pause],
-  /** Images preloaded on the lab's Kubernetes nodes, if they have been built: Fabric and the pod sandbox. */
-  kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
+  /** What every cluster needs: the pod sandbox, and the exporter, on which the members' readiness depends. */
+  cluster: [pause, exporter],
+  /** Images preloaded on the lab's Kubernetes nodes, if they have been built: Fabric and those of every cluster. */
+  kubernetes: [pause, exporter, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
 } as const satisfies Readonly<Record<string, readonly (LabImage | SavedImage)[]>>;
 export type ImageGroup = keyof typeof imageGroups;
 

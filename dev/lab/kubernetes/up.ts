@@ -23,7 +23,7 @@ export async function up(count: number, logProgress: (line: string) => void): Pr
   if (process.getuid?.() !== 0)
     throw new Error("starting the cluster requires root. Run the command with sudo");
   const programs = await ensurePrograms(logProgress);
-  await ensureImages("sandbox", logProgress);
+  await ensureImages("cluster", logProgress);
   const before = await listMachines();
   const found = await findSwitch();
   // Machines that were connected to a stopped switch must be restarted.

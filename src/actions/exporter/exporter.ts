@@ -31,6 +31,7 @@ import { loadQuorumProbe } from "../probes.js";
 import type { GateMember } from "../specs.js";
 import { tlsOver } from "../tls-over.js";
 import { probeDisk } from "./disks.js";
+import { type ReachableQuorum, serveReadiness } from "./readiness.js";
 
 const intervalMs = 5000;
 
@@ -103,8 +104,25 @@ export async function startExporter(config: ExporterConfig): Promise<Server> {
     ) ?? ([404, "not found\n"] as const));
     response.writeHead(status, { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" }).end(body);
   });
+  if (config.readiness) {
+    const readiness = await serveReadiness(config.readiness, await reachableQuorums(config));
+    server.on("close", () => readiness.close());
+  }
   await once(server.listen(config.listen), "listening");
   return server;
+}
+
+function reachableQuorums({ network, services, server }: ExporterConfig): Promise<ReachableQuorum[]> {
+  const quorums = (network?.quorums ?? []).map(async (quorum) => ({
+    quorum,
+    probe: await loadQuorumProbe(quorum.kind),
+    members: services.flatMap((one) =>
+      one.member && quorum.members.some(({ name }) => name === one.name)
+        ? { service: handleOf(one), member: gateMemberOf(one.name, one.member, server) }
+        : [],
+    ),
+  }));
+  return Promise.all(quorums);
 }
 
 const read = (path: string) => readFileSync(path, "utf8");

@@ -18,6 +18,7 @@ import { changedSettingLines, comparableSettings } from "../../topology/changes/
 import type { SummaryRows } from "../../topology/changes/summary/text.js";
 import { plainUpdate } from "../../topology/changes/update-conditions.js";
 import { droppedMachines, knownMachines, serversWithoutMachine } from "../../topology/plan/machines.js";
+import { hasExporter } from "../../topology/plan/monitoring/roles.js";
 import { updateRefusals } from "../../topology/rules/updates.js";
 import { originOf, readSettings } from "../stack/project.js";
 import { exportState, loadWithLogins, type StackRef } from "../stack/stack-ref.js";
@@ -107,7 +108,7 @@ export async function planReport(
     );
 
   const hasLogin = planned.settings.images.credentials !== undefined;
-  const exporter = plan.monitoring && readExporter();
+  const exporter = hasExporter(plan) ? readExporter() : undefined;
   const conditions = plainUpdate(now, (path) => existsSync(resolve(directory, path)));
   const predicted = predictSummary(
     { ...planned, plan, settings, hasLogin, exporter, previous, conditions, machineNames: machines ?? [] },

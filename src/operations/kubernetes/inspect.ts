@@ -7,7 +7,6 @@ import type { Pod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import type { Observation, ObservedServer } from "../../topology/health/status/observed.js";
-import { catchUpSeconds } from "../../topology/plan/kubernetes/containers.js";
 import type { PlannedCluster } from "../../topology/plan/model/plan.js";
 import type { PlannedService } from "../../topology/plan/model/service.js";
 import { servicesOn } from "../../topology/plan/services-on.js";
@@ -20,7 +19,7 @@ import {
 } from "../inspect/server-inspection.js";
 
 /** Seconds after which an unready container counts as unhealthy. Until then, its readiness probe may not have run. */
-const probedSeconds = catchUpSeconds + 20;
+const probedSeconds = 40;
 
 /** Inspects the containers and storage of these services' pods. Needs no permissions outside the namespace. */
 export async function inspectPods(
@@ -68,6 +67,9 @@ async function inspectPodContainer(
   const message = isStarting ? await lastFailureEvent(cluster, found) : undefined;
   const obstacle = message === undefined ? known : ({ kind: "create-failed", message } as const);
   const upSeconds = ageSeconds(state?.running?.startedAt);
+  // A member's readiness also depends on the exporter. The probes of its quorum evaluate it.
+  const isMember = found.pod?.spec?.containers.some((one) => one.name === container && one.startupProbe);
+  const health = ready || isMember || upSeconds < probedSeconds ? "healthy" : "unhealthy";
   return {
     ...observed,
     name: container,
@@ -75,9 +77,7 @@ async function inspectPodContainer(
     role,
     image: imageID.replace(/^.*@/, ""),
     ...(obstacle ? { obstacle } : {}),
-    ...(status === "running"
-      ? { upSeconds, health: ready || upSeconds < probedSeconds ? "healthy" : "unhealthy" }
-      : {}),
+    ...(status === "running" ? { upSeconds, health } : {}),
   };
 }
 

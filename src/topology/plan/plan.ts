@@ -165,7 +165,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
   const rejected = findings.map(({ path }) => path);
   const overridden = (service: PlannedService) => {
     const changed = withOverrides(service, overridesFor(service), rejected);
-    return cluster && monitored ? openToExporter(changed, networks.quorums) : changed;
+    return cluster ? openToExporter(changed, networks.quorums) : changed;
   };
   const services = planned
     .map(overridden)
@@ -187,7 +187,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
     ...(networks.partners.length > 0 ? { partners: networks.partners } : {}),
     ...(settings.backup ? { backup: { maxAgeMs: settings.backup.maxAge } } : {}),
     thresholds: settings.thresholds,
-    ...(monitored && { monitoring: monitored.monitoring }),
+    ...(monitored?.monitoring && { monitoring: monitored.monitoring }),
     networks: own,
   };
   return { plan, secrets, findings };

@@ -1,17 +1,16 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { mkdtemp, writeFile } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { join } from "node:path";
 import { ensureCurrentPackage } from "../../../dev/lab/current-packages.js";
 import { kubectl, kubectlLine } from "../../../dev/lab/kubernetes/kubectl.js";
 import { serverOf } from "../../../src/actions/gates/member.js";
 import { tlsOver } from "../../../src/actions/tls-over.js";
-import { cachePath, root } from "../../../src/runtime/checkout.js";
 import { httpGet } from "../../../src/runtime/exchange.js";
 import { poll } from "../../../src/runtime/poll.js";
 import { freePort } from "../../../src/runtime/testing/ports.js";
 import { retryUntil } from "../../support/load/load.js";
-import { importOnAllNodes, kubectlInNamespace } from "../cluster.js";
+import { kubectlInNamespace } from "../cluster.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
 import { addMonitoringImages } from "./monitoring-steps.js";
@@ -134,7 +133,6 @@ export const kubernetesMonitored: Scenario = {
   async run(stage) {
     const { testEnv, findings } = stage;
     await addMonitoringImages(stage);
-    await importOnAllNodes(relative(root, cachePath("images")), "exporter");
     await testEnv.configurePermanently((config) =>
       Object.assign(config, { "consortium:monitoring": { labels: { release: "own" } } }),
     );

@@ -47,7 +47,7 @@ function fromDebian(
   };
 }
 
-const exporter: LabImage = {
+export const exporter: LabImage = {
   name: "exporter",
   version: "22",
   inputs,

@@ -6,12 +6,13 @@ import { registryMaterial } from "../../plan/images/registry.js";
 import { certificateSource, type MaterialSources, mergeSources } from "../../plan/model/material.js";
 import type { Plan } from "../../plan/model/plan.js";
 import { monitoringMaterial } from "../../plan/monitoring/plan.js";
+import { hasExporter } from "../../plan/monitoring/roles.js";
 import { byName } from "../../plan/names.js";
 import type { UpdateConditions } from "../update-conditions.js";
 
 /**
  * Describes all keys, certificates and material after an update.
- * @param exporter the script of the exporters, if the stack has monitoring
+ * @param exporter the script of the exporters, if the stack has any
  */
 export function materialSources(
   plan: Plan,
@@ -36,7 +37,7 @@ export function materialSources(
     ...ofRegistry,
     { keys: [], certificates: operations, material: {} },
   ]);
-  if (!plan.monitoring) return unmonitored;
+  if (!hasExporter(plan)) return unmonitored;
   const holders = [{ name: "client", ports: [] }, ...plan.services.filter(({ role }) => role === "exporter")];
   const leaves = mergeSources(
     holders.map(({ name, ports }) => {

@@ -20,12 +20,6 @@ export interface PodImage {
   readonly imagePullPolicy: "IfNotPresent" | "Never";
 }
 
-/**
- * Seconds before a pod with data counts as ready: twice Raft's maximum default election timeout. A drain evicts the
- * next member as soon as this pod is ready. No probe detects whether a member has caught up, so a fixed delay is used.
- */
-export const catchUpSeconds = 20;
-
 /** Returns the key of a file in its pod's Secret. */
 export function fileKey({ path }: PlannedFile): string {
   return path.slice(1).replaceAll("/", "_");
@@ -158,20 +152,13 @@ function isWritten({ role }: PlannedService, { path }: PlannedFile): boolean {
 }
 
 /** Returns only a readiness probe, because a liveness probe could kill a node that is replaying its ledger. */
-function probesOf({ role, ports, volumes }: PlannedService) {
+function probesOf({ role, ports }: PlannedService) {
   const { health, operationsTls } = traitsOf(role);
   const dialled = ports.find(({ exposure }) => exposure !== "loopback");
   if (!dialled) return {};
   const scheme = operationsTls && { scheme: "HTTPS" };
   const requested = health ? { httpGet: { ...health, ...scheme } } : { tcpSocket: { port: dialled.name } };
-  return {
-    readinessProbe: {
-      ...requested,
-      ...(volumes.length > 0 ? { initialDelaySeconds: catchUpSeconds } : {}),
-      periodSeconds: 3,
-      timeoutSeconds: 3,
-    },
-  };
+  return { readinessProbe: { ...requested, periodSeconds: 3, timeoutSeconds: 3 } };
 }
 
 /** Escapes `$`. Kubernetes expands `$(NAME)` in arguments and variables, and reads `$$` as `$`. */

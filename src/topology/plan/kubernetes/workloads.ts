@@ -11,6 +11,7 @@ import { groupedBy } from "../services-on.js";
 import { containerOf, initContainerFor, mountName, type PodImage } from "./containers.js";
 import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
 import { sizeQuantity } from "./quantity.js";
+import { startupProbeOf } from "./startup-probe.js";
 
 /** The image references used in pod specs. */
 export interface PodImages {
@@ -65,7 +66,12 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
     ...(aliases.length > 0 ? { hostAliases: aliases } : {}),
     affinity: affinityOf(plan.cluster, pod),
     ...(initContainers.length > 0 ? { initContainers } : {}),
-    containers: [containerOf(pod.main, images.of(pod.main))],
+    containers: [
+      {
+        ...containerOf(pod.main, images.of(pod.main)),
+        ...(labelKey.quorum in pod.labels ? { startupProbe: startupProbeOf(plan, pod.main) } : {}),
+      },
+    ],
     volumes: [
       { name: "scratch", emptyDir: {} },
       ...(traitsOf(pod.main.role).readsSignals

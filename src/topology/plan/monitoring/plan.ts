@@ -5,6 +5,7 @@
 
 import { dirname } from "node:path/posix";
 import { stringify } from "yaml";
+import { monitoring as monitoringSchema } from "../../../config/monitoring-schema.js";
 import { limitsFor } from "../../../config/tiers.js";
 import { endpoint } from "../../../runtime/endpoint.js";
 import { localAddress } from "../../../runtime/host.js";
@@ -15,13 +16,14 @@ import { channelsOf, upstreamOf } from "../../health/availability/channels.js";
 import { networkTypes, traitsOf } from "../../networks.js";
 import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js";
 import { registryRole } from "../images/registry-role.js";
+import { readinessPort } from "../kubernetes/startup-probe.js";
 import type { Networks } from "../model/plan.js";
 import { memberPortsOf, type PlannedQuorum } from "../model/quorum.js";
 import type { PlannedFile, PlannedPort, PlannedService, ReadyCheck } from "../model/service.js";
 import { byName } from "../names.js";
 import { planAddresses } from "../placement/servers.js";
 import { ruleGroupsOf } from "./alerts.js";
-import { type MonitoringRole, monitoringPhase } from "./roles.js";
+import { hasExporter, type MonitoringRole, monitoringPhase } from "./roles.js";
 import { signalsDirectory } from "./signals.js";
 import type {
   ExporterConfig,
@@ -75,14 +77,15 @@ interface Site {
 
 const clientFiles = () => tlsFiles("client", monitoringMaterial.tls("client"));
 
-/** Returns the monitoring services and targets, or undefined if the stack has no monitoring. */
+/** Returns the monitoring services and targets, or undefined if the stack has no exporter. */
 export function planMonitoring(
   context: StackBase,
   networks: Monitored,
-): { readonly services: readonly PlannedService[]; readonly monitoring: PlannedMonitoring } | undefined {
+): { readonly services: readonly PlannedService[]; readonly monitoring?: PlannedMonitoring } | undefined {
   const { stack, settings, placement, ports } = context;
-  if (!settings.monitoring) return undefined;
-  const { server: central = exporterPod, port, externalPrometheus, runbookUrl, labels } = settings.monitoring;
+  if (!hasExporter(settings)) return undefined;
+  const written = settings.monitoring ?? monitoringSchema.parse({});
+  const { server: central = exporterPod, port, externalPrometheus, runbookUrl, labels } = written;
   const onServers = placement.usesHostNetwork;
   if (onServers && !settings.servers?.[central]) return undefined;
   const servers = [
@@ -126,9 +129,10 @@ export function planMonitoring(
           networks.own,
         )
       : [];
+  const targets = targetsFrom(({ server }) => placement.addressOf(server));
   return {
     services: [...exporters, ...nodeExporters, ...own],
-    monitoring: { targets: targetsFrom(({ server }) => placement.addressOf(server)), runbookUrl, labels },
+    ...(settings.monitoring && { monitoring: { targets, runbookUrl, labels } }),
   };
 }
 
@@ -187,9 +191,12 @@ function planExporter(
   const name = onServers ? `exporter-${server}` : exporterPod;
   const tls = tlsFiles("server", monitoringMaterial.tls(name));
   const directories = dataDirectoriesOn(server, networks.services);
+  const host = placement.listenAddress(server);
+  const readiness = onServers ? undefined : readinessPortOf(context, networks);
   const config: ExporterConfig = {
     server,
-    listen: { host: placement.listenAddress(server), port },
+    listen: { host, port },
+    ...(readiness && { readiness: { host, port: readiness.port } }),
     tls: tls.paths,
     signals: signalsDirectory,
     services: probed.map(({ service }) => service),
@@ -228,7 +235,10 @@ function planExporter(
     // V8 would otherwise keep 48 MiB for new objects.
     command: ["--max-semi-space-size=1", `${directory}/exporter.mjs`, `${directory}/exporter.json`],
     files: [...new Map(files.map((file) => [file.path, file])).values()],
-    ports: [{ ...placement.sharedPort("metrics", server, port), ...callers }],
+    ports: [
+      { ...placement.sharedPort("metrics", server, port), ...callers },
+      ...(readiness ? [readiness] : []),
+    ],
     ...(onServers && {
       // A write to a frozen disk holds one of Node.js's threads, of which it has four by default.
       env: { UV_THREADPOOL_SIZE: String(5 + directories.length) },
@@ -243,6 +253,13 @@ function planExporter(
 
 const diskOf = ({ directory }: PlannedService["volumes"][number]) =>
   directory ? dirname(directory) : dataRoot;
+
+/** Returns the port on which a cluster's exporter tells the members whether they have caught up. */
+function readinessPortOf({ placement, ports }: StackBase, { quorums }: Monitored): PlannedPort {
+  const roles = new Set(quorums.flatMap(({ members }) => members.map(({ role }) => role)));
+  const port = ports.allocate(exporterPod, 9191);
+  return { ...placement.sharedPort(readinessPort, exporterPod, port), callers: [...roles].sort() };
+}
 
 /** Returns an empty directory on each disk with data outside Docker's data-root. Its mount shows the disk's state, and no data. */
 function dataDirectoriesOn(server: string, services: readonly PlannedService[]) {

@@ -33,6 +33,14 @@ export const monitoringRoles = {
 
 export type MonitoringRole = keyof typeof monitoringRoles;
 
+/** Checks whether settings or a plan have an exporter. A cluster always does, because the members' readiness depends on it. */
+export function hasExporter({
+  monitoring,
+  cluster,
+}: Partial<Record<"monitoring" | "cluster", unknown>>): boolean {
+  return monitoring !== undefined || cluster !== undefined;
+}
+
 /** Returns the images that monitoring needs. The exporter is a script that the stack uploads into Node.js's image. */
 export function monitoringImages({
   monitoring,
@@ -41,10 +49,10 @@ export function monitoringImages({
   readonly monitoring?: { readonly externalPrometheus: boolean } | undefined;
   readonly cluster?: unknown;
 }) {
-  if (!monitoring) return [];
+  if (!hasExporter({ monitoring, cluster })) return [];
   const roles: MonitoringRole[] = ["exporter"];
   if (!cluster) roles.push("node-exporter");
-  if (!cluster && !monitoring.externalPrometheus) roles.push("prometheus", "alertmanager");
+  if (!cluster && !monitoring?.externalPrometheus) roles.push("prometheus", "alertmanager");
   return roles.map((role) => referenced(role, { image: defaultImages[role] }));
 }
 

@@ -31,6 +31,8 @@ export type TlsFiles = Readonly<Record<"ca" | "certificate" | "key", string>>;
 export interface ExporterConfig {
   readonly server: string;
   readonly listen: { readonly host: string; readonly port: number };
+  /** On a cluster, where it answers the members' startup probes. */
+  readonly readiness?: { readonly host: string; readonly port: number };
   readonly tls: TlsFiles;
   /** The directory of the files that commands write for monitoring. */
   readonly signals: string;

@@ -3,6 +3,7 @@
 import { usesBrokers } from "../../../../protocols/fabric/consensus-traits.js";
 import type { Status } from "../../../../state/status.js";
 import type { UpdateConditions } from "../../../changes/update-conditions.js";
+import { hasExporter } from "../../../plan/monitoring/roles.js";
 import { exporterCertificates } from "../../plan/ordering/kafka/messaging.js";
 import type { FabricPlan, PlannedCertificate, PlanWithFabric } from "../../plan/types.js";
 import { issuedIn } from "../../state/pki.js";
@@ -51,18 +52,15 @@ export function planPki(plan: PlanWithFabric, status: Status, conditions: Update
   };
 }
 
-function planMessagingPki({
-  monitoring,
-  networks: { fabric },
-}: PlanWithFabric): MessagingPkiPlan | undefined {
+function planMessagingPki(plan: PlanWithFabric): MessagingPkiPlan | undefined {
   const {
     consensus,
     organizations: [owner],
-  } = fabric.ordering;
+  } = plan.networks.fabric.ordering;
   if (!usesBrokers(consensus) || !consensus.messagingTls || !owner) return undefined;
   return {
     domain: owner.domain,
-    certificates: [...consensus.messagingTls, ...(monitoring ? exporterCertificates : [])],
+    certificates: [...consensus.messagingTls, ...(hasExporter(plan) ? exporterCertificates : [])],
   };
 }
 
