@@ -6,7 +6,7 @@ import type { ExecOptions, ExecResult } from "../runtime/ssh/index.js";
 import type { StateExport } from "../state/export.js";
 import type { Observation } from "../topology/health/status/observed.js";
 import type { StatusFinding } from "../topology/health/status/report.js";
-import type { PlannedCluster } from "../topology/plan/model/plan.js";
+import type { Plan } from "../topology/plan/model/plan.js";
 import type { PlannedService } from "../topology/plan/model/service.js";
 import type { CommandContext } from "./command-context.js";
 import type { DropOperation, TargetDrift } from "./command-hooks.js";
@@ -205,8 +205,8 @@ export interface SandboxSpec {
 export interface Sandbox {
   /** The services in the order of the spec, with their own containers and empty volumes. */
   readonly copies: Services;
-  /** Has the copies' pod, if they run on a cluster. */
-  readonly cluster?: PlannedCluster;
+  /** Replaces the plan's locations, if the copies do not run where their services do. */
+  readonly locations?: Pick<Plan, "cluster">;
   /** Starts the copy of a deployed service. @throws Error */
   start(service: PlannedService): Promise<void>;
   /** Returns the handle of a copy. Its connections end inside the sandbox. */

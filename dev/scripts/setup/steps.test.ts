@@ -9,7 +9,7 @@ test.each([
     pulled: "registry fabric-zookeeper fabric-kafka fabric-orderer fabric-peer",
     built: "mycc",
   },
-  { name: "kubernetes", pulled: "fabric-orderer fabric-peer", built: "mycc" },
+  { name: "kubernetes", pulled: "exporter fabric-orderer fabric-peer", built: "mycc" },
   { name: "fisco", pulled: "registry", built: "fisco-bcos fisco-console" },
   {
     name: "wefe",

@@ -9,7 +9,7 @@ import type { ServiceHandle } from "../../runtime/runtime.js";
 import { heightsOfOthers } from "../../topology/health/quorum/heights.js";
 import { notInSync } from "../../topology/health/quorum/in-sync.js";
 import type { Health, Quorum } from "../../topology/health/quorum/rules.js";
-import { inSyncAnswer } from "../../topology/plan/kubernetes/startup-probe.js";
+import { inSyncAnswer } from "../../topology/plan/monitoring/readiness.js";
 import type { QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 

@@ -117,9 +117,9 @@ function rehearseNode(
   const command = rehearsal.commandOf?.(service) ?? service.command;
   const services = [...sidecarsOf(service, plan.services), { ...service, command }];
   const spec = { stack: plan.stack, network: manifest.network, services };
-  return withSandbox(spec, site, async ({ copies, cluster, start, to }: Sandbox) => {
+  return withSandbox(spec, site, async ({ copies, locations, start, to }: Sandbox) => {
     const copy = copies.at(-1) ?? service;
-    const scratch = { ...site, plan: { ...plan, services: copies, ...(cluster && { cluster }) } };
+    const scratch = { ...site, plan: { ...plan, services: copies, ...locations } };
     const failure = await VolumeJob.during([copy], "restore", scratch, async ([job]) => {
       if (!job) return undefined;
       await job.probe();

@@ -76,7 +76,7 @@ export async function withPodSandbox<T>(
     await run(idle);
     return await work({
       copies,
-      cluster: { ...plan.cluster, pods: [pod] },
+      locations: { cluster: { ...plan.cluster, pods: [pod] } },
       // A pod starts its sidecars itself.
       start: async (service) =>
         service.name === main.name ? run(isolatedPodSpec(spec, services, plannedCommand)) : undefined,

@@ -70,7 +70,7 @@ const claim = (storage: string, more: object = { volumeName: "pv" }) => ({
   ],
 });
 const quotaBeside = (pod: string) => ({
-  quotas: [{ spec: { hard: { pods: "16" } }, status: { used: { pods: "1" } } }],
+  quotas: [{ spec: { hard: { pods: "17" } }, status: { used: { pods: "1" } } }],
   ...existing({
     kind: "Pod",
     metadata: { name: "x", labels: { "consortium.pod": pod } },

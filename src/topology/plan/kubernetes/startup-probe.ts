@@ -5,13 +5,8 @@
 
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
+import { inSyncAnswer, readinessPort } from "../monitoring/readiness.js";
 import { escapeDollars } from "./containers.js";
-
-/** The name of the exporter's port that answers a line with a member's name. */
-export const readinessPort = "readiness";
-
-/** The exporter's answer for a member that has caught up. Any other answer is the reason, which the pod's events show. */
-export const inSyncAnswer = "in sync";
 
 /** Takes a host, a port and a member's name. Images that are based on Alpine have BusyBox, and the others have bash. */
 export const startupScript = `if command -v bash >/dev/null; then

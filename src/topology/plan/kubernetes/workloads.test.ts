@@ -67,11 +67,12 @@ test("adding a peer or changing disk size or storage class changes no pod or pol
 });
 
 test.each([
-  ["zookeeper", ["2181 zookeeper,kafka", "2888 zookeeper", "3888 zookeeper"]],
-  ["kafka", ["9092 kafka,orderer"]],
-  ["orderer", ["7050 anybody"]],
-  ["peer", ["7051 anybody"]],
-  ["chaincode", [expect.stringMatching(/^\d+ bar-org5-example-com$/)]],
+  ["zookeeper", ["2181 zookeeper,kafka,exporter", "2888 zookeeper", "3888 zookeeper"]],
+  ["kafka", ["9092 kafka,orderer,exporter"]],
+  ["orderer", ["7050 anybody", "8443 exporter"]],
+  ["peer", ["7051 anybody", "9443 exporter"]],
+  ["chaincode", [expect.stringMatching(/^\d+ bar-org5-example-com,exporter$/)]],
+  ["exporter", ["9190 anybody", "9191 kafka,orderer,peer,zookeeper"]],
 ])("a %s pod allows only its callers", (role, expected) => {
   const { ingress, policyTypes } = policySpec(
     plan.cluster,
@@ -201,13 +202,42 @@ test("a chaincode runs on the node of its peer", () => {
     topologyKey: "kubernetes.io/hostname",
     labelSelector: { matchLabels: { "consortium.pod": "peer0-org1-example-com" } },
   };
-  expect(specOf(plan.services.at(-1)?.server ?? "").affinity).toEqual({
+  expect(specOf(plan.services.findLast(({ role }) => role === "chaincode")?.server ?? "").affinity).toEqual({
     podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [beside] },
   });
 });
 
 test("a disruption budget allows one member to be evicted", () => {
   expect(plan.quorums.map((quorum) => budgetSpec(quorum).minAvailable)).toEqual([2, 3, 2, 0, 1]);
+});
+
+test("only a quorum member waits for the exporter, once, and is never killed for it", () => {
+  const waiting = podsOf(plan).filter(({ name }) => "startupProbe" in (specOf(name).containers[0] ?? {}));
+  expect(new Set(waiting.map(({ main }) => main.role))).toEqual(
+    new Set(["zookeeper", "kafka", "orderer", "peer"]),
+  );
+  const [container] = specOf("bar-org5-example-com").containers;
+  expect(container?.startupProbe?.failureThreshold).toBe(2_147_483_647);
+  expect(container?.startupProbe?.exec.command.slice(-3)).toEqual([
+    "exporter.ledger.svc",
+    "9191",
+    "bar.org5.example.com",
+  ]);
+  expect(container?.readinessProbe).toMatchObject({ httpGet: { path: "/healthz" } });
+});
+
+test.each([
+  [{}, true],
+  [{ "cluster.seLinuxLevel": "cluster" }, false],
+  [{ "cluster.user": 1_000_680_000 }, false],
+  [{ "cluster.user": 1_000_680_000, "cluster.seLinuxLevel": "stack" }, true],
+])("with %j, the stack assigns SELinux levels: %s", (changes, expected) => {
+  const changed = clusterPlan(changes);
+  const levels = ["kafka1", "kafka2"].map(
+    (name) => specOf(name, changed).securityContext.seLinuxOptions?.level,
+  );
+  expect(levels).toEqual(Array(2).fill(expected ? expect.stringMatching(/^s0:c\d+,c\d+$/) : undefined));
+  expect(new Set(levels).size).toBe(expected ? 2 : 1);
 });
 
 test("members require separate nodes unless spread is preferred", () => {

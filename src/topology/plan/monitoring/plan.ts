@@ -16,13 +16,13 @@ import { channelsOf, upstreamOf } from "../../health/availability/channels.js";
 import { networkTypes, traitsOf } from "../../networks.js";
 import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js";
 import { registryRole } from "../images/registry-role.js";
-import { readinessPort } from "../kubernetes/startup-probe.js";
 import type { Networks } from "../model/plan.js";
 import { memberPortsOf, type PlannedQuorum } from "../model/quorum.js";
 import type { PlannedFile, PlannedPort, PlannedService, ReadyCheck } from "../model/service.js";
 import { byName } from "../names.js";
 import { planAddresses } from "../placement/servers.js";
 import { ruleGroupsOf } from "./alerts.js";
+import { readinessPort } from "./readiness.js";
 import { hasExporter, type MonitoringRole, monitoringPhase } from "./roles.js";
 import { signalsDirectory } from "./signals.js";
 import type {

@@ -39,7 +39,7 @@ function networkOf({ services, quorums, networks }: Plan): unknown {
       members: members.map(({ name }) => name),
     })),
     services: services
-      .filter(({ role }) => role !== "registry")
+      .filter(({ role }) => role !== "registry" && role !== "exporter")
       .map(({ name, role, owner, belongsTo, after, image, command, volumes, files, limits }) => ({
         name,
         role,

@@ -1,0 +1,91 @@
+import type { V1Pod } from "@kubernetes/client-node";
+import { afterEach, expect, test, vi } from "vitest";
+import * as client from "../../runtime/kubernetes/api.js";
+import { ClusterError } from "../../runtime/kubernetes/errors.js";
+import { podOf } from "../../topology/plan/kubernetes/pods.js";
+import { clusterPlan, images } from "../../topology/plan/kubernetes/testing.js";
+import { deploymentSpec } from "../../topology/plan/kubernetes/workloads.js";
+import type { Sandbox } from "../target-operations.js";
+import { withPodSandbox } from "./sandbox.js";
+
+const plan = clusterPlan({
+  "cluster.priorityClass": "critical",
+  "fabric.organizations.Org5.stateDatabase": "couchdb",
+  "fabric.organizations.Org1.stateDatabase": "couchdb",
+});
+const deployed = podOf(plan, "bar-org5-example-com");
+const services = [...deployed.sidecars, deployed.main];
+const copy = "bar-org5-example-com-rehearsal";
+afterEach(() => vi.restoreAllMocks());
+
+/** Returns the objects of a stub API server, by their plural and name. It runs every pod that it admits. */
+function useCluster(admits: (plural: string) => boolean = () => true) {
+  const objects = new Map<string, V1Pod>();
+  const keyOf = (path: string) => path.split("/").slice(-2).join("/");
+  const api = {
+    get: async (path: string) =>
+      keyOf(path) === `statefulsets/${deployed.name}`
+        ? { spec: deploymentSpec(plan, deployed, images, "hash") }
+        : objects.get(keyOf(path)),
+    list: async (_path: string, labels: object) =>
+      Object.values(labels).flatMap((name) => objects.get(`pods/${name}`) ?? []),
+    remove: async (path: string) => void objects.delete(keyOf(path)),
+    async send(_method: string, path: string, body: V1Pod) {
+      const plural = path.split("/").at(-1) ?? "";
+      if (!admits(plural)) throw new ClusterError("exceeded quota", 403);
+      const status = { containerStatuses: [{ name: "peer", state: { running: {} } }] };
+      const object = { ...body, metadata: { ...body.metadata, uid: "uid" }, status } as V1Pod;
+      objects.set(`${plural}/${body.metadata?.name}`, object);
+      return object;
+    },
+  };
+  vi.spyOn(client, "connectApi").mockResolvedValue(api as unknown as client.Api);
+  return objects;
+}
+
+const inSandbox = <T>(work: (sandbox: Sandbox) => Promise<T>) =>
+  withPodSandbox(plan, { stack: "prod", network: "id", services }, work);
+
+test("a copy reaches nothing, uses no claim of its node, and belongs to a Job that expires", async () => {
+  const objects = useCluster();
+  const created = await inSandbox(async ({ start }) => {
+    await start(deployed.main);
+    return new Map(objects);
+  });
+  expect(objects.size).toBe(0);
+  const { metadata, spec } = created.get(`pods/${copy}`) ?? {};
+  expect(metadata?.labels).toEqual({ "consortium.pod": copy });
+  expect(spec).toMatchObject({ dnsPolicy: "None", dnsConfig: { nameservers: ["127.0.0.1"] } });
+  expect(spec).not.toHaveProperty("priorityClassName");
+  expect(spec).not.toHaveProperty("affinity");
+  expect(JSON.stringify(spec)).not.toContain("0.0.0.0");
+  expect(spec?.containers[0]?.env).toContainEqual({ name: "HTTPS_PROXY", value: "http://127.0.0.1:1" });
+  expect(spec?.volumes?.flatMap((one) => one.persistentVolumeClaim?.claimName ?? [])).toEqual(
+    Array(2).fill(expect.stringMatching(/-rehearsal$/)),
+  );
+  expect(created.get(`jobs/${copy}`)?.spec).toMatchObject({ parallelism: 0, ttlSecondsAfterFinished: 0 });
+  created.delete(`jobs/${copy}`);
+  expect([...created.values()].map((one) => one.metadata?.ownerReferences?.[0]?.kind)).toEqual(
+    Array(4).fill("Job"),
+  );
+});
+
+test("a cluster without room for the copy gets no download, and keeps nothing", async () => {
+  const objects = useCluster((plural) => plural !== "pods");
+  const work = vi.fn();
+  await expect(inSandbox(work)).rejects.toThrow("exceeded quota");
+  expect(work).not.toHaveBeenCalled();
+  expect(objects.size).toBe(0);
+});
+
+test.each([
+  ["pods", "is not running: it was deleted"],
+  ["jobs", "the sandbox was removed"],
+])("the loss of one of the %s is an error, and no verdict on the backup", async (plural, message) => {
+  const objects = useCluster();
+  const lose = async ({ to, copies }: Sandbox) => {
+    objects.delete(`${plural}/${copy}`);
+    return (await to(copies.at(-1) ?? deployed.main)).state();
+  };
+  await expect(inSandbox(lose)).rejects.toThrow(message);
+});
