@@ -1,6 +1,12 @@
 import { expect, test, vi } from "vitest";
 import { expectPins } from "./pins.js";
 
+// `npm test` runs before `npm run setup`, which bundles the exporter.
+vi.mock("../../src/runtime/checkout.js", async (original) => ({
+  ...(await original<object>()),
+  readBundled: (name: string) => `content of ${name}`,
+}));
+
 const examples = ["fisco3", "fisco3-prod", "fisco4", "kafka", "kubernetes", "wefe-demo", "wefe-prod"];
 
 test.each([

@@ -19,6 +19,7 @@ const project = join(import.meta.dirname, "../..");
 
 /** Images that a stack loads from archives. The program reads only their names and digests. */
 const archived = [
+  "exporter",
   "fisco-bcos",
   "fisco-bcos-air",
   "fisco-console",

@@ -4,6 +4,12 @@ import type { Manifest } from "../../src/topology/plan/kubernetes/objects.js";
 import { isSecret, maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
+// `npm test` runs before `npm run setup`, which bundles the exporter.
+vi.mock("../../src/runtime/checkout.js", async (original) => ({
+  ...(await original<object>()),
+  readBundled: (name: string) => `content of ${name}`,
+}));
+
 let registered: Registration[];
 const ofKind = (kind: string) =>
   registered.filter(({ type }) => type.startsWith("kubernetes:") && type.endsWith(`:${kind}`));

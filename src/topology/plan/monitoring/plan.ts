@@ -339,7 +339,10 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
   const [material] = networkTypes.flatMap((network) => network.certificates?.probeClient(own, service) ?? []);
   const tls = material && tlsFiles(material.key.replace(/\W+/g, "-"), material);
   const [requested] = networkTypes.flatMap((network) => network.certificates?.trustRequests?.(service) ?? []);
-  const requests = requested && materialFile(`${requested.replace(/\W+/g, "-")}.json`, "0600", requested);
+  const requests =
+    context.settings.monitoring &&
+    requested &&
+    materialFile(`${requested.replace(/\W+/g, "-")}.json`, "0600", requested);
   const member = {
     kind: quorum.kind,
     address,
