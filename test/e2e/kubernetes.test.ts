@@ -255,6 +255,9 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect([...found].sort()).toEqual([
       // Only a NetworkPolicy protects this port, and the lab's cluster enforces none.
       "chaincode chaincode, GET /: plain text",
+      "exporter metrics, GET /: TLS",
+      // So does this one, which tells only whether a member has caught up.
+      "exporter readiness, GET /: plain text",
       // Fabric checks the signature of each gRPC request.
       "orderer grpc, GET /: TLS",
       "orderer operations, GET /metrics: 401",
@@ -436,7 +439,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     const keys = held.items
       .flatMap(({ data }) => Object.values(data))
       .filter((value) => atob(value).includes("PRIVATE KEY"));
-    expect(keys).toHaveLength(13);
+    expect(keys).toHaveLength(15);
     const [, token = ""] = /token: (\w+)/.exec(await readFile(kubeconfigFile, "utf8")) ?? [];
     const everywhere = [
       await readFile(stack.log, "utf8"),

@@ -36,11 +36,11 @@ consortium:fabric:GenesisRecord:
 consortium:fabric:ManagedSettings:
   mychannel-managed: a7197eb2cb11f0bc
 consortium:gate:ClusterPreflight:
-  preflight: 3079f230f2ae6b16
+  preflight: 1f9cba3db1c2754c
 consortium:gate:Healthy:
-  orderers-healthy: b6ca936a99167856
-  peers-Org1-healthy: 4dd40e0d641bd54c
-  peers-Org5-healthy: aadfc9a366617a68
+  orderers-healthy: 1cdd23e7c93cb63d
+  peers-Org1-healthy: d2847c7570697fa1
+  peers-Org5-healthy: d2f35f9374c5b2bb
 consortium:gate:InSync:
   bar.org5.example.com-in-sync: d04d949cc1cc8155
   foo27.org5.example.com-in-sync: d9961239015e7eaf
@@ -49,10 +49,11 @@ consortium:gate:InSync:
   orderer2.example.com-in-sync: 6e085a397a550312
   peer0.org1.example.com-in-sync: 6318b97854921e4a
 consortium:gate:Ready:
-  orderers-ready: 8ef5915c81727021
-  peers-Org1-ready: 5648b056e5c88b12
-  peers-Org5-ready: 3e66c7ab2cc8ed0c
+  orderers-ready: 20c5467e278cde2b
+  peers-Org1-ready: e1df3b385c55c998
+  peers-Org5-ready: 7a88772fd9effdc0
 consortium:gate:Service:
+  exporter-ready: e84f8502b5b28200
   mycc-23664-mychannel-bar.org5.example.com-ready: 801692eb373be2c7
   mycc-23664-mychannel-foo27.org5.example.com-ready: 82fa85ecf7030f99
   mycc-23664-mychannel-peer0.org1.example.com-ready: 40af5f536f06f712
@@ -61,25 +62,26 @@ consortium:gate:SmokeTest:
 consortium:index:PublishedRevision:
   revision-publish: 5b8ac2c4300f06b4
 consortium:index:Revision:
-  revision: 4aea911d66a47280
+  revision: 57dc1e3c74dc0455
 consortium:kubernetes:PodRevision:
-  bar.org5.example.com-pod: e515e2e461d73e61
-  foo27.org5.example.com-pod: 782b6f48d61aaf72
-  orderer0.example.com-pod: 7ee9bd3a66dc836b
-  orderer1.example.com-pod: 228c00fe86629641
-  orderer2.example.com-pod: 019a09ccfba36fca
-  peer0.org1.example.com-pod: 11d9f777a9ae3beb
+  bar.org5.example.com-pod: d69a85ec75c541bc
+  foo27.org5.example.com-pod: 5cfaf308680d032a
+  orderer0.example.com-pod: fefe4b0f98af5c93
+  orderer1.example.com-pod: bf24fd2497d0a74c
+  orderer2.example.com-pod: 8b9e842170b04404
+  peer0.org1.example.com-pod: a386898c60302a60
 kubernetes:apps/v1:Deployment:
   bar-org5-example-com-23664: 41d40a01b00324df
+  exporter: 07745fdf24c0c21b
   foo27-org5-example-com-23664: ff6cd91145ed0f8a
   peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: 9fd08600a90f5fc3
-  foo27-org5-example-com: f938cbee7faa2875
-  orderer0-example-com: 9c1e7f38415f92f5
-  orderer1-example-com: c6dcf8117e349b60
-  orderer2-example-com: dcd610b52f5994cf
-  peer0-org1-example-com: a25d81b04d54a47c
+  bar-org5-example-com: e79b1b169dfe9d54
+  foo27-org5-example-com: 2d9ca363c7f66a85
+  orderer0-example-com: 52256dc2eac72669
+  orderer1-example-com: afa9365427196848
+  orderer2-example-com: fcbff392f40e90d9
+  peer0-org1-example-com: 6e3e95d00d6fcd63
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -92,37 +94,40 @@ kubernetes:core/v1:PersistentVolumeClaim:
 kubernetes:core/v1:Secret:
   bar-org5-example-com: 453e6ac3877f8076
   consortium-operations: 28914a8e376cdd81
+  exporter: 29c19c78a47a2091
   foo27-org5-example-com: 86387f43848e54cf
   orderer0-example-com: c91564b8679d390a
   orderer1-example-com: fd59acff0aa6c4db
   orderer2-example-com: c0ac595a0d63985a
   peer0-org1-example-com: bda19f1cd852669e
 kubernetes:core/v1:Service:
-  bar-org5-example-com: 453bb0b9d3b80822
+  bar-org5-example-com: 00756fd17624a655
   bar-org5-example-com-23664: 47fcaeaba3ccef47
   bar-org5-example-com-balancer: 5867d639e286d547
-  foo27-org5-example-com: 1db677e760e1ea00
+  exporter: 961922575d02e45f
+  foo27-org5-example-com: f4f49c0d9dea7d6d
   foo27-org5-example-com-23664: 814bea4c05da03ff
   foo27-org5-example-com-balancer: c6301b2b45551817
-  orderer0-example-com: 77358c035467a3d6
+  orderer0-example-com: a33a2ad62ad8ba6c
   orderer0-example-com-balancer: fbbeccfbefb1424c
-  orderer1-example-com: f62c7d5ee00fb288
+  orderer1-example-com: 1c856ec27646f897
   orderer1-example-com-balancer: fa77c9f788b6f671
-  orderer2-example-com: 2596993f9edf81ae
+  orderer2-example-com: 77db052ba945d964
   orderer2-example-com-balancer: 28d8596061623e15
-  peer0-org1-example-com: a9d7a8c4112a0628
+  peer0-org1-example-com: 3aa161fea17021aa
   peer0-org1-example-com-23664: de44b7cb627a0166
   peer0-org1-example-com-balancer: 4337a8d7f42d2005
 kubernetes:networking.k8s.io/v1:NetworkPolicy:
-  bar-org5-example-com: 56097aba50490fa8
-  bar-org5-example-com-23664: 7b3233575a4e77ce
-  foo27-org5-example-com: 1b5d7aba46b3b4cc
-  foo27-org5-example-com-23664: 7ef323e0c26751b1
-  orderer0-example-com: f296ef64911751c1
-  orderer1-example-com: 9f4ce1ea0bfd592c
-  orderer2-example-com: c00c7718a797f827
-  peer0-org1-example-com: 830753317cdfd4bc
-  peer0-org1-example-com-23664: 0874183c8ac91adc
+  bar-org5-example-com: 06fa1bb3f18904e2
+  bar-org5-example-com-23664: 8af52a3a25cd63c0
+  exporter: 1d7201a7f45325cb
+  foo27-org5-example-com: a372712b3dc7b8e0
+  foo27-org5-example-com-23664: 35300f430035feb5
+  orderer0-example-com: ff8055cf55672660
+  orderer1-example-com: 678a3cf88c8d25cf
+  orderer2-example-com: e49d5cf8224d9515
+  peer0-org1-example-com: a8eb99dd9378fee1
+  peer0-org1-example-com-23664: 7c5b45b6c03f9525
 kubernetes:policy/v1:PodDisruptionBudget:
   orderers: 394175e380363f04
   peers-Org5: 76ba2e0e14aa7247
@@ -130,6 +135,7 @@ kubernetes:policy/v1:PodDisruptionBudget:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 33d8bbd209c74a7a
+  monitoring-start: d6a2137768e98a19
   mychannel-channel-status: fc8d3ec402c9b364
   mychannel/mycc-chaincode-status: 81e4e52460e173cc
   mychannel/mycc-sequence-status: 9f959a2a1454e0d3
@@ -140,13 +146,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: c6e9a74690a6c524
+  bar-org5-example-com-revision: 07e979db6cbe4df5
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: c298011779b85204
-  orderer0-example-com-revision: eced3ab2844207e5
-  orderer1-example-com-revision: 4fdf15abf1487596
-  orderer2-example-com-revision: 5fe4bf5e3dcbca6c
-  peer0-org1-example-com-revision: ce8939c9d6312b4b
+  foo27-org5-example-com-revision: 6804669720213f21
+  orderer0-example-com-revision: 8c56e0e65c8a6dc4
+  orderer1-example-com-revision: a6ebda795e6d9bd4
+  orderer2-example-com-revision: d61b71e8dd7c818c
+  peer0-org1-example-com-revision: c05b1ca14836e6c0
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104
@@ -155,6 +161,8 @@ tls:index/certRequest:CertRequest:
   bar.org5.example.com-tls-request: 7986e6b797183f4e
   foo27.org5.example.com-identity-request: de9dfa0091b4bbde
   foo27.org5.example.com-tls-request: cac5580f1c5b8d28
+  monitoring-client-request: 0fc0c95c669b417c
+  monitoring-exporter-request: 95176794b07ebcd0
   orderer0.example.com-identity-request: 5c0d46dc980c9501
   orderer0.example.com-tls-request: d8ed036288fd1486
   orderer1.example.com-identity-request: f2c90c0c16b5bce0
@@ -174,6 +182,8 @@ tls:index/locallySignedCert:LocallySignedCert:
   bar.org5.example.com-tls-cert: b644ad0024b10900
   foo27.org5.example.com-identity-cert: 4c6d7f49a8b93c22
   foo27.org5.example.com-tls-cert: 98e266191a2bbaa0
+  monitoring-client-cert: 8ecc26081e1cb8d0
+  monitoring-exporter-cert: 5d5c99fb1ed569f1
   orderer0.example.com-identity-cert: 35521a5e6330db6c
   orderer0.example.com-tls-cert: 3d35f0f92fd75a85
   orderer1.example.com-identity-cert: 75e9a3e7b2ee19b6
@@ -193,6 +203,9 @@ tls:index/privateKey:PrivateKey:
   bar.org5.example.com-tls-key: 68b2568b5947d64a
   foo27.org5.example.com-identity-key: 68b2568b5947d64a
   foo27.org5.example.com-tls-key: 68b2568b5947d64a
+  monitoring-ca-key: 68b2568b5947d64a
+  monitoring-client-key: 68b2568b5947d64a
+  monitoring-exporter-key: 68b2568b5947d64a
   operations-client-key: 68b2568b5947d64a
   orderer0.example.com-identity-key: 68b2568b5947d64a
   orderer0.example.com-tls-key: 68b2568b5947d64a
@@ -213,6 +226,7 @@ tls:index/privateKey:PrivateKey:
   User1@org1.example.com-key: 68b2568b5947d64a
   User1@org5.example.com-key: 68b2568b5947d64a
 tls:index/selfSignedCert:SelfSignedCert:
+  monitoring-ca-cert: 96da4e0dac3f7056
   operations-client-cert: 799f3d28d91ee466
   OrdererOrg-adminca-cert: e1e1c0b871621c5b
   OrdererOrg-ca-cert: b11b233a1a2d1d36
