@@ -22,8 +22,8 @@ const shell = (script: string) => execSync(script, { encoding: "utf8", stdio: "p
 const root = mkdtempSync(join(tmpdir(), "consortium-kafka-"));
 const settings = referenceStack();
 if (settings.fabric) settings.fabric.ordering.tls = true;
-const { services } = fabricPlanOf(settings, stack);
-const named = (name: string) => services.find((one) => one.name === name) ?? expect.unreachable();
+const plan = fabricPlanOf(settings, stack);
+const named = (name: string) => plan.services.find((one) => one.name === name) ?? expect.unreachable();
 const zookeeper = named("zookeeper1");
 const broker = named("kafka1");
 const images = new Map<string, string>();
@@ -97,6 +97,7 @@ function check(rehearsal: KafkaRehearsal, deployed: PlannedService, damage = ":"
         shell(`cp -a ${from}/. ${directories(copy)[at]}`);
       shell(`cd ${directories(copy)[0]}; ${damage}`);
       const node = {
+        plan,
         copy,
         member: gateMember(copy, host),
         service: await sandbox.to(copy),

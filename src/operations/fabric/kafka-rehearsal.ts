@@ -39,15 +39,18 @@ sed -i /^cluster.id=/d meta.properties
 files=$(ls [a-z]*-0/*.log | tr '\\n' ,)
 [ -z "$files" ] ||
   { status=0; java -XX:MaxRAMPercentage=60 kafka.tools.DumpLogSegments --files "$files" || status=$?; echo status $status; } | awk '${summary}'
-java -Xmx32m -XX:TieredStopAtLevel=1 -Dzookeeper.admin.enableServer=false \\
-  org.apache.zookeeper.server.ZooKeeperServerMain ${zookeeper.port} "$(mktemp -d)" >/dev/null 2>&1 &
+empty=$(mktemp -d)
+printf '%s\\n' "dataDir=$empty" clientPortAddress=${zookeeper.host} clientPort=${zookeeper.port} admin.enableServer=false >"$empty/zoo.cfg"
+java -Xmx32m -XX:TieredStopAtLevel=1 org.apache.zookeeper.server.ZooKeeperServerMain "$empty/zoo.cfg" >/dev/null 2>&1 &
 exec "$@" --override zookeeper.connect=${zookeeper.host}:${zookeeper.port} --override zookeeper.ssl.client.enable=false \\
   --override zookeeper.connection.timeout.ms=600000`;
 
 /** Returns the command with which a broker or a ZooKeeper server starts without the others. */
-export function aloneCommand({ role, command }: PlannedService): readonly string[] | undefined {
+export function aloneCommand({ role, command, properties }: PlannedService): readonly string[] | undefined {
+  // The copy in a pod has a network interface, on which it must not listen.
+  const listeners = `listeners=${properties?.listeners?.replace("0.0.0.0", zookeeper.host)}`;
   const byRole: Readonly<Record<string, readonly string[]>> = {
-    kafka: ["sh", "-c", brokerScript, "sh", ...command],
+    kafka: ["sh", "-c", brokerScript, "sh", ...command, "--override", listeners],
     // The last word is the configuration file.
     zookeeper: ["sh", "-c", zookeeperScript, "sh", ...command.slice(0, -1)],
   };
