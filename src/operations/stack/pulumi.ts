@@ -1,10 +1,11 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
-import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
+import { type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { componentType } from "../../state/component.js";
 import { UsageError } from "../errors.js";
 import { withPassphrase } from "./passphrase.js";
+import { failureOf, showProgress } from "./pulumi-output.js";
 
 /** Options for running the Pulumi CLI. */
 export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
@@ -58,14 +59,20 @@ export async function attemptPulumi(
  * `.attrs` file beside it in place, and cannot read the checkpoint while that file is empty.
  */
 async function removeEmptyAttributes(folder: string): Promise<void> {
-  const { url } = JSON.parse((await callBackend(["whoami", "--json"], { folder })).stdout) as { url: string };
-  const [, path] = /^file:\/\/([^?]*)/.exec(url) ?? [];
-  if (path === undefined) return;
-  const stacks = resolve(folder, path.replace(/^~/, homedir), ".pulumi", "stacks");
+  const backend = await fileBackend(folder);
+  if (backend === undefined) return;
+  const stacks = join(backend, "stacks");
   for (const name of await readdir(stacks, { recursive: true })) {
     const file = join(stacks, name);
     if (name.endsWith(".attrs") && (await stat(file)).size === 0) await rm(file, { force: true });
   }
+}
+
+/** Returns the `.pulumi` directory of a project's backend, or undefined if that is not a directory. @throws Error */
+export async function fileBackend(folder: string): Promise<string | undefined> {
+  const { url } = JSON.parse((await callBackend(["whoami", "--json"], { folder })).stdout) as { url: string };
+  const [, path] = /^file:\/\/([^?]*)/.exec(url) ?? [];
+  return path === undefined ? undefined : resolve(folder, path.replace(/^~/, homedir), ".pulumi");
 }
 
 /** Like {@link attemptPulumi}, for a short command that only accesses the backend, such as `stack export`. */
@@ -75,21 +82,15 @@ export function callBackend(args: readonly string[], options: PulumiOptions): Pr
 
 /** Like {@link attemptPulumi}, but returns standard output. @throws UsageError when the CLI fails */
 export async function runPulumi(args: readonly string[], options: PulumiOptions): Promise<string> {
-  const { code, stdout, stderr } = await attemptPulumi(args, options);
-  if (code !== 0)
+  const result = await attemptPulumi(args, options);
+  if (result.code !== 0)
     throw new UsageError(
-      `pulumi ${args.join(" ").replace(/( --target \S+)+/, " --target …")} failed (exit status ${code})\n${lastLines(`${stdout}\n${stderr}`, 8)}`,
+      `pulumi ${args.join(" ").replace(/( --target \S+)+/, " --target …")} failed (exit status ${result.code})\n${failureOf(result)}`,
     );
-  return stdout;
+  return result.stdout;
 }
-
-/** Matches Pulumi output that is not worth showing: refreshes and unchanged resources. */
-const idle = /^@| (refresh|refreshing|unchanged) \(| refreshing *$|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
 
 /** Like {@link runPulumi}, with its progress on stderr. */
 export async function streamPulumi(options: PulumiOptions, args: readonly string[]): Promise<void> {
-  const onLine = (line: string) => {
-    if (!idle.test(line)) process.stderr.write(`  ${line.trim()}\n`);
-  };
-  await runPulumi([...args, "--non-interactive", "--suppress-outputs"], { ...options, onLine });
+  await runPulumi([...args, "--non-interactive", "--suppress-outputs"], { ...options, onLine: showProgress });
 }
