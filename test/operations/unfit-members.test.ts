@@ -21,6 +21,13 @@ test.each([
   await stack.expectRefusal(`service ${command} orderer1.example.com`, reason);
 });
 
+test("network hibernate refuses a node that would not wake, unless the outage is accepted", async () => {
+  const stack = new FakeStack();
+  stack.nodes.get("orderer1").faults = expired;
+  await stack.expectRefusal("network hibernate", renew);
+  await stack.expectSuccess("network hibernate --accept outage");
+});
+
 test.each(["", " --accept outage"])(
   "backup create%s leaves the only orderer running if it has expired",
   async (flag) => {

@@ -40,6 +40,6 @@ export const hibernate: CliCommand = {
   needs: "connections",
   dryRun: "show the heights and the services to stop without changing anything",
   json: "print the result as JSON; progress goes to stderr",
-  accepts: ["unread-ledger", "partner-outage"],
+  accepts: ["unread-ledger", "outage", "partner-outage"],
   run: (invocation) => planOperation(hibernateOperation, {}, invocation),
 };

@@ -1,3 +1,4 @@
+import { observe } from "../../actions/gates/observe.js";
 import { WaitError, waitUntil } from "../../actions/gates/wait.js";
 import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -5,10 +6,17 @@ import { entryOf } from "../../state/journal.js";
 import { networkOf } from "../../state/status.js";
 import type { HeightComparison, HeightsByService } from "../../topology/health/heights.js";
 import { compareHeights, higherOf } from "../../topology/health/heights.js";
+import { unableToRestart } from "../../topology/health/quorum/health.js";
 import { wavesOf } from "../../topology/health/waves.js";
 import { cancelRestarts } from "../backup/backup-records.js";
 import type { CommandContext } from "../command-context.js";
-import { lostMembers, lostMonitoring, observeContainers, queryContainerStates } from "../command-context.js";
+import {
+  lostMembers,
+  lostMonitoring,
+  observeContainers,
+  queryContainerStates,
+  quorumWithClient,
+} from "../command-context.js";
 import { UsageError } from "../errors.js";
 import { ledgersOf, queryHeights } from "../inspect/heights.js";
 import { commandHooks } from "../networks.js";
@@ -46,17 +54,17 @@ export const hibernateOperation = operation("hibernate", {
       isHibernated,
       heights,
       unread,
-      partnerOutages: isHibernated ? [] : await partnerOutages(context),
+      outages: isHibernated ? [] : [...(await unableToWake(context)), ...(await partnerOutages(context))],
     };
   },
-  refusals: ({ isHibernated, unread, partnerOutages }) => [
+  refusals: ({ isHibernated, unread, outages }) => [
     ...(isHibernated ? [] : unread).map(
       (name): Refusal => ({
         message: `cannot read the heights of ${name}, so wake could not verify them. Restore the service first`,
         accept: `unread-ledger:${name}`,
       }),
     ),
-    ...partnerOutages,
+    ...outages,
   ],
   procedure({ running, isHibernated, heights, unread }, { stackRef, context, earlier }) {
     const { stack } = stackRef;
@@ -107,6 +115,14 @@ export const hibernateOperation = operation("hibernate", {
     };
   },
 });
+
+async function unableToWake(context: CommandContext): Promise<Refusal[]> {
+  const found = context.plan.quorums.map(async (planned) => {
+    const names = planned.members.map(({ name }) => name);
+    return unableToRestart(names, await observe(quorumWithClient(planned, context), context.runtime));
+  });
+  return (await Promise.all(found)).flat().map(({ condition }) => ({ message: condition, accept: "outage" }));
+}
 
 async function partnerOutages({ plan, runtime }: CommandContext): Promise<Refusal[]> {
   const shared = commandHooks.flatMap((hooks) => hooks.partners.sharedLedgers?.(plan, []) ?? []);
