@@ -20,10 +20,28 @@ test.each([
   await stack.expectRefusal(unjoinExample.line, reason);
 });
 
+const privateWrite = { block: 3, id: "1f", collection: "mycc/_implicit_org_Org1MSP" };
+
+test("a rebuild needs no acceptance for private data that the peer itself has lost already", async () => {
+  const stack = new FakeStack();
+  const rebuild = `recover node ${peer0} --with-data`;
+  stack.quorumState = {
+    volumes: Object.fromEntries([peer0, peer1].map((name) => [`dev-${name}-ledger`, "data"])),
+    stamp: { network: "3f9a", since: "", members: {} },
+  };
+  stack.gaps.set("peer0", [privateWrite]).set("peer1", [{ ...privateWrite, id: "0a" }, privateWrite]);
+  await stack.expectRefusal(rebuild, "may hold the last copy");
+  stack.gaps.set("peer1", [privateWrite]);
+  stack.nodes.get("peer0").isBroken = true;
+  await stack.expectRefusal(rebuild, "may hold the last copy");
+  stack.nodes.get("peer0").isBroken = false;
+  await stack.expectSuccess(rebuild);
+});
+
 test("an unjoin is refused if the other peer has the height, but not the private data", async () => {
   const stack = new FakeStack(unjoinExample.input);
   unjoinExample.given(stack);
-  stack.gaps.set("mycc/_implicit_org_Org1MSP", 3);
+  for (const peer of ["peer0", "peer1"]) stack.gaps.set(peer, [privateWrite]);
   await stack.expectRefusal(unjoinExample.line, "may hold the last copy");
   await stack.expectSuccess(`${unjoinExample.line} --accept data-loss`);
 });

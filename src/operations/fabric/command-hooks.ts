@@ -76,7 +76,7 @@ const inspection: Inspectable = {
         .map((node) => examineNode(plan, node, runtime).catch(() => [])),
       reading.then((nodes) => examineLedgers(volumes, nodes, runtime, plan.networks.fabric)),
     ];
-    return [...(await Promise.all(found)).flat(), ...(await damagedLedgers(plan.stack, await reading))];
+    return [...(await Promise.all(found)).flat(), ...(await damagedLedgers(await reading))];
   },
   async drift({ networks: { fabric } }, status, outputs, running) {
     if (fabric && running.length === 0)
@@ -154,7 +154,11 @@ const members: MemberLifecycle = {
     const { plan } = request.context;
     if (!hasFabric(plan)) return [];
     const { withoutCopy } = await import("./private-data.js");
-    return withoutCopy(request, dataInVolume(plan, status, volume, running));
+    const holder = plan.services.find(
+      ({ name, server, volumes }) =>
+        name in running && server === volume.server && volumes.some((one) => one.name === volume.name),
+    );
+    return withoutCopy(request, dataInVolume(plan, status, volume, running), holder?.name);
   },
   async watchDiscovery({ name, role }, plan, stack, runtime) {
     if (role !== "peer" || !hasFabric(plan)) return undefined;

@@ -75,10 +75,7 @@ export async function examineLedgers(
 }
 
 /** Reports the damage that earlier reads have met. A rebuild needs another node with that block. */
-export async function damagedLedgers(
-  stack: string,
-  { orderers, peers }: StoredNodes,
-): Promise<StatusFinding[]> {
+export async function damagedLedgers({ orderers, peers }: StoredNodes): Promise<StatusFinding[]> {
   const found: StatusFinding[] = [];
   for (const { name: subject, ledgers } of [...orderers, ...peers])
     for (const [channel, { damagedBlock }] of ledgers) {
@@ -87,7 +84,7 @@ export async function damagedLedgers(
       const hasCopy = (await Promise.allSettled(copies)).some(
         (one) => one.status === "fulfilled" && one.value,
       );
-      const next = `npx consortium recover node ${subject} --with-data --stack ${stack}`;
+      const next = `npx consortium recover node ${subject} --with-data`;
       const message = `block ${damagedBlock} of channel ${channel} is damaged`;
       found.push(
         hasCopy

@@ -10,7 +10,6 @@ import { logProgress } from "../../runtime/scope.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { statusIn } from "../../state/status.js";
 import {
-  type Gaps,
   lackedByAll,
   type MissingWrite,
   type StoredData,
@@ -28,10 +27,10 @@ export async function readGaps(
   stackRef: StackRef,
   peer: string,
   { channel, height }: StoredData,
-): Promise<Gaps> {
-  const gaps = new Map<string, number>();
+): Promise<MissingWrite[]> {
+  const gaps: MissingWrite[] = [];
   await readMissing(await readOperations(stackRef), { peer, channel, first: 0, height }, (write) =>
-    gaps.set(write.collection, write.block),
+    gaps.push(write),
   );
   return gaps;
 }

@@ -23,12 +23,14 @@ import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { readStoredJournal } from "../../../src/state/journal.js";
 import type { StateResource } from "../../../src/state/resources.js";
 import { storedAction, storedStatus } from "../../../src/state/testing.js";
+import type { MissingWrite } from "../../../src/topology/fabric/health/quorums/unreplicated.js";
 import type { StatusFinding } from "../../../src/topology/health/status/report.js";
 import * as catalogue from "../../../src/topology/plan/images/catalogue.js";
+import type { Plan } from "../../../src/topology/plan/model/plan.js";
 import { planNetwork } from "../../../src/topology/plan/plan.js";
 import * as check from "../../../src/topology/rules/check.js";
 import { settingsOf } from "../../../src/topology/testing/stack.js";
-import { captureOutput, Effects, useSimulatedTime } from "./effects.js";
+import { captureOutput, Effects, shortName, useSimulatedTime } from "./effects.js";
 import { FakeNodes } from "./nodes.js";
 import { stacks } from "./stacks.js";
 import { FakeStorage, succeeded } from "./storage.js";
@@ -62,9 +64,10 @@ const backup = { repository: "rest:https://backup.example.com/dev", password: "s
  * fakes that record each change in {@link effects}.
  */
 export class FakeStack {
-  /** The private data that every peer lacks. */
-  readonly gaps = new Map<string, number>();
+  /** The private data that a peer lacks, by its short name. */
+  readonly gaps = new Map<string, MissingWrite[]>();
   readonly effects = new Effects();
+  readonly plan: Plan;
   readonly nodes: FakeNodes;
   readonly storage: FakeStorage;
   readonly folder = mkdtempSync(join(tmpdir(), "stack-"));
@@ -105,6 +108,7 @@ export class FakeStack {
     writeFileSync(this.file, stringify({ config }, { aliasDuplicateObjects: false }));
     writeFileSync(join(this.folder, "Pulumi.yaml"), "name: consortium\nruntime: nodejs\n");
     const plan = planNetwork(settingsOf(input), { stack: "dev" });
+    this.plan = plan;
     this.nodes = new FakeNodes(plan, this.effects);
     this.storage = new FakeStorage(plan, this.effects);
     this.store("consortium-dev", "pulumi:pulumi:Stack", {});
@@ -125,7 +129,9 @@ export class FakeStack {
       return "";
     });
     vi.spyOn(ConnectionPool.prototype, "excludeUnreachable").mockResolvedValue();
-    vi.spyOn(privateData, "readGaps").mockImplementation(async () => this.gaps);
+    vi.spyOn(privateData, "readGaps").mockImplementation(
+      async (_, peer) => this.gaps.get(shortName(peer)) ?? [],
+    );
     vi.spyOn(preflight, "runPreflights").mockResolvedValue([]);
     vi.spyOn(status, "collectStatus").mockResolvedValue({ findings: this.findings } as never);
   }
