@@ -1,6 +1,7 @@
 /** The machines that the user's program has supplied for servers. */
 
 import { z } from "zod";
+import { quote } from "../runtime/ssh/quote.js";
 import type { SshTarget } from "../runtime/ssh/target.js";
 import { readActions } from "./read.js";
 import type { State } from "./resources.js";
@@ -47,3 +48,10 @@ export function readMachines(state: State): ReadonlyMap<string, MachineSpec & Pi
 
 /** Returns a URN as {@link MachineSpec.resource} stores it, so that renaming the stack does not change it. */
 export const withinStack = (urn: string) => urn.split("::").slice(2).join("::");
+
+/** Returns the argument of `--target` or `--replace` that selects the user's resource. */
+export const machineTarget = ({ resource }: Pick<MachineSpec, "resource">) => quote(`**::${resource}`);
+
+/** Says how an update learns an address that has changed outside Pulumi. @param options appended to each command */
+export const newAddressRemedy = (machine: Pick<MachineSpec, "resource">, options = "") =>
+  `if its machine has a new address, run pulumi refresh --target ${machineTarget(machine)}${options}, and then pulumi up${options} without --refresh`;

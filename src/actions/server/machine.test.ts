@@ -1,4 +1,6 @@
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import * as poll from "../../runtime/poll.js";
+import * as scope from "../../runtime/scope.js";
 import { pendingHostKey } from "../../runtime/ssh/host-key.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
@@ -26,7 +28,7 @@ afterAll(async () => {
 const specOf = (ssh: object) => ({
   name: "s1",
   id: "i-1",
-  resource: "",
+  resource: "cloud:Vm::s1",
   addresses: {},
   ssh: { ...machine.target, hostKey: undefined, ...ssh },
 });
@@ -51,6 +53,25 @@ test.each([
 
 test("a missing key file fails without waiting for the machine", async () => {
   await expect(firstBoot.run(specOf({ keyFile: "/nonexistent" }), {})).rejects.toThrow("cannot be read");
+});
+
+test("a machine that never boots is named with the commands that replace it or do without it", async () => {
+  const timeout = vi.spyOn(poll, "pollUntil").mockRejectedValue(new poll.TimeoutError("timed out"));
+  onTestFinished(() => timeout.mockRestore());
+  await expect(firstBoot.run(specOf({}), {})).rejects.toThrow(
+    /^timed out\n.*pulumi up --replace '\*\*::cloud:Vm::s1'.*remove s1 and its services/,
+  );
+});
+
+test("a refresh says how to follow a machine that does not answer at its address", async () => {
+  const warn = vi.spyOn(scope, "logWarning").mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  expect(await firstBoot.observe?.(specOf({}), {})).toEqual({});
+  expect(warn).not.toHaveBeenCalled();
+  const gone = await startServer({ authorized: agent.publicKey });
+  await gone.close();
+  expect(await firstBoot.observe?.(specOf({ port: gone.target.port }), {})).toEqual({});
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("and then pulumi up without --refresh"));
 });
 
 test("no connection is opened with the placeholder for a host key", async () => {

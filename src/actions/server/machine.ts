@@ -2,12 +2,17 @@
 
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { limits } from "../../runtime/limits.js";
-import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
+import { Deadline, failedAttempt, pollUntil, TimeoutError } from "../../runtime/poll.js";
 import { logWarning } from "../../runtime/scope.js";
 import { asRoot } from "../../runtime/shell.js";
 import { dial, SshError } from "../../runtime/ssh/index.js";
 import { scanHostKey } from "../../runtime/ssh/scan.js";
-import type { MachineSpec, PinnedMachine } from "../../state/machines.js";
+import {
+  type MachineSpec,
+  machineTarget,
+  newAddressRemedy,
+  type PinnedMachine,
+} from "../../state/machines.js";
 import { outageText } from "../../topology/health/availability/evaluate.js";
 import type { Plan } from "../../topology/plan/model/plan.js";
 import { servicesOn } from "../../topology/plan/services-on.js";
@@ -24,9 +29,23 @@ const bootSeconds = 600;
 
 /** Waits for a new machine, and pins its host key. Without a given key, that is the one it has after its first boot. */
 export const firstBoot: Action<MachineSpec, Record<string, never>, PinnedMachine> = {
-  async run({ name, id, ssh }, _secrets, previous) {
+  async run(spec, _secrets, previous) {
+    const { name, id, ssh } = spec;
     if (previous?.id === id) return { id, hostKey: ssh.hostKey ?? previous.hostKey };
-    return { id, hostKey: await waitForBoot(name, ssh) };
+    const hostKey = await waitForBoot(name, ssh).catch((error: unknown) => {
+      if (!(error instanceof TimeoutError)) throw error;
+      throw new TimeoutError(
+        `${error.message}\nTo wait again, run pulumi up. To get another machine, run pulumi up --replace ${machineTarget(spec)}, after pulumi state unprotect if it is protected. To do without it, remove ${name} and its services from the stack file`,
+      );
+    });
+    return { id, hostKey };
+  },
+  // The Docker provider's refresh then fails for each resource on that machine, and names no remedy.
+  async observe(spec) {
+    await scanHostKey(spec.ssh).catch(() =>
+      logWarning(`${spec.name} does not answer at ${spec.ssh.host}; ${newAddressRemedy(spec)}`),
+    );
+    return {};
   },
 };
 

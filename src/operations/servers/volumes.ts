@@ -7,6 +7,7 @@ import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 import type { StateExport } from "../../state/export.js";
 import { networkOf, statusIn } from "../../state/status.js";
+import { pendingServers } from "../../topology/plan/machines.js";
 import { sshTarget } from "../../topology/plan/plan.js";
 import { UsageError } from "../errors.js";
 import { type Labelled, listLabelled, removeLabelled } from "../inspect/labelled.js";
@@ -133,5 +134,8 @@ async function serversWithVolumes(stackRef: StackRef, state: StateExport) {
     );
   const withVolumes = others.filter((_, index) => found[index]?.length);
   const unused = withVolumes.filter(({ name }) => deployed.every((one) => one.name !== name));
-  return { plan, servers: [...plan.servers, ...withVolumes], unused, skipped };
+  // A machine that has never booted has no volume.
+  const unbooted = pendingServers(plan).filter(({ name }) => !statusIn(state).servers.includes(name));
+  const booted = plan.servers.filter((one) => !unbooted.includes(one));
+  return { plan, servers: [...booted, ...withVolumes], unused, skipped };
 }

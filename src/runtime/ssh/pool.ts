@@ -91,7 +91,7 @@ export class SshPool {
     if (target.hostKey === pendingHostKey)
       throw new SshError(
         "unreachable",
-        "the server's machine does not exist or has not booted. Run pulumi up",
+        "the server's machine does not exist or has not booted. Run pulumi up. If it never boots, first remove the server from the stack file",
       );
     const { signal, ...shared } = options;
     const cancelled = () => new SshError("aborted", `${describeTarget(target)}: connecting was cancelled`);
